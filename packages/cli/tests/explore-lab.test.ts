@@ -91,7 +91,7 @@ describe('netsplit explore of a lab', () => {
     const never = properties.find(({ name }) => name === 'the word comes back');
     expect(never).toMatchObject({ verdict: 'violated', why: 'no reachable state meets it' });
     const trace = lab.read(never?.traceFile ?? '');
-    expect(trace).toContain('in none of all runs: the word comes back');
+    expect(trace).toContain('this happened in no run: the word comes back');
     const again = await typed(lab, 'replay', `${lab.dir}/${never?.traceFile}`);
     expect(again.stdout).toContain('The same as recorded: 2 events');
     // That no run does it is not seen by playing one.

@@ -167,7 +167,9 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     const { lab, name, plan } = await begun();
     lab.write(plan, planWith(`${CUT}, { kind: 'cut', atMs: 90, links: [['s1', 'c1']], forMs: 5 }`));
     const two = await typed(lab, 'hunt', '.', name);
-    expect(two.stdout).toContain('✗ The mutant breaks: not within 1000 ms: every word comes back.');
+    expect(two.stdout).toContain(
+      '✗ The mutant breaks: this did not happen within 1000 ms: every word comes back.',
+    );
     expect(two.stdout).toContain(
       'Caught, in 2 faults, 1 request. It can be done in 1 fault, 1 request.',
     );
@@ -273,7 +275,7 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     const { lab, plan } = await begun();
     lab.write(plan, planWith('').replace('requests:', 'delayMs: 900,\n  requests:'));
     const { exitCode, stdout } = await typed(lab, 'hunt', '.', '1');
-    expect(stdout).toContain('✗ The reference breaks: not within 1000 ms');
+    expect(stdout).toContain('✗ The reference breaks: this did not happen within 1000 ms');
     expect(stdout).toContain('This does not count: the reference breaks as well.');
     expect(exitCode).toBe(1);
     expect(await asked(lab, 'hunt')).toMatchObject({ caught: 0 });

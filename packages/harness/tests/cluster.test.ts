@@ -154,7 +154,7 @@ describe('a failure', () => {
     });
     const failure = await thrownBy(scene.run(stuck, { seed: 1, runs: 1 }));
     expect(failure.violation).toMatchObject({
-      sentence: 'not within 300 ms: c1 has its answer',
+      sentence: 'this did not happen within 300 ms: c1 has its answer',
       stuck: true,
       waiting: [
         'r1 (add) at c1 has no answer after 300 ms',

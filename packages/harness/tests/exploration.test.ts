@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import {
   clusterExploration,
   LabFailure,
+  mannerOf,
   replay,
   runTests,
   subjectOf,
@@ -165,7 +166,11 @@ describe('an exhaustive test', () => {
   test('reports a property that no run ever meets', async () => {
     class Deaf extends Node<Message> {}
     const { violation } = await failureOf(testOf(), subjectOf({ client: Client, server: Deaf }));
-    expect(violation.sentence).toBe('in none of all runs: the client is told');
+    expect(violation.sentence).toBe('this happened in no run: the client is told');
+    // Records of mutants and of classes have this form.
+    expect(mannerOf(violation, 'exhaustive')).toBe(
+      'expectation: in none of all runs: the client is told',
+    );
   });
 
   describe('of code that looks at its clock, which stands still in an exploration', () => {
@@ -191,7 +196,7 @@ describe('an exhaustive test', () => {
       class Deaf extends Node<Message> {}
       const deaf = subjectOf({ client: Client, server: Deaf });
       const { violation } = await failureOf(testOf(explore, told), deaf);
-      expect(violation.sentence).toBe('in none of all runs: the client is told');
+      expect(violation.sentence).toBe('this happened in no run: the client is told');
     });
   });
 

@@ -133,7 +133,7 @@ describe('an exhaustive test of code that depends on the order of a Set', () => 
     });
     const subject = subjectOf({ client: Called, server: Calling });
     const [result] = await runTests({ tests: [staged], subject });
-    expect(result?.failure?.violation.sentence).toBe(`in none of all runs: ${impossible}`);
+    expect(result?.failure?.violation.sentence).toBe(`this happened in no run: ${impossible}`);
   });
 
   test.each(['c1', 'c2'])('finds the run in which %s is served', async (client) => {

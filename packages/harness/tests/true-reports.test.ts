@@ -113,7 +113,9 @@ test('a stall of 90,000 events gets its report', async () => {
 
 test('a stall is told by the cause that its test names', async () => {
   const report = await stallOf(20, true);
-  expect(report?.violation.sentence).toBe('not within 20 ms: an answer. n1 took it');
+  expect(report?.violation.sentence).toBe(
+    'this did not happen within 20 ms: an answer. n1 took it',
+  );
   expect(report?.events.at(-1)?.sentence).toContain('n1 was asked go');
   expect(report?.advice).toBe('Answer it.');
 });

@@ -63,6 +63,11 @@ it('rounds numbers, and does not call a limit a violation', () => {
   expect(violationWords(limit)).toEqual({ rule: 'Stopped at its limit', where: 'at #9' });
 });
 
+it('says that the goal of a stall did not happen, and blames no event', () => {
+  const stall = { n: 4, rule: 'c1 has its answer', message: 'late', isStall: true } as const;
+  expect(violationWords(stall).where).toBe('did not happen (see #4)');
+});
+
 it('writes the captions of a story into its picture', () => {
   const trace = election().read();
   const end = { ...trace.end, story: [{ say: 'Begin.' }, { say: 's1 looks <up>.', n: 3 }] };

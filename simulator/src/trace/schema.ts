@@ -215,6 +215,8 @@ export const violationSchema = z.object({
   reading: z.object({ work: z.string(), section: z.string() }).optional(),
   /** No rule was violated: the run reached the limit of its events or its time. */
   isLimit: z.literal(true).optional(),
+  /** The run did not reach a goal in time. `rule` is the goal, and `n` the event to look at first. */
+  isStall: z.literal(true).optional(),
   /** The cause in one sentence, as the failure report says it. */
   conclusion: z.string().optional(),
   /** The advice of the failure report. */

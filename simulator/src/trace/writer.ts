@@ -71,6 +71,7 @@ export class TraceWriter {
     readonly message: string;
     readonly reading?: { readonly work: string; readonly section: string };
     readonly isLimit?: true;
+    readonly isStall?: true;
     readonly conclusion?: string;
     readonly advice?: string;
   }): void {

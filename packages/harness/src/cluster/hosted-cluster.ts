@@ -165,7 +165,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     throw new Violated(
       {
         kind: 'stalled',
-        sentence: `not within ${Math.round(options.withinMs)} ms: ${options.what}${cause ? `. ${cause.sentence}` : ''}`,
+        sentence: `this did not happen within ${Math.round(options.withinMs)} ms: ${options.what}${cause ? `. ${cause.sentence}` : ''}`,
         goal: options.what,
         withinMs: options.withinMs,
         waiting: describeWaiting(this, this.#simulation.pending(), {

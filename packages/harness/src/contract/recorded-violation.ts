@@ -9,6 +9,8 @@ export interface RecordedViolation {
   readonly reading?: Reading;
   /** No rule was violated: the run reached the limit of its events or its time. */
   readonly isLimit?: true;
+  /** The run did not reach a goal in time. `rule` is the goal, and `n` the event to look at first. */
+  readonly isStall?: true;
 }
 
 /** Converts a violation for a trace. Undefined if no event shows the violation. */
@@ -25,5 +27,6 @@ export function recordable(
     // A property of a user's own program has no reading.
     ...(of.reading?.work && { reading: of.reading }),
     ...(violation.kind === 'runaway' && { isLimit: true }),
+    ...(violation.kind === 'stalled' && { isStall: true }),
   };
 }

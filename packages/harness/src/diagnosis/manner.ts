@@ -1,4 +1,5 @@
 import type { TestKind } from '../testing/test-description.ts';
+import { UNMET_WORDS } from '../contract/unmet-words.ts';
 import { brokenRule, type Violation } from '../contract/violation.ts';
 
 /**
@@ -15,7 +16,13 @@ import { brokenRule, type Violation } from '../contract/violation.ts';
 export function mannerOf(violation: Violation, kind: TestKind): string {
   const rule = brokenRule(violation);
   if (kind === 'property') return rule;
-  return `${rule}: ${blanked(violation.kind === 'stalled' ? violation.goal : violation.sentence)}`;
+  const words = violation.kind === 'stalled' ? violation.goal : asRecorded(violation.sentence);
+  return `${rule}: ${blanked(words)}`;
+}
+
+function asRecorded(sentence: string): string {
+  const form = Object.values(UNMET_WORDS).find(({ said }) => sentence.startsWith(said));
+  return form === undefined ? sentence : form.recorded + sentence.slice(form.said.length);
 }
 
 function blanked(sentence: string): string {

@@ -10,6 +10,7 @@ import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { Origin } from '../report/record.ts';
 import { TestExecution } from '../testing/test-execution.ts';
+import { UNMET_WORDS } from '../contract/unmet-words.ts';
 import { Violated } from '../contract/violation.ts';
 
 /**
@@ -146,14 +147,14 @@ export async function recordBroken(
 }
 
 function sentenceOf({ kind, name, why, run }: BrokenProperty): string {
-  if (kind === 'always') return why ?? name;
-  if (kind === 'sometimes') return `in none of all runs: ${name}`;
+  if (kind === 'always') return why ?? `${UNMET_WORDS.always.said}${name}`;
+  if (kind === 'sometimes') return `${UNMET_WORDS.sometimes.said}${name}`;
   const steps = (run?.steps.length ?? 1) - 1;
   const end =
     run?.loopsTo === undefined
       ? 'here a run ends, for nothing can happen anymore'
       : `here a run goes round for ever: all is as it was after step ${run.loopsTo} of ${steps}`;
-  return `not in every run: ${name}; ${end}`;
+  return `${UNMET_WORDS.eventually.said}${name}; ${end}`;
 }
 
 /**

@@ -55,9 +55,11 @@ function said({ violation }: Omit<FailureReport, 'text'>): string[] {
   return lines;
 }
 
-function rule({ rule, test }: Omit<FailureReport, 'text'>, cite: Citation): string[] {
+function rule({ rule, test, violation }: Omit<FailureReport, 'text'>, cite: Citation): string[] {
   const cited = test.reading.work === '' ? [] : [cite(test.reading)];
-  if (rule === undefined || rule === test.title) return cited.map((text) => label('To read', text));
+  // The rule of a stall is its goal, which its sentence has named.
+  const isSaid = rule === test.title || violation.kind === 'stalled';
+  if (rule === undefined || isSaid) return cited.map((text) => label('To read', text));
   return [label('The rule', rule), ...cited.map((text) => label('', `(${text})`))];
 }
 

@@ -26,6 +26,7 @@ export interface Opened {
     readonly rule: string;
     readonly message: string;
     readonly isLimit?: true;
+    readonly isStall?: true;
     readonly reading?: LabTest['reading'];
     readonly conclusion?: string;
     readonly advice?: string;
@@ -93,7 +94,10 @@ function marked(violation: Violation | undefined, rule: string): Pick<Opened, 'v
   if (violation?.event === undefined || violation.kind === 'code') return {};
   const { event: n, sentence: message } = violation;
   const isLimit = violation.kind === 'runaway';
-  return { violation: { n, rule, message, ...(isLimit && { isLimit }) } };
+  const isStall = violation.kind === 'stalled';
+  return {
+    violation: { n, rule, message, ...(isLimit && { isLimit }), ...(isStall && { isStall }) },
+  };
 }
 
 /** A cluster like that of the lab's first scenario, without its requests and faults. Its size can be changed. */

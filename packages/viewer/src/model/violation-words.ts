@@ -1,14 +1,13 @@
 import type { TraceViolation } from '@netsplit/simulator/trace';
 
 /**
- * Says what ended a run, and where: `one leader a term violated at #41`. A run that stopped at its limit
- * violated nothing.
+ * Says what ended a run, and where. `where` comes first: `violated at #41: one leader a term`. A run that stopped at its limit
+ * violated nothing, and no single event violates the goal of a stalled run.
  */
-export function violationWords({ rule, n, isLimit }: TraceViolation): {
+export function violationWords({ rule, n, isLimit, isStall }: TraceViolation): {
   readonly rule: string;
   readonly where: string;
 } {
-  return isLimit === true
-    ? { rule: 'Stopped at its limit', where: `at #${n}` }
-    : { rule, where: `violated at #${n}` };
+  if (isLimit === true) return { rule: 'Stopped at its limit', where: `at #${n}` };
+  return { rule, where: isStall === true ? `did not happen (see #${n})` : `violated at #${n}` };
 }

@@ -96,7 +96,9 @@ export function renderSvg(trace: Trace, options: SvgOptions = {}): string {
         element(
           'text',
           { class: 'violated', x: 16, y: TITLE + height + LEGEND + VIOLATION * index + 12 },
-          `${element('tspan', {}, escape(rule))} ${escape(message)}`,
+          message.includes(rule)
+            ? element('tspan', {}, escape(message))
+            : `${element('tspan', {}, escape(rule))} ${escape(message)}`,
         ),
       ),
       captions(captionTexts, captionsFrom),

@@ -63,7 +63,7 @@ function header({ model, at }: Stepper, columns: number): readonly Line[] {
     ...violations.slice(0, 1).map((violation): Line => {
       const { rule, where } = violationWords(violation);
       return [
-        [`✸ ${rule} ${where}`, 'violation'],
+        [`✸ ${where}: ${rule}`, 'violation'],
         ['   v', 'key'],
       ];
     }),
