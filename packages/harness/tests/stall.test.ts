@@ -555,8 +555,8 @@ describe('a stall', () => {
       const what = 's1 notices that s2 is gone';
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
-    expect(conclusion).toBeUndefined();
-    expect(advice).toBe(GUIDE);
+    expect(conclusion).toContain('the events show no cause');
+    expect(advice).toBe(`General advice for this test: ${GUIDE}`);
   });
 
   test('blames no exchange that ended long before', async () => {

@@ -18,8 +18,9 @@ import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
 import { lostWriteWords } from './lost-writes.ts';
 import { networkOf, scriptOf } from './script.ts';
 import { lastChangesOf, lossesOf, speaksOfTimers } from './spoken.ts';
-import { idleSince, stallOf } from './stall.ts';
+import { awaitedIn, idleSince, stallOf } from './stall.ts';
 import { MOST_EVENTS, withSurroundings } from './surroundings.ts';
+import { unexplainedStall } from './unexplained-stall.ts';
 
 /** An event of a recorded run, as a sentence. */
 export interface ToldEvent {
@@ -41,6 +42,8 @@ export interface Story {
   readonly conclusion?: string;
   /** Advice, if the events allow a better one than the test's. */
   readonly advice?: string;
+  /** The code did nothing at all. */
+  readonly hasNotBegun?: true;
   /** The event to look at first, if it is not the violation's own. */
   readonly at?: number;
 }
@@ -245,36 +248,19 @@ function storyOfStall(
   violation: Extract<Violation, { readonly kind: 'stalled' }>,
   trace: Trace,
 ): Story {
-  const { unanswered = [], waitsFor } = violation;
-  const stall = stallOf(trace, { ...violation, unanswered });
-  if (stall === undefined) {
-    const fate = fateOf(waitsFor, trace);
-    // The last event of the run may be a link that heals, or a message that has nothing to do with the goal.
-    const last = fate.findLast(({ kind }) => kind !== 'fault');
-    return { ...told(fate, trace), ...(last && { at: last.n }) };
-  }
-  const { at, events, conclusion, advice } = stall;
+  const goal = { ...violation, unanswered: violation.unanswered ?? [] };
+  const explained = stallOf(trace, goal);
+  const awaited = awaitedIn(trace, goal);
+  const asked = awaited.find(({ id }) => id === violation.waitsFor) ?? awaited[0];
+  const stall = explained ?? unexplainedStall(asked, trace);
+  if (stall === undefined) return told(trace.events.slice(-CHAIN), trace);
+  const { at, events, conclusion, advice, hasNotBegun } = stall;
   const cause = trace.eventAt(at.cause[0]);
   const shown = withSurroundings([at, ...events, cause], trace);
-  return { ...told(shown, trace, conclusion), conclusion, advice, at: at.n };
-}
-
-/** For a stall without an explanation: the request, its last consequence, and the last output of any node. */
-function fateOf(request: RequestId | undefined, trace: Trace): readonly TraceEvent[] {
-  const asked = trace.events.find((event) => event.kind === 'request' && event.id === request);
-  const progress = trace.events.filter((event) => !isQuestion(event) && isShown(event));
-  const future =
-    asked === undefined
-      ? trace.events.filter(({ kind }) => kind !== 'drop').slice(-CHAIN)
-      : causality(trace)
-          .future(asked.n)
-          .slice(-CHAIN)
-          .map((n) => trace.eventAt(n));
-  const latest = future.toReversed();
-  return withSurroundings(
-    [...latest.slice(0, 1), asked, ...progress.slice(-OWN_PAST), ...latest.slice(1)],
-    trace,
-  );
+  const story = { ...told(shown, trace, conclusion), at: at.n };
+  // The test's own sentence may name a cause that no event shows.
+  const isNamed = explained === undefined && findingOf(violation) !== violation.sentence;
+  return isNamed ? story : { ...story, conclusion, advice, hasNotBegun };
 }
 
 /** Other events that the violation's sentence names: `#16`, the answer to `r1`, or the latest output or answer of another node. */

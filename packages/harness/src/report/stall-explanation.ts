@@ -8,4 +8,6 @@ export interface Stall {
   readonly conclusion: string;
   /** Default: the advice of the test. */
   readonly advice?: string;
+  /** The code did nothing at all. */
+  readonly hasNotBegun?: true;
 }

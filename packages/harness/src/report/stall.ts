@@ -1,7 +1,9 @@
-import type { NodeId, RequestId, Trace } from '@netsplit/simulator';
+import type { NodeId, RequestId, Trace, TraceEvent } from '@netsplit/simulator';
+import type { Asked } from './heartbeats.ts';
 import { leftOver } from './left-over.ts';
 import { listed } from './listed.ts';
 import { openTimers } from './open-timers.ts';
+import { isQuestion } from './question.ts';
 import { roleIn } from './role.ts';
 import { sameReplies } from './same-replies.ts';
 import { silentSince } from './silence.ts';
@@ -25,6 +27,25 @@ export function stallOf(
   { goal, withinMs, unanswered, stuck }: Goal,
 ): Stall | undefined {
   const timers = openTimers(trace);
+  const asked = awaitedIn(trace, { goal, unanswered });
+  for (const request of asked) {
+    const found = whyUnanswered(request, trace, { timers, withinMs });
+    if (found) return found;
+  }
+  return (
+    neverBegun(trace) ??
+    (unanswered.length > 0 ? undefined : withoutTimer(timers, trace)) ??
+    standstillOf(goal, trace, { asked }) ??
+    silentSince(trace, withinMs) ??
+    (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace))
+  );
+}
+
+/** The events of the requests that a stalled test waits for, the oldest first. */
+export function awaitedIn(
+  trace: Trace,
+  { goal, unanswered }: Pick<Goal, 'goal' | 'unanswered'>,
+): readonly Asked[] {
   const open = unanswered.flatMap((id) => {
     const request = trace.events.find((event) => event.kind === 'request' && event.id === id);
     return request?.kind === 'request' ? [request] : [];
@@ -32,17 +53,25 @@ export function stallOf(
   // A test may cut one client off on purpose, and wait for another.
   const words = new Set(goal.match(/\w+/g));
   const awaited = open.filter(({ node }) => words.has(node));
-  const asked = awaited.length > 0 ? awaited : open;
-  for (const request of asked) {
-    const found = whyUnanswered(request, trace, { timers, withinMs });
-    if (found) return found;
-  }
-  return (
-    (unanswered.length > 0 ? undefined : withoutTimer(timers, trace)) ??
-    standstillOf(goal, trace, { asked }) ??
-    silentSince(trace, withinMs) ??
-    (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace))
-  );
+  return awaited.length > 0 ? awaited : open;
+}
+
+/** Explains a run in which the nodes only started. */
+function neverBegun(trace: Trace): Stall | undefined {
+  const starts = trace.events.filter((event) => event.kind !== 'fault' && !isQuestion(event));
+  const isIdle = ({ kind, effects }: TraceEvent): boolean =>
+    kind === 'start' && effects.every((effect) => effect.do !== 'send' && effect.do !== 'timer');
+  const [first] = starts;
+  if (first === undefined || !starts.every(isIdle)) return undefined;
+  const nodes = [...new Set(starts.map(({ node }) => node))];
+  const [their, they] = nodes.length === 1 ? ['its', 'it'] : ['their', 'they'];
+  return {
+    at: first,
+    events: [],
+    conclusion: `${listed(nodes)} did nothing after ${their} start: ${they} sent no message and set no timer`,
+    advice: 'Let onStart set a timer or send a message. Otherwise no other handler is ever called.',
+    hasNotBegun: true,
+  };
 }
 
 /** Explains why a node that always needs a timer has none. Undefined if it has one. */

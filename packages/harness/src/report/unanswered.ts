@@ -68,6 +68,7 @@ function untouched(asked: Asked, trace: Trace): Stall | undefined {
     at: asked,
     events: [],
     conclusion: `${asked.node} did nothing with ${asked.id}: it changed no field, sent no message and set no timer`,
+    hasNotBegun: true,
   };
 }
 

@@ -1,0 +1,78 @@
+import { NO_LAB, type Subject } from '../subject/subject.ts';
+import type { LabFailure } from '../testing/lab-failure.ts';
+import type { LabTest } from '../testing/lab-test.ts';
+import type { TestKind } from '../testing/test-description.ts';
+import { testCommand } from './commands.ts';
+import type { Story } from './narrative.ts';
+
+/** The most specific advice for a failure: that of the violation, of a `guide` function, of the events, or of the test. */
+export function adviceFor(
+  failure: LabFailure,
+  { guide, kind }: Pick<LabTest, 'guide' | 'kind'>,
+  subject: Subject,
+  story: Story,
+): string | undefined {
+  const { violation } = failure;
+  if (violation.advice !== undefined) return violation.advice;
+  if (typeof guide === 'function') return adviceByKind(failure, kind, subject);
+  if (violation.kind === 'stalled') return stallAdvice(story, guide);
+  return story.advice ?? adviceByKind(failure, kind, subject);
+}
+
+/** A test's guide is about its subject. A run may stall for any other reason, even before the test gets to its subject. */
+function stallAdvice({ advice, hasNotBegun }: Story, guide?: string): string | undefined {
+  if (guide === undefined) return advice;
+  const general = `General advice for this test: ${guide}`;
+  if (hasNotBegun !== true) return advice ?? general;
+  // Only the guide can say what the missing code has to do.
+  return advice === undefined ? guide : `${advice} ${general}`;
+}
+
+/** With this many cases, chance no longer explains an unmet need. */
+const ENOUGH_CASES = 800;
+
+function unmetAdvice(subject: Subject, { id }: Pick<LabTest, 'id'>, runs: number): string {
+  const notYet = 'code does not yet get as far as this test needs';
+  if (runs >= ENOUGH_CASES) return `The ${notYet}`;
+  const more =
+    subject.lab === NO_LAB
+      ? `${ENOUGH_CASES} runs`
+      : testCommand(id, subject, `--runs ${ENOUGH_CASES}`);
+  return `Draw more cases: ${more}. If that does not help, the ${notYet}`;
+}
+
+const RUNAWAY_ADVICE = {
+  events:
+    'Look for a node that replies to every reply, or sets a timer that fires at once, again and again. If the code is right and needs more events, raise --max-events',
+  'virtual time':
+    'Look for the event that the test waits for, and for the node that should cause it',
+  'wall time':
+    'Look for handlers that get slower during the run, such as a search through a list that only grows',
+} as const;
+
+function adviceByKind(
+  { violation, test }: LabFailure,
+  kind: TestKind,
+  subject: Subject,
+): string | undefined {
+  const guide = typeof test.guide === 'function' ? test.guide(violation) : test.guide;
+  switch (violation.kind) {
+    case 'code':
+      return violation.cure;
+    case 'runaway':
+      return RUNAWAY_ADVICE[violation.limit];
+    case 'vacuous':
+      return [unmetAdvice(subject, test, violation.runs), guide ?? []].flat().join('. ');
+    case 'nondeterminism':
+      return subject.options === undefined
+        ? 'Look for state outside the simulation: Math.random, Date, or a variable outside the class. Use this.random and this.now() instead'
+        : 'Look for state outside the simulation: random numbers, the time, the order of a hash map, or a variable outside the node. Take random numbers and the time from the node instead';
+    case 'test-error':
+      return 'Compare your messages, responses and outputs with the types of the contract: a field may be missing or misspelled. If they fit, the mistake is in the test: please report it';
+    case 'invariant':
+      // An example checks rules that it is not about. Only a function can have advice for each of them.
+      return kind === 'example' && typeof test.guide !== 'function' ? undefined : guide;
+    default:
+      return guide;
+  }
+}

@@ -1,0 +1,39 @@
+// The commands that a failure report prints.
+
+import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
+
+/** How a test was run. */
+export interface HowRun {
+  readonly seed: number;
+  readonly faultSet?: FaultSetName;
+  readonly maxEvents?: number;
+  readonly states?: number;
+  /** The command of the program that runs the tests, if it is not `netsplit test`. */
+  readonly program?: string;
+}
+
+/** The command that runs a test of a lab with more options. */
+export function testCommand(id: string, subject: Subject, options: string): string {
+  return `npx netsplit test ${subject.lab} ${id} ${options}${optionsOf(subject)}`;
+}
+
+/** The command that draws the same cases again. */
+export function againCommand(id: string, subject: Subject, how: HowRun): string | undefined {
+  const { seed, faultSet, maxEvents, states, program } = how;
+  const set = faultSet === undefined ? '' : ` --faults ${faultSet}`;
+  const most = maxEvents === undefined ? '' : ` --max-events ${maxEvents}`;
+  const limit = states === undefined ? '' : ` --states ${states}`;
+  const options = `--seed ${seed}${set}${most}${limit}`;
+  if (program !== undefined) return `${program} --test ${id} ${options}`;
+  return subject.lab === NO_LAB ? undefined : testCommand(id, subject, options);
+}
+
+/** The command that replays a trace. */
+export function replayCommand(trace: string, subject: Subject, how: HowRun): string | undefined {
+  if (how.program !== undefined) return `${how.program} --replay ${trace}`;
+  // `netsplit replay` loads a lab's code. It does not know how a program makes its subject.
+  return subject.lab === NO_LAB ? undefined : `npx netsplit replay ${trace}${optionsOf(subject)}`;
+}
+
+const optionsOf = ({ options }: Subject): string => (options === undefined ? '' : ` ${options}`);
