@@ -115,9 +115,27 @@ describe('a report says what the test really did', () => {
     expect(text).toMatch(/· at \d+ ms s1, s2 and s3 are asked propose/);
   });
 
+  it('with the requests that a property adds to its case', async () => {
+    const text = (await resultOf('raft', 'a-snapshot-is-of-the-present-term', 'F.10'))?.failure
+      ?.text;
+    expect(text).toMatch(/the test also asked:\n +· take-snapshot: s\d at \d+ ms, /);
+  });
+
   it('with the set-up of a long script', async () => {
     const text = (await resultOf('raft', 'keeps-members-that-gave-way', 'E2.17'))?.failure?.text;
     expect(text).toMatch(/· at [\d.]+ ms s\d is asked add-server/);
     expect(text).toMatch(/is asked 8 times, from .*"lost 0".* to .*"lost 7"/);
   });
+});
+
+it('a late copy is told with the loss of what should have stopped it, and with no other copy', async () => {
+  const result = await resultOf('sharded-store', 'a-configuration-clears-the-answers', 'C25');
+  expect(result?.failure?.conclusion).toMatch(/s1 had removed shards\[1\]\.answered\[c1\]$/);
+  expect(result?.failure?.text).not.toContain('a copy stays');
+});
+
+it('a request is called a request where nodes have the same names', async () => {
+  const text = (await resultOf('paxos', 'members-not-saved', 'D17'))?.failure?.text;
+  expect(text).toMatch(/ as request r\d+/);
+  expect(text).toMatch(/· request r\d+ \(get/);
 });

@@ -10,6 +10,14 @@ describe('operations', () => {
     ]);
   });
 
+  it('leave out a request that only steers the test', () => {
+    const lines = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'request', id: 'r1', request: 'dice' })
+      .event({ node: 'n1', kind: 'request', id: 'r2', request: 'go' })
+      .add({ violation: { n: 2, rule: 'a rule', message: 'broken', steering: ['r1'] } });
+    expect(operationsOf(modelOf(lines.text).trace)).toMatchObject([{ id: 'r2' }]);
+  });
+
   it('of a client go on when it asks again, and are lost when it waits no longer', () => {
     const lines = new TraceLines(['n1'])
       .event({ node: 'n1', kind: 'request', id: 'r1', client: 'c1', operation: 'o1', request: 1 })

@@ -1,5 +1,6 @@
 import type { Fault, FaultOf } from '../fault/fault.ts';
 import { cutWords } from './cut-words.ts';
+import { conditionWords } from './link-words.ts';
 import { enumerate } from './wording.ts';
 
 const LIES = {
@@ -63,7 +64,7 @@ function beginning(fault: Fault): string {
     case 'cut':
       return `the network is cut ${cutWords(fault)}`;
     case 'link':
-      return `the link from ${fault.from} to ${fault.to} changed`;
+      return `the link from ${fault.from} to ${fault.to} now ${conditionWords(fault)}`;
     case 'hold':
       return `messages ${held(fault)} are held back`;
     case 'rule':

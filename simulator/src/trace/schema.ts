@@ -221,6 +221,8 @@ export const violationSchema = z.object({
   conclusion: z.string().optional(),
   /** The advice of the failure report. */
   advice: z.string().optional(),
+  /** The requests that the test used only as random numbers, to steer its scene. */
+  steering: z.array(z.string()).optional(),
 });
 export const violationLineSchema = z.object({ violation: violationSchema });
 

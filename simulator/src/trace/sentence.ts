@@ -1,6 +1,9 @@
 import { changeSentence, changesOf, type StateChange } from './changes.ts';
+import { leavesCopy } from './copies.ts';
 import { diskWords } from './disk-words.ts';
 import { faultSentence } from './fault-sentence.ts';
+import { requestWords } from './request-words.ts';
+import { onlySteers } from './steering.ts';
 import type { Trace, TraceEffect, TraceEvent } from './trace.ts';
 import { brief, enumerate, nameOf } from './wording.ts';
 
@@ -52,13 +55,14 @@ export function headline(event: TraceEvent, trace: Trace): string {
     case 'start':
       return event.incarnation === 0 ? `${node} started` : `${node} restarted`;
     case 'message':
-      return `${node} got ${brief(event.message)} from ${event.from}${lieBehind(event, trace)}${event.again === true ? ', and a copy stays under way' : ''}`;
+      return `${node} got ${brief(event.message)} from ${event.from}${lieBehind(event, trace)}${leavesCopy(event, trace) ? ', and a copy stays under way' : ''}`;
     case 'timer':
       return `${node}'s timer ${event.timer} fired`;
     case 'request':
-      return `${node} was asked ${brief(event.request)} as ${event.id}${event.client === undefined ? '' : ` by ${event.client}`}`;
+      if (onlySteers(event.id, trace)) return `${node} got a request that only steers the test`;
+      return `${node} was asked ${brief(event.request)} as ${requestWords(event.id, trace.header.nodes)}${event.client === undefined ? '' : ` by ${event.client}`}`;
     case 'timeout':
-      return `${event.client} timed out waiting for an answer to ${event.request}`;
+      return `${event.client} timed out waiting for an answer to ${requestWords(event.request, trace.header.nodes)}`;
     case 'sync':
       return `${node}'s disk finished writing`;
     case 'drop':
@@ -92,7 +96,9 @@ function actsOf(event: TraceEvent, trace: Trace): string[] {
         acts.push(`output ${effect.kind} ${brief(effect.data, 1)}`);
         break;
       case 'respond':
-        acts.push(`answered ${effect.id}: ${brief(effect.response, 1)}`);
+        acts.push(
+          `answered ${requestWords(effect.id, trace.header.nodes)}: ${brief(effect.response, 1)}`,
+        );
         break;
       case 'note':
         acts.push(`noted ${JSON.stringify(effect.text.slice(0, 60))}`);

@@ -74,6 +74,7 @@ export class TraceWriter {
     readonly isStall?: true;
     readonly conclusion?: string;
     readonly advice?: string;
+    readonly steering?: readonly string[];
   }): void {
     this.line({ violation });
   }

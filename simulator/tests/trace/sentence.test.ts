@@ -58,7 +58,7 @@ describe('a sentence', () => {
     ],
     [
       { kind: 'link', atMs: 1, from: 'n1', to: 'n2', lossProbability: 1 },
-      'the link from n1 to n2 changed',
+      'the link from n1 to n2 now loses 100 % of its messages',
       'the link from n1 to n2 is normal again',
     ],
     [{ kind: 'crash', atMs: 1, node: 'n2' }, 'n2 crashed', 'n2 comes back'],

@@ -1,4 +1,4 @@
-import { brief, type PendingDescription } from '@netsplit/simulator';
+import { brief, type PendingDescription, requestWords } from '@netsplit/simulator';
 import type { Cluster } from './cluster.ts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Operation } from '../contract/operation.ts';
@@ -16,7 +16,7 @@ export function describeWaiting<P extends Protocol>(
     ({ abandoned }) => !(abandoned && hasCause),
   );
   return [
-    ...shortened(open.map((operation) => unanswered(operation, cluster.nowMs))),
+    ...shortened(open.map((operation) => unanswered(operation, cluster))),
     ...cluster.nodes.filter((node) => !cluster.isUp(node)).map((node) => `${node} is down`),
     ...(heldCount === 0 ? [] : [`${counted(heldCount, 'event')} held back by a fault`]),
     stillToCome(pending, heldCount),
@@ -41,9 +41,12 @@ export function waitingLongest<P extends Protocol>(
   return open.find(({ abandoned }) => !abandoned) ?? open[0];
 }
 
-function unanswered<P extends Protocol>(operation: Operation<P>, nowMs: number): string {
+function unanswered<P extends Protocol>(
+  operation: Operation<P>,
+  { nowMs, nodes }: Cluster<P>,
+): string {
   const { id, node, request, invokedAtMs, abandoned } = operation;
-  const since = `${id} (${brief(request)}) at ${node} has no answer after ${round(nowMs - invokedAtMs)} ms`;
+  const since = `${requestWords(id, nodes)} (${brief(request)}) at ${node} has no answer after ${round(nowMs - invokedAtMs)} ms`;
   return abandoned ? `${since}: ${node} was down, or crashed before it answered` : since;
 }
 

@@ -1,4 +1,4 @@
-import type { Fault } from '@netsplit/simulator';
+import type { Fault, RequestId } from '@netsplit/simulator';
 import type { Violation } from '../contract/violation.ts';
 import type { Counterexample, SmallestInput } from '../testing/lab-failure.ts';
 import type { TestDescription } from '../testing/test-description.ts';
@@ -22,6 +22,10 @@ export interface FailureReport {
   readonly script?: readonly string[];
   /** For a property without a script: the requests of its case, one line each, with all nodes that got them. */
   readonly requests?: readonly string[];
+  /** For a property without a script: the requests that the test added to its case, a line for all equal ones. */
+  readonly addedRequests?: readonly string[];
+  /** The requests that the test used only as random numbers, to steer its scene. The report leaves them out. */
+  readonly steering?: readonly RequestId[];
   /** The events that led to the wrong value, and the event that shows it. */
   readonly events: readonly ToldEvent[];
   /** The lines that the code printed with `console` up to the last of these events. */

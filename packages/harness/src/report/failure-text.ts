@@ -69,7 +69,14 @@ function waiting({ violation }: Omit<FailureReport, 'text'>): string[] {
 }
 
 function theCase(report: Omit<FailureReport, 'text'>): string[] {
-  const { counterexample, input = report.walk, script, requests, lost } = report;
+  const {
+    counterexample,
+    input = report.walk,
+    script,
+    requests,
+    addedRequests = [],
+    lost,
+  } = report;
   const notes = lost === undefined ? [] : [indent(lost, 4)];
   if (input !== undefined)
     return [smallest(input), ...input.told.map((line) => indent(line, 4)), ...notes];
@@ -78,6 +85,9 @@ function theCase(report: Omit<FailureReport, 'text'>): string[] {
   const nodes = Object.entries(scene.nodes).map(([node, role]) => `${node} (${role})`);
   const planned = [
     ...listed('requests', drawn.operations.length, requests ?? requestLines(scene.operations)),
+    ...(addedRequests.length === 0
+      ? []
+      : [indent('the test also asked:', 4), ...items(addedRequests)]),
     ...listed('faults', drawn.faults.length, scene.faults.map(plannedFault)),
   ];
   return [
@@ -107,14 +117,15 @@ function whatTheTestDid({ script = [] }: Omit<FailureReport, 'text'>): string[] 
 
 function listed(title: string, before: number, now: readonly string[]): string[] {
   const shrunk = before === now.length ? '' : ` (${before} before shrinking)`;
+  return [indent(`${title}: ${now.length === 0 ? 'none' : now.length}${shrunk}`, 4), ...items(now)];
+}
+
+function items(all: readonly string[]): string[] {
   const lines =
-    now.length <= MOST_OPERATIONS
-      ? now
-      : [...now.slice(0, MOST_OPERATIONS), `… and ${now.length - MOST_OPERATIONS} more`];
-  return [
-    indent(`${title}: ${now.length === 0 ? 'none' : now.length}${shrunk}`, 4),
-    ...lines.map((line) => indent(`· ${line}`, 6)),
-  ];
+    all.length <= MOST_OPERATIONS
+      ? all
+      : [...all.slice(0, MOST_OPERATIONS), `… and ${all.length - MOST_OPERATIONS} more`];
+  return lines.map((line) => indent(`· ${line}`, 6));
 }
 
 function whatLedThere({ events, conclusion }: Omit<FailureReport, 'text'>): string[] {

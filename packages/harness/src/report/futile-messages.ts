@@ -4,6 +4,7 @@ import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
 import { type Asked, type Delivery, isSignOfLife } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
+import { requestIn } from './named.ts';
 import { forgottenBetween } from './provenance.ts';
 import { hasSent, replyOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -163,8 +164,8 @@ export function unheard(asked: Asked, own: readonly TraceEvent[], trace: Trace):
   return {
     at: first,
     events: [asked, ...[trace.eventAt(first.cause[0])].filter((event) => event !== undefined)],
-    conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${asked.id} is still open`,
-    advice: `Follow #${first.n} through onMessage of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${asked.id}, and is that still so after it has sent again?`,
+    conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${requestIn(asked, trace)} is still open`,
+    advice: `Follow #${first.n} through onMessage of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${requestIn(asked, trace)}, and is that still so after it has sent again?`,
   };
 }
 

@@ -1,6 +1,12 @@
-import type { NodeId, Trace } from '@netsplit/simulator';
+import { type NodeId, requestWords, type Trace } from '@netsplit/simulator';
 
-/** The nodes that a sentence names, in its order. */
+/** The nodes that a sentence names, in its order. `request r1` names no node. */
 export function nodesIn(sentence: string, trace: Trace): readonly NodeId[] {
-  return [...new Set(sentence.match(/\w+/g))].filter((word) => trace.has(word));
+  const words = sentence.replaceAll(/\brequest r\d+/g, '').match(/\w+/g);
+  return [...new Set(words)].filter((word) => trace.has(word));
+}
+
+/** A request in a sentence, so that nobody takes it for a node. */
+export function requestIn({ id }: { readonly id: string }, trace: Trace): string {
+  return requestWords(id, trace.header.nodes);
 }

@@ -10,6 +10,7 @@ import {
 import type { Violation } from '../contract/violation.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { conclusionOf } from './conclusion.ts';
+import { lateCopyAt } from './late-copy.ts';
 import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
 import { isBeside, isQuestion } from './question.ts';
@@ -79,29 +80,35 @@ export function storyOf(
     return event?.kind !== 'request' || !steering.has(event.id);
   };
   const end = story.events.at(-1)?.n ?? 0;
-  const added = effectsOf(disturbed, trace).filter(
-    ({ n }) => n < end && !story.events.some((one) => one.n === n),
-  );
+  const steps =
+    disturbed.length > MOST_DISTURBED ? [] : disturbed.flatMap((n) => trace.eventAt(n) ?? []);
+  const copy = steps
+    .flatMap((step) => lateCopyAt(step, trace) ?? [])
+    .find(({ events }) => events.every(({ n }) => n <= end));
+  const added = [...new Set([...effectsOf(steps, trace), ...(copy?.events ?? [])])]
+    .toSorted((one, other) => one.n - other.n)
+    .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
   const events = [...story.events.filter(isTold), ...told(added, trace).events];
-  return { ...story, events: events.toSorted((one, other) => one.n - other.n) };
+  return {
+    ...story,
+    ...(copy && story.conclusion === undefined && { conclusion: copy.conclusion }),
+    events: events.toSorted((one, other) => one.n - other.n),
+  };
 }
 
 /** With more events out of order, their effects would hide the rest of a story. */
 const MOST_DISTURBED = 3;
 
 /** Each event that was out of order, and the first event after it that changed another node. The failure may show much later. */
-function effectsOf(disturbed: readonly number[], trace: Trace): readonly TraceEvent[] {
-  if (disturbed.length > MOST_DISTURBED) return [];
-  const found = disturbed.flatMap((n) => {
-    const step = trace.eventAt(n);
+function effectsOf(steps: readonly TraceEvent[], trace: Trace): readonly TraceEvent[] {
+  return steps.flatMap((step) => {
     const future = causality(trace)
-      .future(n)
+      .future(step.n)
       .map((at) => trace.eventAt(at));
     const isChanged = (event?: TraceEvent): boolean =>
-      event?.node !== step?.node && (event?.state?.length ?? 0) > 0;
+      event?.node !== step.node && (event?.state?.length ?? 0) > 0;
     return [step, future.find(isChanged)].filter((event) => event !== undefined);
   });
-  return [...new Set(found)].toSorted((one, other) => one.n - other.n);
 }
 
 function storyIn(trace: Trace, violation: Violation): Story {

@@ -1,13 +1,12 @@
 import {
   clockWords,
+  conditionWords,
+  delayWords,
   held,
   lieWords,
   ruleWords,
-  type BurstLoss,
-  type Distribution,
   type Fault,
   type FaultOf,
-  type LinkConditions,
   type NetworkConditions,
 } from '@netsplit/simulator';
 
@@ -24,7 +23,7 @@ export function faultWords(fault: Fault): string {
     case 'cut':
       return `nothing gets from ${fault.links.map(([from, to]) => `${from} to ${to}`).join(', nor from ')}${lasting(fault)}`;
     case 'link':
-      return `the link from ${fault.from} to ${fault.to} ${conditions(fault)}${lasting(fault)}`;
+      return `the link from ${fault.from} to ${fault.to} ${conditionWords(fault)}${lasting(fault)}`;
     case 'crash':
       return `${fault.node} crashes${within(fault)}${disk(fault)}${fault.forMs === undefined ? '' : `, and restarts after ${fault.forMs} ms`}`;
     case 'restart':
@@ -36,7 +35,7 @@ export function faultWords(fault: Fault): string {
     case 'pause':
       return `${fault.node} is paused${lasting(fault, 'it resumes')}`;
     case 'slow':
-      return `${fault.node} needs ${delay(fault.busyMs)} for each event${lasting(fault, 'it resumes')}`;
+      return `${fault.node} needs ${delayWords(fault.busyMs)} for each event${lasting(fault, 'it resumes')}`;
     case 'clock':
       return `${fault.node}'s clock ${clockWords(fault)}${isLasting(fault) ? lasting(fault, 'it resumes') : ''}`;
     case 'disk-rot':
@@ -46,7 +45,7 @@ export function faultWords(fault: Fault): string {
     case 'disk-full':
       return `${fault.node}'s disk is full${lasting(fault, 'it resumes')}`;
     case 'disk-slow':
-      return `a sync of ${fault.node}'s disk takes ${delay(fault.syncMs)}${lasting(fault, 'it resumes')}`;
+      return `a sync of ${fault.node}'s disk takes ${delayWords(fault.syncMs)}${lasting(fault, 'it resumes')}`;
     case 'lie':
       return `${lieWords(fault)}${lasting(fault, 'it resumes')}`;
     case 'resume':
@@ -69,54 +68,14 @@ function isLasting({ driftPpm, frozen }: FaultOf<'clock'>): boolean {
   return driftPpm !== undefined || frozen !== undefined;
 }
 
-function conditions(link: LinkConditions): string {
-  const { delayMs, lossProbability, duplicateProbability, burstLoss } = link;
-  const { corruptProbability, bytesPerSecond, maxQueued } = link;
-  const said = [
-    ...(delayMs === undefined ? [] : [`takes ${delay(delayMs)}`]),
-    ...(lossProbability ? [`loses ${percent(lossProbability)} of its messages`] : []),
-    ...(burstLoss === undefined ? [] : [bursts(burstLoss)]),
-    ...(duplicateProbability ? [`doubles ${percent(duplicateProbability)} of its messages`] : []),
-    ...(corruptProbability ? [`changes ${percent(corruptProbability)} of its messages`] : []),
-    ...(bytesPerSecond === undefined ? [] : [`carries ${bytesPerSecond} bytes a second`]),
-    ...(maxQueued === undefined ? [] : [`holds ${maxQueued} messages at a time`]),
-  ];
-  return said.length === 0 ? 'is as before' : said.join(' and ');
-}
-
-function bursts({ beginProbability, endProbability, lossProbability = 1 }: BurstLoss): string {
-  const lost = lossProbability === 1 ? '' : ` of ${percent(lossProbability)}`;
-  return `has bursts of loss${lost} that begin at ${percent(beginProbability)} of its messages and end at ${percent(endProbability)}`;
-}
-
 /** A network as one readable line: `takes 1 to 10 ms and loses 30 % of its messages`. */
 export function networkSentence(network: NetworkConditions): string {
   const { fifo, links = [] } = network;
   const order = fifo === true ? ', keeping their order' : '';
-  const others = links.map((link) => `; from ${link.from} to ${link.to} it ${conditions(link)}`);
-  return `${conditions(network)}${order}${others.join('')}`;
-}
-
-function delay(delayMs: Distribution): string {
-  if (typeof delayMs === 'number') return `${delayMs} ms`;
-  switch (delayMs.kind) {
-    case 'constant':
-      return `${delayMs.ms} ms`;
-    case 'uniform':
-      return delayMs.minMs === delayMs.maxMs
-        ? `${delayMs.minMs} ms`
-        : `${delayMs.minMs} to ${delayMs.maxMs} ms`;
-    case 'exponential':
-      return `${delayMs.meanMs} ms on average`;
-    case 'pareto':
-      return `${delayMs.minMs} ms and, now and then, far longer`;
-    case 'log-normal':
-      return `${delayMs.medianMs} ms and, now and then, far longer`;
-  }
-}
-
-function percent(probability: number): string {
-  return `${Math.round(probability * 100)} %`;
+  const others = links.map(
+    (link) => `; from ${link.from} to ${link.to} it ${conditionWords(link)}`,
+  );
+  return `${conditionWords(network)}${order}${others.join('')}`;
 }
 
 function within({ afterEffects, afterWrite }: Extract<Fault, { kind: 'crash' }>): string {

@@ -11,26 +11,53 @@ import { isQuestion } from './question.ts';
 import type { RecordedFailure } from './record.ts';
 import { scriptOf } from './script.ts';
 
-/** The script of the run, if the case's requests and faults are not the run's. Otherwise the requests, with all nodes that got them. */
+/** The script of the run, if the case only steers it or the test added faults. Otherwise the requests of the case, with all nodes that got them, and those that the test added. */
 export function playedCase(
   scene: SceneCase,
   recorded: RecordedFailure,
   story: Story,
-): Pick<FailureReport, 'script' | 'requests'> {
+): Pick<FailureReport, 'script' | 'requests' | 'addedRequests'> {
   const { trace } = readTrace(recorded.text);
   if (trace === undefined) return {};
   const { until = Infinity } = story;
   const { steering } = recorded;
-  if (steering.size === 0 && !trace.events.some((event) => event.n <= until && isAdded(event))) {
-    return { requests: requestLines(scene.operations, recorded.operations) };
-  }
   // A read that is answered at once changes nothing, and may still be the wrong value.
   const inStory = new Set(story.events.map(({ n }) => n));
   const isTold = (event: TraceEvent): boolean =>
     event.kind === 'request' &&
     !steering.has(event.id) &&
     (!isQuestion(event) || inStory.has(event.n));
-  return { script: scriptOf(trace, until, isTold) };
+  const before = trace.events.filter(({ n }) => n <= until);
+  if (steering.size > 0 || before.some(isAdded)) return { script: scriptOf(trace, until, isTold) };
+  const told = new Set(before.filter(isTold).flatMap((event) => ('id' in event ? [event.id] : [])));
+  const added = addedLines(
+    scene.operations,
+    recorded.operations.filter(({ id }) => told.has(id)),
+  );
+  return {
+    requests: requestLines(scene.operations, recorded.operations),
+    ...(added.length > 0 && { addedRequests: added }),
+  };
+}
+
+/** Of more equal requests, only the last ones are listed. */
+const MOST_EQUAL = 5;
+
+/** A line for all equal requests that are not in the case: `take-snapshot: s1 at 350 ms, s2 at 390 ms`. */
+function addedLines(planned: readonly PlannedOperation[], made: readonly Operation[]): string[] {
+  const inCase = new Set(planned.map(({ atMs, request }) => `${atMs} ${brief(request)}`));
+  const places = new Map<string, string[]>();
+  const inOrder = made.toSorted((one, other) => one.invokedAtMs - other.invokedAtMs);
+  for (const { node, request, invokedAtMs } of inOrder) {
+    const words = brief(request);
+    if (inCase.has(`${invokedAtMs} ${words}`)) continue;
+    const place = `${node} at ${Math.round(invokedAtMs * 10) / 10} ms`;
+    places.set(words, [...(places.get(words) ?? []), place]);
+  }
+  return [...places].map(([words, all]) => {
+    const count = all.length > MOST_EQUAL ? `${all.length} times, last ` : '';
+    return `${words}: ${count}${all.slice(-MOST_EQUAL).join(', ')}`;
+  });
 }
 
 /** A line for each request of a case: `at 5 ms s1 and s2 are asked read`. `made` are all requests of the run. */

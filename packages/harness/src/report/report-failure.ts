@@ -39,7 +39,8 @@ export async function reportFailure(
 ): Promise<FailureReport> {
   const { counterexample, input, walk } = failure;
   const recorded = await recordFailure(test, subject, failure, options);
-  const violation = withoutRequests(failure.violation, recorded?.steering ?? new Set());
+  const steering = [...(recorded?.steering ?? [])];
+  const violation = withoutRequests(failure.violation, new Set(steering));
   const story =
     recorded === undefined
       ? NO_STORY
@@ -57,6 +58,7 @@ export async function reportFailure(
     ...(counterexample === undefined
       ? { script: story.script }
       : recorded && playedCase(counterexample.scene, recorded, story)),
+    ...(steering.length > 0 && { steering }),
     events,
     printed,
     ...(conclusion === undefined ? {} : { conclusion }),
@@ -64,7 +66,12 @@ export async function reportFailure(
     advice: adviceFor(failure, test, subject, story),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
-  const findings = { n: story.at, conclusion: worded.conclusion, advice: worded.advice };
+  const findings = {
+    n: story.at,
+    conclusion: worded.conclusion,
+    advice: worded.advice,
+    steering: worded.steering && [...worded.steering],
+  };
   const trace = recorded && withFindings(recorded.text, findings);
   if (trace !== undefined) options.onTrace?.(trace);
   const whole = {

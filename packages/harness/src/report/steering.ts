@@ -33,7 +33,7 @@ export function withoutRequests(violation: Violation, ids: ReadonlySet<RequestId
   const others = unanswered.filter((id) => !ids.has(id));
   // The list of requests may be cut short, and its count includes those that are left out here.
   const isKept = (line: string): boolean =>
-    !ids.has(line.split(' ', 1)[0] ?? '') && !line.startsWith('… and ');
+    !ids.has(/^(?:request )?(\S+) \(/.exec(line)?.[1] ?? '') && !line.startsWith('… and ');
   const longest = waitsFor !== undefined && ids.has(waitsFor) ? others[0] : waitsFor;
   return {
     ...rest,

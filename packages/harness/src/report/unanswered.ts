@@ -4,6 +4,7 @@ import { didNothing } from './did-nothing.ts';
 import { ignored, toTheDead, unheard } from './futile-messages.ts';
 import type { Asked } from './heartbeats.ts';
 import { type Loss, lossOf } from './loss.ts';
+import { requestIn } from './named.ts';
 import type { NodeTimers } from './open-timers.ts';
 import { hasSent } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -33,7 +34,7 @@ export function whyUnanswered(
     return {
       at: restart,
       events: [asked],
-      conclusion: `${node} restarted at #${restart.n} while ${asked.id} was open. It has sent nothing since, and has no timer`,
+      conclusion: `${node} restarted at #${restart.n} while ${requestIn(asked, trace)} was open. It has sent nothing since, and has no timer`,
       advice: `A crash takes the fields, the timers and all writes that are not synced. Let ${node} write and sync its open work before it sends anything for it, and take that work up again in onStart.`,
     };
   }
@@ -41,7 +42,7 @@ export function whyUnanswered(
   const lost = lastingLossOf(asked, trace) ?? lastingLossOf(lastSending, trace);
   if (hasNoTimer && lost !== undefined) {
     const { to, message } = lost;
-    const { end, said, advice } = retryTimerOf(asked, own);
+    const { end, said, advice } = retryTimerOf(asked, own, trace);
     return {
       at: end ?? lost.event,
       events: [asked, lost.event],
@@ -67,7 +68,7 @@ function untouched(asked: Asked, trace: Trace): Stall | undefined {
   return {
     at: asked,
     events: [],
-    conclusion: `${asked.node} did nothing with ${asked.id}: it changed no field, sent no message and set no timer`,
+    conclusion: `${asked.node} did nothing with ${requestIn(asked, trace)}: it changed no field, sent no message and set no timer`,
     hasNotBegun: true,
   };
 }
@@ -81,6 +82,7 @@ function placeOf({ event }: Loss): string {
 function retryTimerOf(
   asked: Asked,
   own: readonly TraceEvent[],
+  trace: Trace,
 ): { readonly end?: TraceEvent; readonly said: string; readonly advice: string } {
   const { node } = asked;
   const names = timersSetIn(asked);
@@ -103,7 +105,8 @@ function retryTimerOf(
     };
   }
   const other = end.effects.find((effect) => effect.do === 'respond' && effect.id !== asked.id);
-  const when = other?.do === 'respond' ? `, when it had the answer to ${other.id}` : '';
+  const when =
+    other?.do === 'respond' ? `, when it had the answer to ${requestIn(other, trace)}` : '';
   return {
     end,
     said: `cancelled the timer for it at #${end.n}${when}`,
@@ -152,7 +155,7 @@ function withoutOwnTimer(
     return {
       at: other,
       events: [asked, lost.event],
-      conclusion: `${node} sent ${id} only once: at #${other.n}, it set its timer ${name} anew for ${other.id}`,
+      conclusion: `${node} sent ${requestIn(asked, trace)} only once: at #${other.n}, it set its timer ${name} anew for ${requestIn(other, trace)}`,
       advice:
         'A timer replaces the one of the same name. Give each request a name of its own, or send all open requests again when the timer fires.',
     };
@@ -172,10 +175,10 @@ function lostReply(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stal
   );
   const lost = last && lossOf(last, trace);
   if (last === undefined || lost?.to !== node) return undefined;
-  const { end, said, advice } = retryTimerOf(asked, own);
+  const { end, said, advice } = retryTimerOf(asked, own, trace);
   const so = said
     .replace('send it again', 'make it ask again')
-    .replace('for it', `for ${asked.id}`);
+    .replace('for it', `for ${requestIn(asked, trace)}`);
   return {
     at: end ?? lost.event,
     events: [asked, last, lost.event],
@@ -213,18 +216,18 @@ function patient(
 function lastWord(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall | undefined {
   const last = own.at(-1);
   if (last?.kind !== 'message') return undefined;
-  const { end, said, advice } = retryTimerOf(asked, own);
+  const { end, said, advice } = retryTimerOf(asked, own, trace);
   const endsOther = end?.effects.some(
     (effect) => effect.do === 'respond' && effect.id !== asked.id,
   );
   if (end !== undefined && end.kind !== 'timer' && endsOther === true) {
-    const conclusion = `${asked.node} ${said.replace('for it', `for ${asked.id}`)}`;
+    const conclusion = `${asked.node} ${said.replace('for it', `for ${requestIn(asked, trace)}`)}`;
     return { at: end, events: [asked], conclusion, advice };
   }
   return {
     at: last,
     events: [asked, ...[trace.eventAt(last.cause[0])].filter((event) => event !== undefined)],
-    conclusion: `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n}); it has no timer, and ${asked.id} is still open`,
+    conclusion: `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n}); it has no timer, and ${requestIn(asked, trace)} is still open`,
     advice: `What did ${asked.node} still wait for at #${last.n}? Either it had all it needed to go on, or somebody has not told it something.`,
   };
 }

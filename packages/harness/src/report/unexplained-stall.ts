@@ -1,5 +1,6 @@
 import { causality, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
+import { requestIn } from './named.ts';
 import { isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -27,7 +28,7 @@ export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall 
     .toReversed();
   const events = [...(last === undefined ? [] : [last]), ...progress, ...earlier];
   if (asked !== undefined) {
-    const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${asked.id} (#${asked.n})`;
+    const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${requestIn(asked, trace)} (#${asked.n})`;
     return { at: asked, events, conclusion };
   }
   const at = own.findLast(isNews) ?? own[0];

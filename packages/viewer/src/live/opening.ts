@@ -30,6 +30,7 @@ export interface Opened {
     readonly reading?: LabTest['reading'];
     readonly conclusion?: string;
     readonly advice?: string;
+    readonly steering?: readonly string[];
   };
 }
 
@@ -80,11 +81,12 @@ export async function testOutline(
   // Since the trace was recorded, the code may have changed, and may now fail in another cluster of the test.
   if (failure === undefined || failure.cluster !== (cluster ?? 0)) return opened;
   const report = await reportFailure(test, subject, failure, { seed, case: scene });
-  const { conclusion, advice } = report;
+  const { conclusion, advice, steering } = report;
   const { violation } = marked(report.violation, report.rule ?? rule);
   const findings = {
     conclusion,
     advice,
+    steering,
     ...(test.reading.work !== '' && { reading: test.reading }),
   };
   return { ...opened, ...(violation && { violation: { ...violation, ...findings } }) };

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@netsplit/simulator/trace';
+import { onlySteers, type Trace, type TraceEvent } from '@netsplit/simulator/trace';
 import { fewWords } from './few-words.ts';
 import { outputWords } from './row-words.ts';
 import { shorten } from './shorten.ts';
@@ -15,7 +15,8 @@ export interface EventLabel {
 const LONGEST = 30;
 
 /** The labels at an event's mark, the most important first. */
-export function eventLabels(event: TraceEvent): readonly EventLabel[] {
+export function eventLabels(event: TraceEvent, trace: Trace): readonly EventLabel[] {
+  if (event.kind === 'request' && onlySteers(event.id, trace)) return [];
   const labels: EventLabel[] = [];
   for (const effect of event.effects) {
     if (effect.do === 'output') labels.push(pill('output', outputWords(effect), 'above'));

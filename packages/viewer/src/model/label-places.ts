@@ -48,7 +48,9 @@ export function placeLabels(scene: Scene, measure: Measure): LabelPlaces {
     for (let at = scene.first; at < scene.end; at++) {
       const event = scene.model.eventAt(at);
       if (event === undefined) continue;
-      const placed = eventLabels(event).flatMap((label) => place(scene, room, measure, at, label));
+      const placed = eventLabels(event, scene.model.trace).flatMap((label) =>
+        place(scene, room, measure, at, label),
+      );
       if (placed.length > 0) events.set(at, placed);
     }
   }

@@ -1,4 +1,4 @@
-import type { Trace } from '@netsplit/simulator/trace';
+import { onlySteers, type Trace } from '@netsplit/simulator/trace';
 import { NONE } from './columns.ts';
 import { fewWords } from './few-words.ts';
 
@@ -34,6 +34,7 @@ export function operationsOf(trace: Trace): readonly Operation[] {
   trace.events.forEach((event, at) => {
     if (event.kind === 'request' || (event.kind === 'drop' && event.request !== undefined)) {
       const id = event.kind === 'request' ? event.id : (event.request ?? '');
+      if (onlySteers(id, trace)) return;
       // A retry continues the same operation.
       const name = event.operation ?? id;
       const begun = open.get(name);

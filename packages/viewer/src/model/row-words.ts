@@ -1,4 +1,11 @@
-import { brief, headline, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator/trace';
+import {
+  brief,
+  headline,
+  nameOf,
+  onlySteers,
+  type Trace,
+  type TraceEvent,
+} from '@netsplit/simulator/trace';
 import { fewWords, isCommand } from './few-words.ts';
 import { mayBeRole, roleOf } from './picture/role.ts';
 import { shorten } from './shorten.ts';
@@ -103,7 +110,10 @@ function leavesOf(value: unknown): string[] {
 
 function plainWords(event: TraceEvent, trace: Trace): string {
   if (event.words !== undefined) return event.words;
-  if (event.kind === 'request') return `${event.node} was asked ${fewWords(event.request)}`;
+  if (event.kind === 'request') {
+    if (onlySteers(event.id, trace)) return 'only steers the test';
+    return `${event.node} was asked ${fewWords(event.request)}`;
+  }
   if (event.kind === 'timer') return `${event.node} timer ${event.timer}`;
   if (event.kind === 'message') return `${event.from} → ${event.node} ${nameOf(event.message)}`;
   if (event.kind === 'drop' && event.from !== undefined && event.from !== '') {
