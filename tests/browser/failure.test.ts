@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { serveViewer, type Viewer, wholePage } from '@netsplit/viewer';
 import { openWindow, type Window } from './chromium.ts';
 import { look, PATIENT } from './look.ts';
@@ -80,5 +80,19 @@ test('a reading has its title, on a served page and in a file', async () => {
     expect(await page.locator('.violated small').innerText()).toBe(`${title}, 3.1`);
     expect(troubles).toEqual([]);
     await page.close();
+  }
+});
+
+test('the tour covers no part of the run', async () => {
+  const first = await openWindow({ isFirstVisit: true });
+  onTestFinished(() => first.close());
+  const page = await first.context.newPage();
+  await page.goto(viewer.url);
+  await page.locator('.violated').waitFor();
+  for (const button of ['Next', 'Next', 'Next', 'Begin']) {
+    const tour = await page.locator('.coach').boundingBox();
+    const run = await page.locator('.workbench').boundingBox();
+    expect(tour && tour.y + tour.height).toBeLessThanOrEqual(run?.y ?? 0);
+    await page.getByRole('button', { name: button, exact: true }).click();
   }
 });

@@ -23,7 +23,7 @@ function stepsFor(isLive: boolean): readonly CoachStep[] {
     {
       place: 'states',
       title: 'Old and new, side by side',
-      text: 'This is every node after the event. What the event changed is marked: what it was, and what it is.',
+      text: 'The outlined column has every node after the event. What the event changed is marked: what it was, and what it is.',
     },
     {
       place: 'violation',
@@ -62,12 +62,12 @@ function endCoach(): void {
   }
 }
 
-/** Four cards for the first visit. */
+/** The tour of the first visit. It has a row of its own, so that it covers nothing that it explains. */
 export function Coach({ session }: { readonly session: Session }) {
   const { value: at } = coachStep;
   const steps = stepsFor(session.live.value !== undefined);
   const step = at === undefined ? undefined : steps[at];
-  if (at === undefined || step === undefined || session.dialog.value !== undefined) return null;
+  if (at === undefined || step === undefined) return null;
   const isLast = at === steps.length - 1;
   return (
     <section class={`coach at-${step.place}`} aria-label="A short tour">

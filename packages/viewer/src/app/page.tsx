@@ -33,6 +33,7 @@ export function Page({ session }: { readonly session: Session }) {
   return (
     <>
       <Header session={session} />
+      <Coach session={session} />
       <Problems session={session} />
       <StoryBar session={session} />
       {live !== undefined && <LiveNote live={live} />}
@@ -45,7 +46,6 @@ export function Page({ session }: { readonly session: Session }) {
       <GoTo session={session} />
       <ExportDialog session={session} />
       <DropHint session={session} />
-      <Coach session={session} />
     </>
   );
 }
