@@ -10,11 +10,25 @@ test('the commands that test and verify print name the lab by its path', async (
   const lab = new LoneLab();
   const failed = await typed(above(lab), 'test', 'echo lab', 'A1');
   expect(failed.stdout).toContain('npx netsplit hint "echo lab" A1');
+  expect(failed.stdout).toMatch(/npx netsplit replay .* --lab "echo lab"/);
+  const { trouble } = await typed(above(lab), 'hunt', 'echo lab');
+  expect(trouble?.hint).toContain('npx netsplit verify "echo lab" --record');
   lab.solve();
   const passed = await typed(above(lab), 'test', 'echo lab', 'A1');
   expect(passed.stdout).toContain('npx netsplit test "echo lab" B');
   const verified = await typed(above(lab), 'verify', 'echo lab', '--jobs', '1');
   expect(verified.stdout).toContain('npx netsplit verify "echo lab" --record');
+});
+
+test('verify shows an error in a test with the frames of the lab, and advises its author', async () => {
+  const lab = new LoneLab();
+  const throwing = lab.read('tests/index.ts').replace(/run: async .*\{/, "$& JSON.parse('{');");
+  lab.write('tests/index.ts', throwing);
+  const { stdout } = await lab.netsplit(['verify', '.', '--jobs', '1', '--runs', '10']);
+  const frames = stdout.match(/^ +at .*:\d+\)?$/gm) ?? [];
+  expect(frames).not.toEqual([]);
+  for (const frame of frames) expect(frame).toMatch(/tests.index\.ts:/);
+  expect(stdout).toContain('Mend the test at the first line of the stack');
 });
 
 test('new lab quotes the path in the next commands', async () => {

@@ -64,16 +64,16 @@ async function hunt(
   if (hunts.length === 0 && desk.handout !== undefined) {
     throw new InputError(
       `${lab.name} has no bug hunts here: they are made from its reference, and a handout has none.`,
-      `Break your own code instead: npx netsplit view ${lab.name}, then crash and cut by hand.`,
+      `Break your own code instead: npx netsplit view ${desk.wordFor(lab)}, then crash and cut by hand.`,
     );
   }
   if (hunts.length === 0) {
     throw new InputError(
       `${lab.name} has no bug hunts.`,
-      `They come from its mutants: npx netsplit verify ${lab.name} --record finds out which.`,
+      `They come from its mutants: npx netsplit verify ${desk.wordFor(lab)} --record finds out which.`,
     );
   }
-  const chosen = wanted === undefined ? undefined : huntNamed(wanted, hunts, lab);
+  const chosen = wanted === undefined ? undefined : huntNamed(wanted, hunts, lab, context);
   if (chosen === undefined) return list(lab, hunts, context);
   if (options.watch !== true) return runPlan(lab, chosen, tests, context, options);
   if (terminal.json) {
@@ -93,7 +93,7 @@ async function hunt(
   });
 }
 
-function huntNamed(word: string, hunts: readonly Hunt[], lab: Lab): Hunt {
+function huntNamed(word: string, hunts: readonly Hunt[], lab: Lab, { desk }: Context): Hunt {
   const name = word.toLowerCase().replaceAll(' ', '-');
   const found = hunts.find((one) => String(one.number) === word || one.name === name);
   if (found !== undefined) return found;
@@ -103,7 +103,7 @@ function huntNamed(word: string, hunts: readonly Hunt[], lab: Lab): Hunt {
   );
   throw new UsageError(
     `${lab.name} has no hunt "${word}".${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-    `It has ${hunts.length}, numbered from 1: npx netsplit hunt ${lab.name}`,
+    `It has ${hunts.length}, numbered from 1: npx netsplit hunt ${desk.wordFor(lab)}`,
   );
 }
 
@@ -133,7 +133,7 @@ async function runPlan(
   const { terminal, desk } = context;
   const file = planFile(lab, chosen);
   const before = catchesOf(lab, context).get(chosen.name);
-  if (await ensurePlan(lab, chosen, tests)) {
+  if (await ensurePlan(lab, chosen, tests, desk.wordFor(lab))) {
     sayTarget(lab, chosen, context);
     terminal.say();
     terminal.say(`Made ${desk.shown(file)}: write the run there, then type this again.`);

@@ -1,3 +1,4 @@
+import type { Lab } from '@netsplit/course';
 import type { Desk } from '../workspace/desk.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 
@@ -11,13 +12,25 @@ export interface KeptTrace {
   readonly traceProblem?: string;
 }
 
-export async function keepTrace(path: string, text: string, desk: Desk): Promise<KeptTrace> {
+/** @param lab the lab that the run comes from, if any */
+export async function keepTrace(
+  path: string,
+  text: string,
+  desk: Desk,
+  lab?: Lab,
+): Promise<KeptTrace> {
   const { saveTrace } = await import('@netsplit/harness');
   const traceProblem = saveTrace(path, text);
   if (traceProblem !== undefined) return { traceProblem };
   const traceFile = desk.shown(path);
   const typed = desk.pathWord(path);
-  return { traceFile, view: `npx netsplit view ${typed}`, replay: `npx netsplit replay ${typed}` };
+  const word = lab && desk.wordFor(lab);
+  const option = word === lab?.name ? '' : ` --lab ${word}`;
+  return {
+    traceFile,
+    view: `npx netsplit view ${typed}`,
+    replay: `npx netsplit replay ${typed}${option}`,
+  };
 }
 
 export function sayTraces(traces: ReadonlyMap<string, KeptTrace>, terminal: Terminal): void {

@@ -2,7 +2,7 @@ import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { TestKind } from '../testing/test-description.ts';
-import { testCommand } from './commands.ts';
+import { type HowRun, testCommand } from './commands.ts';
 import type { Story } from './narrative.ts';
 
 /** The most specific advice for a failure: that of the violation, of a `guide` function, of the events, or of the test. */
@@ -11,12 +11,13 @@ export function adviceFor(
   { guide, kind }: Pick<LabTest, 'guide' | 'kind'>,
   subject: Subject,
   story: Story,
+  how: HowRun,
 ): string | undefined {
   const { violation } = failure;
   if (violation.advice !== undefined) return violation.advice;
-  if (typeof guide === 'function') return adviceByKind(failure, kind, subject);
+  if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
-  return story.advice ?? adviceByKind(failure, kind, subject);
+  return story.advice ?? adviceByKind(failure, kind, subject, how);
 }
 
 /** A test's guide is about its subject. A run may stall for any other reason, even before the test gets to its subject. */
@@ -31,13 +32,18 @@ function stallAdvice({ advice, hasNotBegun }: Story, guide?: string): string | u
 /** With this many cases, chance no longer explains an unmet need. */
 const ENOUGH_CASES = 800;
 
-function unmetAdvice(subject: Subject, { id }: Pick<LabTest, 'id'>, runs: number): string {
+function unmetAdvice(
+  subject: Subject,
+  { id }: Pick<LabTest, 'id'>,
+  runs: number,
+  how: HowRun,
+): string {
   const notYet = 'code does not yet get as far as this test needs';
   if (runs >= ENOUGH_CASES) return `The ${notYet}`;
   const more =
     subject.lab === NO_LAB
       ? `${ENOUGH_CASES} runs`
-      : testCommand(id, subject, `--runs ${ENOUGH_CASES}`);
+      : testCommand(id, subject, `--runs ${ENOUGH_CASES}`, how);
   return `Draw more cases: ${more}. If that does not help, the ${notYet}`;
 }
 
@@ -50,10 +56,18 @@ const RUNAWAY_ADVICE = {
     'Look for handlers that get slower during the run, such as a search through a list that only grows',
 } as const;
 
+const AUTHOR_ADVICE =
+  'This code is a solution of the lab itself. Mend the test at the first line of the stack, or the solution if it breaks the contract';
+
+function isLabsOwn({ name }: Subject): boolean {
+  return name === 'solution' || name === 'another-solution';
+}
+
 function adviceByKind(
   { violation, test }: LabFailure,
   kind: TestKind,
   subject: Subject,
+  how: HowRun,
 ): string | undefined {
   const guide = typeof test.guide === 'function' ? test.guide(violation) : test.guide;
   switch (violation.kind) {
@@ -62,12 +76,13 @@ function adviceByKind(
     case 'runaway':
       return RUNAWAY_ADVICE[violation.limit];
     case 'vacuous':
-      return [unmetAdvice(subject, test, violation.runs), guide ?? []].flat().join('. ');
+      return [unmetAdvice(subject, test, violation.runs, how), guide ?? []].flat().join('. ');
     case 'nondeterminism':
       return subject.options === undefined
         ? 'Look for state outside the simulation: Math.random, Date, or a variable outside the class. Use this.random and this.now() instead'
         : 'Look for state outside the simulation: random numbers, the time, the order of a hash map, or a variable outside the node. Take random numbers and the time from the node instead';
     case 'test-error':
+      if (isLabsOwn(subject)) return AUTHOR_ADVICE;
       return 'Compare your messages, responses and outputs with the types of the contract: a field may be missing or misspelled. If they fit, the mistake is in the test: please report it';
     case 'invariant':
       // An example checks rules that it is not about. Only a function can have advice for each of them.

@@ -11,11 +11,15 @@ export interface HowRun {
   readonly states?: number;
   /** The command of the program that runs the tests, if it is not `netsplit test`. */
   readonly program?: string;
+  /** The word that names the lab in a failure's commands: its path, if its name does not find it. Default: its name. */
+  readonly labWord?: string;
 }
 
 /** The command that runs a test of a lab with more options. */
-export function testCommand(id: string, subject: Subject, options: string): string {
-  return `npx netsplit test ${subject.lab} ${id} ${options}${optionsOf(subject)}`;
+export function testCommand(id: string, subject: Subject, options: string, how: HowRun): string {
+  // A trace names its code. Without one, the command has to.
+  const code = subject.name === 'solution' ? ' --solution' : optionsOf(subject);
+  return `npx netsplit test ${how.labWord ?? subject.lab} ${id} ${options}${code}`;
 }
 
 /** The command that draws the same cases again. */
@@ -26,14 +30,17 @@ export function againCommand(id: string, subject: Subject, how: HowRun): string 
   const limit = states === undefined ? '' : ` --states ${states}`;
   const options = `--seed ${seed}${set}${most}${limit}`;
   if (program !== undefined) return `${program} --test ${id} ${options}`;
-  return subject.lab === NO_LAB ? undefined : testCommand(id, subject, options);
+  return subject.lab === NO_LAB ? undefined : testCommand(id, subject, options, how);
 }
 
 /** The command that replays a trace. */
 export function replayCommand(trace: string, subject: Subject, how: HowRun): string | undefined {
   if (how.program !== undefined) return `${how.program} --replay ${trace}`;
   // `netsplit replay` loads a lab's code. It does not know how a program makes its subject.
-  return subject.lab === NO_LAB ? undefined : `npx netsplit replay ${trace}${optionsOf(subject)}`;
+  if (subject.lab === NO_LAB) return undefined;
+  const { labWord = subject.lab } = how;
+  const lab = labWord === subject.lab ? '' : ` --lab ${labWord}`;
+  return `npx netsplit replay ${trace}${lab}${optionsOf(subject)}`;
 }
 
 const optionsOf = ({ options }: Subject): string => (options === undefined ? '' : ` ${options}`);

@@ -1,6 +1,7 @@
 import { networkSentence, plannedFault } from './planned-fault.ts';
 import type { FailureReport } from './failure-report.ts';
 import { requestLines } from './played-case.ts';
+import { testStack } from './test-stack.ts';
 import type { Counterexample, SmallestInput } from '../testing/lab-failure.ts';
 import type { Reading } from '../contract/reading.ts';
 
@@ -47,10 +48,10 @@ function said({ violation }: Omit<FailureReport, 'text'>): string[] {
     if (violation.excerpt !== undefined) lines.push('', indent(violation.excerpt, 4));
   }
   if (violation.kind === 'test-error') {
+    const { message, frames } = testStack(violation.stack);
     // Where an act is known, the test's own line is enough.
-    const stack =
-      violation.event === undefined ? violation.stack : violation.stack.split('\n', 2).join('\n');
-    lines.push('', indent(stack, 4));
+    const shown = violation.event === undefined ? frames : frames.slice(0, 1);
+    lines.push('', indent([...message, ...shown].join('\n'), 4));
   }
   return lines;
 }

@@ -26,6 +26,8 @@ export interface ReportOptions {
   readonly cite?: Citation;
   /** The command of the program that runs the tests, if it is not `netsplit test`. */
   readonly program?: string;
+  /** The word that names the lab in a failure's commands: its path, if its name does not find it. Default: its name. */
+  readonly labWord?: string;
   /** Receives the recorded trace, whether it is saved or not. */
   readonly onTrace?: (text: string) => void;
 }
@@ -63,7 +65,7 @@ export async function reportFailure(
     printed,
     ...(conclusion === undefined ? {} : { conclusion }),
     lost: recorded?.repeated === false ? NOT_REPEATED : undefined,
-    advice: adviceFor(failure, test, subject, story),
+    advice: adviceFor(failure, test, subject, story, options),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {

@@ -58,6 +58,8 @@ export interface TestRun {
   readonly traceDir?: string;
   /** The command that runs these tests, if it is not `netsplit test`: failures name it. */
   readonly program?: string;
+  /** The word that names the lab in a failure's commands: its path, if its name does not find it. Default: its name. */
+  readonly labWord?: string;
   /** Formats the reference to a reading in a failure's text. */
   readonly cite?: Citation;
   /** Stops between tests. */
@@ -90,7 +92,7 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
 
 async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
   const { subject, seed: firstSeed = DEFAULT_SEED, runs = DEFAULT_RUNS, repeat = 1 } = run;
-  const { faultSet, traceDir, cite, maxEvents, states, program } = run;
+  const { faultSet, traceDir, cite, maxEvents, states, program, labWord } = run;
   const { id, part, title, kind } = test;
   const began = performance.now();
   const before: RunReport[] = [];
@@ -130,7 +132,7 @@ async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
         thrown instanceof LabFailure
           ? thrown
           : new LabFailure({ test, violation: testError(thrown) });
-      const how = { seed, faultSet, maxEvents, states, traceDir, cite, program };
+      const how = { seed, faultSet, maxEvents, states, traceDir, cite, program, labWord };
       // The runs that shrank the case are no drawn cases.
       const drawn =
         (failure.counterexample ?? failure.input ?? failure.walk)?.run ?? failure.ran.runs;

@@ -89,7 +89,7 @@ export async function keepTraces(
   for (const [at, property] of broken.entries()) {
     const name = `${lab.name}-${test.id}${at === 0 ? '' : `-${at + 1}`}.trace.ndjson`;
     const text = await recordBroken(test, subject, cluster, property);
-    kept.set(property.name, await keepTrace(join(folder, name), text, desk));
+    kept.set(property.name, await keepTrace(join(folder, name), text, desk, lab));
   }
   return kept;
 }

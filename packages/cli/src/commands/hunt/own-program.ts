@@ -38,7 +38,7 @@ export async function tryOwnProgram(
     const file = huntTrace(lab, hunt).replace(/(\.trace)?\.ndjson$/, '-program$&');
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, run.trace);
-    terminal.say(`    npx netsplit view ${desk.shown(file)}`);
+    terminal.say(`    npx netsplit view ${desk.pathWord(file)}`);
   }
   return run;
 }

@@ -21,10 +21,11 @@ export async function ensurePlan(
   lab: Lab,
   hunt: Hunt,
   tests: readonly LabTest[],
+  labWord: string,
 ): Promise<boolean> {
   const file = planFile(lab, hunt);
   if (existsSync(file)) return false;
-  const text = await template(lab, hunt, tests);
+  const text = withCommand(await template(lab, hunt, tests), `${labWord} ${hunt.number}`);
   mkdirSync(dirname(file), { recursive: true });
   const settings = join(huntsOf(lab), 'tsconfig.json');
   if (!existsSync(settings)) writeFileSync(settings, SETTINGS);
@@ -39,7 +40,14 @@ export async function isTemplate(
   tests: readonly LabTest[],
 ): Promise<boolean> {
   const text = readFileSync(planFile(lab, hunt), 'utf8');
-  return text.replaceAll('\r\n', '\n') === (await template(lab, hunt, tests));
+  // The command in the plan depends on the folder in which the hunt began.
+  const own = withCommand(text.replaceAll('\r\n', '\n'), '');
+  return own === withCommand(await template(lab, hunt, tests), '');
+}
+
+/** A plan with other arguments in the command of its heading. */
+function withCommand(plan: string, words: string): string {
+  return plan.replace(/^(\/\/ {3}npx netsplit hunt ).*$/m, (_, command: string) => command + words);
 }
 
 /** For editors only: the command reads plans without it. */

@@ -14,7 +14,7 @@ export function sayHunts(
   lab: Lab,
   hunts: readonly Hunt[],
   bests: ReadonlyMap<string, Catch>,
-  { terminal }: Output,
+  { terminal, desk }: Output,
 ): void {
   const { bold, dim, green } = terminal.colours;
   const caught = hunts.filter(({ name }) => bests.has(name)).length;
@@ -52,7 +52,7 @@ export function sayHunts(
   if (caught === hunts.length) {
     terminal.say(green(bold('All of them are caught.')));
   } else if (next !== undefined) {
-    terminal.say(`Go hunting: npx netsplit hunt ${lab.name} ${next.number}`);
+    terminal.say(`Go hunting: npx netsplit hunt ${desk.wordFor(lab)} ${next.number}`);
   }
 }
 

@@ -54,7 +54,8 @@ export async function* runSession(
   const { seed, repeat, runs, faultSet, maxEvents, states, twice, onEarlyFailure } = session;
   const order = quickestFirst(tests);
   const traceDir = keep ? failuresOf(lab) : undefined;
-  const how = { seed, repeat, runs, faultSet, maxEvents, states, twice, traceDir };
+  const labWord = desk.wordFor(lab);
+  const how = { seed, repeat, runs, faultSet, maxEvents, states, twice, traceDir, labWord };
   const catalogue = desk.catalogue();
   const data: SessionData = {
     labDir: lab.dir,
