@@ -76,10 +76,20 @@ describe('netsplit explore of a lab', () => {
     expect(again.stdout).toContain('It failed again: 3 are under way');
     expect(again.exitCode).toBe(0);
 
+    lab.write(
+      'src/index.ts',
+      works.replace('this.send(from, word);', 'this.send(from, word);'.repeat(4)),
+    );
+    const worse = await typed(lab, 'replay', `${lab.dir}/${trace}`);
+    expect(worse.stdout).toContain(
+      'These steps still violate "at most two words under way": 4 are',
+    );
+
     lab.write('src/index.ts', works);
     const mended = await typed(lab, 'replay', `${lab.dir}/${trace}`);
     expect(mended.stdout).toContain('It goes another way at event #4');
     expect(mended.stdout).not.toContain('failed again');
+    expect(mended.stdout).toContain('These steps no longer violate "at most two words under way"');
     expect(mended.exitCode).toBe(1);
   });
 
@@ -96,6 +106,7 @@ describe('netsplit explore of a lab', () => {
     expect(again.stdout).toContain('The same as recorded: 2 events');
     // That no run does it is not seen by playing one.
     expect(again.stdout).not.toContain('failed again');
+    expect(again.stdout).toContain('does not show whether "the word comes back" is still violated');
   });
 
   test('of a run that never gets there says where it ends', async () => {

@@ -76,6 +76,10 @@ describe('netsplit explore', () => {
     expect(other.stdout).toMatch(
       /a counter no longer runs as recorded: event #3 .*2 in the recording, 5 in/,
     );
+    expect(other.stdout).toContain('It fails again: n is 5');
+    lab.write('model.ts', counter(bad, '(n + 1) % 3'));
+    const mended = await typed(lab, 'replay', file);
+    expect(mended.stdout).toContain('These steps no longer violate "below three"');
   });
 
   test('tells a counterexample step by step, with what changed, and ends with 1', async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Lab, labHolding } from '@netsplit/course';
-import type { LabTest, Replay, Subject } from '@netsplit/harness';
+import type { LabTest, Recheck, Replay, Subject } from '@netsplit/harness';
 import { readTrace, sentence, type Trace, type TraceProblem } from '@netsplit/simulator';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
@@ -42,6 +42,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       )}
 
 Every choice of the recorded run is made again: which message arrives when, what is lost, when a fault strikes.
+Of a counterexample that explore kept, it also says whether these steps still violate the property.
 Exit code 0: the run is the same as recorded. 1: it differs, and the first difference is printed. 3: the recording is damaged.`,
     )
     .action(async (trace: string, options: ReplayOptions) =>
@@ -71,7 +72,8 @@ async function replayTrace(
   }
   const ofModel = modelOrigin(trace);
   if (ofModel !== undefined) return replayModel(trace, ofModel, { desk, terminal });
-  const { loadSubject, NO_LAB, NotReplayable, replay } = await import('@netsplit/harness');
+  const { loadSubject, NO_LAB, NotReplayable, recheckTrace, replay } =
+    await import('@netsplit/harness');
   if (trace.header.lab === NO_LAB) {
     throw new InputError(
       `${file} was recorded by a program of your own, not in a lab.`,
@@ -95,8 +97,12 @@ async function replayTrace(
   // The name of a hunted mutant would reveal the mistake.
   const subject = hunted === undefined ? loaded : { ...loaded, name: trace.header.subject ?? '' };
   let outcome: Replay;
+  let property: Recheck | undefined;
   try {
     outcome = await replay(text, subject, { tests, scenarios });
+    const hasFailed = outcome.kind === 'same' && outcome.violation !== undefined;
+    // A search needs copies of the nodes.
+    if (!hasFailed && code?.copies !== false) property = recheckTrace(trace, subject, tests);
   } catch (error) {
     if (error instanceof NotReplayable) throw new InputError(`${file}: ${error.message}.`);
     throw error;
@@ -111,13 +117,17 @@ async function replayTrace(
     terminal.aside(`${file}, line ${cut.line}: ${cut.message}`);
   }
   const now = readTrace(outcome.text).trace;
-  say(outcome, { recorded: trace, now, subject }, { terminal });
+  const runs = { recorded: trace, now, subject, labWord: desk.wordFor(lab) };
+  say(outcome, runs, { terminal });
+  if (property !== undefined) sayProperty(property, runs, { terminal });
+  else if (outcome.kind === 'different') sayTestDecides(runs, { terminal });
   terminal.answer({
     trace: file,
     lab: lab.name,
     subject: subject.name,
     codeHash: { recorded: trace.header.codeHash, now: subject.codeHash },
     same: outcome.kind === 'same',
+    property,
     fingerprint: { recorded: trace.end?.fingerprint, now: now?.end?.fingerprint },
     ...(outcome.kind === 'same'
       ? { events: outcome.events, violation: outcome.violation }
@@ -130,6 +140,8 @@ interface Runs {
   readonly recorded: Trace;
   readonly now: Trace | undefined;
   readonly subject: Subject;
+  /** The word that names the lab in a command. */
+  readonly labWord: string;
 }
 
 function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {
@@ -167,14 +179,44 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
     terminal.say(
       'The code seems to be the same as then. So it may depend on something outside the simulation, such as the time or random numbers of this machine.',
     );
+  }
+}
+
+/** Says what a run that went another way means for its test. */
+function sayTestDecides(runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {
+  const { recorded, subject, labWord } = runs;
+  const { codeHash, subject: code } = recorded.header;
+  const test = testOf(recorded);
+  if (test === undefined || codeHash === subject.codeHash) return;
+  if (code !== 'src' || subject.name !== 'src') return;
+  terminal.say(
+    `Another run is neither right nor wrong. The test decides: npx netsplit test ${labWord} ${test}`,
+  );
+}
+
+/** Says whether the steps of a counterexample still break its property. */
+function sayProperty(
+  { property, verdict, why }: Recheck,
+  { recorded, subject, labWord }: Runs,
+  { terminal }: Pick<Context, 'terminal'>,
+): void {
+  if (verdict === 'violated') {
+    terminal.say(`These steps still violate "${property}"${why === undefined ? '.' : `: ${why}`}`);
     return;
   }
-  const { test } = Object(recorded.header.origin) as { readonly test?: unknown };
-  const { lab, subject: code } = recorded.header;
-  if (typeof test !== 'string' || code !== 'src' || subject.name !== 'src') return;
   terminal.say(
-    `Another run is neither right nor wrong. The test decides: npx netsplit test ${lab} ${test}`,
+    verdict === 'mended'
+      ? `These steps no longer violate "${property}". Other runs may.`
+      : `One run does not show whether "${property}" is still violated.`,
   );
+  const code = subject.name === 'solution' ? '--solution' : subject.options;
+  const words = [labWord, '--test', testOf(recorded), code].filter((word) => word !== undefined);
+  terminal.say(`Search again: npx netsplit explore ${words.join(' ')}`);
+}
+
+function testOf({ header }: Trace): string | undefined {
+  const { test } = Object(header.origin) as { readonly test?: unknown };
+  return typeof test === 'string' ? test : undefined;
 }
 
 /** Only the last events before the failure are printed. */

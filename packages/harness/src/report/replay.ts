@@ -12,6 +12,7 @@ import {
   type TraceHeader,
 } from '@netsplit/simulator';
 import { playBroken } from '../property/broken-property.ts';
+import { type Recheck, recheck } from '../property/recheck.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -123,6 +124,22 @@ export async function replay(
   return isSame && origin.broken.kind !== 'sometimes'
     ? outcome
     : { ...outcome, violation: undefined };
+}
+
+/**
+ * Decides whether the steps of an explorer's counterexample still break its property. Undefined for any other trace.
+ *
+ * @throws {NotReplayable} if the trace comes from another lab
+ */
+export function recheckTrace(
+  { header }: Trace,
+  subject: Subject,
+  tests: readonly LabTest[],
+): Recheck | undefined {
+  const origin = originOf(header, subject);
+  if (origin.kind !== 'exploration') return undefined;
+  const exploration = tests.find(({ id }) => id === origin.test)?.exploration;
+  return exploration && recheck(subject, exploration, origin.cluster, origin.broken);
 }
 
 /** Plays out a run that a search found. */

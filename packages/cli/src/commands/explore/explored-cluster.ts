@@ -122,20 +122,17 @@ export function clusterText(cluster: Exploration): string {
     `${requests.length} request${requests.length === 1 ? '' : 's'}`,
     order[network],
     most.length === 0 ? 'no faults' : `at most ${most.join(', ')}`,
-    ...(timers === undefined
-      ? ['timers as often as they are set']
-      : timers === 0
-        ? ['no timer fires']
-        : []),
-    ...(idleTimers.length === 0 ? [] : [idleTimersText(idleTimers)]),
+    ...timersText(timers, idleTimers),
     ...(isLost === undefined && allows === undefined ? [] : ['within the bounds of its test']),
   ].join('; ');
 }
 
-function idleTimersText([first, ...others]: readonly string[]): string {
-  return others.length === 0
-    ? `the timer ${first} never fires`
-    : `${others.length + 1} timers, such as ${first}, never fire`;
+function timersText(most: number | undefined, [idle, ...others]: readonly string[]): string[] {
+  if (most === 0) return ['no timer fires'];
+  if (idle === undefined) return most === undefined ? ['timers as often as they are set'] : [];
+  const more = others.length === 0 ? '' : ` and ${count(others.length, 'other', 'others')}`;
+  const left = `the search leaves out the timer "${idle}"${more}`;
+  return [most === undefined ? `${left}, and fires the rest as often as they are set` : left];
 }
 
 function count(value: number, one: string, many: string): string {

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import {
   type ModelOrigin,
   type Property,
+  type Run,
   runAgain,
   type SearchResult,
   traceOfRun,
@@ -54,16 +55,25 @@ export async function replayModel(
 ): Promise<ExitCode> {
   const { bold, green, yellow } = terminal.colours;
   const { model, name, path } = await loadModel(origin.file, desk);
-  const { why, violation } = again();
+  const { why, violation, isMended = false } = again();
   const steps = `${origin.actions.length} step${origin.actions.length === 1 ? '' : 's'}`;
   if (why === undefined)
     terminal.say(green(bold(`The same as recorded: ${steps} of ${model.name}.`)));
   else terminal.say(yellow(bold(`${model.name} no longer runs as recorded: ${why}.`)));
   if (violation !== undefined) terminal.say(`It fails again: ${violation}`);
+  else {
+    const { name: property } = origin.property;
+    terminal.say(
+      isMended
+        ? `These steps no longer violate "${property}". Other runs may.`
+        : `This replay does not show whether "${property}" is still violated.`,
+    );
+    terminal.say(`Search again: npx netsplit explore ${desk.pathWord(path)}`);
+  }
   terminal.answer({ model: model.name, file: name, same: why === undefined, why, violation });
   return why === undefined ? ExitCode.ok : ExitCode.failures;
 
-  function again(): { why?: string; violation?: string } {
+  function again(): { why?: string; violation?: string; isMended?: boolean } {
     try {
       const { run, why: ended } = runAgain(model, origin);
       if (ended !== undefined) return { why: ended };
@@ -74,22 +84,25 @@ export async function replayModel(
       );
       const difference =
         now && compareTraces(recorded, now, { names: ['the recording', 'the model now'] });
-      if (difference !== undefined) return { why: difference.sentence };
-      return { violation: failure(model.properties, origin, run.steps.at(-1)?.state) };
+      return { why: difference?.sentence, ...verdictOn(model.properties, origin, recordedRun) };
     } catch (error) {
       throw explained(error, name, path);
     }
   }
 }
 
-/** The property that the last state breaks, if a single state can break it. */
-function failure(
+/** Checks the property of a counterexample on the states of its run. Gives no verdict if one run cannot decide it. */
+function verdictOn(
   properties: readonly Property<unknown>[],
-  { property }: ModelOrigin,
-  state: unknown,
-): string | undefined {
-  if (property.kind !== 'always') return undefined;
-  const current = properties.find(({ name, kind }) => kind === 'always' && name === property.name);
-  const holds = current?.holds(state) ?? true;
-  return holds === true ? undefined : holds === false ? property.name : holds;
+  { property: { name, kind } }: ModelOrigin,
+  { steps }: Run<unknown, unknown>,
+): { readonly violation?: string; readonly isMended?: boolean } {
+  const current = properties.find((one) => one.kind === kind && one.name === name);
+  if (current === undefined) return {};
+  const results = steps.map(({ state }) => current.holds(state));
+  // Changed steps may no longer end, or go round, where the recording does.
+  if (kind !== 'always') return { isMended: results.includes(true) };
+  const broken = results.find((result) => result !== true);
+  if (broken === undefined) return { isMended: true };
+  return { violation: broken === false ? `"${name}" does not hold` : broken };
 }

@@ -1,0 +1,84 @@
+import { type ClusterAction, SpaceFailure } from '@netsplit/explorer';
+import { nameOf } from '@netsplit/simulator';
+import { HandlerTimeout } from '../contract/hosting.ts';
+import type { Subject } from '../subject/subject.ts';
+import type { LabExploration } from '../testing/lab-test.ts';
+import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.ts';
+
+/** What the steps of a counterexample show of its property on today's code. */
+export interface Recheck {
+  readonly property: string;
+  /** `mended`: the steps no longer break it, though others may. `unknown`: only a new search can tell. */
+  readonly verdict: 'violated' | 'mended' | 'unknown';
+  readonly why?: string;
+}
+
+/** The steps of one run, in any order, seldom have more states. */
+const MOST_STATES = 20_000;
+
+/**
+ * Searches the runs that take only steps like those of a counterexample, and no more of them. The code may have changed, so a step
+ * counts by its nodes and the kind of its message. Only an `always` property can be decided by so few runs.
+ */
+export function recheck(
+  subject: Subject,
+  { cluster: own, sized }: LabExploration,
+  played: PlayedCluster,
+  { kind, name, run }: BrokenProperty,
+): Recheck {
+  const unknown = { property: name, verdict: 'unknown' } as const;
+  const size = Object.keys(played.nodes).length;
+  const cluster = Object.keys(own.nodes).length === size ? own : sized?.(size);
+  const property = cluster?.properties.find((one) => one.name === name);
+  if (kind !== 'always' || cluster === undefined || property === undefined) return unknown;
+  const actions = (run?.steps ?? []).flatMap(({ action }) => action ?? []);
+  const narrowed = {
+    ...limitedTo(actions, cluster),
+    network: played.network,
+    properties: [property],
+  };
+  try {
+    const search = subject.search(narrowed, { depth: actions.length + 1, states: MOST_STATES });
+    search.advance();
+    const { properties, bound } = search.result();
+    const found = properties.find(({ verdict }) => verdict === 'violated');
+    if (found === undefined) {
+      return bound === undefined || bound === 'depth' ? { ...unknown, verdict: 'mended' } : unknown;
+    }
+    // A handler that throws ends the search, too.
+    if (found.name !== name) return unknown;
+    return { ...unknown, verdict: 'violated', ...(found.why !== undefined && { why: found.why }) };
+  } catch (thrown) {
+    if (thrown instanceof SpaceFailure || thrown instanceof HandlerTimeout) return unknown;
+    throw thrown;
+  }
+}
+
+/** An exploration with the faults, the timers and the kinds of step of one run. */
+function limitedTo(actions: readonly ClusterAction[], cluster: Exploration): Exploration {
+  const count = (kind: ClusterAction['kind']): number =>
+    actions.filter((action) => action.kind === kind).length;
+  const inside = actions.filter((action) => 'crashAfter' in action).length;
+  const taken = new Set(actions.map(kindOfStep));
+  return {
+    ...cluster,
+    faults: {
+      ...cluster.faults,
+      drops: count('drop'),
+      duplicates: count('duplicate'),
+      crashes: count('crash') + inside,
+      partitions: actions.flatMap((action) => (action.kind === 'cut' ? [action.partition] : [])),
+      splits: count('cut'),
+    },
+    timers: count('timer'),
+    keepsOrder: true,
+    allows: (action, before) =>
+      taken.has(kindOfStep(action)) && (cluster.allows?.(action, before) ?? true),
+  };
+}
+
+function kindOfStep(action: ClusterAction): string {
+  if ('message' in action)
+    return [action.kind, action.from, action.to, nameOf(action.message)].join();
+  return [action.kind, 'node' in action ? action.node : ''].join();
+}
