@@ -121,6 +121,16 @@ describe('a report says what the test really did', () => {
     expect(text).toMatch(/the test also asked:\n +· take-snapshot: s\d at \d+ ms, /);
   });
 
+  it('with the healing after the cause of a stall', async () => {
+    const text = (await resultOf('raft', 'no-timer-after-check-quorum', 'E1.12'))?.failure?.text;
+    expect(text).toMatch(/every node alone[^]*· at [\d.]+ ms .*(s\d with|s\d alone|all reach)/);
+  });
+
+  it('with one clause for nodes that are all cut from each other', async () => {
+    const text = (await resultOf('raft', 'acknowledges-its-whole-log', 'B11'))?.failure?.text;
+    expect(text).toContain('; all links between s1, s2, s4 and s5 are cut\n');
+  });
+
   it('with the set-up of a long script', async () => {
     const text = (await resultOf('raft', 'keeps-members-that-gave-way', 'E2.17'))?.failure?.text;
     expect(text).toMatch(/· at [\d.]+ ms s\d is asked add-server/);

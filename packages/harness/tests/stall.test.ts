@@ -555,7 +555,7 @@ describe('a stall', () => {
       const what = 's1 notices that s2 is gone';
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
-    expect(conclusion).toContain('the events show no cause');
+    expect(conclusion).toContain('no cause was found');
     expect(advice).toBe(`General advice for this test: ${GUIDE}`);
   });
 

@@ -61,16 +61,14 @@ test('nodes that never begin are told to begin', async () => {
 test('a stall without a cause is marked at the last output, and says that it has no cause', async () => {
   const report = await stallOf(Ticker);
   expect(markedIn(report)).toContain('output ready');
-  expect(report?.conclusion).toMatch(/^the events show no cause\. No node has .* since #\d+$/);
+  expect(report?.conclusion).toMatch(/^no cause was found\. No node has .* since #\d+$/);
   expect(report?.advice).toBe(`General advice for this test: ${GUIDE}`);
 });
 
 test('a stall without a cause is marked at the request that waits', async () => {
   const report = await stallOf(Ticker, (cluster) => cluster.request('n2', 'go'));
   expect(markedIn(report)).toContain('n2 was asked go');
-  expect(report?.conclusion).toMatch(
-    /^the events show no cause\. n2 has not answered r1 \(#\d+\)$/,
-  );
+  expect(report?.conclusion).toMatch(/^no cause was found\. n2 has not answered r1 \(#\d+\)$/);
 });
 
 test('a request that its node did nothing with gets the advice of the test', async () => {

@@ -144,6 +144,9 @@ function sendings(sends: readonly Send[], trace: Trace): string[] {
   return [...byName].map(([name, alike]) => {
     const nodes = [...new Set(alike.map(({ to }) => to))];
     const fates = alike.map((send) => `${send.to}${fateOf(send, trace)}`);
+    if (alike.length > 1 && fates.every((fate) => fate === fates[0])) {
+      return `sent ${name} ${alike.length} times to ${fates[0]}`;
+    }
     if (alike.length <= MOST_RECEIVERS) return `sent ${name} to ${enumerate(fates)}`;
     const lostCount = fates.filter((fate) => fate.includes(' (lost')).length;
     const aside = lostCount === 0 ? '' : ` (${lostCount} lost)`;

@@ -112,16 +112,22 @@ function effectsOf(steps: readonly TraceEvent[], trace: Trace): readonly TraceEv
 }
 
 function storyIn(trace: Trace, violation: Violation): Story {
-  const noticed = violation.event === undefined ? undefined : trace.eventAt(violation.event);
+  if (violation.kind !== 'stalled') return storyOfEvent(trace, violation);
   // A stall has `noticedAt` if its test has found the event that caused it.
-  if (violation.kind === 'stalled' && violation.noticedAt === undefined) {
-    // A fault after the last event of the story may be the reason why nothing followed.
-    return {
-      ...storyOfStall(violation, trace),
-      script: [...networkOf(trace), ...scriptOf(trace, Infinity)],
-      until: undefined,
-    };
-  }
+  const story =
+    violation.noticedAt === undefined
+      ? storyOfStall(violation, trace)
+      : storyOfEvent(trace, violation);
+  // A step after the last event of the story may be the reason why nothing followed, or why something should have.
+  return {
+    ...story,
+    script: [...networkOf(trace), ...scriptOf(trace, Infinity)],
+    until: undefined,
+  };
+}
+
+function storyOfEvent(trace: Trace, violation: Violation): Story {
+  const noticed = violation.event === undefined ? undefined : trace.eventAt(violation.event);
   if (noticed === undefined) return told(trace.events.slice(-CHAIN), trace);
   const said = findingOf(violation);
   const end = lastOfNamed(said, noticed, trace) ?? noticed;

@@ -44,12 +44,10 @@ export class Separation {
     const isCut = (from: NodeId, to: NodeId): boolean => cut.has(`${from}>${to}`);
     const groups = this.#groups((one, other) => !(isCut(one, other) && isCut(other, one)));
     const groupOf = new Map(groups.flatMap((group) => group.map((node) => [node, group] as const)));
-    const within = this.#nodes.flatMap((from) => {
-      const deaf = this.#nodes.filter(
-        (to) => isCut(from, to) && groupOf.get(from) === groupOf.get(to),
-      );
-      return deaf.length === 0 ? [] : [`nothing gets from ${from} to ${listed(deaf)}`];
-    });
+    const within = cutWords(
+      this.#nodes,
+      (from, to) => isCut(from, to) && groupOf.get(from) === groupOf.get(to),
+    );
     return [...(groups.length === 1 ? [] : [groupWords(groups)]), ...within].join('; ');
   }
 
@@ -81,6 +79,30 @@ function linksOf(fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>):
       at === index ? [] : group.flatMap((from) => other.map((to): Link => [from, to])),
     ),
   );
+}
+
+/** Describes cut links. The largest set of nodes that are all cut from each other gets one clause, and each other sender one. */
+function cutWords(
+  nodes: readonly NodeId[],
+  isCut: (from: NodeId, to: NodeId) => boolean,
+): readonly string[] {
+  const sets = nodes.map((first, at) => {
+    const set = [first];
+    for (const next of nodes.slice(at + 1)) {
+      if (set.every((node) => isCut(node, next) && isCut(next, node))) set.push(next);
+    }
+    return set;
+  });
+  const [apart = []] = sets
+    .filter((set) => set.length > 1)
+    .toSorted((one, other) => other.length - one.length);
+  const others = nodes.flatMap((from) => {
+    const deaf = nodes.filter(
+      (to) => isCut(from, to) && !(apart.includes(from) && apart.includes(to)),
+    );
+    return deaf.length === 0 ? [] : [`nothing gets from ${from} to ${listed(deaf)}`];
+  });
+  return apart.length === 0 ? others : [`all links between ${listed(apart)} are cut`, ...others];
 }
 
 function groupWords(groups: readonly (readonly NodeId[])[]): string {

@@ -6,14 +6,14 @@ import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
 
 /** How many of the last events are shown. */
-const LAST_EVENTS = 6;
+const LAST_EVENTS = 4;
 /** How many of the last outputs and answers are shown. */
 const LAST_PROGRESS = 2;
 
-const NO_CAUSE = 'the events show no cause';
+const NO_CAUSE = 'no cause was found';
 
 /**
- * Tells a stall whose cause the events do not show. It begins at the request that waits, or else at the last progress. The last event
+ * Tells a stall for which no cause was found. It begins at the request that waits, or else at the last progress. The last event
  * of the run would blame a heartbeat, or a link that heals. Undefined if no node had an event.
  */
 export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall | undefined {
