@@ -19,7 +19,15 @@ export interface SessionData {
   /** Options of `runTests`. */
   readonly how: Pick<
     Parameters<typeof runTests>[0],
-    'seed' | 'repeat' | 'runs' | 'twice' | 'faultSet' | 'maxEvents' | 'states' | 'traceDir'
+    | 'seed'
+    | 'repeat'
+    | 'runs'
+    | 'twice'
+    | 'faultSet'
+    | 'maxEvents'
+    | 'states'
+    | 'traceDir'
+    | 'labWord'
   >;
   /** The readings that failures cite. */
   readonly catalogue: Catalogue;
