@@ -44,12 +44,13 @@ export abstract class LinkedNode<
   /** Called when a timer of your own class fires. */
   onAlarm(_name: TimerName): void {}
 
-  /** Sends a payload reliably. It arrives after all earlier payloads to the same node. */
+  /** Sends a copy of a payload reliably. It arrives after all earlier payloads to the same node. */
   transmit(to: NodeId, payload: Payload): void {
     const link = this.linkWith(to);
-    link.unconfirmed.push(payload);
-    const number = link.confirmed + link.unconfirmed.length;
+    const number = link.confirmed + link.unconfirmed.length + 1;
     this.send(to, { kind: 'data', number, payload });
+    // The caller may change the payload later, and a retry has to say what the first attempt said.
+    link.unconfirmed.push(JSON.parse(JSON.stringify(payload)) as Payload);
     if (link.unconfirmed.length === 1) this.setTimer(RESEND + to, RESEND_AFTER_MS);
   }
 
