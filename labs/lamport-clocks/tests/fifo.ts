@@ -79,17 +79,28 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
         'An empty text is a text, but `if (text)` takes it for none. Ask whether a number is there: with has(), or with `!== undefined`.';
       return { sentence, at: arrived, advice };
     }
-    if (delivered.includes(due)) {
-      return { sentence, at: arrived, advice: `${EQUAL_TEXTS} ${KEEP_TRYING}` };
-    }
-    const at = heard !== undefined && heard.event > last.event ? heard : last;
-    return { sentence, at, advice: KEEP_TRYING };
+    const wasAnswered = heard !== undefined && heard.event > last.event;
+    // A sender that doubles its pause after each attempt may have been silent for half of the run.
+    const hasStopped = last.atMs < cluster.nowMs / 4;
+    const whenStopped = wasAnswered ? KEEP_THE_TEXT : KEEP_THE_TIMER;
+    const advice = hasStopped ? whenStopped : COMPARE_THE_NUMBERS;
+    return {
+      sentence,
+      at: wasAnswered ? heard : last,
+      advice: delivered.includes(due) ? `${advice} ${NOT_BY_THE_TEXT}` : advice,
+    };
   }
   return undefined;
 }
 
-const KEEP_TRYING =
-  'If the sender has stopped, find the event in which it forgot the text or its timer: it never gives up, and forgets a text only when that receiver has confirmed that number. The receiver confirms only what it has delivered or kept. If the sender goes on, compare the numbers that it sends with the one that the receiver waits for.';
+const KEEP_THE_TEXT =
+  'The sender got a message, and has sent nothing since. It may forget a text, or cancel its timer, only when that receiver has confirmed that number. The receiver confirms only what it has delivered or kept. A new text needs a new number, also when all earlier texts are confirmed.';
+const KEEP_THE_TIMER =
+  'The sender has stopped, though no answer came. It must never give up. Give each receiver a timer of its own. When that fires, send again what is not confirmed, and set it again.';
+const COMPARE_THE_NUMBERS =
+  'A sender must never give up. If it still sends, compare the numbers that it sends with the one that the receiver waits for. Each receiver has its own row of numbers. The sender keeps a text, and sends it again, until that receiver has confirmed that number.';
+const NOT_BY_THE_TEXT =
+  'And two requests may have the same text, as here: the receiver must tell a copy by its number alone.';
 
 /** The texts that a link has delivered so far, in order. */
 export function deliveredTexts(
