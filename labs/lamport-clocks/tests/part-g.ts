@@ -5,7 +5,14 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Bank, Snapshot, Transfer } from '../contract.ts';
 import { linkTimers, OPENING_BALANCE } from '../given.ts';
-import { expectConsistentCut, isComplete, moneyIsKept, snapshotsOf } from './snapshot.ts';
+import { markerOn, whyNotComplete } from './not-complete.ts';
+import {
+  expectConsistentCut,
+  isComplete,
+  moneyIsKept,
+  recordsOnce,
+  snapshotsOf,
+} from './snapshot.ts';
 
 // Part G: consistent cuts.
 
@@ -15,6 +22,7 @@ const MOTIVATION = { work: WORK, section: '3.1 Motivation for the Steps of the A
 const TERMINATION = { work: WORK, section: '3.3 Termination of the Algorithm' };
 const RECORDED_STATE = { work: WORK, section: '4. Properties of the Recorded Global State' };
 const THREE = { p1: 'branch', p2: 'branch', p3: 'branch' };
+const RULES = [moneyIsKept, recordsOnce];
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 20_000;
 
@@ -151,18 +159,16 @@ const moneyWasOnAChannel: Need<Bank> = {
 
 const moneyCameAfterAMarker: Need<Bank> = {
   mark: 'money came in while a snapshot was under way, on a channel that was closed',
+  // The markers tell which channels are closed. The outputs do not: a branch may keep them until its last marker.
   when: (cluster) =>
-    cluster.outputs('received').some((received) => {
-      const closed = cluster
-        .outputs('channel')
-        .filter((act) => act.node === received.node && act.event < received.event);
-      return closed.some(
-        ({ data }) =>
-          data.from === received.data.from &&
-          closed.filter((act) => act.data.snapshot === data.snapshot).length <
-            cluster.nodes.length - 1,
-      );
-    }),
+    cluster.outputs('received').some(({ node, event, data }) =>
+      snapshotsOf(cluster).some((name) => {
+        const closed = cluster.nodes.filter(
+          (from) => (markerOn(cluster, name, from, node)?.act.event ?? Infinity) < event,
+        );
+        return closed.includes(data.from) && closed.length < cluster.nodes.length - 1;
+      }),
+    ),
 };
 
 const everySnapshotIsACut = clusterProperty<Bank>({
@@ -196,11 +202,12 @@ const everySnapshotIsACut = clusterProperty<Bank>({
       linkFaults({ lossProbability: [0.5, 1], delayMs: [50, 200], forMs: [10, 300] }),
     ],
   }),
-  invariants: [moneyIsKept],
+  invariants: RULES,
   liveness: {
     goal: (cluster) => snapshotsOf(cluster).every((name) => isComplete(cluster, name)),
     withinMs: EVENTUALLY_MS,
     what: 'every snapshot has all branches and all channels in it',
+    cause: whyNotComplete,
   },
   check: async (cluster) => {
     await cluster.runFor(500);
@@ -269,7 +276,7 @@ function bank(
   subject: Subject<Bank>,
   spec: Omit<ClusterSpec<Bank>, 'nodes' | 'invariants'>,
 ): Cluster<Bank> {
-  return subject.cluster({ nodes: THREE, network: CALM, invariants: [moneyIsKept], ...spec });
+  return subject.cluster({ nodes: THREE, network: CALM, invariants: RULES, ...spec });
 }
 
 async function theSnapshotIsComplete(
@@ -280,6 +287,7 @@ async function theSnapshotIsComplete(
   await cluster.runUntil(() => isComplete(cluster, name), {
     withinMs,
     what: `all branches and all channels are recorded for the snapshot '${name}'`,
+    cause: () => whyNotComplete(cluster),
   });
 }
 

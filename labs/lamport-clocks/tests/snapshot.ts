@@ -53,21 +53,28 @@ export const moneyIsKept = invariant<Bank>(
   },
 );
 
-/** The recorded state of each branch for a snapshot. Expects that no branch recorded its state twice. */
-function recordedFor(cluster: Cluster<Bank>, snapshot: string): ReadonlyMap<NodeId, Recorded> {
-  const recorded = new Map<NodeId, Recorded>();
-  for (const act of cluster.outputs('recorded')) {
-    if (act.data.snapshot !== snapshot) continue;
-    cluster.expect(
-      !recorded.has(act.node),
-      `${act.node} recorded itself twice for the snapshot ${snapshot}: the first time, at #${recorded.get(act.node)?.event}, counts`,
-      act,
+/** A branch records its state once for each snapshot. */
+export const recordsOnce = invariant<Bank>(
+  'a branch records itself once for each snapshot',
+  (report) => {
+    const firsts = new Map<string, number>();
+    return (act) => {
+      if (act.kind !== 'output' || act.output !== 'recorded') return;
+      const { snapshot } = act.data;
+      const first = firsts.get(`${act.node} ${snapshot}`);
+      if (first === undefined) firsts.set(`${act.node} ${snapshot}`, act.event);
+      else {
+        report(
+          `${act.node} recorded itself twice for the snapshot ${snapshot}: the first time, at #${first}, counts`,
+        );
+      }
+    };
+  },
+  {
+    advice:
       'Remember the name of each snapshot for which you have recorded yourself, also when it is complete. Neither a marker nor a request with that name records the branch again.',
-    );
-    recorded.set(act.node, act);
-  }
-  return recorded;
-}
+  },
+);
 
 /** Whether a snapshot has the states of all branches and all channels. */
 export function isComplete(cluster: Cluster<Bank>, snapshot: string): boolean {
@@ -109,16 +116,16 @@ function onChannel({ acts }: Cluster<Bank>, from: Recorded, to: Recorded): reado
 
 /** Expects that a complete snapshot is a consistent cut, with the true balances and channels, and with all the money. */
 export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): void {
-  const recorded = recordedFor(cluster, snapshot);
+  const recorded = cluster.outputs('recorded').filter(({ data }) => data.snapshot === snapshot);
   const order = orderOverLinks(cluster.acts);
   let total = 0;
-  for (const to of recorded.values()) {
+  for (const to of recorded) {
     total += to.data.balance;
     // The branch's last act before the event in which it recorded its state.
     const last = cluster.acts.findLast(
       (act) => act.node === to.node && act.event < to.event && isOwn(act),
     );
-    for (const from of recorded.values()) {
+    for (const from of recorded) {
       if (from === to) continue;
       cluster.expect(
         last === undefined || !order.happenedBefore(from, last),
@@ -149,6 +156,7 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       to.data.balance === balance,
       `${to.node} recorded a balance of ${to.data.balance}, and had ${balance}`,
       to,
+      'Record the balance of that moment. Add all money to the balance when it comes in, also money that you record for a channel.',
     );
   }
   const all = OPENING_BALANCE * cluster.nodes.length;
