@@ -33,6 +33,8 @@ export async function agreedOrder(
       listed(other) === listed(order),
       `the events have two orders: ${answers[0]?.node} says ${listed(order)}, and ${node}, ` +
         `which was given them in another arrangement, says ${listed(other)}`,
+      answers[index],
+      'Where times are equal, let the names of the processes decide, and prefer no process. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.',
     );
   }
   return order;

@@ -5,6 +5,7 @@ import type { Act, Cluster, OutputAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { orderOverLinks } from './link-order.ts';
+import { ORDER_OF_THE_QUEUE, passedOver } from './passed-over.ts';
 import { handedOver, transmitted } from './payloads.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
@@ -26,6 +27,7 @@ export const atMostOneInside = invariant<Mutex>(
           report(
             `${act.node} entered while ${inside.node} was inside, since #${inside.event}. ${early.why}`,
             early.entry,
+            early.advice,
           );
         }
         inside = act;
@@ -38,7 +40,7 @@ export const atMostOneInside = invariant<Mutex>(
   },
   {
     advice:
-      'Rule 5 has two halves. Enter when your request is the first in your own queue, by time and then by name, and when you have heard from each other process something later than that request: a message of each, and not a number of messages. No timeout may stand for a message.',
+      'Rule 5 has two halves. Enter when your request is the first in your own queue, by time and then by name, and when you have heard from each other process something later than that request: a message of each, and not a number of messages. The time in the message says whether it is later: its arrival does not, nor does your clock at its receipt. No timeout may stand for a message.',
   },
 );
 
@@ -49,7 +51,7 @@ function enteredTooEarly(
   acts: readonly Act<Mutex>[],
   first: Entry,
   second: Entry,
-): { readonly entry: Entry; readonly why: string } {
+): { readonly entry: Entry; readonly why: string; readonly advice?: string } {
   for (const [entry, other] of [
     [first, second],
     [second, first],
@@ -65,6 +67,8 @@ function enteredTooEarly(
     };
   }
   const [earlier, later] = first.data.time > second.data.time ? [second, first] : [first, second];
+  const passed = passedOver(acts, later, earlier.node);
+  if (passed !== undefined) return { entry: later, ...passed };
   const heard = `${later.node} had heard of the request of ${earlier.node}`;
   return {
     entry: later,
@@ -72,6 +76,7 @@ function enteredTooEarly(
       earlier.data.time < later.data.time
         ? `${heard}, which has the time ${earlier.data.time}, and entered for its own, of time ${later.data.time}`
         : `${heard}, and both have the time ${later.data.time}: then the names decide, at each process alike`,
+    advice: ORDER_OF_THE_QUEUE,
   };
 }
 
@@ -103,7 +108,7 @@ export const eachRequestHasItsTime = invariant<Mutex>(
   },
   {
     advice:
-      'Let the clock move on before you give a request its time: to make a request is an event.',
+      "Let the clock move on before you give a request its time: to make a request is an event. And a clock never goes back: at a receipt, take the greater of your time and the message's, and add 1.",
   },
 );
 
@@ -156,7 +161,8 @@ export const leavesForItsRequest = invariant<Mutex>(
     };
   },
   {
-    advice: "Say output('left', { time }) with the same time as in output('entered', { time }).",
+    advice:
+      "Say output('left', { time }) with the same time as in output('entered', { time }): that of the request, not what the clock shows by then. Keep that time with each user, because a second one may ask while the first waits.",
   },
 );
 
@@ -185,7 +191,10 @@ export const grantedInOrder = invariant<Mutex>(
           const overtook =
             `${act.node} entered for its request #${own.event}, and the request #${earlier.event} of ` +
             `${other} happened before that and still waits`;
-          if (wasTold(cluster.acts, earlier, act.node, own.event)) {
+          const passed = passedOver(cluster.acts, act, other);
+          if (passed !== undefined) {
+            report(`${overtook}. ${passed.why}`, act, passed.advice);
+          } else if (wasTold(cluster.acts, earlier, act.node, own.event)) {
             report(overtook);
           } else {
             report(

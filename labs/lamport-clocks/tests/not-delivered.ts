@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../contract.ts';
 import type { Broadcasting } from './broadcast.ts';
 import { handedOver, transmitted } from './payloads.ts';
+import { timeWentBack } from './went-back.ts';
 
 /** Finds a broadcast whose vector counts what is no cause of it, or one that waits although its causes are delivered. */
 export function whyHeldBack(
@@ -51,7 +52,7 @@ export function whyHeldBack(
     at: cameLast ? due.act : latest,
     advice: cameLast
       ? 'A broadcast is due if it is the next one of its sender, and no other entry of its vector is greater than what you have delivered. A missing entry is 0. Look at every waiting broadcast, not only at the oldest.'
-      : 'Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing.',
+      : 'Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. And lose none of them: several broadcasts of one sender may wait.',
   };
 }
 
@@ -85,6 +86,8 @@ export function whyNotSettled(
   const silent = words.filter(({ latest }) => (latest?.payload.time ?? 0) <= time);
   const other = silent.find(({ peer }) => peer !== from)?.peer;
   if (other !== undefined) {
+    const back = timeWentBack(acts, other, node);
+    if (back !== undefined) return { ...back, sentence: `${lacks}. ${back.sentence}` };
     return {
       sentence: `${lacks}. ${other} got it at #${receiptAt(other)?.event}, and ${node} has heard nothing later than time ${time} from ${other}`,
       at: receiptAt(other),

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { requestsOf } from './mutual-exclusion.ts';
 import { handedOver, transmitted } from './payloads.ts';
+import { timeWentBack } from './went-back.ts';
 
 type Cause = StallCause<Mutex> | undefined;
 
@@ -52,6 +53,8 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     .map((peer) => ({ peer, latest: handedOver(cluster.acts, peer, node).at(-1) }));
   const silent = words.find(({ latest }) => (latest?.payload.time ?? 0) <= time);
   if (silent !== undefined) {
+    const back = timeWentBack(cluster.acts, silent.peer, node);
+    if (back !== undefined) return { ...back, sentence: `${waits}. ${back.sentence}` };
     const told = handedOver(cluster.acts, node, silent.peer).find(
       ({ payload }) => payload.kind === 'request' && payload.time === time,
     );

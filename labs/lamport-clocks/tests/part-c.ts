@@ -128,8 +128,27 @@ const anOlderWordDoesNotCount = labTest<Mutex>({
     // The clocks of p2 and p3 show the same now, so p2 is first. p3 has heard from all others, but only in its first turn.
     for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 40 });
     await everyoneIsServed(cluster, 2000);
+    await expectALateArrivalDoesNotCount(subject);
   },
 });
+
+/**
+ * p2 acknowledges the first request of p1, and then makes a request that a cut holds up. The acknowledgement arrives
+ * when p1 has made six more requests, and it is older than the last of them.
+ */
+async function expectALateArrivalDoesNotCount(subject: Subject<Mutex>): Promise<void> {
+  const cluster = contenders(subject, {
+    nodes: { p1: 'contender', p2: 'contender' },
+    faults: [{ kind: 'cut', atMs: 11, links: [['p2', 'p1']], forMs: 200 }],
+  });
+  cluster.request('p1', { kind: 'use', forMs: 1 });
+  for (const forMs of [1, 1, 1, 1, 1, 300]) {
+    cluster.request('p1', { kind: 'use', forMs }, { atMs: 4 });
+  }
+  cluster.request('p2', { kind: 'use', forMs: 20 }, { atMs: 8 });
+  await cluster.runFor(10);
+  await everyoneIsServed(cluster, 3000);
+}
 
 const aLaterRequestWaits = labTest<Mutex>({
   id: 'C5',

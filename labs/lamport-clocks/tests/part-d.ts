@@ -24,7 +24,7 @@ const causalOrder: Invariant<CausalBroadcast> = {
     checkCausalOrder,
   ),
   advice:
-    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. If something is missing, the broadcast waits. The vector counts broadcasts only: a receipt or a delivery does not raise your own entry.',
+    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0. If something is missing, the broadcast waits. The vector counts broadcasts only: a receipt or a delivery does not raise your own entry.',
 };
 
 const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({

@@ -26,7 +26,7 @@ const oneSequence: Invariant<TotalOrderBroadcast> = {
     checkCausalOrder,
   ),
   advice:
-    'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. One of your own waits for the same.',
+    'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. The time in the message counts, not your clock at its receipt. A broadcast of your own waits for the same.',
 };
 
 const everyoneDelivers = labTest<TotalOrderBroadcast>({
