@@ -50,8 +50,7 @@ export interface Tell {
 
 /**
  * Sort these stamps into the order that all processes agree on, and respond with the sorted list.
- * Where times are equal, the process whose name comes first is first: p1, p2, p3. This request is no event,
- * so the clock does not move.
+ * This request is no event, so the clock does not move.
  */
 export interface Arrange {
   readonly kind: 'arrange';

@@ -157,12 +157,6 @@ const tiesAreBrokenAlike = labTest<LamportClocks>({
       processes(1) === processes(2) && processes(2) === processes(3),
       `in ${listed(order)} the processes are not always in the same order: the paper takes one order of the processes, for all times`,
     );
-    cluster.expect(
-      processes(1) === 'p1 p2 p3',
-      `in ${listed(order)} the processes of one time are not in the order that the contract asks for: p1, p2, p3`,
-      cluster.operations[0],
-      'The paper allows any fixed order of the processes. This lab takes the one that contract.ts gives at Arrange, and part C relies on it.',
-    );
   },
 });
 
