@@ -36,14 +36,16 @@ export function sentence(event: TraceEvent, trace: Trace): string {
   );
 }
 
-/** The changes that a sentence has room for. Each field gets one before any field gets a second. */
+/** The changes that a sentence has room for. Each field gets one before any field gets a second, and nested values come last. */
 function chosenOf(changes: readonly StateChange[]): readonly StateChange[] {
   const firsts = new Map<string | undefined, StateChange>();
   for (const change of changes) {
     const [field] = change.label.split(/[.[ ]/, 1);
     if (!firsts.has(field)) firsts.set(field, change);
   }
-  const chosen = [...new Set([...firsts.values(), ...changes])].slice(0, MOST_CHANGES);
+  const depthOf = ({ label }: StateChange): number => label.split(/[.[]/).length;
+  const ranked = [...firsts.values()].toSorted((one, other) => depthOf(one) - depthOf(other));
+  const chosen = [...new Set([...ranked, ...changes])].slice(0, MOST_CHANGES);
   return changes.filter((change) => chosen.includes(change));
 }
 

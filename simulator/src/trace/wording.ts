@@ -181,13 +181,15 @@ function flatRecord(value: unknown): string | undefined {
   return `{${parts.map((part) => brief(part)).join(', ')}}`;
 }
 
-/** An inner record such as a stamp or a ballot, which often decides a comparison: `{3, s1}`. Undefined for others. */
+/** An inner record such as a stamp or a ballot, which often decides a comparison: `{3, s1}`, `{p1 2, p3 1}`. Undefined for others. */
 function tinyRecord(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if (Object.keys(value).length > MOST_PARTS || tagOf(value as Encoded) !== undefined)
     return undefined;
   const words = flatRecord(value);
-  return words !== undefined && words.length <= LONGEST_INNER_LIST ? words : undefined;
+  if (words === undefined || words.length > LONGEST_INNER_LIST) return undefined;
+  // The entries of a vector mean nothing without the names of their nodes.
+  return Object.keys(value).every((key) => /^[a-z]+\d+$/.test(key)) ? brief(value, 1) : words;
 }
 
 function count(items: number): string {

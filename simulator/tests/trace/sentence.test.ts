@@ -168,6 +168,14 @@ describe('a sentence', () => {
       "n1's timer t fired: links.a 0 → 1, links.b 0 → 1, time 0 → 1, 1 more",
     );
   });
+
+  it('leaves out a nested value before a plain field', () => {
+    const paths = [['links', 'a'], ['time'], ['turn'], ['users']];
+    const lines = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['links'], { a: 0 }]] })
+      .event({ node: 'n1', kind: 'timer', timer: 't', state: paths.map((path) => [path, 1]) });
+    expect(say(lines, 2)).toBe("n1's timer t fired: time = 1, turn = 1, users = 1, 1 more");
+  });
 });
 
 describe('a value in a few words', () => {
@@ -178,6 +186,7 @@ describe('a value in a few words', () => {
     ],
     [{ type: 'Ping' }, 'Ping'],
     [{ a: { b: { c: 1, d: 's1' } } }, '{a {b {1, s1}}}'],
+    [{ a: { b: { p1: 2, p3: 1 } } }, '{a {b {p1 2, p3 1}}}'],
     [{ a: { b: { c: [1] } } }, '{a {b {…}}}'],
     [['x', 1, null], '[x, 1, null]'],
     ['12', '"12"'],
