@@ -24,6 +24,14 @@ describe('netsplit replay', () => {
     expect(fingerprint.now).toBe(fingerprint.recorded);
   });
 
+  test('says that a run goes on after the event at which it failed', async () => {
+    const { lab, trace, lines } = await recorded();
+    const violation = JSON.stringify({ violation: { n: 3, rule: 'a rule', message: 'broken' } });
+    lab.write('run.trace', lines.toSpliced(-1, 0, violation).join('\n'));
+    const { stdout } = await typed(lab, 'replay', trace);
+    expect(stdout).toMatch(/#3 .*\n… and on to #5: npx netsplit step \S*run\.trace/);
+  });
+
   test('runs the faults again that the run was given', async () => {
     const lab = new LoneLab();
     lab.write('cut.json', '[{"kind":"partition","atMs":0,"groups":[["c1"],["s1"]]}]');

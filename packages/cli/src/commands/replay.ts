@@ -117,7 +117,8 @@ async function replayTrace(
     terminal.aside(`${file}, line ${cut.line}: ${cut.message}`);
   }
   const now = readTrace(outcome.text).trace;
-  const runs = { recorded: trace, now, subject, labWord: desk.wordFor(lab) };
+  const traceWord = desk.pathWord(resolve(desk.cwd, file));
+  const runs = { recorded: trace, now, subject, labWord: desk.wordFor(lab), traceWord };
   say(outcome, runs, { terminal });
   if (property !== undefined) sayProperty(property, runs, { terminal });
   else if (outcome.kind === 'different') sayTestDecides(runs, { terminal });
@@ -142,6 +143,8 @@ interface Runs {
   readonly subject: Subject;
   /** The word that names the lab in a command. */
   readonly labWord: string;
+  /** The same for the trace. */
+  readonly traceWord: string;
 }
 
 function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {
@@ -159,6 +162,12 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
     // Print the output of today's code: a student may have added lines to find the mistake.
     const today = now?.eventAt(event.n);
     if (today !== undefined) sayPrinted(today, terminal);
+  }
+  const later = recorded.events.length - lastTold;
+  if (outcome.kind === 'same' && later > 0) {
+    terminal.say(
+      dim(`… and on to #${recorded.events.length}: npx netsplit step ${runs.traceWord}`),
+    );
   }
   terminal.say();
   if (outcome.kind === 'same') {
