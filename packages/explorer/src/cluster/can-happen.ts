@@ -14,7 +14,13 @@ export function canHappen(
 ): boolean {
   if (first === undefined) return true;
   const stepper = new Stepper(
-    new ClusterSpace({ ...cluster, keepsOrder: true, allows: undefined, properties: [] }),
+    new ClusterSpace({
+      ...cluster,
+      keepsOrder: true,
+      from: undefined,
+      allows: undefined,
+      properties: [],
+    }),
   );
   const values = new InternedValues();
   const numberOf = (value: unknown): number => values.part(value, 'a run');

@@ -7,6 +7,7 @@ import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts'
 import { Histories } from './history.ts';
 import { NextRow, type Way } from './next-row.ts';
 import { PropertyChecks } from './property-checks.ts';
+import { keepRow, type ReachedRow, rowAt } from './reached-rows.ts';
 import { RowReader } from './row-reader.ts';
 import { Transitions, type Outcome } from './transitions.ts';
 import { actionText, stateText } from './action-text.ts';
@@ -30,6 +31,10 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   readonly #next: NextRow;
   /** The event that starts a node. */
   readonly #start: number;
+  /** Where the search begins, if not at the start. */
+  readonly #from: ReachedRow | undefined;
+  /** The number of values that an earlier search has stored and verified. */
+  readonly #inherited: number;
   #number = 0;
   #wanted = NO_ACTION;
   #described: ClusterAction | undefined;
@@ -52,8 +57,12 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     const wayOf = (message: number): Way => this.#reader.wayOf(message);
     this.#next = new NextRow({ nodes: this.#count, network, wayOf });
     this.#first = this.#next.messages;
-    this.#transitions = new Transitions(cluster);
-    this.#histories = new Histories(this.#transitions.parts, cluster, this.#next.histories);
+    this.#from = cluster.from && rowAt(cluster.from);
+    this.#inherited = this.#from?.transitions.parts.shared ?? 0;
+    this.#transitions = this.#from?.transitions ?? new Transitions(cluster);
+    this.#histories =
+      this.#from?.histories ??
+      new Histories(this.#transitions.parts, cluster, this.#next.histories);
     this.#reader = new RowReader(cluster, {
       transitions: this.#transitions,
       histories: this.#histories,
@@ -96,6 +105,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   }
 
   initial(found: Found): void {
+    if (this.#from !== undefined) return found(NO_ACTION, this.#from.row);
     const unborn = new Int32Array(this.#first);
     for (let at = 0; at < this.#count; at++) unborn[at] = this.#transitions.unborn(at);
     let rows: Int32Array[] = [unborn];
@@ -132,7 +142,9 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   }
 
   state(row: Row): ClusterState {
-    return this.#reader.state(row);
+    const state = this.#reader.state(row);
+    keepRow(state, { row, transitions: this.#transitions, histories: this.#histories });
+    return state;
   }
 
   action(row: Row, action: number): ClusterAction {
@@ -158,7 +170,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   }
 
   verify(): void {
-    const changed = this.#transitions.parts.changedValue();
+    const changed = this.#transitions.parts.changedValue(this.#inherited);
     if (changed === undefined) return;
     throw new SpaceFailure(
       `A property changed the state it was given: ${JSON.stringify(changed)}`,

@@ -55,6 +55,15 @@ export interface ExploredCluster {
    * allowed steps. Default: all steps.
    */
   readonly allows?: (action: ClusterAction, before: ClusterState) => boolean;
+  /**
+   * Begins at a state from a run that another search of this cluster has returned. Only `allows` and `properties` may
+   * differ from that search. Dropped messages are no longer under way, and arrive only if a node sends them again.
+   * Default: the search begins when the nodes start.
+   */
+  readonly from?: {
+    readonly state: ClusterState;
+    readonly isDropped?: (envelope: Envelope) => boolean;
+  };
   /** The maximum number of messages under way. States with more are omitted, and the result says so. */
   readonly messages?: number;
   /**

@@ -32,7 +32,7 @@ export interface ClusterSearch {
   result(): ClusterResult;
   /**
    * Whether the nodes really take a run of the result. If it has `hasMergedOrders`, code that depends on
-   * the order of keys may not.
+   * the order of keys may not. The run has to begin at the start of the nodes, also in a search with `from`.
    */
   canHappen(run: Run<ClusterState, ClusterAction>): boolean;
 }

@@ -73,6 +73,11 @@ export class InternedValues {
     return isChanged ? this.#keep(value, this.#add(row)) : before;
   }
 
+  /** The number of shared values. */
+  get shared(): number {
+    return this.#known.size;
+  }
+
   /** The value with this integer. */
   value(part: number): unknown {
     return (part & 1) === 1 ? this.#scalarValues[part >> 1] : this.#compositeValues[part >> 1];
@@ -81,9 +86,13 @@ export class InternedValues {
   /**
    * The first shared value that has been changed since it was stored. Undefined if there is none. After
    * such a change, all results of the search are invalid.
+   *
+   * @param skipped leaves out so many of the oldest values
    */
-  changedValue(): unknown {
+  changedValue(skipped = 0): unknown {
+    let at = 0;
     for (const [value, part] of this.#known) {
+      if (at++ < skipped) continue;
       if (this.#composite(value, 'a state', 0) !== part) return value;
     }
     return undefined;
