@@ -1,24 +1,21 @@
-// Part B: searches from the rare states of B39 and B40 that try longer runs. They leave out most old messages, and the
-// clients' search for a leader.
+// Part B: searches from the rare states of B39 and B40 that try all runs of seven steps. They first drop most old messages,
+// and leave out the clients' search for a leader.
 
-import { type Allows, type Exploration, type LabTest, stagedSearch } from '@netsplit/harness';
+import { type Allows, type LabTest, stagedSearch } from '@netsplit/harness';
 import type { ReplicatedLog } from '../contract.ts';
 import {
-  A,
   answersOf,
-  anything,
   around,
   ask,
-  B,
   chooseTheSecond,
   FIVE,
-  hasSaved,
   inTime,
   isTooEarly,
   leaveAHole,
+  mentions,
   requests,
-  save,
   SEARCHED,
+  thirdBallot,
   THREE,
   twoBallots,
   VALUES,
@@ -28,31 +25,19 @@ type Envelope = Parameters<Allows>[1]['messages'][number];
 
 const CLIENTS = Object.keys(VALUES);
 
-function mentions({ message }: Envelope, value: string): boolean {
-  return JSON.stringify([message]).includes(value);
-}
-
 /** A message to a client without any value is no answer. It only sends the client to another replica. */
-const isLost: Exploration['isLost'] = (envelope) =>
-  CLIENTS.includes(envelope.to) &&
-  !Object.values(VALUES).some((values) => values.some((value) => mentions(envelope, value)));
-
-/** Of the messages that are under way when the next stage begins, only the kept ones may arrive. Ask it before other rules. */
-function withoutOldMessages(isKept: (envelope: Envelope) => boolean): Allows {
-  const texts = new Map<unknown, string>();
-  const textOf = ({ from, to, message }: Envelope): string => {
-    const text = texts.get(message) ?? JSON.stringify(message);
-    texts.set(message, text);
-    return `${from} ${to} ${text}`;
-  };
-  let old: ReadonlySet<string> | undefined;
-  return (step, { messages }) => {
-    old ??= new Set(messages.filter((one) => !isKept(one)).map(textOf));
-    return step.kind !== 'deliver' || !old.has(textOf(step));
-  };
+function isRedirect(envelope: Envelope): boolean {
+  return (
+    CLIENTS.includes(envelope.to) &&
+    !Object.values(VALUES).some((values) => values.some((value) => mentions(envelope, value)))
+  );
 }
 
-const LIMITS = { ...SEARCHED, isLost, states: 12_000 };
+/** The reference needs 43,000 states in B45, and 67,000 in B46. */
+const SEVEN_STEPS = { steps: 7, states: 100_000 };
+
+const VOTERS = ['r4', 'r5'];
+const SIDE = ['r1', ...VOTERS];
 
 const threeBallots = stagedSearch<ReplicatedLog>({
   id: 'B45',
@@ -61,34 +46,30 @@ const threeBallots = stagedSearch<ReplicatedLog>({
   guide:
     'First make B39 pass. r3 accepted (a) in the first ballot and (b) in the second. Its first answer may still arrive, also after r1 was replaced or has begun another ballot.',
   violates: 'all replicas apply the same sequence of commands',
-  explore: { ...LIMITS, nodes: FIVE, requests: requests(1) },
+  explore: {
+    ...SEARCHED,
+    nodes: FIVE,
+    requests: requests(1),
+    states: 12_000,
+    // No stage lets the voters hear each other.
+    isLost: (one) =>
+      isRedirect(one) ||
+      (one.from !== one.to && VOTERS.includes(one.from) && VOTERS.includes(one.to)),
+  },
   stages: (stages) => {
     twoBallots(stages);
-    // r1 hears of the second ballot, but not of its command.
-    stages.settle(
-      (step) => 'to' in step && step.from === 'r2' && step.to === 'r1' && !mentions(step, B),
-    );
-    const isRecent = withoutOldMessages(({ from }) => from === 'r3');
-    const again = around('r1', ['r4', 'r5']);
-    save(
-      stages,
-      'r5',
-      A,
-      (step, state) => isRecent(step, state) && again(step, state) && !hasSaved(state, 'r4', A),
-    );
-    const links = around('r1', ['r4', 'r5'], ['r3']);
-    const withTimersOf =
-      (...replicas: readonly string[]): Allows =>
-      (step, state) =>
-        step.kind === 'timer'
-          ? replicas.includes(step.node)
-          : links(step, state) && isRecent(step, state);
-    // For the reference, these are all runs of 6 steps, and all of 7 in which no voter times out.
-    if (
-      stages.explore(11_500, withTimersOf('r1', 'r4', 'r5'), isTooEarly) ||
-      stages.explore(2000, withTimersOf('r1'), isTooEarly)
-    )
-      chooseTheSecond(stages);
+    // The request of c1 may now reach r1 and the voters at any time, so c1 needs no timer.
+    for (const voter of VOTERS) ask(stages, 'c1', voter, 1);
+    stages.drop(({ from, to }) => !['r3', 'c1'].includes(from) || !SIDE.includes(to));
+    thirdBallot(stages);
+    const links = around('r1', VOTERS, ['r3']);
+    const allows: Allows = (step, state) => {
+      if (step.kind === 'timer') return SIDE.includes(step.node);
+      if (step.kind !== 'deliver') return false;
+      const isOwn = step.from === 'c1' || step.from === step.to;
+      return isOwn ? SIDE.includes(step.to) : links(step, state);
+    };
+    if (stages.explore(SEVEN_STEPS, allows, isTooEarly)) chooseTheSecond(stages);
   },
   inTime,
 });
@@ -98,32 +79,28 @@ const afterAHole = stagedSearch<ReplicatedLog>({
   title: 'in longer runs after a hole in the log, any replica may lead, and the logs agree',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'First make B40 pass. r1 may know that (b) is chosen for the second slot while the first is open. A new leader that hears this from r1 has to finish the first slot before it applies (b).',
+    'First make B40 pass. r1 may know that (b) is chosen for the second slot while the first is open. A new leader that hears this from r1 has to finish the first slot before it applies (b). It applies a command only when a majority has accepted it.',
   violates: 'all replicas apply the same sequence of commands',
-  explore: { ...LIMITS, nodes: THREE, requests: requests(2) },
+  explore: { ...SEARCHED, nodes: THREE, requests: requests(2), states: 12_000, isLost: isRedirect },
   stages: (stages) => {
     leaveAHole(stages);
     // A request may now reach any replica at any time, so a client needs no timer until it has an answer.
     for (const client of CLIENTS)
       for (const replica of ['r2', 'r3']) ask(stages, client, replica, 1);
-    const keeping = (isKept: (envelope: Envelope) => boolean): Allows => {
-      const isRecent = withoutOldMessages((one) => CLIENTS.includes(one.from) || isKept(one));
-      return (step, state) =>
-        isRecent(step, state) &&
-        anything(step, state) &&
-        (step.kind !== 'timer' ||
-          !CLIENTS.includes(step.node) ||
-          answersOf(state, step.node).length > 0);
-    };
-    // For the reference, these are all runs of 6 steps.
+    // A client queues its second command, so an answer sets it off without a further step.
+    for (const client of CLIENTS)
+      stages.reach(
+        `${client} has its second request`,
+        (step) => step.kind === 'request' && step.node === client,
+        ({ histories }) => histories[client]?.filter(({ kind }) => kind === 'begin').length === 2,
+      );
+    stages.drop(({ from }) => !CLIENTS.includes(from));
     stages.explore(
-      7000,
-      keeping(() => false),
-    );
-    // A search cannot tell a message that is sent again from the old one. Here r1 has repeated its open proposal, and 5 steps follow.
-    stages.explore(
-      4000,
-      keeping((one) => mentions(one, A)),
+      SEVEN_STEPS,
+      (step, state) =>
+        step.kind !== 'timer' ||
+        !CLIENTS.includes(step.node) ||
+        answersOf(state, step.node).length > 0,
     );
   },
   inTime,

@@ -1,13 +1,48 @@
 // Part B: a search through the logs with holes that a leader can leave behind.
 
-import { clusterExploration, type LabTest } from '@netsplit/harness';
+import { type Allows, clusterExploration, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../contract.ts';
 import { appliedIn } from './every-log.ts';
 import { append, expectResult, getDone, logCluster } from './log-cluster.ts';
 import { resultsGoOn } from './results-go-on.ts';
 
+type State = Parameters<Allows>[1];
+type Envelope = State['messages'][number];
+
 const CLIENTS = ['c1', 'c2', 'c3'];
+const FIRST_SIDE = ['r1', 'r2', 'c1', 'c2'];
+const SECOND_SIDE = ['r2', 'r3', 'c3'];
+
+interface Stage {
+  /** The number of clients that have their request. */
+  readonly asked: number;
+  /** The nodes that reach each other. */
+  readonly side: readonly NodeId[];
+  /** The first message under way between them. */
+  readonly next: Envelope | undefined;
+  /** Whether r1 has tried to lead. */
+  readonly hasStood: boolean;
+}
+
+function isInside(side: readonly NodeId[], { from, to }: Envelope): boolean {
+  return side.includes(from) && side.includes(to);
+}
+
+/** A search asks about all steps of one state in a row. */
+let latest: { readonly state: State; readonly stage: Stage } | undefined;
+
+function stageOf(state: State): Stage {
+  if (latest?.state === state) return latest.stage;
+  const { histories, messages } = state;
+  const asked = CLIENTS.filter((client) => (histories[client]?.length ?? 0) > 0).length;
+  const side = asked < 3 ? FIRST_SIDE : SECOND_SIDE;
+  const next = messages.find((envelope) => isInside(side, envelope));
+  // Messages from r1 to r3 stay under way.
+  const hasStood = messages.some(({ from, to }) => from === 'r1' && to === 'r3');
+  latest = { state, stage: { asked, side, next, hasStood } };
+  return latest.stage;
+}
 
 /**
  * The requests divide a run into stages. First r1 may come to lead r2. Then the messages of two commands arrive in any
@@ -36,15 +71,11 @@ export const everyHole: LabTest = clusterExploration<ReplicatedLog>({
     draws: [0],
     outputs: ['applied'],
     countsNoOps: true,
-    isLost: ({ to }) => to === 'c1' || to === 'c2',
-    allows: (step, { histories, messages }) => {
-      const asked = CLIENTS.filter((client) => (histories[client]?.length ?? 0) > 0).length;
-      const side = asked < 3 ? ['r1', 'r2', 'c1', 'c2'] : ['r2', 'r3', 'c3'];
-      const isInside = ({ from, to }: { from: NodeId; to: NodeId }): boolean =>
-        side.includes(from) && side.includes(to);
-      const next = messages.find(isInside);
-      // Messages from r1 to r3 stay under way, so they show that r1 has tried to lead.
-      const hasStood = messages.some(({ from, to }) => from === 'r1' && to === 'r3');
+    // r1 is cut off before r3 and c3 do anything.
+    isLost: ({ from, to }) =>
+      to === 'c1' || to === 'c2' || (to === 'r1' && (from === 'r3' || from === 'c3')),
+    allows: (step, state) => {
+      const { asked, side, next, hasStood } = stageOf(state);
       if (step.kind === 'request')
         return step.node === CLIENTS[asked] && (asked > 0 || (hasStood && next === undefined));
       if (step.kind === 'timer') {
@@ -54,12 +85,13 @@ export const everyHole: LabTest = clusterExploration<ReplicatedLog>({
           : asked === 3 && side.includes(step.node);
       }
       if (step.kind !== 'deliver') return true;
-      if (asked === 2) return isInside(step);
+      if (asked === 2) return isInside(side, step);
       return (
         asked !== 1 &&
         step.from === next?.from &&
         step.to === next.to &&
-        JSON.stringify(step.message) === JSON.stringify(next.message)
+        (step.message === next.message ||
+          JSON.stringify(step.message) === JSON.stringify(next.message))
       );
     },
     states: 5000,

@@ -1,11 +1,12 @@
-// Part B: stages that steer a search to a rare state of the logs. The disks only steer it: the verdict is about applied
-// commands and answers.
+// Part B: stages that steer a search to a rare state of the logs.
 
 import type { Allows, Exploration, Stages, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { Done, Outputs, ReplicatedLog } from '../contract.ts';
+import type { Done, ReplicatedLog } from '../contract.ts';
+import { appliedIn } from './every-log.ts';
 import { resultsGoOn } from './results-go-on.ts';
 import { append, expectResult, getDone, logCluster } from './log-cluster.ts';
+import { hasApplied, hasSaved, savedByAMajority } from './saved-commands.ts';
 
 type State = Parameters<Allows>[1];
 
@@ -22,15 +23,8 @@ export function requests(each: number): Exploration<ReplicatedLog>['requests'] {
   );
 }
 
-export function hasSaved({ nodes }: State, replica: NodeId, value: string): boolean {
-  return Object.values(nodes[replica]?.disk ?? {}).some((saved) =>
-    (typeof saved === 'string' ? saved : JSON.stringify(saved)).includes(value),
-  );
-}
-
-function hasApplied({ histories }: State, replica: NodeId, value: string): boolean {
-  const last = histories[replica]?.at(-1);
-  return last?.kind === 'output' && (last.data as Outputs['applied']).result.includes(value);
+export function mentions({ message }: State['messages'][number], value: string): boolean {
+  return JSON.stringify([message]).includes(value);
 }
 
 export function answersOf({ histories }: State, client: NodeId): string[] {
@@ -112,12 +106,33 @@ export function apply(stages: Stages, replica: NodeId, value: string, allows: Al
   stages.reach(`${replica} applies ${value}`, allows, (state) => hasApplied(state, replica, value));
 }
 
+/**
+ * A leader and a voter have just saved a command. If nobody has applied anything, the disks of this design show what is
+ * accepted. Only then can the later stages count who has accepted a command.
+ */
+function countTheDisks(stages: Stages): void {
+  const { state } = stages;
+  if (state === undefined || appliedIn(state).length > 0) return;
+  stages.alsoCheck(savedByAMajority(Object.keys(state.nodes), [A, B, C, D]));
+}
+
 /** r1 and r3 accept (a) in a first ballot. Then r2 and r3 accept (b) in a second one, for the same slot. */
 export function twoBallots(stages: Stages): void {
   propose(stages, 'c1', 'r1', ['r3', 'r4']);
   save(stages, 'r3', A, around('r1', ['r3']));
+  countTheDisks(stages);
   propose(stages, 'c2', 'r2', ['r4', 'r5']);
   save(stages, 'r3', B, around('r2', ['r3']));
+  // r1 hears of the second ballot, but not of its command. Where acceptors refuse in silence, only r2 can tell it.
+  stages.settle(
+    (step) => 'to' in step && step.from === 'r2' && step.to === 'r1' && !mentions(step, B),
+  );
+}
+
+/** r1 and r5 accept (a) in a third ballot. r4 has only promised it. */
+export function thirdBallot(stages: Stages): void {
+  const again = around('r1', ['r4', 'r5']);
+  save(stages, 'r5', A, (step, state) => again(step, state) && !hasSaved(state, 'r4', A));
 }
 
 /** In a third ballot, r1 applies (a) before a majority has accepted it there. */
@@ -125,7 +140,7 @@ export function isTooEarly(state: State): boolean {
   return hasApplied(state, 'r1', A) && !hasSaved(state, 'r4', A);
 }
 
-/** No majority holds (a), so the other three can still choose (b). */
+/** No majority holds (a), so the other three can still choose (b). This convicts code whose disks keep replaced commands. */
 export function chooseTheSecond(stages: Stages): void {
   save(stages, 'r4', B, around('r4', ['r2', 'r3']));
   apply(stages, 'r4', B, around('r4', ['r2', 'r3']));
@@ -137,6 +152,7 @@ export function leaveAHole(stages: Stages): void {
   propose(stages, 'c2', 'r1', ['r2']);
   // The shortest way leaves out (a), if the design allows a hole at all.
   save(stages, 'r2', B, around('r1', ['r2']));
+  countTheDisks(stages);
   stages.settle(around('r1', [], ['r2']));
 }
 

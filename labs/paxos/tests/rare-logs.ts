@@ -14,7 +14,6 @@ import {
   chooseTheSecond,
   D,
   FIVE,
-  hasSaved,
   inTime,
   isTooEarly,
   leaveAHole,
@@ -22,6 +21,7 @@ import {
   requests,
   save,
   SEARCHED,
+  thirdBallot,
   THREE,
   twoBallots,
   VALUES,
@@ -37,14 +37,7 @@ const threeBallots = stagedSearch<ReplicatedLog>({
   explore: { ...SEARCHED, nodes: FIVE, requests: requests(1) },
   stages: (stages) => {
     twoBallots(stages);
-    // r5 has promised the ballot of r2, so r1 needs a new one. Where acceptors refuse in silence, only r2 tells it so.
-    const again = around('r1', ['r4', 'r5'], ['r2']);
-    save(
-      stages,
-      'r5',
-      A,
-      (step, state) => again(step, state) && !hasSaved(state, 'r1', B) && !hasSaved(state, 'r4', A),
-    );
+    thirdBallot(stages);
     const side = ['r1', 'r4', 'r5', 'c1'];
     const links = around('r1', side, ['r3']);
     const allows: Allows = (step, state) =>
@@ -61,7 +54,7 @@ const afterAHole = stagedSearch<ReplicatedLog>({
     'in every short run after a hole in the log, two clients with two commands each see one store',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'First make B5 and B28 pass. r1 proposed (a) and then (b), and r2 got the request for (b) first. Apply no slot before all earlier ones, and leave (b) in its slot.',
+    'First make B5 and B28 pass. r1 proposed (a) and then (b), and r2 got the request for (b) first. Apply no slot before all earlier ones, and leave (b) in its slot. Apply a command only when a majority has accepted it.',
   violates: 'all replicas apply the same sequence of commands',
   explore: { ...SEARCHED, nodes: THREE, requests: requests(2) },
   stages: (stages) => {
