@@ -94,7 +94,9 @@ export const everyHole: LabTest = clusterExploration<ReplicatedLog>({
           JSON.stringify(step.message) === JSON.stringify(next.message))
       );
     },
-    states: 5000,
+    // One search that keeps the order of keys costs less than one that merges orders, and a second one that checks it.
+    keepsOrder: true,
+    states: 12_000,
     properties: [
       {
         kind: 'always',
