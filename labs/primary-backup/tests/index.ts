@@ -5,7 +5,9 @@ import { competingWrites } from './competing-writes.ts';
 import { earlierViews } from './earlier-views.ts';
 import { everyRun } from './every-run.ts';
 import { firstLease } from './first-lease.ts';
+import { formerLeaders } from './former-leaders.ts';
 import { idleClient } from './idle-client.ts';
+import { lateAnswers } from './late-answers.ts';
 import { latePing } from './late-ping.ts';
 import { lateViews } from './late-views.ts';
 import { partA } from './part-a.ts';
@@ -15,9 +17,13 @@ import { partCProperties } from './part-c-properties.ts';
 import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
 import { progress } from './progress.ts';
+import { repeatedCommands } from './repeated-commands.ts';
+import { secondServers } from './second-servers.ts';
 import { similarWrites } from './similar-writes.ts';
 import { twoFailures } from './two-failures.ts';
 import { unconfirmedWrites } from './unconfirmed-writes.ts';
+import { wholeLease } from './whole-lease.ts';
+import { writeNumbers } from './write-numbers.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -31,6 +37,9 @@ export const tests: readonly LabTest[] = [
   idleClient,
   lateViews,
   ...unconfirmedWrites.B,
+  ...repeatedCommands.B,
+  ...formerLeaders.B,
+  ...secondServers.B,
   ...partC,
   ...partCProperties,
   ...chainPlaces,
@@ -39,8 +48,14 @@ export const tests: readonly LabTest[] = [
   latePing,
   firstLease,
   ...unconfirmedWrites.C,
+  ...repeatedCommands.C,
+  ...formerLeaders.C,
+  ...secondServers.C,
+  wholeLease,
   ...partD,
   ...competingWrites,
   ...progress.D,
   ...similarWrites,
+  ...lateAnswers,
+  ...writeNumbers,
 ];
