@@ -74,3 +74,14 @@ test('a stall without a cause is marked at the request that waits', async () => 
 test('a request that its node did nothing with gets the advice of the test', async () => {
   expect((await stallOf(Idle, (cluster) => cluster.request('n1', 'go')))?.advice).toBe(GUIDE);
 });
+
+test('links that change alike at one moment take one line', async () => {
+  const report = await stallOf(Ticker, (cluster) => {
+    cluster.inject({ kind: 'link', atMs: 20, from: 'n1', to: 'n2', delayMs: 7 });
+    cluster.inject({ kind: 'link', atMs: 20, from: 'n2', to: 'n1', delayMs: 7 });
+  });
+  expect(report?.script).toEqual([
+    expect.stringMatching(/^at 0 ms the link from n1 to n2 loses 100 %/),
+    expect.stringMatching(/^at 20 ms each link between n1 and n2 takes 7 ms/),
+  ]);
+});

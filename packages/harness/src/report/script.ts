@@ -57,7 +57,11 @@ interface Step {
   /** Empty if the step concerns no single node. */
   readonly node: NodeId;
   readonly deed: string;
+  /** The link that the step changes. */
+  readonly link?: Link;
 }
+
+type Link = readonly [from: NodeId, to: NodeId];
 
 function stepOf(event: TraceEvent, separation: Separation, trace: Trace): readonly Step[] {
   if (event.kind === 'request') {
@@ -67,6 +71,10 @@ function stepOf(event: TraceEvent, separation: Separation, trace: Trace): readon
   if (event.kind !== 'fault' || fault === undefined) return [];
   if (separation.sees(event, fault) || event.phase === 'end') return [];
   const words = faultWords(fault);
+  if (fault.kind === 'link') {
+    const link = [fault.from, fault.to] as const;
+    return [{ node: '', deed: words.slice(linksWords([link]).length + 1), link }];
+  }
   const node = 'node' in fault && words.startsWith(`${fault.node} `) ? fault.node : '';
   return [{ node, deed: node === '' ? words : words.slice(node.length + 1) }];
 }
@@ -76,12 +84,25 @@ function together(steps: readonly Step[]): readonly string[] {
   const nodes = new Map<string, NodeId[]>();
   for (const { node, deed } of steps) nodes.set(deed, [...(nodes.get(deed) ?? []), node]);
   return [...nodes].map(([deed, names]) => {
+    const links = steps.flatMap((step) => (step.deed === deed && step.link ? [step.link] : []));
+    if (links.length > 0) return `${linksWords(links)} ${deed}`;
     const different = [...new Set(names)].filter((name) => name !== '');
     const times =
       names.length > different.length && names.length > 1 ? `, ${names.length} times` : '';
     if (different.length === 0) return deed + times;
     return `${listed(different)} ${different.length === 1 ? deed : plural(deed)}${times}`;
   });
+}
+
+/** The subject of a sentence about links: `each link among s1, s2 and c1`. */
+function linksWords(links: readonly Link[]): string {
+  const ways = [...new Set(links.map(([from, to]) => `from ${from} to ${to}`))];
+  if (ways.length === 1) return `the link ${ways[0]}`;
+  const nodes = [...new Set(links.flat())];
+  const areAll =
+    links.every(([from, to]) => from !== to) && ways.length === nodes.length * (nodes.length - 1);
+  if (!areAll) return `each of the links ${listed(ways)}`;
+  return `each link ${nodes.length === 2 ? 'between' : 'among'} ${listed(nodes)}`;
 }
 
 function plural(deed: string): string {
