@@ -24,8 +24,8 @@ export function subjectFor(hosting: Hosting): Subject {
     lab: hosting.contract.lab,
     cluster: (spec, place) => new HostedCluster(spec, hosting, place),
     functions: () => new CalledFunctions(hosting),
-    search: ({ nodes, ...cluster }, options) => {
-      const search = clusterSearch(
+    search: ({ nodes, ...cluster }, options, start = clusterSearch) => {
+      const search = start(
         {
           ...cluster,
           nodes: Object.entries(nodes).map(([id, role]) => ({

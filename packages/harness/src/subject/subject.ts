@@ -1,4 +1,4 @@
-import type { ClusterSearch, SearchOptions } from '@netsplit/explorer';
+import type { ClusterSearch, ExploredCluster, SearchOptions } from '@netsplit/explorer';
 import type { Picture } from '@netsplit/simulator';
 import type { ClusterPlace } from '../cluster/cluster-place.ts';
 import type { Cluster, ClusterSpec } from '../cluster/cluster.ts';
@@ -33,7 +33,12 @@ export interface Subject<P extends Protocol = Protocol> {
   /**
    * Starts a search through all runs of a small cluster. Its `advance` continues it for a while.
    *
+   * @param start starts another kind of search on the code's nodes. Default: `clusterSearch` of the explorer
    * @throws {RangeError} for budgets that make no sense
    */
-  search(exploration: Exploration<P>, options: SearchOptions): ClusterSearch;
+  search(
+    exploration: Exploration<P>,
+    options: SearchOptions,
+    start?: (cluster: ExploredCluster, options: SearchOptions) => ClusterSearch,
+  ): ClusterSearch;
 }
