@@ -34,7 +34,7 @@ export interface JailServices {
   readonly eventWallMs: number;
   /** Whether output is kept. Never in a hidden test. */
   readonly keepsOutput: boolean;
-  /** Counts the data that a cluster's nodes send. @throws {JailEnded} over the limit */
+  /** Counts the data that a cluster's nodes send. A negative number takes data back. @throws {JailEnded} over the limit */
   count(cluster: number, characters: number): void;
 }
 
@@ -66,6 +66,8 @@ export class JailedNode implements HostedNode {
   readonly #counters: NodeCounters;
   #cluster = 0;
   #earlyReplyLength = 0;
+  /** The counted characters of the last event, if this node is a copy in a search. */
+  #ofLastEvent: number | undefined;
   /** Random numbers of this event that the node has not taken. */
   #drawsLeft = 0;
   /** Random numbers that this event has taken. */
@@ -168,6 +170,8 @@ export class JailedNode implements HostedNode {
     const copy = new JailedNode(this.#services, context, { ...this.#counters });
     copy.#drawsRandomNumbers = this.#drawsRandomNumbers;
     copy.#cluster = this.#cluster;
+    // A fork of a simulation names its cluster, and keeps all events.
+    if (context.cluster === undefined) copy.#ofLastEvent = 0;
     // Sent with the copy's first event, which reports an error.
     this.#services.jail.send(['copy', copy.#number, null, this.#number], (reply) => {
       if (reply[1] === 'threw') copy.#failed = reply[2];
@@ -176,7 +180,15 @@ export class JailedNode implements HostedNode {
   }
 
   release(): void {
+    this.#forgetLastEvent();
     this.#services.jail.send(['release', 0, null, [this.#number]], () => {});
+  }
+
+  /** A search keeps no trace. It holds only the last event of each copy that it has not released. */
+  #forgetLastEvent(): void {
+    if (this.#ofLastEvent === undefined) return;
+    this.#services.count(this.#cluster, -this.#ofLastEvent);
+    this.#ofLastEvent = 0;
   }
 
   #nextInput(): HandlerInput {
@@ -196,6 +208,7 @@ export class JailedNode implements HostedNode {
 
   #perform(request: () => Request): void {
     const { jail, eventCpuMs, eventWallMs } = this.#services;
+    this.#forgetLastEvent();
     const isEarly = this.#earlyReply !== undefined;
     let reply = this.#earlyReply ?? jail.exchange(request());
     let length = isEarly ? this.#earlyReplyLength : jail.lineLength;
@@ -207,6 +220,7 @@ export class JailedNode implements HostedNode {
       if (reply[1] !== 'done' && reply[1] !== 'ask') throw jail.close('protocol');
       const [tag, is, effects, drawn] = reply;
       this.#services.count(this.#cluster, length);
+      if (this.#ofLastEvent !== undefined) this.#ofLastEvent += length;
       this.#draw(drawn);
       for (const effect of effects) this.#applyExpected(effect);
       if (is === 'done') {
