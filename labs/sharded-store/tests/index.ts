@@ -4,6 +4,7 @@ import { anyStep } from './any-step.ts';
 import { everyCommand } from './every-command.ts';
 import { everyMove } from './every-move.ts';
 import { everyOrder } from './every-run.ts';
+import { everyTimer } from './every-timer.ts';
 import { fullRestart } from './full-restart.ts';
 import { idleRequests } from './idle-requests.ts';
 import { lateEntries, outdatedRefusal, steadyRequests } from './lagging-servers.ts';
@@ -39,6 +40,7 @@ export const tests: readonly LabTest[] = [
   lateEntries,
   everyMove,
   ...anyDelivery,
+  everyTimer,
   fullRestart,
   entryOfEarlierMove,
   ...anyStep,

@@ -68,7 +68,7 @@ const eachItsOwn = labTest<ShardedStore>({
     await cluster.runFor(1000);
     cluster.expect(
       !asked.answered,
-      `g2 has shard ${shardOf(lost)} and is down, and c2 was answered when it read ${lost}`,
+      `g2 has shard ${shardOf(lost)} and is down, and c2 had an answer to get ${lost}`,
       asked,
     );
     start(cluster, 'g2');
@@ -129,7 +129,7 @@ const noOldValues = labTest<ShardedStore>({
   id: 'B5',
   title: 'a server that is cut off from the log answers nothing from its old state',
   reading: linear,
-  guide: 'The others may have written since. So a read goes through the log as well.',
+  guide: 'The others may have written since. So a get goes through the log as well.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 1, clients: 2, invariants });
     await ask(cluster, join('g1'));
@@ -140,7 +140,7 @@ const noOldValues = labTest<ShardedStore>({
     await cluster.runFor(1000);
     cluster.expect(
       !asked.answered,
-      `c2 has written new to x. c1 reaches only s1, which is cut off from the log, and was answered when it read x`,
+      `c2 has written new to x. c1 reaches only s1, which is cut off from the log, and had an answer to get x`,
       asked,
     );
     cluster.heal();

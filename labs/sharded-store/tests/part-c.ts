@@ -191,7 +191,7 @@ const theOldGroupIsSilent = labTest<ShardedStore>({
     await cluster.runFor(1000);
     cluster.expect(
       change.answered && asked[1]?.answered === false,
-      `shard ${SHARD} has moved to g2, where c2 wrote new. c1 reaches only g1, and was answered when it read ${KEY}`,
+      `shard ${SHARD} has moved to g2, where c2 wrote new. c1 reaches only g1, and had an answer to get ${KEY}`,
       asked[1],
     );
     cluster.heal();
@@ -222,7 +222,7 @@ const notBeforeTheData = labTest<ShardedStore>({
       await cluster.runFor(1000);
       cluster.expect(
         !asked.answered || (asked.response as { result: string }).result === 'a',
-        `${goal} has not got the data of shard ${SHARD}, and ${KEY} holds a. c1 reads '${(asked.response as { result: string } | undefined)?.result}'`,
+        `${goal} has not got the data of shard ${SHARD}, and ${KEY} holds a. c1 answers '${(asked.response as { result: string } | undefined)?.result}' to get ${KEY}`,
         asked,
       );
       cluster.heal();

@@ -100,7 +100,7 @@ const noPause = labTest<ShardedStore>({
       if (read.invokedAtMs < changesAtMs || !hasStayed(shard)) continue;
       cluster.expect(
         waitMsOf(read) <= quietMs + TICK_MS,
-        `shard ${shard} never moved, and a read of it took ${Math.round(waitMsOf(read))} ms while g3 joined and left. Without changes, the slowest read took ${Math.round(quietMs)} ms`,
+        `shard ${shard} never moved, and a get from it took ${Math.round(waitMsOf(read))} ms while g3 joined and left. Without changes, the slowest get took ${Math.round(quietMs)} ms`,
         read,
       );
     }

@@ -136,7 +136,7 @@ export async function expectValue(
     (previous.response as Done | undefined)?.result === result;
   cluster.expect(
     result === value,
-    `${client} reads '${result}' from ${key} (shard ${shardOf(key)}). It holds '${value}': ${why}`,
+    `${client} answers '${result}' to get ${key} (shard ${shardOf(key)}). The key holds '${value}': ${why}`,
     asked,
     isOfAnotherKey
       ? 'This is the result of the client’s previous command, for another key. Give each command a new number, and accept only an answer with that number.'

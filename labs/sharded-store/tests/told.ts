@@ -3,9 +3,9 @@
 import type { MasterRequest } from '../contract.ts';
 import type { Command } from '../given.ts';
 
-/** A command in a sentence: `x ← 3`, `x ← x + 3` or `read x`. */
+/** A command in a sentence: `x ← 3`, `x ← x + 3` or `get x`. */
 export function told({ key, ...command }: Command): string {
-  if (command.kind === 'get') return `read ${key}`;
+  if (command.kind === 'get') return `get ${key}`;
   return command.kind === 'put'
     ? `${key} ← ${command.value}`
     : `${key} ← ${key} + ${command.value}`;
