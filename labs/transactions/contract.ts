@@ -2,7 +2,6 @@ import { defineContract } from '@netsplit/harness';
 import type { Answer, Assign, Transact } from './given.ts';
 import { Application } from './nodes/application.ts';
 import { AvailableCopy } from './nodes/available-copy.ts';
-import { CountingLog } from './nodes/counting-log.ts';
 import { GroupLog } from './nodes/group-log.ts';
 import { Master } from './nodes/master.ts';
 import { Oracle } from './nodes/oracle.ts';
@@ -36,7 +35,6 @@ export const contract = defineContract({
     store: RowStore,
     oracle: Oracle,
     log: GroupLog,
-    'log-counting': CountingLog,
     master: Master,
     copy: AvailableCopy,
   },

@@ -1,4 +1,4 @@
-// Random walks of part G, through the scenes of G18 to G21. They go to the end of each scene, and repeat entries of the logs.
+// Random walks of part G, through the scenes of G18 to G21. In them, a log may also store a new entry late.
 
 import { type LabTest, type PlannedRequest, walkTest } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
