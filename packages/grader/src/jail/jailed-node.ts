@@ -9,6 +9,9 @@ import { decodeFields } from './decode.ts';
 import type { Jail, Request } from './jail.ts';
 import type { Effect, HandlerInput, Question, Reply, StateReply, Thrown } from './protocol.ts';
 
+/** The characters of one event that a search may take back. One step of a search holds up to 500 events. */
+const MOST_FORGOTTEN = 64 * 1024;
+
 /** Least and most random numbers that are sent with an event. In between, as many as the node took last time. */
 const FEWEST_DRAWS = 2;
 const MOST_DRAWS = 256;
@@ -184,10 +187,10 @@ export class JailedNode implements HostedNode {
     this.#services.jail.send(['release', 0, null, [this.#number]], () => {});
   }
 
-  /** A search keeps no trace. It holds only the last event of each copy that it has not released. */
+  /** A search keeps no trace. It holds the events of one step, and the last event of each copy that it has not released. */
   #forgetLastEvent(): void {
     if (this.#ofLastEvent === undefined) return;
-    this.#services.count(this.#cluster, -this.#ofLastEvent);
+    this.#services.count(this.#cluster, -Math.min(this.#ofLastEvent, MOST_FORGOTTEN));
     this.#ofLastEvent = 0;
   }
 

@@ -7,9 +7,10 @@ import { labOf, TwoHosts } from './two-hosts.ts';
 const prober = (onTimer: string): string => `
 import { Node } from '@netsplit/simulator/node';
 export const called = (): number => 0;
-export class Prober extends Node<number, null, null> {
+export class Prober extends Node<number | string, null, null> {
   text = 'x'.repeat(50_000);
   seen: number[] = [];
+  firings = 0;
   override onStart(): void {
     for (let at = 0; at < 40; at++) this.send(this.id, at);
     this.setTimer('tick', 1);
@@ -62,4 +63,9 @@ test.skipIf(!canJail)('states that a search keeps are a flood', async () => {
     explore: { nodes: { p1: 'prober' }, properties: [], states: 100 },
   });
   expect(await endOf(exploration, 'this.seen.push(0);')).toBe('flood');
+});
+
+test.skipIf(!canJail)('large events are a flood, even if a search does not keep them', async () => {
+  const onTimer = "this.firings += 1; this.send(this.id, 'x'.repeat(400_000));";
+  expect(await endOf(onLog, onTimer)).toBe('flood');
 });

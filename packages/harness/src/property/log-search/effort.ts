@@ -12,6 +12,8 @@ const MOST_HANDLED = 200_000_000;
 /** A handler costs as much as this many characters of its state. */
 const HANDLER_SIZE = 500;
 
+const USUAL_SENDS = 64;
+
 /** The characters of plain data as JSON. */
 export function sizeOf(value: unknown): number {
   return JSON.stringify(encodeFields({ value })).length;
@@ -44,6 +46,11 @@ export class Effort {
   countMessage(size: number): void {
     this.#messages += 1;
     this.#kept += size;
+  }
+
+  /** A step keeps a list of its messages, even if they are all the same. */
+  countSends(sends: number): void {
+    this.#kept += Math.max(0, sends - USUAL_SENDS);
   }
 
   countHandlers(handlers: number, stateSize: number): void {

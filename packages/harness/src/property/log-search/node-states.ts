@@ -171,6 +171,7 @@ export class NodeStates {
 
   #stepOf(event: NodeEvent, needs: Messages, handled: Handled, next: NodeState): NodeStep {
     const sent = handled.sent.map((envelope) => this.#add(envelope));
+    this.effort.countSends(sent.length);
     return { event, needs, sent, sends: sent.reduce((all, { bit }) => all | bit, 0n), next };
   }
 
