@@ -3,10 +3,12 @@ import { aBareMajority } from './bare-majority.ts';
 import { catchingUp } from './catching-up.ts';
 import { changeLimits } from './change-limits.ts';
 import { aClientMovesOn } from './client-search.ts';
+import { commitLimits } from './commit-limits.ts';
 import { aConflictDeletesTheRest } from './deleted-entries.ts';
 import { earlyReads } from './early-reads.ts';
 import { everyRun } from './every-run.ts';
 import { failedTransfers } from './failed-transfers.ts';
+import { freshTimeouts } from './fresh-timeouts.ts';
 import { aTermWithoutAVote } from './heard-term.ts';
 import { aVoteOutlivesAnInstallation } from './installed-vote.ts';
 import { aConfigurationAfterASnapshot } from './kept-configuration.ts';
@@ -18,6 +20,7 @@ import { latestConfiguration } from './latest-configuration.ts';
 import { aNewcomerLeads } from './newcomer-leads.ts';
 import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
+import { anOwnVoteSurvives } from './own-vote.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -34,10 +37,12 @@ import { readMajorities } from './read-majorities.ts';
 import { aRefusalHasTheRound, theFirstMissingIndex } from './refusal-fields.ts';
 import { aRemovedFollowerConfirmsNothing, removedMembers } from './removed-members.ts';
 import { replacedEntries } from './replaced-entries.ts';
+import { restartedLogs } from './restarted-logs.ts';
 import { slowSnapshots, snapshotRepliesCount } from './slow-snapshots.ts';
 import { snapshotArrivals } from './snapshot-arrivals.ts';
 import { snapshotBounds } from './snapshot-bounds.ts';
 import { aSnapshotBeforeOldEntries } from './snapshot-reply.ts';
+import { snapshotSenders } from './snapshot-senders.ts';
 import { termNumbers } from './term-numbers.ts';
 import { transferElections } from './transfer-elections.ts';
 
@@ -46,6 +51,7 @@ export const tests: readonly LabTest[] = [
   ...everyRun.A,
   termNumbers,
   oldRequests,
+  freshTimeouts,
   ...partB,
   ...everyRun.B,
   aConflictDeletesTheRest,
@@ -53,10 +59,13 @@ export const tests: readonly LabTest[] = [
   lateEntriesOfAnOldTerm,
   theFirstMissingIndex,
   anOpenOutcome,
+  ...commitLimits,
   ...partC,
   ...everyRun.C,
   aTermWithoutAVote,
   replacedEntries,
+  ...restartedLogs.C,
+  anOwnVoteSurvives,
   ...partD,
   ...snapshotArrivals,
   snapshotBounds,
@@ -64,6 +73,8 @@ export const tests: readonly LabTest[] = [
   ...slowSnapshots,
   aSnapshotBeforeOldEntries,
   aVoteOutlivesAnInstallation,
+  ...restartedLogs.D,
+  ...snapshotSenders,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,
