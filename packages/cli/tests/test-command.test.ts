@@ -192,7 +192,7 @@ describe('netsplit test', () => {
     const args = ['test', '.', 'B1', '--max-events', '300'];
     const { stdout, exitCode } = await typed(lab, ...args);
     expect(stdout).toContain('the cluster handled 300 events in 0 ms of virtual time');
-    expect(stdout).toContain('sets a timer that fires at once');
+    expect(stdout).toContain('c1 sets the timer hello at once when its timer hello fires');
     expect(exitCode).toBe(1);
     const { tests } = await asked(lab, ...args);
     const [{ failure }] = tests as [{ failure: { traceFile: string } }];

@@ -61,7 +61,9 @@ export class Shrinking<Case> {
       this.#untilCpuMs = cpuMs() + MOST_CPU_MS;
       this.#untilMs = performance.now() + MOST_WALL_MS;
       const wanted = RUNS_OF_FIRST_LENGTH * (events - this.#eventsBefore);
-      const most = Math.min(MOST_EVENTS, Math.max(FEWEST_EVENTS, wanted));
+      // The report of a run without end shows its loop, however large the case is.
+      const limit = violation.kind === 'runaway' ? FEWEST_EVENTS : MOST_EVENTS;
+      const most = Math.min(limit, Math.max(FEWEST_EVENTS, wanted));
       const isFinal = isSlow(violation) || isWithoutRun(failure);
       this.#untilEvents = isFinal ? events : events + most;
     }

@@ -10,6 +10,7 @@ import {
 import type { Violation } from '../contract/violation.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { conclusionOf } from './conclusion.ts';
+import { endlessLoopIn } from './endless-loop.ts';
 import { lateCopyAt } from './late-copy.ts';
 import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
@@ -112,6 +113,8 @@ function effectsOf(steps: readonly TraceEvent[], trace: Trace): readonly TraceEv
 }
 
 function storyIn(trace: Trace, violation: Violation): Story {
+  if (violation.kind === 'runaway' && violation.limit === 'events')
+    return storyOfRunaway(trace, violation);
   if (violation.kind !== 'stalled') return storyOfEvent(trace, violation);
   // A stall has `noticedAt` if its test has found the event that caused it.
   const story =
@@ -124,6 +127,14 @@ function storyIn(trace: Trace, violation: Violation): Story {
     script: [...networkOf(trace), ...scriptOf(trace, Infinity)],
     until: undefined,
   };
+}
+
+function storyOfRunaway(trace: Trace, violation: Violation): Story {
+  const story = storyOfEvent(trace, violation);
+  const loop = endlessLoopIn(trace);
+  if (loop === undefined) return story;
+  const { events, conclusion, advice } = loop;
+  return { ...story, events: told(events, trace).events, conclusion, advice, at: events.at(-1)?.n };
 }
 
 function storyOfEvent(trace: Trace, violation: Violation): Story {

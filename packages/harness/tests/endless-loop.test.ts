@@ -1,0 +1,70 @@
+// A run that reaches its limit of events names the loop that made them.
+import { Node, type NodeId } from '@netsplit/simulator/node';
+import { expect, test } from 'vitest';
+import { type FailureReport, labTest, runTests, subjectOf } from '../src/index.ts';
+
+type Message = { kind: 'Ask' | 'No'; index: number };
+
+/** n1 asks, n2 refuses, and n1 asks again at once. */
+const asker = (step: number) =>
+  class extends Node<Message> {
+    override onStart(): void {
+      if (this.id === 'n1') this.send('n2', { kind: 'Ask', index: 1 });
+    }
+    override onMessage(from: NodeId, { kind, index }: Message): void {
+      this.send(
+        from,
+        kind === 'Ask' ? { kind: 'No', index } : { kind: 'Ask', index: index + step },
+      );
+    }
+  };
+
+const ticker = (delayMs: number) =>
+  class extends Node<never> {
+    override onStart(): void {
+      if (this.id === 'n1') this.setTimer('tick', delayMs);
+    }
+    override onTimer(): void {
+      this.setTimer('tick', delayMs);
+    }
+  };
+
+async function reportOf(
+  node: ReturnType<typeof asker | typeof ticker>,
+): Promise<FailureReport | undefined> {
+  const rests = labTest({
+    id: 'A1',
+    title: 'the cluster comes to rest',
+    reading: { work: 'ongaro-2014', section: '5' },
+    guide: '',
+    run: (subject) =>
+      subject.cluster({ nodes: { n1: 'node', n2: 'node' }, maxEvents: 200 }).runFor(100_000),
+  });
+  const [result] = await runTests({ tests: [rests], subject: subjectOf({ node }) });
+  return result?.failure;
+}
+
+test('messages that answer each other are named, with their senders', async () => {
+  const report = await reportOf(asker(0));
+  expect(report?.conclusion).toBe(
+    'n2 sends No at once when it gets Ask. n1 sends Ask at once when it gets No, again and again',
+  );
+  expect(report?.advice).toMatch(/^The same Ask and No go round/);
+  expect(report?.events).toHaveLength(4);
+});
+
+test('messages that change in each turn are not called the same', async () => {
+  expect((await reportOf(asker(1)))?.advice).toMatch(/^Nothing slows Ask and No down/);
+});
+
+test('a timer without a delay is named', async () => {
+  expect((await reportOf(ticker(0)))?.conclusion).toBe(
+    'n1 sets the timer tick at once when its timer tick fires, again and again',
+  );
+});
+
+test('a heartbeat is no loop', async () => {
+  const report = await reportOf(ticker(10));
+  expect(report?.conclusion).toBeUndefined();
+  expect(report?.advice).toContain('--max-events');
+});
