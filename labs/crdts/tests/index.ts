@@ -1,34 +1,55 @@
 import type { LabTest } from '@netsplit/harness';
 import { copiesOfCountersAndRegisters, copiesOfSets } from './copies.ts';
+import { stateAfterRestart, stateWithSameValue } from './hidden-news.ts';
 import { lateBound, lateDelta } from './late-messages.ts';
+import { countersApart, deltasApart, devicesApart, phoneApart } from './long-partitions.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
+import { acknowledgements } from './part-c-acknowledgements.ts';
 import { limitsOfDeltas } from './part-c-limits.ts';
 import { unseenDelta } from './part-c-unseen.ts';
 import { partD } from './part-d.ts';
+import { manyHandoffs } from './part-d-clocks.ts';
 import { leftoversAtHubs } from './part-d-leftovers.ts';
 import { outagesOfHandoffs } from './part-d-outages.ts';
 import { partE } from './part-e.ts';
+import { longIds, longWait } from './part-e-many.ts';
 import { editsEverywhere } from './part-e-positions.ts';
 import { partF } from './part-f.ts';
 import { outagesOfDevices } from './part-f-outages.ts';
+import { waitingRequests } from './part-f-waiting.ts';
+import { tenthWrite, unusualDeltas, unusualElements } from './unusual-values.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
   copiesOfCountersAndRegisters,
+  tenthWrite,
+  countersApart,
+  stateAfterRestart,
   ...partB,
   copiesOfSets,
+  unusualElements,
+  stateWithSameValue,
   ...partC,
   ...limitsOfDeltas,
   lateDelta,
   unseenDelta,
+  unusualDeltas,
+  acknowledgements,
+  deltasApart,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
   leftoversAtHubs,
+  manyHandoffs,
+  phoneApart,
   ...partE,
   editsEverywhere,
+  longWait,
+  longIds,
   ...partF,
   ...outagesOfDevices,
+  waitingRequests,
+  devicesApart,
 ];
