@@ -1,6 +1,7 @@
 import type { LabTest } from '@netsplit/harness';
 import { anyDelivery } from './any-delivery.ts';
 import { anyStep } from './any-step.ts';
+import { crossingMoves } from './crossing-moves.ts';
 import { everyCommand } from './every-command.ts';
 import { everyMove } from './every-move.ts';
 import { everyOrder } from './every-run.ts';
@@ -8,9 +9,14 @@ import { everyTimer } from './every-timer.ts';
 import { fullRestart } from './full-restart.ts';
 import { idleRequests } from './idle-requests.ts';
 import { lateEntries, outdatedRefusal, steadyRequests } from './lagging-servers.ts';
+import { lateAnswer } from './late-answer.ts';
 import { confirmations, lateCommand, lateShard } from './late-messages.ts';
+import { leftoverCopies } from './leftover-copies.ts';
+import { longLeave } from './long-leave.ts';
+import { patientClient, patientMaster } from './long-outages.ts';
 import { longScenes, manyChanges } from './long-scenes.ts';
 import { mixedChanges } from './mixed-changes.ts';
+import { oldChange } from './old-change.ts';
 import { entryOfEarlierMove, overlappingConfirmations } from './overlapping-moves.ts';
 import { partA } from './part-a.ts';
 import { partAProperties } from './part-a-properties.ts';
@@ -19,6 +25,8 @@ import { partC } from './part-c.ts';
 import { partCProperties } from './part-c-properties.ts';
 import { partD } from './part-d.ts';
 import { quietLog } from './quiet-log.ts';
+import { answersTravelOn, repeatedPut } from './repeated-writes.ts';
+import { confirmationFromNinth, dataOfNinthMove } from './two-digits.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -28,10 +36,16 @@ export const tests: readonly LabTest[] = [
   mixedChanges,
   quietLog,
   ...idleRequests,
+  longLeave,
+  oldChange,
+  patientMaster,
   ...partB,
   everyCommand,
   lateCommand,
   steadyRequests,
+  repeatedPut,
+  lateAnswer,
+  patientClient,
   ...partC,
   ...partCProperties,
   ...longScenes,
@@ -44,7 +58,12 @@ export const tests: readonly LabTest[] = [
   fullRestart,
   entryOfEarlierMove,
   ...anyStep,
+  answersTravelOn,
+  crossingMoves,
+  dataOfNinthMove,
   ...partD,
   ...confirmations,
   ...overlappingConfirmations,
+  ...leftoverCopies,
+  confirmationFromNinth,
 ];

@@ -1,0 +1,90 @@
+// Scenes in which the old group has to delete its copy of a shard, although the confirmation is hard to get.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { ShardedStore } from '../contract.ts';
+import { sizeOf } from './memory.ts';
+import { cutGroups, KEY, moveTo, NEIGHBOUR, SHARD, storeWithShard } from './one-shard.ts';
+import { ask, done, leave, move, MOVED_WITHIN_MS, put, type Store } from './store.ts';
+
+const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
+
+const SIZE = 50_000;
+
+/** Makes two groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
+async function storeWithLongValue(subject: Subject<ShardedStore>): Promise<Store> {
+  const cluster = await storeWithShard(subject, ['g1', 'g2']);
+  await done(cluster, put(KEY, 'v'.repeat(SIZE)));
+  // A group may keep the last answer of each client, so that answer has to be short.
+  await done(cluster, put(NEIGHBOUR, '1'));
+  return cluster;
+}
+
+/** Fails unless the servers are rid of the long value within `withinMs`. */
+async function expectDeleted(
+  cluster: Store,
+  servers: readonly NodeId[],
+  { story, withinMs }: { story: string; withinMs: number },
+): Promise<void> {
+  const keeper = (): NodeId | undefined =>
+    servers.find((server) => sizeOf(cluster.inspect(server)) >= SIZE);
+  for (let ms = 0; ms < withinMs && keeper() !== undefined; ms += 100) await cluster.runFor(100);
+  const server = keeper();
+  cluster.expect(
+    server === undefined,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${SIZE} characters, the size of the shard that it gave away`,
+    cluster.outputs('stops').findLast(({ node, data }) => node === server && data.shard === SHARD),
+  );
+}
+
+const shardComesBack = labTest<ShardedStore>({
+  id: 'D11',
+  title: 'the old copy is deleted although the shard comes back or the other group leaves',
+  reading,
+  guide:
+    'A confirmation is about one past move. Ask for it, give it and follow it, whoever has the shard now and whoever has left since.',
+  run: async (subject) => {
+    for (const [change, what] of [
+      [move(SHARD, 'g1'), 'the shard was moved back to g1'],
+      [leave('g2'), 'g2 left'],
+    ] as const) {
+      const cluster = await storeWithLongValue(subject);
+      await moveTo(cluster, 'g2');
+      cutGroups(cluster, 'g1', 'g2');
+      cutGroups(cluster, 'g2', 'g1');
+      await done(cluster, put(KEY, 'short'));
+      await ask(cluster, change);
+      await cluster.runFor(300);
+      cluster.heal();
+      await expectDeleted(cluster, ['s1', 's2'], {
+        story: `shard ${SHARD} moved from g1 to g2, where its long value was overwritten. While the groups were cut apart, ${what}. Then the network healed`,
+        // The first move has to end, and the second one.
+        withinMs: 2 * MOVED_WITHIN_MS,
+      });
+    }
+  },
+});
+
+const oneServerConfirms = labTest<ShardedStore>({
+  id: 'D12',
+  title: 'a moved shard is deleted while one server of each group is down',
+  reading,
+  guide:
+    'One server of a group is enough for its work. Send the messages about a confirmation to the servers of the other group in turn.',
+  run: async (subject) => {
+    for (const [down, up] of [
+      [['s1', 's3'], 's2'],
+      [['s2', 's4'], 's1'],
+    ] as const) {
+      const cluster = await storeWithLongValue(subject);
+      for (const server of down) cluster.crash(server);
+      await moveTo(cluster, 'g2');
+      await expectDeleted(cluster, [up], {
+        story: `shard ${SHARD} moved from g1 to g2 while ${down.join(' and ')} were down`,
+        withinMs: MOVED_WITHIN_MS,
+      });
+    }
+  },
+});
+
+export const leftoverCopies: readonly LabTest[] = [shardComesBack, oneServerConfirms];
