@@ -1,32 +1,46 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
 import { errands } from './part-a-errands.ts';
+import { proxies } from './part-a-proxies.ts';
 import { partB } from './part-b.ts';
+import { everyUpdate } from './part-b-every-update.ts';
 import { passingOn } from './part-b-passing-on.ts';
 import { partC } from './part-c.ts';
 import { hearsay } from './part-c-hearsay.ts';
+import { incarnations } from './part-c-incarnations.ts';
+import { suspects } from './part-c-suspects.ts';
 import { partD } from './part-d.ts';
 import { joining } from './part-d-joining.ts';
+import { lastMembers } from './part-d-last-members.ts';
 import { leaving } from './part-d-leaving.ts';
 import { lives } from './part-d-lives.ts';
 import { recontact } from './part-d-recontact.ts';
+import { welcomes } from './part-d-welcomes.ts';
 import { partE } from './part-e.ts';
 import { nacks } from './part-e-nacks.ts';
+import { newsWithLifeguard } from './part-e-news.ts';
 import { witnesses } from './part-e-witnesses.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
   errands,
+  proxies,
   ...partB,
   passingOn,
+  everyUpdate,
   ...partC,
   ...hearsay,
+  suspects,
+  incarnations,
   ...partD,
   joining,
   leaving,
   lives,
   recontact,
+  welcomes,
+  lastMembers,
   ...partE,
   nacks,
   witnesses,
+  newsWithLifeguard,
 ];
