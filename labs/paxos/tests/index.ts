@@ -6,8 +6,10 @@ import { endedBallots } from './ended-ballots.ts';
 import { everyHole } from './every-hole.ts';
 import { barePromise, sameCommand, sameValue, voteWithoutPromise } from './kept-ballots.ts';
 import { lateCrash } from './late-crash.ts';
+import { laterBallots } from './later-ballots.ts';
 import { leftBehind } from './left-behind.ts';
 import { lonelyCandidate, lonelyProposer, lonelyRevoker } from './long-outages.ts';
+import { emptyValue, oddTexts } from './odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
 import { ownBallots } from './own-ballots.ts';
 import { partA } from './part-a.ts';
@@ -19,17 +21,24 @@ import { partF } from './part-f.ts';
 import { quietLog } from './quiet-log.ts';
 import { rareLogs } from './rare-logs.ts';
 import { redirectCircle } from './redirect-circle.ts';
+import { savedSlots } from './saved-slots.ts';
+import { severalChanges } from './several-changes.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { suspicions } from './suspicions.ts';
 import { turnProgress } from './turn-progress.ts';
+import { unevenQuorums } from './uneven-quorums.ts';
 import { unknownChoices } from './unknown-choices.ts';
 import { unseenChanges } from './unseen-changes.ts';
+import { waitingRequests } from './waiting-requests.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
   ...ownBallots,
   lonelyProposer,
   sameValue,
+  ...laterBallots,
+  emptyValue,
+  waitingRequests,
   ...partB,
   ...quietLog,
   ...oldLeaders,
@@ -44,10 +53,14 @@ export const tests: readonly LabTest[] = [
   sameCommand,
   ...leftBehind,
   ...deepLogs,
+  oddTexts,
+  ...savedSlots,
   ...partC,
+  unevenQuorums,
   ...partD,
   ...unseenChanges,
   ...aroundAChange,
+  ...severalChanges,
   ...partE,
   ...unknownChoices,
   ...turnProgress,

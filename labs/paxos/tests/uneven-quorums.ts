@@ -1,0 +1,39 @@
+// Part C: the quorums of one phase have different sizes.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { FlexibleSynod } from '../contract.ts';
+import { CHOSEN_WITHIN_MS } from './synod.ts';
+
+const ACCEPTORS = ['a1', 'a2', 'a3', 'a4'];
+
+/** a1 counts twice, and three votes are enough. */
+const WEIGHTED = [
+  ['a1', 'a2'],
+  ['a2', 'a3', 'a4'],
+  ['a1', 'a3'],
+  ['a1', 'a4'],
+];
+
+export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
+  id: 'C6',
+  title: 'each quorum is enough, whatever its size',
+  reading: { work: 'howard-2016', section: 'Flexible Paxos' },
+  guide:
+    'The quorums of one phase may have different sizes. After each answer, ask of every quorum whether all of its acceptors have answered.',
+  run: async (subject) => {
+    const nodes = {
+      ...Object.fromEntries(ACCEPTORS.map((acceptor) => [acceptor, 'acceptor'])),
+      p1: 'proposer-with-quorums',
+    };
+    const quorums = { promises: WEIGHTED, acceptances: WEIGHTED };
+    for (const quorum of WEIGHTED) {
+      const cluster = subject.cluster({ nodes, network: { delayMs: 5 } });
+      for (const acceptor of ACCEPTORS) if (!quorum.includes(acceptor)) cluster.crash(acceptor);
+      const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums });
+      await cluster.runUntil(() => asked.answered, {
+        withinMs: CHOSEN_WITHIN_MS,
+        what: `p1 answers which value is chosen: it reaches {${quorum.join(' ')}}, a quorum of both phases`,
+      });
+    }
+  },
+});
