@@ -47,7 +47,12 @@ export async function compareHosts(
 
 async function outcomeOf(test: LabTest, subject: Subject, runs: number): Promise<string> {
   try {
-    const { fingerprint, events } = await test.run(subject, { seed: SEED, runs, shrink: false });
+    const { fingerprint, events } = await test.run(subject, {
+      seed: SEED,
+      runs,
+      shrink: false,
+      checksNeeds: false,
+    });
     return `${test.id} passed ${fingerprint} after ${events} events`;
   } catch (error) {
     if (!(error instanceof LabFailure)) throw error;

@@ -150,6 +150,22 @@ test('draws more cases before it calls a need unmet', async () => {
   expect(result).toMatchObject({ status: 'passed', runs: 150 });
 });
 
+test('few runs do not fail right code for a rare need', async () => {
+  let cases = 0;
+  const rare = functionProperty<Sums, number>({
+    ...about,
+    id: 'A3',
+    title: 'a rare need is met',
+    violates: 'nothing',
+    cases: fc.nat(9),
+    told: (number) => [String(number)],
+    check: () => undefined,
+    needs: [{ mark: 'the 150th case', when: () => (cases += 1) >= 150 }],
+  });
+  const [result] = await runTests({ tests: [rare], subject: subjectOf({}), runs: 5 });
+  expect(result).toMatchObject({ status: 'passed', runs: 150 });
+});
+
 test('fails as vacuous if no case met a need', async () => {
   const never = functionProperty<Sums, number>({
     ...about,

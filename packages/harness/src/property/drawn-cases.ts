@@ -2,11 +2,14 @@ import fc from 'fast-check';
 import type { RunOptions } from '../testing/test-run.ts';
 import { Shrinking } from './shrinking.ts';
 
-/**
- * If no case met a need by chance, more cases are drawn: at most this many times as many as usual. Right code meets some needs in
- * only one case of fifty. It then misses them with fewer than one seed in a million.
- */
+/** If no case met a need by chance, more cases are drawn: up to this many times as many as usual. */
 const MOST_ROUNDS = 8;
+
+/**
+ * However few cases were asked for, a need gets at least this many. Right code meets some needs in only one case of fifty. It then
+ * misses them with fewer than one seed in a million.
+ */
+export const ENOUGH_CASES = 800;
 
 /** A property, as far as drawing its cases goes. */
 interface Drawing<Case> {
@@ -57,8 +60,11 @@ export async function checkDrawn<Case>(
   };
   let details = await check(0, options.runs);
   // A run of a single case serves to look at that case, so its needs do not matter.
-  if (!details.failed && options.runs > 1 && options.checksNeeds !== false && isUnmet()) {
-    details = await check(options.runs, options.runs * MOST_ROUNDS);
+  if (options.runs === 1 || options.checksNeeds === false)
+    return { details, runs, first: shrinking.first };
+  // fast-check draws up to its limit, also after a need is met. So the lower limit comes first.
+  for (const most of [options.runs * MOST_ROUNDS, ENOUGH_CASES]) {
+    if (!details.failed && isUnmet() && runs < most) details = await check(runs, most);
   }
   return { details, runs, first: shrinking.first };
 }

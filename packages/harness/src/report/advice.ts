@@ -1,3 +1,4 @@
+import { ENOUGH_CASES } from '../property/drawn-cases.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -28,9 +29,6 @@ function stallAdvice({ advice, hasNotBegun }: Story, guide?: string): string | u
   // Only the guide can say what the missing code has to do.
   return advice === undefined ? guide : `${advice} ${general}`;
 }
-
-/** With this many cases, chance no longer explains an unmet need. */
-const ENOUGH_CASES = 800;
 
 function unmetAdvice(
   subject: Subject,
