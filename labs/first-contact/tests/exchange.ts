@@ -4,34 +4,48 @@ import type { Act, Cluster, ClusterSpec, Operation, Subject } from '@netsplit/ha
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import { droppedAmongMany, forgotTooEarly } from './stalls.ts';
 
 export type Exchange = Cluster<FirstContact>;
 export type Asked = Operation<FirstContact>;
 export type ExchangeAct = Act<FirstContact>;
 
 /** Long enough for a client that waits for a second between attempts and loses several of them. */
-const ANSWER_WITHIN_MS = 20_000;
+export const ANSWER_WITHIN_MS = 20_000;
 
 /** Long enough for many clients, even in the one run of a million that loses the most messages. */
 export const EVENTUALLY_MS = 60_000;
 
+/** Longer than the limits that programs commonly set: one, two or five minutes. */
+export const LONG_SILENCE_MS = 6 * 60_000;
+
+/** The limit of events for a long silence or hundreds of requests. Right code may need more than the usual limit there. */
+export const MANY_EVENTS = 1_000_000;
+
+type Conditions = Pick<ClusterSpec<FirstContact>, 'network' | 'faults' | 'maxEvents'>;
+
 /** A server and its clients `c1`, `c2` and so on. Messages take 5 ms unless `network` says otherwise. */
 export function exchange(
   subject: Subject<FirstContact>,
-  options: { clients?: number } & Pick<ClusterSpec<FirstContact>, 'network' | 'faults'> = {},
+  options: { clients?: number } & Conditions = {},
 ): Exchange {
-  const { clients = 1, network, faults } = options;
+  const { clients = 1, network, ...others } = options;
   const names = Array.from({ length: clients }, (_, index) => `c${index + 1}`);
   const nodes = {
     ...Object.fromEntries(names.map((name) => [name, 'client'])),
     [SERVER]: 'server',
   };
-  return subject.cluster({ nodes, network: { delayMs: 5, ...network }, faults });
+  return subject.cluster({ nodes, network: { delayMs: 5, ...network }, ...others });
 }
 
 /** Everything that `from` sends to `to` in the first `forMs` is lost. */
 export function silence(from: NodeId, to: NodeId, forMs: number): Fault {
   return { kind: 'link', atMs: 0, from, to, lossProbability: 1, forMs };
+}
+
+/** Everything that `from` sends to `to` is lost for {@link LONG_SILENCE_MS}, from `atMs` on. */
+export function longSilence(from: NodeId, to: NodeId, atMs: number): Fault {
+  return { ...silence(from, to, LONG_SILENCE_MS), atMs };
 }
 
 /** A message from `from` to `to` in the first `forMs` takes `delayMs`. */
@@ -48,7 +62,19 @@ export async function answered(
   await cluster.runUntil(() => operations.every((operation) => operation.answered), {
     withinMs: ANSWER_WITHIN_MS,
     what,
+    cause: () => forgotTooEarly(cluster),
   });
+}
+
+/** Runs the cluster until all its requests are answered. Each has its own time limit: right code may finish only one with each retry. */
+export async function answeredInTurn(cluster: Exchange, what: string): Promise<void> {
+  for (const operation of cluster.operations) {
+    await cluster.runUntil(() => operation.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what,
+      cause: () => forgotTooEarly(cluster) ?? droppedAmongMany(cluster),
+    });
+  }
 }
 
 /** Makes a request, and runs the cluster until it is answered. */

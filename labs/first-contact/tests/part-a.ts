@@ -4,12 +4,13 @@ import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, EVENTUALLY_MS, exchange, silence, told } from './exchange.ts';
+import { LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.
 
-/** Longer than any limit after which a client might give up. */
+/** Long enough to show how often a client asks again. */
 const PARTITION_MS = 60_000;
 /** A client may send its request at most once in each round trip. */
 const MOST_COPIES = PARTITION_MS / ROUND_TRIP_MS;
@@ -52,8 +53,23 @@ const aRequestIsAnswered = labTest<FirstContact>({
           'about a request',
       );
     }
+    await expectEmptyEcho(subject);
   },
 });
+
+/** Fails code that takes an empty text for a missing one. */
+async function expectEmptyEcho(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  const empty = cluster.request('c1', { kind: 'echo', text: '' });
+  await cluster.runFor(ROUND_TRIP_MS);
+  cluster.expect(
+    empty.answered,
+    `nothing was lost, and c1 has not answered ${empty.id}, the echo of an empty text`,
+    empty,
+    "An empty text is a text. Look for a check like `if (text)`: it takes '' for a missing value.",
+  );
+  expectEcho(cluster, empty);
+}
 
 const aLostRequestIsSentAgain = labTest<FirstContact>({
   id: 'A2',
@@ -193,8 +209,32 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
     cluster.heal();
     await answered(cluster, 'the request is answered once the network has healed', hello);
     expectEcho(cluster, hello);
+    await expectNoGivingUp(subject);
   },
 });
+
+/** Fails a client that gives up after some minutes, or after some thousand attempts. */
+async function expectNoGivingUp(subject: Subject<FirstContact>): Promise<void> {
+  const faults = [longSilence('c1', SERVER, 0)];
+  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
+  const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
+  await cluster.runFor(LONG_SILENCE_MS);
+  const last = cluster.sent(({ node }) => node === 'c1').at(-1);
+  await cluster.runUntil(() => hello.answered, {
+    withinMs: EVENTUALLY_MS,
+    what: 'the request is answered after six minutes in which all that c1 sent was lost',
+    cause: () =>
+      last === undefined || cluster.sent(({ atMs }) => atMs > last.atMs).length > 0
+        ? undefined
+        : {
+            sentence: `c1 gave up: it sent its last message at ${Math.round(last.atMs)} ms`,
+            at: last,
+            advice:
+              'Only an answer ends the retries. Remove the limit on their time or their number: a link may be cut for any time.',
+          },
+  });
+  expectEcho(cluster, hello);
+}
 
 const anAnswerIsItsRequestsOwn = invariant<FirstContact>(
   'an answer is the answer to its own request',

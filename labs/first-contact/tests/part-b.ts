@@ -6,8 +6,11 @@ import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, pageOf, shown } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
+import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
+import { LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
+import { firstAnswerIsGone } from './stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
   aPartitionCutAClientOff,
@@ -19,6 +22,9 @@ import {
 
 /** Enough requests to exceed the memory of a server that keeps only its latest answers. */
 const MANY = 40;
+
+/** More requests than a buffer of a common size has room for: 64, 100 or 256. */
+const HUNDREDS = 300;
 
 /** In characters. A stored answer is longer, because it has a kind and a page. A stored number or name of a request is shorter. */
 const LESS_THAN_AN_ANSWER = 12;
@@ -45,8 +51,23 @@ const aRetryDoesNotPrintTwice = labTest<FirstContact>({
       undefined,
       'Number the pages as Printed in contract.ts says. Look at the value with which your page number begins.',
     );
+    await expectEmptyLineOnce(subject);
   },
 });
+
+/** Fails a server that takes an empty line for a missing one. */
+async function expectEmptyLineOnce(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 100)] });
+  const empty = await ask(cluster, 'c1', { kind: 'print', line: '' });
+  const pages = cluster.outputs('printed').length;
+  cluster.expect(
+    pages === 1,
+    `c1 asked once for an empty line, and ${SERVER} printed ${pages} pages`,
+    empty,
+    "An empty line takes a page like any other. Look for a check like `if (line)`: it takes '' for a missing value.",
+  );
+  expectPrintedOnce(cluster, empty);
+}
 
 const aDuplicateDoesNotPrintTwice = labTest<FirstContact>({
   id: 'B2',
@@ -136,7 +157,7 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     const others = Array.from({ length: MANY }, (_, index) =>
       cluster.request('c1', { kind: 'print', line: `line ${index + 3}` }),
     );
-    await answered(cluster, 'each line is answered', first, second, ...others);
+    await answeredInTurn(cluster, 'each line is answered');
     expectPrintedOnce(cluster, first, second, ...others);
     // No reply reaches the client for a minute. The server must not forget an answer because it is old.
     cluster.cutOneWay(SERVER, 'c1');
@@ -145,8 +166,54 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     cluster.heal();
     await answered(cluster, 'a line is answered when the replies come through again', late);
     expectPrintedOnce(cluster, late);
+    await expectHundredsKept(subject);
+    await expectSilentClientKept(subject);
   },
 });
+
+/** Fails a client or a server that has room for only so many requests or answers. */
+async function expectHundredsKept(subject: Subject<FirstContact>): Promise<void> {
+  const faults = [silence(SERVER, 'c1', 12)];
+  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
+  const first = cluster.request('c1', { kind: 'print', line: 'first' });
+  await cluster.runFor(13);
+  const others = Array.from({ length: HUNDREDS }, (_, index) =>
+    cluster.request('c1', { kind: 'print', line: `line ${index + 2}` }),
+  );
+  await cluster.runUntil(() => first.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: `a line is answered, though ${HUNDREDS} others came before its retry`,
+    cause: () =>
+      firstAnswerIsGone(
+        cluster,
+        'Keep an answer until its client has it, however many come after it. Look for a limit in the server or the client: ' +
+          'a list that drops an entry when it is full, or a number that begins again.',
+      ),
+  });
+  await answeredInTurn(cluster, `each of ${HUNDREDS} lines that are open at once is answered`);
+  expectPrintedOnce(cluster, first, ...others);
+}
+
+/** Fails a server that forgets a client from which it has not heard for some minutes. */
+async function expectSilentClientKept(subject: Subject<FirstContact>): Promise<void> {
+  // The request arrives, its reply is lost, and so are all retries. Another client may make the server tidy up meanwhile.
+  const faults = [silence(SERVER, 'c1', 12), longSilence('c1', SERVER, 1)];
+  const cluster = exchange(subject, { clients: 2, faults, maxEvents: MANY_EVENTS });
+  const first = cluster.request('c1', { kind: 'print', line: 'before the silence' });
+  await cluster.runFor(LONG_SILENCE_MS - 1000);
+  const other = await ask(cluster, 'c2', { kind: 'print', line: 'during the silence' });
+  await cluster.runUntil(() => first.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: `a line is answered after ${SERVER} has heard nothing from its client for six minutes`,
+    cause: () =>
+      firstAnswerIsGone(
+        cluster,
+        'A silent client may be cut off and still wait. Look for a time limit: the server keeps an answer until its client ' +
+          'says that it has it, and the client asks until it is answered.',
+      ),
+  });
+  expectPrintedOnce(cluster, first, other);
+}
 
 const anOldCopyIsNotANewRequest = labTest<FirstContact>({
   id: 'B6',

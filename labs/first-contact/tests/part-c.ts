@@ -4,8 +4,9 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
-import { answered, ask, EVENTUALLY_MS, exchange, told, valueOf } from './exchange.ts';
-import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
+import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
+import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
+import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
 import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
@@ -16,6 +17,9 @@ import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts
 // Part C: a counter store that a partition may stall and never break.
 
 const COUNTERS = ['apples', 'pears', 'plums'];
+
+/** More requests than a small buffer has room for: 32, 64 or 128. */
+const LONG_QUEUE = 140;
 
 const countersCount = labTest<FirstContact>({
   id: 'C1',
@@ -41,8 +45,23 @@ const countersCount = labTest<FirstContact>({
       'Output each addition once, in the event in which the server makes it (see Outputs in contract.ts). A reading has no output.',
     );
     await expectAllKindsTogether(subject);
+    await expectAnyName(subject);
   },
 });
+
+/** Fails a server for which some name of a counter has a meaning of its own. */
+async function expectAnyName(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  for (const counter of ['', 'constructor']) {
+    const addition = await ask(cluster, 'c1', add(counter, 2));
+    cluster.expect(
+      valueOf(addition) === 2,
+      `c1 added 2 to the new counter '${counter}' and was answered ${shown(addition)}: every counter begins at 0`,
+      addition,
+      "Any text may name a counter. Keep the counters in a Map: a plain object already has a property 'constructor'.",
+    );
+  }
+}
 
 /** Fails a server in which an echo or a line uses up a number, so that the next addition waits for ever for its turn. */
 async function expectAllKindsTogether(subject: Subject<FirstContact>): Promise<void> {
@@ -85,8 +104,87 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
       `${addition.id} added 7 to apples, and after it ${told(reading)}: the reading took effect before the addition`,
       reading,
     );
+    await expectLinesInOrder(subject);
+    await expectManyToWait(subject);
+    await expectLongWait(subject);
   },
 });
+
+/** Fails a server that keeps only additions and readings in order, or each kind of request by itself. */
+async function expectLinesInOrder(subject: Subject<FirstContact>): Promise<void> {
+  const pairs: readonly (readonly [Request, Request])[] = [
+    [print('one'), print('two')],
+    [add('apples', 1), print('two')],
+    [print('one'), add('apples', 1)],
+  ];
+  for (const [first, second] of pairs) {
+    const cluster = exchange(subject, { faults: [silence('c1', SERVER, 1)] });
+    cluster.request('c1', first);
+    await cluster.runFor(2);
+    cluster.request('c1', second);
+    await expectEffectsInOrder(
+      cluster,
+      'A line has a place in the order like an addition. Let every request wait until all earlier ones of its client have taken effect, whatever their kind.',
+    );
+  }
+}
+
+/** Fails a server that stops waiting for a missing request when many others wait behind it. */
+async function expectManyToWait(subject: Subject<FirstContact>): Promise<void> {
+  const faults = [silence('c1', SERVER, 1)];
+  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
+  cluster.request('c1', add('apples', 1));
+  await cluster.runFor(2);
+  for (let amount = 2; amount <= LONG_QUEUE; amount++) cluster.request('c1', add('apples', amount));
+  await expectEffectsInOrder(
+    cluster,
+    'The server never skips a missing number, however many requests wait behind it. If it has no room for an early request, it may drop that one: the client sends it again.',
+  );
+}
+
+/** Fails a server that stops waiting for a missing request after some time. */
+async function expectLongWait(subject: Subject<FirstContact>): Promise<void> {
+  const faults = [silence('c1', SERVER, 1), longSilence('c1', SERVER, 3)];
+  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
+  cluster.request('c1', add('apples', 1));
+  await cluster.runFor(2);
+  cluster.request('c1', add('apples', 2));
+  await cluster.runFor(LONG_SILENCE_MS);
+  await expectEffectsInOrder(
+    cluster,
+    'The server never skips a missing number, however long it waits: the client may be cut off, and sends it again.',
+  );
+}
+
+/** Runs until all requests are answered, and expects their effects in the order of the requests. All are lines or additions of c1. */
+async function expectEffectsInOrder(cluster: Exchange, advice: string): Promise<void> {
+  const expectOrder = (): void => {
+    const effects = cluster.acts.filter(
+      (act) => act.kind === 'output' && act.output !== 'remembers',
+    );
+    for (const [index, effect] of effects.entries()) {
+      const due = cluster.operations[index];
+      const done = cluster.operations.findIndex(({ request }) => isEffectOf(effect, request));
+      cluster.expect(
+        done <= index,
+        `${cluster.operations[done]?.id} took effect before ${due?.id}, and c1 made ${due?.id} first`,
+        effect,
+        advice,
+      );
+    }
+  };
+  // A request that the server has skipped may never be answered, so the first check comes before the wait.
+  await cluster.runFor(10);
+  expectOrder();
+  await answeredInTurn(cluster, 'each request is answered, though the first message was lost');
+  expectOrder();
+}
+
+function isEffectOf(act: ExchangeAct, request: Request): boolean {
+  if (act.kind !== 'output') return false;
+  if (act.output === 'printed') return request.kind === 'print' && request.line === act.data.line;
+  return act.output === 'added' && request.kind === 'add' && request.amount === act.data.amount;
+}
 
 const readingsNeverGoBack = labTest<FirstContact>({
   id: 'C3',
@@ -264,6 +362,10 @@ const theStoreIsNeverBroken = clusterProperty<FirstContact>({
 
 function add(counter: string, amount: number): Request {
   return { kind: 'add', counter, amount };
+}
+
+function print(line: string): Request {
+  return { kind: 'print', line };
 }
 
 function read(counter: string): Request {
