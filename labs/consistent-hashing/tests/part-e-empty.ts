@@ -1,0 +1,46 @@
+import { labTest } from '@netsplit/harness';
+import type { ConsistentHashing } from '../contract.ts';
+import { eventually, joinAll, keepersOf, kept, stored, storeOf } from './store.ts';
+import { firstKeyOf, found, namesUpTo, type Store } from './store.ts';
+
+/** The fewest nodes of which another one than the founder owns the empty key. */
+function nodesThatMoveTheEmptyKey(): readonly string[] {
+  let count = 2;
+  while (keepersOf(namesUpTo(count), 1, '')[0] === 'n1') count += 1;
+  return namesUpTo(count);
+}
+
+export const emptyTextsAreTexts = labTest<ConsistentHashing>({
+  id: 'E9',
+  title: 'an empty key and an empty value are written, handed over and read like any other',
+  reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
+  guide:
+    'An empty text is false in a condition. Compare with undefined, or ask the Map with has, to see whether a key or a value is there.',
+  run: async (subject) => {
+    const nodes = nodesThatMoveTheEmptyKey();
+    const [owner = ''] = keepersOf(nodes, 1, '');
+    const writes = new Map([
+      ['', 'one'],
+      [firstKeyOf(owner, nodes), ''],
+    ]);
+    const store = await storeOf(subject, { nodes: nodes.length, members: 1, copies: 1 });
+    for (const [key, value] of writes) await stored(store, 'n1', key, value);
+    await joinAll(store, nodes, 1);
+    for (const [key, value] of writes) await expectMoved(store, owner, key, value);
+  },
+});
+
+async function expectMoved(store: Store, owner: string, key: string, value: string): Promise<void> {
+  const written = `"${value}" was written under "${key}"`;
+  await eventually(store, async () => {
+    const { values } = await kept(store, owner, key);
+    if (values.includes(value)) return undefined;
+    return `${written}. Then ${owner} joined and owns the key, but has ${JSON.stringify(values)}`;
+  });
+  const { values } = await found(store, 'n1', key);
+  store.expect(
+    values.includes(value),
+    `${written}, and a read at n1 gave ${JSON.stringify(values)}`,
+    store.operations.at(-1),
+  );
+}
