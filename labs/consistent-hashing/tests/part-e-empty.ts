@@ -1,13 +1,13 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../contract.ts';
-import { eventually, joinAll, keepersOf, kept, stored, storeOf } from './store.ts';
-import { firstKeyOf, found, namesUpTo, type Store } from './store.ts';
+import { eventually, firstKeyOf, found, joinAll, keepersOf, kept } from './store.ts';
+import { type Store, stored } from './store.ts';
 
-/** The fewest nodes of which another one than the founder owns the empty key. */
-function nodesThatMoveTheEmptyKey(): readonly string[] {
-  let count = 2;
-  while (keepersOf(namesUpTo(count), 1, '')[0] === 'n1') count += 1;
-  return namesUpTo(count);
+/** The first node that takes the empty key from the founder when it joins. */
+function takerOfTheEmptyKey(): string {
+  let number = 2;
+  while (keepersOf(['n1', `n${number}`], 1, '')[0] === 'n1') number += 1;
+  return `n${number}`;
 }
 
 export const emptyTextsAreTexts = labTest<ConsistentHashing>({
@@ -17,13 +17,17 @@ export const emptyTextsAreTexts = labTest<ConsistentHashing>({
   guide:
     'An empty text is false in a condition. Compare with undefined, or ask the Map with has, to see whether a key or a value is there.',
   run: async (subject) => {
-    const nodes = nodesThatMoveTheEmptyKey();
-    const [owner = ''] = keepersOf(nodes, 1, '');
+    const owner = takerOfTheEmptyKey();
+    const nodes = ['n1', owner];
     const writes = new Map([
       ['', 'one'],
       [firstKeyOf(owner, nodes), ''],
     ]);
-    const store = await storeOf(subject, { nodes: nodes.length, members: 1, copies: 1 });
+    const store = subject.cluster({
+      nodes: { n1: 'node', [owner]: 'node' },
+      network: { delayMs: 5 },
+    });
+    await joinAll(store, ['n1'], 1);
     for (const [key, value] of writes) await stored(store, 'n1', key, value);
     await joinAll(store, nodes, 1);
     for (const [key, value] of writes) await expectMoved(store, owner, key, value);
