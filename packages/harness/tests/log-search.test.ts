@@ -163,7 +163,7 @@ test('fails code that answers in no run', async () => {
   class Silent extends Server {
     override onEntry(): void {}
   }
-  expect((await search(Silent))?.failure?.violation.sentence).toContain('in none of all runs');
+  expect((await search(Silent))?.failure?.violation.sentence).toContain('happened in no run');
 });
 
 test('ends although each entry causes another, or each message a new one', async () => {
