@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { mutationsOf } from '@netsplit/harness/mutation';
 import { asked, typed } from './in-process.ts';
+import { tableOf, tallyOf } from '../src/survivors/tally.ts';
 import { LoneLab } from './lone-lab.ts';
 
 interface Recorded {
@@ -128,4 +129,9 @@ test('a lab keeps its files although one of them has a type error', async () => 
   );
   await typed(lab, 'verify', '.', '--survivors', '--sample', '1', '--jobs', '1');
   expect(lab.has('given.ts')).toBe(true);
+});
+
+test('a sample in which no mistake compiles claims no percentage', () => {
+  const [, row] = tableOf([tallyOf('echo', { made: 0, survivors: [] } as never)]);
+  expect(row).toMatch(/0 +– +–$/);
 });

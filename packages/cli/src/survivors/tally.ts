@@ -45,6 +45,11 @@ const HEADINGS = [
   '% of wrong code',
 ];
 
+/** Rounded down, so that only all of them are 100.0. Of no mistakes there is no share. */
+function shareText(percent: number, mistakes: number): string {
+  return mistakes === 0 ? '–' : (Math.floor(percent * 10) / 10).toFixed(1);
+}
+
 /** A line for each lab under a line of headings. Both percentages leave out the same program, and the last also allowed changes. */
 export function tableOf(tallies: readonly Tally[]): readonly string[] {
   const rows = [
@@ -53,10 +58,8 @@ export function tableOf(tallies: readonly Tally[]): readonly string[] {
       ({ lab, made, caught, sameProgram, allowed, open, caughtOfOthers, caughtOfMistakes }) => [
         lab,
         ...[made, caught, sameProgram, allowed, open].map(String),
-        // Rounded down, so that only all of them are 100.0.
-        ...[caughtOfOthers, caughtOfMistakes].map((share) =>
-          (Math.floor(share * 10) / 10).toFixed(1),
-        ),
+        shareText(caughtOfOthers, made - sameProgram),
+        shareText(caughtOfMistakes, made - sameProgram - allowed),
       ],
     ),
   ];
