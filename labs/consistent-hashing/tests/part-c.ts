@@ -294,12 +294,18 @@ const maglevIsEvenAndNearlyMonotone = functionProperty<ConsistentHashing, Table>
     );
     const rest = names.filter((name) => name !== leaver);
     const after = tableOf(functions, rest, MAGLEV_TABLE_SIZE);
-    const moved = before.filter(
-      (owner, entry) => owner !== leaver && owner !== after[entry],
-    ).length;
+    const movedIn = (old: readonly string[], now: readonly string[]): number =>
+      old.filter((owner, entry) => owner !== leaver && owner !== now[entry]).length;
+    const moved = movedIn(before, after);
+    // A few sets of names are unlucky: Maglev itself moves more than the limit for them.
+    const movedByMaglev = (): number =>
+      movedIn(
+        maglevByDefinition(names, MAGLEV_TABLE_SIZE),
+        maglevByDefinition(rest, MAGLEV_TABLE_SIZE),
+      );
     const others = before.filter((owner) => owner !== leaver).length;
     functions.expect(
-      moved <= MOST_DISRUPTED * others,
+      moved <= MOST_DISRUPTED * others || moved <= movedByMaglev(),
       `${leaver} left, and ${moved} of the ${others} entries of the other members changed hands`,
     );
   },
