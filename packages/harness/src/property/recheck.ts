@@ -5,7 +5,7 @@ import type { Subject } from '../subject/subject.ts';
 import type { LabExploration } from '../testing/lab-test.ts';
 import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.ts';
 
-/** What the steps of a counterexample show of its property on today's code. */
+/** The verdict on a counterexample's property, when today's code takes its steps again. */
 export interface Recheck {
   readonly property: string;
   /** `mended`: the steps no longer break it, though others may. `unknown`: only a new search can tell. */

@@ -34,7 +34,7 @@ export interface Belongings {
   readonly failed?: string;
 }
 
-/** What a node did in one step. */
+/** The messages of one step of a node. */
 export interface Handled {
   /** Its messages, with those that append an entry. */
   readonly sent: readonly Envelope[];
