@@ -37,9 +37,9 @@ export function programSubject(host: ProgramHost): Subject {
     ...subject,
     reword: (advice) => adviceIn(host.language, advice),
     cluster: (spec, place) => subject.cluster({ ...spec, wallMs: spec.wallMs ?? wallMs }, place),
-    search: (exploration, options) => {
+    search: (exploration, options, start) => {
       const hasDraws = (exploration.draws ?? []).length > 0;
-      return subjectFor(hostingOf(host, { hasDraws })).search(exploration, options);
+      return subjectFor(hostingOf(host, { hasDraws })).search(exploration, options, start);
     },
   };
 }

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { defineContract, invariant } from '@netsplit/harness';
+import { defineContract, invariant, logSearch, runTests } from '@netsplit/harness';
 import { openProgram } from '../src/index.ts';
 
 const contract = defineContract({ lab: 'echo', roles: { client: 'Client', server: 'Server' } });
@@ -135,4 +135,29 @@ test('a search without random numbers can start a program’s nodes', () => {
     program('({ hello: { protocol: 1, copies: true }, state: { state: {} } })[line.type] ?? {}'),
   );
   expect(subject.search({ nodes, properties: [] }, {}).advance()).toBe(false);
+});
+
+test('a search on a replicated log finds the wrong answer of a program', async () => {
+  const subject = open(
+    program(`line.type === 'hello' ? { protocol: 1, copies: true }
+      : line.type === 'state' ? { state: {} }
+      : line.type === 'request' ? { effects: [{ do: 'respond', id: line.id, response: 2 }] } : {}`),
+  );
+  const search = logSearch({
+    id: 'A1',
+    title: 'the answer is 1',
+    reading: { work: 'schneider-1990', section: '1' },
+    guide: 'Answer 1.',
+    violates: 'the answer is 1',
+    scene: {
+      nodes: { c1: 'client' },
+      log: 'l1',
+      changes: [],
+      commands: [{ node: 'c1', request: null }],
+      stages: [{ changes: 0, answers: 0, states: 100 }],
+      wrong: ([answer]) => answer && (answer.response === 1 ? undefined : 'c1 did not answer 1'),
+    },
+  });
+  const [result] = await runTests({ tests: [search], subject });
+  expect(result?.failure?.violation.sentence).toBe('c1 did not answer 1');
 });
