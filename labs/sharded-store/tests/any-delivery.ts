@@ -11,6 +11,9 @@ interface Scene extends Pick<LogScene<ShardedStore>, 'changes' | 'commands' | 's
   readonly title: string;
 }
 
+/** The reference needs this many states for all runs of 17 steps. Code whose ten shards move one by one needs more, and gets more. */
+const DEPTH = { states: 16_000, steps: 17 };
+
 const SCENES: readonly Scene[] = [
   {
     id: 'C19',
@@ -35,11 +38,10 @@ const SCENES: readonly Scene[] = [
     title: 'with any copies and timeouts, a get is right while a group joins and the other leaves',
     changes: [join('g1'), join('g2'), leave('g1')].map(change),
     commands: [first(append('d', '1')), first(get('d'))],
-    // With these limits, the reference tries all runs of 17 steps from both states.
     stages: [
-      { changes: 1, answers: 0, states: 15_000 },
+      { changes: 1, answers: 0, ...DEPTH },
       { changes: 1, answers: 1 },
-      { changes: 3, answers: 1, states: 25_000 },
+      { changes: 3, answers: 1, ...DEPTH },
     ],
   },
 ];

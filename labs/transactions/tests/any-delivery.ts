@@ -33,6 +33,9 @@ const IDLE = 's3';
 /** For code with more states, a test tries only the shorter runs, and says so. */
 const MOST_STATES = 15_000;
 
+/** Ten shards that move one by one have many orders, so these scenes get more states until they have tried runs of this length. */
+const STEPS = 17;
+
 const FROM_THE_START = { changes: 0, answers: 0, states: MOST_STATES };
 
 const SCENES: readonly Scene[] = [
@@ -61,7 +64,7 @@ const SCENES: readonly Scene[] = [
     commands: [WRITE, READ],
     stages: [
       { changes: 0, answers: 1 },
-      { changes: 2, answers: 1, states: MOST_STATES },
+      { changes: 2, answers: 1, states: MOST_STATES, steps: STEPS },
     ],
   },
   {
@@ -77,7 +80,7 @@ const SCENES: readonly Scene[] = [
     setUp: [ALL_AT_G1],
     changes: [JOIN, LEAVE],
     commands: [WRITE, READ],
-    stages: [FROM_THE_START],
+    stages: [{ ...FROM_THE_START, steps: STEPS }],
   },
 ];
 

@@ -53,7 +53,14 @@ class Server extends Replica<Add, Message, null> {
 }
 
 /** Two commands, and a change that the server gets at any step. */
-async function search(server: new () => Server, states?: number): Promise<TestResult | undefined> {
+async function search(
+  server: new () => Server,
+  {
+    states,
+    limits = { states: 200 },
+    isRemote,
+  }: { states?: number; limits?: { states: number; steps?: number }; isRemote?: boolean } = {},
+): Promise<TestResult | undefined> {
   const command = { node: 'c1', request: null };
   const exhaustive = logSearch({
     id: 'A1',
@@ -67,14 +74,14 @@ async function search(server: new () => Server, states?: number): Promise<TestRe
       changes: [{ node: 's1', request: null }],
       hasUnansweredChanges: true,
       commands: [command, command],
-      stages: [{ changes: 0, answers: 0, states: 200 }],
+      stages: [{ changes: 0, answers: 0, ...limits }],
       wrong: (answers) => {
         const wrong = answers.find(({ response }, at) => response !== at + 1);
         return wrong && `${wrong.id} got ${String(wrong.response)}`;
       },
     },
   });
-  const subject = subjectOf({ log: Log, client: Client, server });
+  const subject = { ...subjectOf({ log: Log, client: Client, server }), isRemote };
   return (await runTests({ tests: [exhaustive], subject, states }))[0];
 }
 
@@ -83,7 +90,29 @@ test('tries all runs of right code, although entries repeat and timers count', a
 });
 
 test('says up to which length it has tried all runs', async () => {
-  expect((await search(Server, 3))?.explored).toMatchObject({ complete: false, steps: 1 });
+  expect((await search(Server, { states: 3 }))?.explored).toMatchObject({
+    complete: false,
+    steps: 2,
+  });
+});
+
+test('finds a wrong answer in the last of the steps that it claims, at its limit of states', async () => {
+  class AddsTwo extends Server {
+    override sum = 1;
+  }
+  const limits = { states: 2 };
+  expect((await search(Server, { limits }))?.explored).toMatchObject({ steps: 1 });
+  expect((await search(AddsTwo, { limits }))?.status).toBe('passed');
+  expect((await search(AddsTwo, { limits: { states: 3 } }))?.failure?.violation.sentence).toBe(
+    'r1 got 2',
+  );
+});
+
+test('takes more states to reach the steps of a stage, unless a user or another process limits them', async () => {
+  const limits = { states: 2, steps: 3 };
+  expect((await search(Server, { limits }))?.explored?.steps).toBe(3);
+  expect((await search(Server, { limits, states: 2 }))?.explored?.steps).toBe(1);
+  expect((await search(Server, { limits, isRemote: true }))?.explored?.steps).toBe(1);
 });
 
 test('finds a check that is made only before the append, and names the repeated entry', async () => {

@@ -57,6 +57,7 @@ function hostingOf(host: ProgramHost, search: NodeSettings['search']): Hosting {
     name,
     codeHash,
     contract,
+    isRemote: true,
     factory: (role) => {
       if (!Object.hasOwn(contract.roles, role)) throw new RangeError(`there is no role '${role}'`);
       return (context) =>

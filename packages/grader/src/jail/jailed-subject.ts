@@ -159,6 +159,7 @@ export class JailedSubject {
           return node;
         };
       },
+      isRemote: true,
       call: (called, args) => this.#call(called, args),
       valueCodec: createValueCodec(),
       guard: (run) => this.#guard(run),

@@ -7,6 +7,8 @@ export interface Hosting {
   readonly name: string;
   readonly codeHash: string;
   readonly contract: Contract;
+  /** The nodes live in another process, where a handler costs several times as much. Default false. */
+  readonly isRemote?: boolean;
   /** Makes nodes of a role. */
   factory(role: string): NodeFactory;
   /**

@@ -22,6 +22,7 @@ export function subjectFor(hosting: Hosting): Subject {
     name: hosting.name,
     codeHash: hosting.codeHash,
     lab: hosting.contract.lab,
+    isRemote: hosting.isRemote,
     cluster: (spec, place) => new HostedCluster(spec, hosting, place),
     functions: () => new CalledFunctions(hosting),
     search: ({ nodes, ...cluster }, options, start = clusterSearch) => {

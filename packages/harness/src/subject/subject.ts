@@ -16,6 +16,8 @@ export interface Subject<P extends Protocol = Protocol> {
   readonly codeHash: string;
   /** The lab that the code is a solution of. */
   readonly lab: string;
+  /** The nodes live in another process, where a handler costs several times as much. Default false. */
+  readonly isRemote?: boolean | undefined;
   /** Options that `netsplit` needs to run this code again: `--bin ./my-node`. Failures name them. */
   readonly options?: string | undefined;
   /** Replaces the TypeScript names in advice with those of the code's own language. */

@@ -29,6 +29,11 @@ export interface SceneStage {
   readonly answers: number;
   /** If given, the stage then tries all runs from there, the shortest first, in at most this many states. */
   readonly states?: number;
+  /**
+   * Code with many states gets up to 150,000, until all runs of this many steps are tried. Nodes in another process, such as the
+   * grader's jail, keep the limit `states`.
+   */
+  readonly steps?: number;
 }
 
 /** A command of a scene with its answer. */

@@ -4,9 +4,9 @@ import type { ClusterResult, ClusterSearch, ExploredCluster } from '@netsplit/ex
 import type { Protocol } from '../../contract/contract.ts';
 import type { Subject } from '../../subject/subject.ts';
 import type { LabTest } from '../../testing/lab-test.ts';
-import type { RunOptions } from '../../testing/test-run.ts';
 import { clusterExploration, type ClusterExplorationSpec } from '../cluster-exploration.ts';
 import { Effort } from './effort.ts';
+import { type Limits, limitsOf } from './limits.ts';
 import type { LogScene } from './log-scene.ts';
 import { NodeStates } from './node-states.ts';
 import { RealRun } from './real-run.ts';
@@ -22,9 +22,6 @@ export interface LogSearchSpec<P extends Protocol> extends Omit<
 }
 
 type Verdict = ClusterResult['properties'][number];
-
-/** If a user asks for more states than this, the other limits grow with them. */
-const STATES_OF_USUAL_EFFORT = 10_000;
 
 const STUCK: Verdict = {
   kind: 'sometimes',
@@ -53,7 +50,9 @@ export function logSearch<P extends Protocol>({ scene, ...spec }: LogSearchSpec<
     run: (subject, options) => {
       const search: Subject['search'] = (exploration, limits) =>
         subject.search(exploration, limits, (cluster) =>
-          inSlices(searchScene(cluster, anyScene, options, spec.violates)),
+          inSlices(
+            searchScene(cluster, anyScene, limitsOf(anyScene, subject, options), spec.violates),
+          ),
         );
       return test.run({ ...subject, search }, options);
     },
@@ -64,17 +63,15 @@ export function logSearch<P extends Protocol>({ scene, ...spec }: LogSearchSpec<
 function* searchScene(
   { nodes, values }: ExploredCluster,
   scene: LogScene,
-  options: RunOptions,
+  limits: Limits,
   rule: string,
 ): Generator<void, ClusterResult> {
   const cluster = { nodes, values, log: scene.log, names: Object.keys(scene.nodes) };
-  const limitOf = (states: number): number =>
-    Math.min(options.states ?? states, options.maxStates ?? Infinity);
   // Both searches share it, so that together they keep to the limits of a jail.
-  const effort = new Effort(Math.max(1, (options.states ?? 0) / STATES_OF_USUAL_EFFORT));
+  const effort = new Effort(limits.effortScale);
   for (const isExact of [false, true]) {
     const space = new SceneStates(scene, new NodeStates(cluster, isExact, effort));
-    const search = new SceneSearch(space, limitOf);
+    const search = new SceneSearch(space, limits.statesOf);
     yield* search.run();
     const { states, steps, wrong, isStuck } = search;
     if (wrong === undefined) return resultOf(states, steps, isStuck ? STUCK : undefined);

@@ -1,18 +1,14 @@
+import type { Limits } from './limits.ts';
 import type { SceneStage } from './log-scene.ts';
-import type { Messages } from './node-states.ts';
-import { has, type SceneState, type SceneStates } from './scene-states.ts';
+import type { SceneState, SceneStates } from './scene-states.ts';
+import { StateQueue } from './state-queue.ts';
 
 /** Limits for code that never comes to rest, or never answers. */
 const MOST_STEPS_TO_REST = 200;
 const MOST_STATES_TO_A_STAGE = 2000;
 
-/** A state that a search has queued. */
-interface Queued {
-  readonly state: SceneState;
-  readonly steps: number;
-  /** The same nodes were reached in as few steps, with more messages. */
-  isCovered: boolean;
-}
+/** The limit on states of a search that can try all runs of this many steps without another state. */
+type MostStates = (steps: number) => number;
 
 /** Searches a scene, stage by stage. Its methods yield after each state, so that the caller can keep to a time. */
 export class SceneSearch {
@@ -24,12 +20,11 @@ export class SceneSearch {
   /** The search could not reach a stage, or tried all runs and found none with the last answer. */
   isStuck = false;
   readonly #space: SceneStates;
-  readonly #limitOf: (states: number) => number;
+  readonly #statesOf: Limits['statesOf'];
 
-  /** @param limitOf turns a stage's own limit on states into the one that applies */
-  constructor(space: SceneStates, limitOf: (states: number) => number) {
+  constructor(space: SceneStates, statesOf: Limits['statesOf']) {
     this.#space = space;
-    this.#limitOf = limitOf;
+    this.#statesOf = statesOf;
   }
 
   *run(): Generator<void> {
@@ -46,7 +41,7 @@ export class SceneSearch {
     for (const stage of space.scene.stages) {
       reached = yield* this.#reach(reached, stage);
       if (reached !== undefined && stage.states !== undefined)
-        yield* this.#explore(reached, this.#limitOf(stage.states));
+        yield* this.#explore(reached, (steps) => this.#statesOf(stage, steps));
       if (reached === undefined || this.wrong !== undefined) return;
     }
   }
@@ -68,8 +63,8 @@ export class SceneSearch {
     start: SceneState,
     { changes, answers }: SceneStage,
   ): Generator<void, SceneState | undefined> {
-    for (const { state } of this.#breadthFirst(start, changes, MOST_STATES_TO_A_STAGE)) {
-      const isChanged = state.changes === changes && this.#space.isChangeOver(state);
+    for (const state of this.#breadthFirst(start, changes, () => MOST_STATES_TO_A_STAGE)) {
+      const isChanged = state?.changes === changes && this.#space.isChangeOver(state);
       if (isChanged && state.answers.length >= answers) return state;
       yield;
     }
@@ -78,63 +73,57 @@ export class SceneSearch {
     return undefined;
   }
 
-  *#explore(start: SceneState, most: number): Generator<void> {
+  *#explore(start: SceneState, most: MostStates): Generator<void> {
     const { changes, commands } = this.#space.scene;
     const search = this.#breadthFirst(start, changes.length, most);
     let hasLastAnswer = false;
     let found = search.next();
     for (; found.done !== true; found = search.next()) {
-      hasLastAnswer ||= found.value.state.answers.length === commands.length;
+      hasLastAnswer ||= found.value?.answers.length === commands.length;
       yield;
     }
     this.steps = Math.min(this.steps, found.value);
     this.isStuck ||= found.value === Infinity && !hasLastAnswer;
   }
 
-  /** Yields each new state. Returns the number of steps up to which it has tried all runs. */
-  *#breadthFirst(start: SceneState, changes: number, most: number): Generator<Queued, number> {
+  /**
+   * Yields each new state, and undefined between them. Returns the number of steps up to which it has tried all runs. At its limit, it
+   * still checks the last step of the runs that are one step longer, because their states need no room.
+   */
+  *#breadthFirst(
+    start: SceneState,
+    changes: number,
+    most: MostStates,
+  ): Generator<SceneState | undefined, number> {
     const space = this.#space;
-    const first = { state: space.withReplies(start), steps: 0, isCovered: false };
-    const queue: Queued[] = [first];
-    const byNodes = new Map([[keyOf(start), [first]]]);
-    yield first;
+    const queue = new StateQueue(space.withReplies(start));
+    let longest = Infinity;
+    yield queue.first;
     if (space.isEffortUsedUp) return 0;
     for (const { state: before, steps, isCovered } of queue) {
+      if (steps === longest) break;
       if (isCovered || before.answers.length === space.scene.commands.length) continue;
+      const room = most(steps + 1);
       for (const next of space.successors(before, changes)) {
         if (this.#isWrong(next)) return steps;
-        const key = keyOf(next);
-        const alike = byNodes.get(key) ?? [];
-        if (hasAll(alike, next.messages)) continue;
-        if (queue.length >= most) return steps;
-        const queued = { state: space.withReplies(next), steps: steps + 1, isCovered: false };
-        for (const other of alike) {
-          other.isCovered ||=
-            other.steps === queued.steps && has(queued.state.messages, other.state.messages);
+        if (longest < Infinity || queue.covers(next)) continue;
+        if (queue.size >= room) {
+          longest = steps + 1;
+          continue;
         }
-        byNodes.set(key, [...alike, queued]);
-        queue.push(queued);
+        const state = space.withReplies(next);
+        queue.add(state, steps + 1);
         this.states += 1;
-        yield queued;
+        yield state;
         if (space.isEffortUsedUp) return steps;
       }
+      yield undefined;
     }
-    return Infinity;
+    return longest;
   }
 
   #isWrong(state: SceneState): boolean {
     if (this.#space.wrongIn(state) !== undefined) this.wrong ??= state;
     return this.wrong !== undefined;
   }
-}
-
-function keyOf({ nodes }: SceneState): string {
-  let key = '';
-  for (const { number } of nodes) key += `${number} `;
-  return key;
-}
-
-/** The same nodes with fewer messages can do nothing new. */
-function hasAll(alike: readonly Queued[], messages: Messages): boolean {
-  return alike.some(({ state }) => has(state.messages, messages));
 }
