@@ -1,11 +1,12 @@
-/**
- * A fast check for common events. The schema decides about all others, and accepts everything that this
- * check accepts; a test compares the two.
- *
- * With the schema alone, checks would take a third of the time to open a long trace.
- */
-export function isUsualEvent(record: Record<string, unknown>): boolean {
-  const { n, t, node, cause, effects, state } = record;
+// Fast checks for the common lines of a trace. The schema decides about all others, and accepts everything
+// that these checks accept; a test compares the two. With the schema alone, checks would take a third of the
+// time to open a long trace.
+
+type Fields = Record<string, unknown>;
+
+/** Whether a record is a valid event of a common form. */
+export function isUsualEvent(record: Fields): boolean {
+  const { n, t, node, cause, effects, state, local, arrived } = record;
   return (
     isCount(n) &&
     n > 0 &&
@@ -13,12 +14,13 @@ export function isUsualEvent(record: Record<string, unknown>): boolean {
     typeof node === 'string' &&
     Array.isArray(cause) &&
     cause.length === 2 &&
-    cause.every(isCount) &&
+    isCount(cause[0]) &&
+    isCount(cause[1]) &&
     isUsualKind(record) &&
     (effects === undefined || (Array.isArray(effects) && effects.every(isUsualEffect))) &&
     (state === undefined || (Array.isArray(state) && state.every(isUsualChange))) &&
-    record['local'] === undefined &&
-    record['arrived'] === undefined &&
+    (local === undefined || Number.isSafeInteger(local)) &&
+    isCountOrAbsent(arrived) &&
     record['disk'] === undefined &&
     record['stopped'] === undefined &&
     record['crashedAfter'] === undefined &&
@@ -28,20 +30,37 @@ export function isUsualEvent(record: Record<string, unknown>): boolean {
   );
 }
 
-function isUsualKind(record: Record<string, unknown>): boolean {
+/** Whether a record is a valid keyframe of a common form. */
+export function isUsualKeyframe({ keyframe, state }: Fields): boolean {
+  return (
+    isCount(keyframe) &&
+    keyframe > 0 &&
+    isRecord(state) &&
+    Object.values(state).every((fields) => fields === null || isRecord(fields))
+  );
+}
+
+function isUsualKind(record: Fields): boolean {
   switch (record['kind']) {
     case 'message':
       return typeof record['from'] === 'string';
     case 'timer':
       return typeof record['timer'] === 'string';
+    case 'sync':
+      return true;
     case 'request':
-      return typeof record['id'] === 'string' && record['client'] === undefined;
+      return (
+        typeof record['id'] === 'string' &&
+        isTextOrAbsent(record['client']) &&
+        isTextOrAbsent(record['operation'])
+      );
     case 'drop':
       return (
-        typeof record['from'] === 'string' &&
         typeof record['why'] === 'string' &&
-        record['request'] === undefined &&
-        record['client'] === undefined
+        isTextOrAbsent(record['from']) &&
+        isTextOrAbsent(record['request']) &&
+        isTextOrAbsent(record['client']) &&
+        isTextOrAbsent(record['operation'])
       );
     default:
       return false;
@@ -49,41 +68,49 @@ function isUsualKind(record: Record<string, unknown>): boolean {
 }
 
 function isUsualEffect(effect: unknown): boolean {
-  if (typeof effect !== 'object' || effect === null) return false;
-  const {
-    do: kind,
-    to,
-    i,
-    same,
-    lost,
-    copy,
-    why,
-    rule,
-    name,
-    dueMs,
-    localDueMs,
-    data,
-  } = effect as Record<string, unknown>;
-  if (i !== undefined && !isCount(i)) return false;
-  switch (kind) {
+  if (!isRecord(effect)) return false;
+  switch (effect['do']) {
     case 'send':
-      return (
-        typeof to === 'string' &&
-        (same === undefined || same === true) &&
-        (lost === undefined || lost === true) &&
-        (copy === undefined || isCount(copy)) &&
-        why === undefined &&
-        rule === undefined
-      );
+      return isUsualSend(effect);
     case 'timer':
-      return typeof name === 'string' && typeof dueMs === 'number' && localDueMs === undefined;
+      return (
+        typeof effect['name'] === 'string' &&
+        Number.isFinite(effect['dueMs']) &&
+        (effect['localDueMs'] === undefined || Number.isFinite(effect['localDueMs'])) &&
+        isCountOrAbsent(effect['i'])
+      );
     case 'cancel':
-      return typeof name === 'string';
+      return typeof effect['name'] === 'string';
+    case 'respond':
+      return typeof effect['id'] === 'string';
     case 'output':
-      return data !== undefined && typeof (effect as { kind?: unknown }).kind === 'string';
+      return typeof effect['kind'] === 'string';
+    case 'note':
+    case 'log':
+      return typeof effect['text'] === 'string';
+    case 'write':
+      return (
+        typeof effect['key'] === 'string' &&
+        effect['refused'] === undefined &&
+        effect['landed'] === undefined
+      );
+    case 'sync':
+      return isCountOrAbsent(effect['i']);
     default:
       return false;
   }
+}
+
+function isUsualSend({ to, i, same, lost, copy, why, rule }: Fields): boolean {
+  return (
+    typeof to === 'string' &&
+    isCountOrAbsent(i) &&
+    (same === undefined || same === true) &&
+    (lost === undefined || lost === true) &&
+    isCountOrAbsent(copy) &&
+    isTextOrAbsent(why) &&
+    isCountOrAbsent(rule)
+  );
 }
 
 function isUsualChange(change: unknown): boolean {
@@ -95,6 +122,19 @@ function isUsualChange(change: unknown): boolean {
 function isUsualStep(step: unknown): boolean {
   if (typeof step === 'string' || typeof step === 'number') return true;
   return typeof step === 'object' && step !== null && ('key' in step || 'member' in step);
+}
+
+/** Whether a JSON value is an object with fields. */
+export function isRecord(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function isTextOrAbsent(value: unknown): boolean {
+  return value === undefined || typeof value === 'string';
+}
+
+function isCountOrAbsent(value: unknown): boolean {
+  return value === undefined || isCount(value);
 }
 
 function isCount(value: unknown): value is number {

@@ -13,7 +13,7 @@ import {
   type TraceViolation,
 } from './schema.ts';
 import { MessageBodies } from './message-bodies.ts';
-import { isUsualEvent } from './quick-check.ts';
+import { isRecord, isUsualEvent, isUsualKeyframe } from './quick-check.ts';
 import { Trace, type TraceEvent } from './trace.ts';
 import { isTooDeep, mayBeTagged, misencoded } from './well-formed.ts';
 
@@ -85,7 +85,7 @@ class Reading {
   readonly #keyframes: Keyframe[] = [];
   readonly #violations: TraceViolation[] = [];
   #end: TraceEnd | undefined;
-  readonly #bodies = new MessageBodies();
+  readonly #bodies = new MessageBodies(this.#events);
   /** Whether the present line may contain an encoded Map, Set or similar value. */
   #mayBeTagged = false;
   /** The last non-empty line, if it is not JSON. The recording may have been cut off there. */
@@ -169,7 +169,9 @@ class Reading {
     else if ('n' in record) this.#takeEvent(record);
     else if ('keyframe' in record) {
       const problem = 'this keyframe is invalid';
-      const keyframe = this.#check(keyframeSchema, record, problem);
+      const keyframe = isUsualKeyframe(record)
+        ? (record as unknown as Keyframe)
+        : this.#check(keyframeSchema, record, problem);
       if (keyframe !== undefined && this.#isWellEncoded(keyframe.state, problem)) {
         this.#keyframes.push(keyframe);
       }
@@ -193,9 +195,8 @@ class Reading {
 
   #isInOrder(event: RecordedEvent): boolean {
     const last = this.#events.at(-1);
-    const stranger = [event.node, 'from' in event ? (event.from ?? '') : ''].find(
-      (name) => name !== '' && !this.#nodes.has(name),
-    );
+    const stranger =
+      this.#stranger(event.node) ?? this.#stranger('from' in event ? event.from : '');
     if (stranger !== undefined) {
       this.#report(
         this.#line,
@@ -216,9 +217,15 @@ class Reading {
     return true;
   }
 
+  /** Returns a name that belongs to no node of the cluster. */
+  #stranger(name: string | undefined): string | undefined {
+    const given = name ?? '';
+    return given === '' || this.#nodes.has(given) ? undefined : given;
+  }
+
   #isWellEncoded(state: unknown, problem: string): boolean {
-    const found = this.#mayBeTagged ? misencoded(state, 'state') : undefined;
-    if (found !== undefined) this.#report(this.#line, `${problem}: ${found}`);
+    const found = this.#mayBeTagged ? misencoded(state) : undefined;
+    if (found !== undefined) this.#report(this.#line, `${problem}: state${found}`);
     return found === undefined;
   }
 
@@ -258,8 +265,4 @@ function parse(line: string): unknown {
   } catch {
     return undefined;
   }
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

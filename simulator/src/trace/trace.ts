@@ -1,5 +1,6 @@
 import type { Fault } from '../fault/fault.ts';
 import type { NodeId } from '../node/names.ts';
+import { positionIn } from './position.ts';
 import type { Keyframe, TraceEnd, TraceHeader, TraceViolation } from './schema.ts';
 import { StateHistory, type ClusterState } from './state-history.ts';
 import type { TraceEvent, TraceParts } from './trace-parts.ts';
@@ -41,16 +42,7 @@ export class Trace implements TraceParts {
 
   /** The index in `events` of the last event with a number up to `n`. -1 before the first. */
   positionOf(n: number): number {
-    const { events } = this;
-    if (events[n - 1]?.n === n) return n - 1;
-    let low = 0;
-    let high = events.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((events[middle]?.n ?? Infinity) <= n) low = middle + 1;
-      else high = middle;
-    }
-    return low - 1;
+    return positionIn(this.events, n);
   }
 
   /** The fields of every node after event `n`. After 0, all nodes are down. */

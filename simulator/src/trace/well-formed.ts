@@ -46,21 +46,23 @@ function endOfText(line: string, begin: number): number {
  * Whether a line may contain tagged values, such as a Map. Most lines contain none and need no search.
  */
 export function mayBeTagged(line: string): boolean {
-  return line.includes('"$');
+  // The first search is several times faster, because the second stops at every quote.
+  return line.includes('$') && line.includes('"$');
 }
 
 /**
  * The first tagged value whose content does not fit its tag, such as `{"$map":""}`.
  *
- * @returns its path and problem: `state.0.1 is no Map: {"$map":""}`
+ * @returns its path below the value, and its problem: `.0.1 is no Map: {"$map":""}`
  */
-export function misencoded(value: unknown, path: string): string | undefined {
+export function misencoded(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const kind = misformedTag(value);
-  if (kind !== undefined) return `${path} is no ${kind}: ${JSON.stringify(value).slice(0, 60)}`;
-  for (const [name, part] of Object.entries(value)) {
-    const found = misencoded(part, `${path}.${name}`);
-    if (found !== undefined) return found;
+  if (kind !== undefined) return ` is no ${kind}: ${JSON.stringify(value).slice(0, 60)}`;
+  const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
+  for (let index = 0; index < parts.length; index++) {
+    const found = misencoded(parts[index]);
+    if (found !== undefined) return `.${Object.keys(value)[index]}${found}`;
   }
   return undefined;
 }

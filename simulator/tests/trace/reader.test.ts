@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { isUsualEvent } from '../../src/trace/quick-check.ts';
+import { isRecord, isUsualEvent, isUsualKeyframe } from '../../src/trace/quick-check.ts';
 import { readTrace } from '../../src/trace/reader.ts';
-import { eventSchema } from '../../src/trace/schema.ts';
+import { eventSchema, keyframeSchema } from '../../src/trace/schema.ts';
 import { counting, TraceLines } from './lines.ts';
 
 describe('a complete trace', () => {
@@ -206,39 +206,68 @@ describe('a broken trace', () => {
   });
 });
 
-describe('the quick check of events', () => {
-  it('accepts nothing that the schema rejects', () => {
-    const usual = counting()
+describe('the quick check', () => {
+  const odd = [
+    undefined,
+    null,
+    -1,
+    0,
+    1.5,
+    2 ** 60,
+    Infinity,
+    'x',
+    '',
+    [],
+    {},
+    [[]],
+    [[{}]],
+    true,
+    [1, 2],
+  ];
+  const common = { n: 1, t: 5, node: 's1', cause: [0, 0], arrived: 3, local: -2 };
+  const asked = { client: 'c1', operation: 'o1' };
+  const effects = [
+    { do: 'send', to: 'c1', message: 1, same: true, i: 0, copy: 1, corrupted: 2 },
+    { do: 'send', to: 'c1', lost: true, why: 'rule', rule: 0 },
+    { do: 'timer', name: 'beat', dueMs: 1.5, localDueMs: 2, i: 2 },
+    { do: 'cancel', name: 'beat' },
+    { do: 'respond', id: 'r1', response: 1 },
+    { do: 'output', kind: 'done', data: 1 },
+    { do: 'note', text: 'a' },
+    { do: 'log', text: 'b' },
+    { do: 'write', key: 'term', value: 1, refused: undefined, landed: undefined },
+    { do: 'sync', i: 3 },
+  ];
+  /** Events with every field that the check reads. It leaves the undefined ones to the schema. */
+  const full = [
+    { ...common, kind: 'sync', effects, disk: undefined, stopped: undefined, error: undefined },
+    { ...common, kind: 'message', from: 'c1', again: undefined, crashedAfter: undefined },
+    { ...common, kind: 'timer', timer: 'beat', words: undefined },
+    { ...common, ...asked, kind: 'request', id: 'r1', request: 1 },
+    { ...common, ...asked, kind: 'drop', why: 'down', from: 'c1', request: 'r1' },
+  ];
+
+  it('accepts no event that the schema rejects', () => {
+    const recorded = counting()
       .lines.slice(1)
       .map((line): unknown => JSON.parse(line));
-    // Events with these fields are rare, so the quick check must leave them to the schema.
-    usual.push({ ...(usual[3] as object), disk: { kept: ['a'] }, stopped: 'the disk is full' });
-    const odd: unknown[] = [
-      undefined,
-      null,
-      -1,
-      1.5,
-      2 ** 60,
-      'x',
-      '',
-      [],
-      {},
-      [[]],
-      [[{}]],
-      true,
-      [1, 2],
-    ];
-    let accepted = 0;
-    for (const event of usual) {
-      expect(eventSchema.safeParse(event).success).toBe(true);
-      for (const changed of variants(event, odd)) {
-        if (typeof changed !== 'object' || changed === null) continue;
-        if (!isUsualEvent({ ...changed })) continue;
-        accepted += 1;
-        expect(eventSchema.safeParse(changed).success, JSON.stringify(changed)).toBe(true);
-      }
-    }
-    expect(accepted).toBeGreaterThan(50);
+    const accepted = [...recorded, ...full]
+      .flatMap((event) => variants(event, odd))
+      .filter(isRecord)
+      .filter(isUsualEvent);
+    expect(accepted.filter((event) => !eventSchema.safeParse(event).success)).toEqual([]);
+    expect(accepted.length).toBeGreaterThan(50);
+  });
+
+  it('accepts no keyframe that the schema rejects', () => {
+    const keyframe = { keyframe: 7, state: { s1: { seen: [1] }, s2: null } };
+    const accepted = variants(keyframe, odd).filter(isRecord).filter(isUsualKeyframe);
+    expect(accepted.filter((one) => !keyframeSchema.safeParse(one).success)).toEqual([]);
+    expect(accepted.length).toBeGreaterThan(20);
+  });
+
+  it('accepts events with clients, disks and clocks', () => {
+    expect(full.filter(isUsualEvent)).toEqual(full);
   });
 
   it('accepts the most common events', () => {
