@@ -47,7 +47,9 @@ class StreamedLines {
         if (done) break;
         bytes += value.byteLength;
         onProgress?.(bytes);
-        const lines = (rest + decoder.decode(value, { stream: true })).split('\n');
+        const lines = decoder.decode(value, { stream: true }).split('\n');
+        // Joining the rest to the whole chunk would copy the chunk.
+        lines[0] = rest + (lines[0] ?? '');
         rest = lines.pop() ?? '';
         yield lines;
         if (rest.length > LONGEST_LINE) {

@@ -23,6 +23,8 @@ export function nameOf(source: TraceSource): string {
 }
 
 const LOOK_EVERY_MS = 400;
+/** Each chunk costs the server and the browser a few system calls. Node's default is 64 KB. */
+const CHUNK_BYTES = 1024 * 1024;
 
 /**
  * The text of a trace as a stream, because a file can be longer than the longest string.
@@ -32,7 +34,7 @@ const LOOK_EVERY_MS = 400;
 export async function streamOf(source: TraceSource): Promise<Readable> {
   if ('text' in source) return Readable.from([source.text]);
   try {
-    return (await open(source.file)).createReadStream();
+    return (await open(source.file)).createReadStream({ highWaterMark: CHUNK_BYTES });
   } catch (error) {
     throw new TraceMissing(source.file, error);
   }
