@@ -1,6 +1,7 @@
 import { headline } from '@netsplit/simulator/trace';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { MARK } from '../model/columns.ts';
+import { countText } from '../model/count-text.ts';
 import { rowWords } from '../model/row-words.ts';
 import { formatMs } from '../model/ticks.ts';
 import { Glyph } from './glyph.tsx';
@@ -44,7 +45,7 @@ export function EventList({ session }: { readonly session: Session }) {
   return (
     <section class="events" aria-label="Events">
       <h2>
-        Events <small>{count.toLocaleString('en')}</small>
+        Events <small>{countText(count)}</small>
       </h2>
       <div
         class="list"

@@ -5,6 +5,7 @@ import {
   headline,
   type TraceDifference,
 } from '@netsplit/simulator/trace';
+import { countText } from '../model/count-text.ts';
 import type { Fork } from '../model/forks.ts';
 import { MARK } from '../model/columns.ts';
 import { Glyph } from './glyph.tsx';
@@ -63,7 +64,7 @@ function RunRow({ session, fork, depth, isShown }: RunRowProps) {
         {isViolated && <Glyph kind="violation" />}
         <small>
           {parent === undefined
-            ? model.count.toLocaleString('en')
+            ? countText(model.count)
             : after === 0
               ? 'from the start'
               : `from #${after}`}

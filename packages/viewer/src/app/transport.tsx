@@ -1,3 +1,4 @@
+import { countText } from '../model/count-text.ts';
 import type { Action } from '../model/keys.ts';
 import { formatMs } from '../model/ticks.ts';
 import { Scrubber } from './scrubber.tsx';
@@ -8,7 +9,7 @@ export function Transport({ session }: { readonly session: Session }) {
   const isPlaying = session.playback.isPlaying.value;
   const count = session.model.value?.count ?? 0;
   const event = session.event.value;
-  const total = count.toLocaleString('en');
+  const total = countText(count);
   // Reserve room for the longest number, so that the strip beside it does not change its width at each step.
   const longest = `#${count} of ${total}`.length;
   return (

@@ -1,4 +1,5 @@
 import type { BreakAnswer, BreakBounds, Law, LawStatus } from '@netsplit/harness';
+import { countText } from '../model/count-text.ts';
 
 /** Limits a search to faults that the tests of every law use, too. */
 export function boundsFor(laws: readonly Law[]): Required<BreakBounds> {
@@ -29,7 +30,7 @@ export function answerText(
   },
 ): string {
   const { n, laws, bounds } = asked;
-  const states = `${answer.states.toLocaleString('en')} state${answer.states === 1 ? '' : 's'}`;
+  const states = `${countText(answer.states)} state${answer.states === 1 ? '' : 's'}`;
   const admitted = withHarm(bounds);
   if (answer.kind === 'breaks') {
     const steps = answer.choices.length;

@@ -1,4 +1,5 @@
 import type { LawView } from '../../live/protocol.ts';
+import { countText } from '../../model/count-text.ts';
 import type { Session } from '../session.ts';
 import type { LiveSession } from './live-session.ts';
 
@@ -34,7 +35,7 @@ export function Laws({ session, live }: LawsProps) {
       </h2>
       {asking !== undefined && (
         <p class="asking" role="status">
-          Searching: {asking.states.toLocaleString('en')} states, every run of {asking.depth}{' '}
+          Searching: {countText(asking.states)} states, every run of {asking.depth}{' '}
           {asking.depth === 1 ? 'step' : 'steps'} tried…
         </p>
       )}
