@@ -1,6 +1,7 @@
 import { type Fault, hostNode, Node } from '@netsplit/simulator';
 import { expect, it } from 'vitest';
 import { diskAfter, nodesWithDisks } from '../src/model/disk-contents.ts';
+import { RunModel } from '../src/model/run-model.ts';
 import { gossip, TraceLines, traceOf } from './trace-lines.ts';
 
 /** Writes, deletes and syncs at random, and reads its whole disk when it starts. */
@@ -70,5 +71,5 @@ it('marks a write until its sync has ended', () => {
     .event({ node: 'n1', kind: 'sync' })
     .read();
   expect([1, 2].map((n) => diskAfter(trace, 'n1', n)[0]?.state)).toEqual(['not synced', 'synced']);
-  expect([...nodesWithDisks(trace)]).toEqual(['n1']);
+  expect([...nodesWithDisks(new RunModel(trace))]).toEqual(['n1']);
 });

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { operationAfter, operationsOf } from '../src/model/operations.ts';
+import { operationAfter } from '../src/model/operations.ts';
 import { asking, modelOf, TraceLines } from './trace-lines.ts';
 
 describe('operations', () => {
   it('last from the request to its answer', () => {
-    const { trace } = modelOf(asking().text);
-    expect(operationsOf(trace)).toMatchObject([
+    expect(modelOf(asking().text).operations).toMatchObject([
       { id: 'r1', process: 'n1', asked: 'go', answered: 'ok', from: 2, to: 6, verdict: 'none' },
     ]);
   });
@@ -15,7 +14,7 @@ describe('operations', () => {
       .event({ node: 'n1', kind: 'request', id: 'r1', request: 'dice' })
       .event({ node: 'n1', kind: 'request', id: 'r2', request: 'go' })
       .add({ violation: { n: 2, rule: 'a rule', message: 'broken', steering: ['r1'] } });
-    expect(operationsOf(modelOf(lines.text).trace)).toMatchObject([{ id: 'r2' }]);
+    expect(modelOf(lines.text).operations).toMatchObject([{ id: 'r2' }]);
   });
 
   it('of a client go on when it asks again, and are lost when it waits no longer', () => {
@@ -29,7 +28,7 @@ describe('operations', () => {
         effects: [{ do: 'respond', id: 'r2', response: 'done' }],
       })
       .event({ node: 'n1', kind: 'timeout', request: 'r3', client: 'c2', operation: 'o2' });
-    const operations = operationsOf(modelOf(lines.text).trace);
+    const { operations } = modelOf(lines.text);
     expect(operations).toMatchObject([
       { id: 'o1', process: 'c1', from: 0, to: 3, verdict: 'none', row: 0 },
       { id: 'o2', process: 'c2', from: 2, to: undefined, verdict: 'lost', row: 1 },
@@ -37,7 +36,7 @@ describe('operations', () => {
   });
 
   it('tell nothing of how they end before they do', () => {
-    const [asked] = operationsOf(modelOf(asking().text).trace);
+    const [asked] = modelOf(asking().text).operations;
     if (asked === undefined) throw new Error('nothing was asked');
     expect(operationAfter(asked, 1)).toBeUndefined();
     expect(operationAfter(asked, 5)).toMatchObject({
@@ -50,7 +49,7 @@ describe('operations', () => {
       .event({ node: 'n1', kind: 'request', id: 'r1', client: 'c1', operation: 'o1', request: 1 })
       .event({ node: 'n1', kind: 'sync' })
       .event({ node: 'n1', kind: 'timeout', request: 'r1', client: 'c1', operation: 'o1' });
-    const [lost] = operationsOf(modelOf(lines.text).trace);
+    const [lost] = modelOf(lines.text).operations;
     const verdicts = [0, 1, 2].map((at) => lost && operationAfter(lost, at)?.verdict);
     expect(verdicts).toEqual(['none', 'none', 'lost']);
   });
@@ -60,7 +59,7 @@ describe('operations', () => {
       .event({ node: 'n1', kind: 'request', id: 'r1', request: 1 })
       .event({ node: 'n1', kind: 'sync' })
       .event({ node: 'n1', kind: 'request', id: 'r2', request: 2 });
-    const operations = operationsOf(modelOf(lines.text).trace);
+    const { operations } = modelOf(lines.text);
     expect(operations.map(({ row, to, shownTo }) => [row, to, shownTo])).toEqual([
       [0, undefined, 2],
       [0, undefined, undefined],
@@ -73,7 +72,7 @@ describe('operations', () => {
       .event({ node: 'n1', kind: 'request', id: 'r2', request: 'read' })
       .event({ node: 'n1', kind: 'sync', effects: [{ do: 'respond', id: 'r2', response: 3 }] })
       .add({ violation: { n: 3, rule: 'linearizable', message: 'nobody wrote 3' } });
-    const operations = operationsOf(modelOf(lines.text).trace);
+    const { operations } = modelOf(lines.text);
     expect(operations.map(({ id, verdict, row }) => [id, verdict, row])).toEqual([
       ['r1', 'none', 0],
       ['r2', 'culprit', 0],

@@ -24,7 +24,7 @@ const folds = signal<ReadonlyMap<string, boolean>>(new Map());
 export function StatePanel({ session }: { readonly session: Session }) {
   const model = session.model.value;
   const event = session.event.value;
-  const withDisks = useMemo(() => model && nodesWithDisks(model.trace), [model]);
+  const withDisks = useMemo(() => model && nodesWithDisks(model), [model]);
   if (model === undefined || event === undefined) return <section class="states" />;
   const before = model.trace.stateAt(event.n - 1);
   const after = model.trace.stateAt(event.n);

@@ -57,22 +57,25 @@ export function axisOf(
  * Events at the same time share a place, unless one caused another or they are on one lane. Events above
  * each other therefore happened at the same time.
  */
-function evenPlaces({ count, timeUs, lane, cause }: Columns, ordinary: number): Float64Array {
+function evenPlaces(
+  { count, timeUs, lane, cause, previous }: Columns,
+  ordinary: number,
+): Float64Array {
   const at = new Float64Array(count);
-  const taken = new Set<number>();
   let place = MARGIN.before;
   let columnStart = 0;
   for (let event = 0; event < count; event++) {
     const gapUs = event === 0 ? 0 : (timeUs[event] ?? 0) - (timeUs[event - 1] ?? 0);
-    const own = lane[event] ?? NONE;
-    const isApart = taken.has(own) || own === NONE || taken.has(NONE);
+    // An event of the whole cluster has its place for itself.
+    const isApart =
+      (previous[event] ?? NONE) >= columnStart ||
+      lane[event] === NONE ||
+      lane[columnStart] === NONE;
     const followsHere = (cause[event] ?? NONE) >= columnStart;
     if (event > 0 && (gapUs > 0 || isApart || followsHere)) {
       place += gapUs === 0 ? CLOSEST : roomFor(gapUs / ordinary);
-      taken.clear();
       columnStart = event;
     }
-    taken.add(own);
     at[event] = place;
   }
   return at;

@@ -34,6 +34,18 @@ export const MARK = {
   note: 32,
 } as const;
 
+/** Bits of {@link Columns.topics}. */
+export const TOPIC = {
+  /** The event is a timer, or sets or cancels one. */
+  timers: 1,
+  /** The event is a client's request, its loss or its timeout, or answers one. */
+  clients: 2,
+  /** The event is a fault or a start, or its node crashes or stops in it. */
+  faults: 4,
+  /** The event writes to its node's disk. */
+  writes: 8,
+} as const;
+
 export const NONE = -1;
 
 /**
@@ -47,8 +59,14 @@ export interface Columns {
   readonly lane: Int16Array;
   readonly kind: Uint8Array;
   readonly marks: Uint8Array;
+  /** What each event is about. A pass over one topic skips all other events: see {@link eachAbout}. */
+  readonly topics: Uint8Array;
+  /** The number of messages that each event sends, with duplicates. */
+  readonly sends: Int32Array;
   /** Position of the event that caused this one, or NONE. */
   readonly cause: Int32Array;
+  /** The event's index among the consequences of its cause. */
+  readonly consequence: Float64Array;
   /** Position of the previous and of the next event of the lane, or NONE. */
   readonly previous: Int32Array;
   readonly next: Int32Array;
@@ -63,36 +81,106 @@ export function columnsOf(trace: Trace, laneOf: (node: string) => number): Colum
     lane: new Int16Array(count),
     kind: new Uint8Array(count),
     marks: new Uint8Array(count),
+    topics: new Uint8Array(count),
+    sends: new Int32Array(count),
     cause: new Int32Array(count),
+    consequence: new Float64Array(count),
     previous: new Int32Array(count),
     next: new Int32Array(count).fill(NONE),
   };
-  const violations = new Set(trace.violations.map(({ n }) => trace.positionOf(n)));
-  const lastOfLane = new Map<number, number>();
+  const lastOfLane = new Int32Array(trace.header.nodes.length + 1).fill(NONE);
   events.forEach((event, at) => {
     const lane = laneOf(event.node);
     columns.timeUs[at] = event.t;
     columns.lane[at] = lane;
     columns.kind[at] = KIND[event.kind];
-    columns.marks[at] = marksOf(event) | (violations.has(at) ? MARK.violation : 0);
-    const cause = trace.positionOf(event.cause[0]);
-    columns.cause[at] = cause < at && events[cause]?.n === event.cause[0] ? cause : NONE;
-    const previous = lastOfLane.get(lane) ?? NONE;
+    classify(event, at, columns);
+    const causeNumber = event.cause[0];
+    const cause = trace.positionOf(causeNumber);
+    const isKnown = cause !== NONE && cause < at && events[cause]?.n === causeNumber;
+    columns.cause[at] = isKnown ? cause : NONE;
+    columns.consequence[at] = event.cause[1];
+    // Events of the whole cluster have the lane NONE, which takes the first entry.
+    const previous = lastOfLane[lane + 1] ?? NONE;
     columns.previous[at] = previous;
     if (previous !== NONE) columns.next[previous] = at;
-    lastOfLane.set(lane, at);
+    lastOfLane[lane + 1] = at;
   });
+  for (const { n } of trace.violations) {
+    const at = trace.positionOf(n);
+    if (at !== NONE) columns.marks[at] = (columns.marks[at] ?? 0) | MARK.violation;
+  }
   return columns;
 }
 
-function marksOf(event: TraceEvent): number {
-  let marks = 0;
-  for (const effect of event.effects) {
-    if (effect.do === 'output') marks |= MARK.output;
-    else if (effect.do === 'respond') marks |= MARK.response;
-    else if (effect.do === 'note' || effect.do === 'log') marks |= MARK.note;
+/** Visits the events that are about one of some topics, in order. */
+export function eachAbout(
+  wanted: number,
+  { events }: Trace,
+  { topics }: Columns,
+  visit: (event: TraceEvent, at: number) => void,
+): void {
+  for (let at = 0; at < topics.length; at++) {
+    const event = ((topics[at] ?? 0) & wanted) === 0 ? undefined : events[at];
+    if (event !== undefined) visit(event, at);
   }
-  if (event.crashedAfter !== undefined || event.stopped !== undefined) marks |= MARK.crash;
-  if (event.error !== undefined) marks |= MARK.error;
-  return marks;
+}
+
+/** Fills in an event's marks, its topics and the number of its sends. */
+function classify(event: TraceEvent, at: number, columns: Columns): void {
+  let marks = event.error === undefined ? 0 : MARK.error;
+  let topics = topicOfKind(event);
+  let sends = 0;
+  for (const effect of event.effects) {
+    switch (effect.do) {
+      case 'send':
+        sends += effect.copy === undefined ? 1 : 2;
+        break;
+      case 'timer':
+      case 'cancel':
+        topics |= TOPIC.timers;
+        break;
+      case 'respond':
+        marks |= MARK.response;
+        topics |= TOPIC.clients;
+        break;
+      case 'output':
+        marks |= MARK.output;
+        break;
+      case 'note':
+      case 'log':
+        marks |= MARK.note;
+        break;
+      case 'write':
+        topics |= TOPIC.writes;
+        break;
+      case 'sync':
+        break;
+    }
+  }
+  if (event.crashedAfter !== undefined || event.stopped !== undefined) {
+    marks |= MARK.crash;
+    topics |= TOPIC.faults;
+  }
+  columns.marks[at] = marks;
+  columns.topics[at] = topics;
+  columns.sends[at] = sends;
+}
+
+function topicOfKind(event: TraceEvent): number {
+  switch (event.kind) {
+    case 'message':
+    case 'sync':
+      return 0;
+    case 'timer':
+      return TOPIC.timers;
+    case 'request':
+    case 'timeout':
+      return TOPIC.clients;
+    case 'drop':
+      return event.request === undefined ? 0 : TOPIC.clients;
+    case 'start':
+    case 'fault':
+      return TOPIC.faults;
+  }
 }

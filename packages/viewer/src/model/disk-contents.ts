@@ -1,4 +1,6 @@
 import { isCrash, type Trace, type TraceEvent } from '@netsplit/simulator/trace';
+import { eachAbout, TOPIC } from './columns.ts';
+import type { RunModel } from './run-model.ts';
 
 /** A key of a node's disk. */
 export interface DiskEntry {
@@ -10,12 +12,9 @@ export interface DiskEntry {
 }
 
 /** The nodes that write to their disks at some time of a run. */
-export function nodesWithDisks({ events }: Trace): ReadonlySet<string> {
+export function nodesWithDisks({ trace, columns }: RunModel): ReadonlySet<string> {
   const nodes = new Set<string>();
-  for (const { node, effects } of events) {
-    if (typeof node === 'string' && effects.some((effect) => effect.do === 'write'))
-      nodes.add(node);
-  }
+  eachAbout(TOPIC.writes, trace, columns, ({ node }) => nodes.add(node));
   return nodes;
 }
 

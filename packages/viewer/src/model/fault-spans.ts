@@ -5,6 +5,7 @@ import {
   type Fault,
   type Trace,
 } from '@netsplit/simulator/trace';
+import { eachAbout, TOPIC, type Columns } from './columns.ts';
 
 /** A fault from the event where it began to the one where it ended. */
 export interface FaultSpan {
@@ -20,7 +21,11 @@ export interface FaultSpan {
 }
 
 /** The lasting faults, which are drawn as bands, in the order in which they began. */
-export function faultSpansOf(trace: Trace, laneOf: (node: string) => number): readonly FaultSpan[] {
+export function faultSpansOf(
+  trace: Trace,
+  columns: Columns,
+  laneOf: (node: string) => number,
+): readonly FaultSpan[] {
   const spans: Omit<FaultSpan, 'row'>[] = [];
   const open = new Map<number, number>();
   const close = (index: number, at: number): void => {
@@ -37,7 +42,7 @@ export function faultSpansOf(trace: Trace, laneOf: (node: string) => number): re
   };
   /** Crashes that wait for a handler with enough effects, by node. */
   const waiting = new Map<string, { index: number; fault: Fault }>();
-  trace.events.forEach((event, at) => {
+  eachAbout(TOPIC.faults, trace, columns, (event, at) => {
     if (event.crashedAfter !== undefined) {
       const crash = waiting.get(event.node);
       if (crash !== undefined) begin(crash.index, crash.fault, at);

@@ -30,56 +30,65 @@ export function flightsOf(
   columns: Columns,
   laneOf: (node: string) => number,
 ): Flights {
-  const sent: number[] = [];
-  const from: number[] = [];
-  const to: number[] = [];
-  const fate: number[] = [];
-  const effect: number[] = [];
-  const pending: number[] = [];
   const firstOf = new Int32Array(columns.count + 1);
-  trace.events.forEach((event, at) => {
-    firstOf[at] = sent.length;
-    event.effects.forEach((one, index) => {
-      if (one.do !== 'send') return;
-      const add = (name: number | undefined): void => {
-        pending.push(name ?? NONE);
-        sent.push(at);
-        from.push(columns.lane[at] ?? NONE);
-        to.push(laneOf(one.to));
-        fate.push(name === undefined ? FATE.lost : FATE.flying);
-        effect.push(Math.min(index, 0xffff));
-      };
-      add(one.lost === true ? undefined : one.i);
-      if (one.copy !== undefined) add(one.copy);
-    });
-  });
-  firstOf[columns.count] = sent.length;
-  const ended = new Int32Array(sent.length).fill(NONE);
-  const endingAt = new Int32Array(columns.count).fill(NONE);
-  trace.events.forEach((event, at) => {
-    if (event.kind !== 'message' && event.kind !== 'drop') return;
-    const cause = columns.cause[at] ?? NONE;
-    if (cause === NONE) return;
-    // An event sends few messages, so searching them is faster than a table of all.
-    let flight = firstOf[cause] ?? 0;
-    const end = firstOf[cause + 1] ?? 0;
-    while (flight < end && pending[flight] !== event.cause[1]) flight += 1;
-    if (flight === end) return;
-    ended[flight] = at;
-    endingAt[at] = flight;
-    fate[flight] = columns.kind[at] === KIND.drop ? FATE.dropped : FATE.delivered;
-  });
-  return {
-    count: sent.length,
-    sent: Int32Array.from(sent),
-    ended,
-    from: Int16Array.from(from),
-    to: Int16Array.from(to),
-    fate: Uint8Array.from(fate),
-    effect: Uint16Array.from(effect),
-    endingAt,
+  let count = 0;
+  for (let at = 0; at < columns.count; at++) {
+    count += columns.sends[at] ?? 0;
+    firstOf[at + 1] = count;
+  }
+  const flights: Flights = {
+    count,
+    sent: new Int32Array(count),
+    ended: new Int32Array(count).fill(NONE),
+    from: new Int16Array(count),
+    to: new Int16Array(count),
+    fate: new Uint8Array(count),
+    effect: new Uint16Array(count),
+    endingAt: new Int32Array(columns.count).fill(NONE),
     firstOf,
   };
+  /** By flight: its index among the consequences of the event that sent it, or NONE. */
+  const consequences = new Float64Array(count);
+  let next = 0;
+  const begin = (at: number, effect: number, to: string, consequence: number | undefined): void => {
+    consequences[next] = consequence ?? NONE;
+    flights.sent[next] = at;
+    flights.from[next] = columns.lane[at] ?? NONE;
+    flights.to[next] = laneOf(to);
+    flights.fate[next] = consequence === undefined ? FATE.lost : FATE.flying;
+    flights.effect[next] = Math.min(effect, 0xffff);
+    next += 1;
+  };
+  trace.events.forEach((event, at) => {
+    endFlight(at, flights, consequences, columns);
+    if (columns.sends[at] === 0) return;
+    event.effects.forEach((one, index) => {
+      if (one.do !== 'send') return;
+      begin(at, index, one.to, one.lost === true ? undefined : one.i);
+      if (one.copy !== undefined) begin(at, index, one.to, one.copy);
+    });
+  });
+  return flights;
+}
+
+/** Ends the flight that an event delivers or drops, if there is one. */
+function endFlight(
+  at: number,
+  flights: Flights,
+  consequences: Float64Array,
+  columns: Columns,
+): void {
+  const kind = columns.kind[at];
+  const cause = columns.cause[at] ?? NONE;
+  if ((kind !== KIND.message && kind !== KIND.drop) || cause === NONE) return;
+  // An event sends few messages, so searching them is faster than a table of all.
+  let flight = flights.firstOf[cause] ?? 0;
+  const end = flights.firstOf[cause + 1] ?? 0;
+  while (flight < end && consequences[flight] !== columns.consequence[at]) flight += 1;
+  if (flight === end) return;
+  flights.ended[flight] = at;
+  flights.endingAt[at] = flight;
+  flights.fate[flight] = kind === KIND.drop ? FATE.dropped : FATE.delivered;
 }
 
 /** The length of a message's line if no event shows its end, in units of the axis. */

@@ -1,5 +1,5 @@
 import { onlySteers, type Trace } from '@netsplit/simulator/trace';
-import { NONE } from './columns.ts';
+import { eachAbout, NONE, TOPIC, type Columns } from './columns.ts';
 import { fewWords } from './few-words.ts';
 
 /** A client's operation, from its request to the answer. */
@@ -26,12 +26,12 @@ export interface Operation {
 type Draft = { -readonly [Key in keyof Operation]: Operation[Key] };
 
 /** The operations of a run in the order of their requests: the history that a linearizability checker reads. */
-export function operationsOf(trace: Trace): readonly Operation[] {
+export function operationsOf(trace: Trace, columns: Columns): readonly Operation[] {
   const operations: Draft[] = [];
   /** Requests and operations that are not over, by the request's name and by the client's operation. */
   const open = new Map<string, Draft>();
   const violating = new Set(trace.violations.map(({ n }) => n));
-  trace.events.forEach((event, at) => {
+  eachAbout(TOPIC.clients, trace, columns, (event, at) => {
     if (event.kind === 'request' || (event.kind === 'drop' && event.request !== undefined)) {
       const id = event.kind === 'request' ? event.id : (event.request ?? '');
       if (onlySteers(id, trace)) return;

@@ -40,14 +40,14 @@ export class RunModel {
     const laneOf = (node: string): number => this.laneOf(node);
     this.columns = columnsOf(trace, laneOf);
     this.flights = flightsOf(trace, this.columns, laneOf);
-    this.faults = faultSpansOf(trace, laneOf);
+    this.faults = faultSpansOf(trace, this.columns, laneOf);
     this.faultLine = faultLineOf(
       this.faults,
       this.lanes.map(({ node }) => node),
       (position) => this.columns.timeUs[position] ?? 0,
     );
-    this.operations = operationsOf(trace);
-    this.timers = new ArmedTimers(timerSpansOf(trace));
+    this.operations = operationsOf(trace, this.columns);
+    this.timers = new ArmedTimers(timerSpansOf(trace, this.columns));
   }
 
   get count(): number {

@@ -1,4 +1,5 @@
 import { isCrash, type Trace } from '@netsplit/simulator/trace';
+import { eachAbout, TOPIC, type Columns } from './columns.ts';
 
 /** A timer, from the event that set it to the event at which it fired or was cancelled. */
 export interface TimerSpan {
@@ -14,35 +15,38 @@ export interface TimerSpan {
 type Mutable = { -readonly [Key in keyof TimerSpan]: TimerSpan[Key] };
 
 /** All timers of a run, in the order in which they were set. */
-export function timerSpansOf(trace: Trace): readonly TimerSpan[] {
+export function timerSpansOf(trace: Trace, columns: Columns): readonly TimerSpan[] {
   const spans: Mutable[] = [];
-  const setByNode = new Map<string, Map<string, number>>();
-  const end = (node: string, name: string, to: number, fate: TimerSpan['fate']): void => {
-    const set = setByNode.get(node)?.get(name);
-    const span = set === undefined ? undefined : spans[set];
-    if (span === undefined) return;
-    span.to = to;
-    span.fate = fate;
-    setByNode.get(node)?.delete(name);
-  };
-  trace.events.forEach((event, at) => {
+  /** Node → name of a timer → its latest span. */
+  const latestByNode = new Map<string, Map<string, Mutable>>();
+  eachAbout(TOPIC.timers | TOPIC.faults, trace, columns, (event, at) => {
     const { node } = event;
-    if (event.kind === 'timer') end(node, event.timer, at, 'fired');
+    let latest = latestByNode.get(node);
+    if (latest === undefined) latestByNode.set(node, (latest = new Map<string, Mutable>()));
+    if (event.kind === 'timer') end(latest.get(event.timer), at, 'fired');
     for (const effect of event.effects) {
-      if (effect.do === 'cancel') end(node, effect.name, at, 'cancelled');
+      if (effect.do === 'cancel') end(latest.get(effect.name), at, 'cancelled');
       if (effect.do !== 'timer') continue;
       // A timer on a stopped clock has no due time.
       const { name, dueMs = Infinity } = effect;
-      end(node, name, at, 'replaced');
-      const set = setByNode.get(node) ?? new Map<string, number>();
-      setByNode.set(node, set.set(name, spans.length));
-      spans.push({ node, name, dueMs, from: at, to: Infinity, fate: 'set' });
+      end(latest.get(name), at, 'replaced');
+      const span: Mutable = { node, name, dueMs, from: at, to: Infinity, fate: 'set' };
+      latest.set(name, span);
+      spans.push(span);
     }
     if (isCrash(event, trace)) {
-      for (const name of setByNode.get(node)?.keys() ?? []) end(node, name, at, 'crashed');
+      for (const span of latest.values()) end(span, at, 'crashed');
+      latest.clear();
     }
   });
   return spans;
+}
+
+/** Ends a span, unless it has ended before. */
+function end(span: Mutable | undefined, at: number, fate: TimerSpan['fate']): void {
+  if (span?.fate !== 'set') return;
+  span.to = at;
+  span.fate = fate;
 }
 
 /** Finds the timers that are set after an event, the earliest due first. */
