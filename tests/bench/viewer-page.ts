@@ -100,13 +100,18 @@ async function measurePage(
   }
 }
 
-/** Until the frame after the one that shows the run. */
+/** Until the frame after the one that shows the run. The page looks in each frame, because Playwright looks only twice a second. */
 async function opening(page: Page, url: string): Promise<number> {
   await page.goto(url, { waitUntil: 'commit' });
-  await page.locator('.card.current').waitFor({ timeout: 120_000 });
-  return page.evaluate<number>(
-    'new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(performance.now()))))',
-  );
+  return page.evaluate<number>(`(async () => {
+    const frame = () => new Promise(requestAnimationFrame);
+    while (document.querySelector('.card.current') === null) {
+      if (performance.now() > 120_000) throw new Error('the page shows no run after two minutes');
+      await frame();
+    }
+    await frame();
+    return performance.now();
+  })()`);
 }
 
 async function keptBy(page: Page): Promise<Pick<PageMeasurement, 'heapMb' | 'elements'>> {
