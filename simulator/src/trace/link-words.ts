@@ -14,6 +14,16 @@ export function conditionWords(link: LinkConditions): string {
     ...(bytesPerSecond === undefined ? [] : [`carries ${bytesPerSecond} bytes a second`]),
     ...(maxQueued === undefined ? [] : [`holds ${maxQueued} messages at a time`]),
   ];
+  return said.length === 0 ? zeroWords(link) : said.join(' and ');
+}
+
+/** A probability of 0 is a change too: it replaces the network's own. */
+function zeroWords(link: LinkConditions): string {
+  const said = [
+    ...(link.lossProbability === 0 ? ['loses no messages'] : []),
+    ...(link.duplicateProbability === 0 ? ['doubles no messages'] : []),
+    ...(link.corruptProbability === 0 ? ['changes no messages'] : []),
+  ];
   return said.length === 0 ? 'is as before' : said.join(' and ');
 }
 

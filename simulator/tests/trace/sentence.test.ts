@@ -61,6 +61,23 @@ describe('a sentence', () => {
       'the link from n1 to n2 now loses 100 % of its messages',
       'the link from n1 to n2 is normal again',
     ],
+    [
+      { kind: 'link', atMs: 1, from: 'n1', to: 'n2', lossProbability: 0 },
+      'the link from n1 to n2 now loses no messages',
+      'the link from n1 to n2 is normal again',
+    ],
+    [
+      {
+        kind: 'link',
+        atMs: 1,
+        from: 'n1',
+        to: 'n2',
+        duplicateProbability: 0,
+        corruptProbability: 0,
+      },
+      'the link from n1 to n2 now doubles no messages and changes no messages',
+      'the link from n1 to n2 is normal again',
+    ],
     [{ kind: 'crash', atMs: 1, node: 'n2' }, 'n2 crashed', 'n2 comes back'],
     [{ kind: 'heal', atMs: 1 }, 'the network healed', 'the network healed'],
   ])('describes the fault %j', (fault, begins, ends) => {
