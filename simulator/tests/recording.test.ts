@@ -2,7 +2,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { Node, readTrace, TraceText, TraceWriter, type Trace } from '../src/index.ts';
+import {
+  hostNode,
+  Node,
+  readTrace,
+  Simulation,
+  TraceText,
+  TraceWriter,
+  type Trace,
+} from '../src/index.ts';
 import { encodeFields } from '../src/state/encode.ts';
 import { TraceFile, TraceFileError } from '../src/trace/file.ts';
 import { Counting, scene, type Scene } from './cluster.ts';
@@ -58,6 +66,27 @@ test('a trace of a failed handler ends at its event, with the effects so far', (
   const last = trace?.events.at(-1);
   expect(last).toMatchObject({ n: 3, node: 'n1', kind: 'timer', error: 'stumbled' });
   expect(last?.effects?.map((effect) => effect.do)).toEqual(['send']);
+});
+
+test('a trace has a message as it was sent, though its receiver changes it', () => {
+  class Changing extends Node<{ hops: number }> {
+    override onStart(): void {
+      if (this.id === 'n1') this.send('n2', { hops: 0 });
+    }
+    override onMessage(from: string, message: { hops: number }): void {
+      message.hops += 1;
+      if (message.hops < 3) this.send(from, message);
+    }
+  }
+  const text = new TraceText();
+  const simulation = new Simulation({
+    seed: 1,
+    nodes: ['n1', 'n2'].map((id) => ({ id, create: (context) => hostNode(Changing, context) })),
+    record: new TraceWriter(text),
+  });
+  simulation.runFor(100);
+  simulation.close();
+  expect(text.toString().match(/"hops":\d/g)).toEqual(['"hops":0', '"hops":1', '"hops":2']);
 });
 
 test('a fault injected later appears in the trace where it begins', () => {

@@ -103,9 +103,12 @@ function contextOf(kernel: KernelApi, node: ClusterNode): NodeContext {
   return kernel.contexts[node.index] as NodeContext;
 }
 
-/** The node's own copy of a received value. Without other readers, the kernel's value itself. */
+/**
+ * The node's own copy of a received value. Without other readers, the kernel's value itself. An observer
+ * may keep the value; a trace has had its text since the event that sent it.
+ */
 function bodyFor(kernel: KernelApi, event: PendingEvent): unknown {
-  if (!event.shared && !kernel.isWatched) return event.body;
+  if (!event.shared && kernel.acts === undefined) return event.body;
   return kernel.codec.take(event.body, 'message');
 }
 

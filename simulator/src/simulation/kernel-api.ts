@@ -44,8 +44,6 @@ export interface KernelApi {
   active: ClusterNode | undefined;
   /** The acts of the present event. Undefined without an observer. */
   readonly acts: Act[] | undefined;
-  /** Whether an observer or a recorder keeps values. Nodes then have to get copies. */
-  readonly isWatched: boolean;
 
   /** The name of the node at an index. Empty for -1, the cluster. */
   nameAt(index: number): NodeId;

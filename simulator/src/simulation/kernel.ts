@@ -145,11 +145,6 @@ export class Kernel implements KernelApi {
     return toMilliseconds(this.nowUs);
   }
 
-  /** Whether an observer or a recorder keeps values. Nodes then have to get copies. */
-  get isWatched(): boolean {
-    return this.acts !== undefined || this.recording !== undefined;
-  }
-
   /** The name of the node at an index. Empty for -1, the cluster. */
   nameAt(index: number): NodeId {
     return this.nodes[index]?.id ?? '';

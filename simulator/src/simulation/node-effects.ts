@@ -13,6 +13,7 @@ import {
 } from '../node/effect-checks.ts';
 import type { NodeId, RequestId, TimerName } from '../node/names.ts';
 import { drawAt, streamKey } from '../random/key.ts';
+import { PlainSend } from '../trace/event-line.ts';
 import type { ClusterNode } from './cluster-node.ts';
 import { raiseBarrier } from './disk-barrier.ts';
 import { fateOfWrite, noRoomFor, readFromDisk, type WriteFate } from './disk-faults.ts';
@@ -146,8 +147,8 @@ export class NodeEffects implements NodeContext {
     kernel.recording?.effect({
       do: 'timer',
       name,
-      ...(dueUs === Infinity ? {} : { dueMs: dueUs / 1000 }),
-      ...(clock === undefined ? {} : { localDueMs: localDueUs / 1000 }),
+      dueMs: dueUs === Infinity ? undefined : dueUs / 1000,
+      localDueMs: clock === undefined ? undefined : localDueUs / 1000,
       i: timer.index,
     });
   }
@@ -312,18 +313,22 @@ export class NodeEffects implements NodeContext {
     const isCopied =
       isDoubled && (lost === undefined || lost === 'loss') && network.hasRoom(link, from, to);
     const copy = isCopied ? this.#deliver(link, to, count, departUs, arrives, true, true) : -1;
-    if (kernel.recording !== undefined) {
-      const sent: Record<string, unknown> = isRepeat
-        ? { do: 'send', to: receiver.id, same: true }
-        : { do: 'send', to: receiver.id, message: body };
-      if (lost === undefined) sent['i'] = i;
-      else sent['lost'] = true;
-      if (lost !== undefined && lost !== 'loss') sent['why'] = lost;
-      if (copy !== -1) sent['copy'] = copy;
-      if (arrives !== body) sent['corrupted'] = arrives;
-      if (fate?.rule !== undefined) sent['rule'] = fate.rule;
-      kernel.recording.effect(sent);
-    }
+    kernel.recording?.effect(
+      !isRepeat && lost === undefined && copy === -1 && arrives === body && fate?.rule === undefined
+        ? new PlainSend(receiver.id, body, i)
+        : {
+            do: 'send',
+            to: receiver.id,
+            message: isRepeat ? undefined : body,
+            same: isRepeat ? true : undefined,
+            i: lost === undefined ? i : undefined,
+            lost: lost === undefined ? undefined : true,
+            why: lost === 'loss' ? undefined : lost,
+            copy: copy === -1 ? undefined : copy,
+            corrupted: arrives === body ? undefined : arrives,
+            rule: fate?.rule,
+          },
+    );
     kernel.acts?.push(
       sentAct(kernel, node.id, receiver.id, body, lost !== undefined && copy === -1),
     );

@@ -6,6 +6,7 @@ import { diff } from '../state/diff.ts';
 import type { Encoded } from '../state/encode.ts';
 import type { Patch } from '../state/patch.ts';
 import { TrackedFields } from '../state/tracked-fields.ts';
+import { EventLine } from '../trace/event-line.ts';
 import type { TraceWriter } from '../trace/writer.ts';
 import type { DiskRecord, KernelApi } from './kernel-api.ts';
 
@@ -33,8 +34,7 @@ export class Recording {
   #isBegun = false;
   /** The trace has its end: what happens after it is not recorded. */
   #isOver = false;
-  #line: Record<string, unknown> = {};
-  #effects: object[] = [];
+  #line = new EventLine();
 
   constructor(writer: TraceWriter, cluster: RecordedCluster) {
     this.#writer = writer;
@@ -48,49 +48,56 @@ export class Recording {
 
   begin(kernel: KernelApi, event: PendingEvent): void {
     if (!this.#isBegun) this.#header();
-    this.#effects = [];
     const node = kernel.nodes[event.node];
-    this.#line = lineOf(kernel, event, node?.id ?? '');
-    const localUs = node?.clock?.at(kernel.nowUs);
-    if (localUs !== undefined) this.#line['local'] = localUs;
-    if (event.arrivedUs !== -1) this.#line['arrived'] = event.arrivedUs;
+    const line = new EventLine();
+    line.number = kernel.number;
+    line.atUs = kernel.nowUs;
+    line.node = node?.id ?? '';
+    line.what = whatOf(kernel, event);
+    line.cause = event.cause;
+    line.index = event.index;
+    this.#line = line;
+    if (node?.clock !== undefined) this.#add('local', node.clock.at(kernel.nowUs));
+    if (event.arrivedUs !== -1) this.#add('arrived', event.arrivedUs);
     if (event.kind === 'fault-begin' && (event.fault?.index ?? 0) >= this.#plan.length) {
-      this.#line['record'] = event.fault?.fault;
+      this.#add('record', event.fault?.fault);
     }
   }
 
+  /** An effect of the present event. Fields that are undefined are left out. */
   effect(effect: object): void {
-    this.#effects.push(effect);
+    const line = this.#line;
+    if (line.effects === undefined) line.effects = [effect];
+    else line.effects.push(effect);
   }
 
   /** The effect of the event on the node's disk. */
   disk(record: DiskRecord): void {
-    this.#line['disk'] = record;
+    this.#add('disk', record);
   }
 
   /** The node stopped at this uncaught disk error. */
   stopped(why: string): void {
-    this.#line['stopped'] = why;
+    this.#add('stopped', why);
   }
 
   struck(afterEffects: number): void {
-    this.#line['crashedAfter'] = afterEffects;
+    this.#add('crashedAfter', afterEffects);
   }
 
   /** @throws {StateError} if the node's fields are not plain data */
   finish(kernel: KernelApi): void {
     if (this.#isOver) return;
     const line = this.#line;
-    if (this.#effects.length > 0) line['effects'] = this.#effects;
-    const node = this.#writer.withState ? kernel.nodeByName.get(line['node'] as NodeId) : undefined;
+    const node = this.#writer.withState ? kernel.nodeByName.get(line.node) : undefined;
     if (node !== undefined) {
       if (node.hosted === undefined) this.#states.delete(node.id);
       else {
         const patch = this.#changesOf(node.id, node.hosted.fields);
-        if (patch.length > 0) line['state'] = patch;
+        if (patch.length > 0) line.state = patch;
       }
     }
-    this.#writer.line(line);
+    this.#writer.event(line);
     if (this.#writer.withState && kernel.number % KEYFRAME_EVERY === 0) this.#keyframe(kernel);
   }
 
@@ -100,8 +107,8 @@ export class Recording {
     this.#isOver = true;
     if (!this.#isBegun) this.#header();
     if (error !== undefined) {
-      const effects = this.#effects.length > 0 ? { effects: this.#effects } : {};
-      this.#writer.line({ ...this.#line, ...effects, error });
+      this.#line.error = error;
+      this.#writer.event(this.#line);
     }
     const operations = kernel.clients.untraced();
     this.#writer.line({
@@ -112,6 +119,10 @@ export class Recording {
       ...(operations.length > 0 ? { operations } : {}),
     });
     this.#writer.close();
+  }
+
+  #add(name: string, value: unknown): void {
+    (this.#line.rare ??= {})[name] = value;
   }
 
   #changesOf(node: NodeId, fields: Readonly<Record<string, unknown>>): Patch {
@@ -145,39 +156,34 @@ export class Recording {
   }
 }
 
-/**
- * The beginning of an event's line. A message's body is omitted, because the trace has it at the send. The common kinds
- * are written without a spread, which is slow.
- */
-function lineOf(kernel: KernelApi, event: PendingEvent, node: NodeId): Record<string, unknown> {
-  const { number: n, nowUs: t, dropped: why } = kernel;
+/** An event's kind and its details. A message's body is omitted, because the trace has it at the send. */
+function whatOf(kernel: KernelApi, event: PendingEvent): EventLine['what'] {
+  const { dropped: why } = kernel;
   const { kind, name } = event;
-  const cause = [event.cause, event.index];
   switch (kind) {
     case 'message': {
       const from = kernel.nameAt(event.from);
       const again = event.byHand === 'repeat';
-      if (why !== undefined)
-        return { n, t, node, kind: 'drop', from, why, ...(again && { again }), cause };
-      return again ? { n, t, node, kind, from, again, cause } : { n, t, node, kind, from, cause };
+      if (why !== undefined) return { kind: 'drop', from, why, ...(again && { again }) };
+      return again ? { kind, from, again } : from;
     }
     case 'request': {
       const author = kernel.clients.authorOf(name);
       return why === undefined
-        ? { n, t, node, kind, id: name, request: event.body, ...author, cause }
-        : { n, t, node, kind: 'drop', request: name, why, ...author, cause };
+        ? { kind, id: name, request: event.body, ...author }
+        : { kind: 'drop', request: name, why, ...author };
     }
     case 'start':
-      return { n, t, node, kind, incarnation: kernel.nodes[event.node]?.incarnation ?? 0, cause };
+      return { kind, incarnation: kernel.nodes[event.node]?.incarnation ?? 0 };
     case 'timer':
-      return { n, t, node, kind, timer: name, cause };
+      return { kind, timer: name };
     case 'timeout':
-      return { n, t, node, kind, request: name, ...kernel.clients.authorOf(name), cause };
+      return { kind, request: name, ...kernel.clients.authorOf(name) };
     case 'sync':
-      return { n, t, node, kind, cause };
+      return { kind };
     case 'fault-begin':
-      return { n, t, node, kind: 'fault', fault: event.fault?.index, phase: 'begin', cause };
+      return { kind: 'fault', fault: event.fault?.index, phase: 'begin' };
     case 'fault-end':
-      return { n, t, node, kind: 'fault', fault: event.fault?.index, phase: 'end', cause };
+      return { kind: 'fault', fault: event.fault?.index, phase: 'end' };
   }
 }

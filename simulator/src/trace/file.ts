@@ -40,8 +40,12 @@ export class TraceFile implements TraceSink {
 
   /** @throws {TraceFileError} */
   write(chunk: string): void {
+    this.writeBytes(Buffer.from(chunk, 'utf8'));
+  }
+
+  /** @throws {TraceFileError} */
+  writeBytes(bytes: Uint8Array): void {
     try {
-      const bytes = Buffer.from(chunk, 'utf8');
       let written = 0;
       while (written < bytes.length) written += writeSync(this.#descriptor, bytes, written);
     } catch (error) {

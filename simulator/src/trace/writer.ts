@@ -1,3 +1,5 @@
+import type { EventLine } from './event-line.ts';
+import { JsonBytes } from './json-bytes.ts';
 import type { Picture } from './picture.ts';
 
 /**
@@ -7,6 +9,8 @@ import type { Picture } from './picture.ts';
 export interface TraceSink {
   /** Receives whole lines. If it throws, the run ends. */
   write(chunk: string): void;
+  /** Receives the same lines in UTF-8, in place of `write`. The bytes are valid only during the call. */
+  writeBytes?(chunk: Uint8Array): void;
   /** The trace is complete. */
   close?(): void;
 }
@@ -48,7 +52,7 @@ export class TraceWriter {
    */
   readonly withState: boolean;
   readonly #sink: TraceSink;
-  #buffer = '';
+  readonly #buffer = new JsonBytes();
   #isClosed = false;
 
   /** @param options.withState whether to record the nodes' states too; default true */
@@ -60,7 +64,13 @@ export class TraceWriter {
 
   /** Writes one line. The simulation calls this; for violations, use {@link violation}. */
   line(record: unknown): void {
-    this.#buffer += JSON.stringify(record) + '\n';
+    this.#buffer.text(`${JSON.stringify(record)}\n`);
+    if (this.#buffer.length >= CHUNK) this.flush();
+  }
+
+  /** @internal Writes the line of a simulation's event. */
+  event(line: EventLine): void {
+    line.writeTo(this.#buffer);
     if (this.#buffer.length >= CHUNK) this.flush();
   }
 
@@ -90,8 +100,8 @@ export class TraceWriter {
   /** Writes the text so far, for readers during a run. */
   flush(): void {
     if (this.#buffer.length === 0) return;
-    const chunk = this.#buffer;
-    this.#buffer = '';
-    this.#sink.write(chunk);
+    const chunk = this.#buffer.take();
+    if (this.#sink.writeBytes === undefined) this.#sink.write(new TextDecoder().decode(chunk));
+    else this.#sink.writeBytes(chunk);
   }
 }
