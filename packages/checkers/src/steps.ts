@@ -1,5 +1,6 @@
 import { Interner } from './interner.ts';
 import type { Model } from './model.ts';
+import { textOf } from './value.ts';
 
 /** An operation's input and, if it is known, its output. */
 interface Kind {
@@ -13,7 +14,8 @@ interface Kind {
  */
 export class Steps {
   readonly states = new Interner<unknown>();
-  readonly #kinds = new Interner<Kind>();
+  readonly #kinds: Kind[] = [];
+  readonly #kindByText = new Map<string, number>();
   readonly #model: Model;
   /**
    * A row for each state, with a cell for each kind: 0 is unknown, 1 is impossible, and else it is the next
@@ -36,7 +38,13 @@ export class Steps {
   readonly initial = 0;
 
   kindOf(input: unknown, output: unknown): number {
-    return this.#kinds.idOf({ input, output });
+    const text = `${textOf(input)} ${textOf(output)}`;
+    let kind = this.#kindByText.get(text);
+    if (kind === undefined) {
+      kind = this.#kinds.push({ input, output }) - 1;
+      this.#kindByText.set(text, kind);
+    }
+    return kind;
   }
 
   /** The state after an operation of that kind, or -1 if it is not possible there. */
@@ -56,7 +64,7 @@ export class Steps {
   }
 
   #newRow(state: number): Int32Array | undefined {
-    const kinds = this.#kinds.values.length;
+    const kinds = this.#kinds.length;
     if (this.#cells + kinds > MOST_CELLS) return undefined;
     this.#cells += kinds;
     const row = new Int32Array(kinds);
@@ -79,7 +87,7 @@ export class Steps {
   }
 
   #ask(state: number, kind: number): number {
-    const { input, output } = this.#kinds.at(kind);
+    const { input, output } = this.#kinds[kind] as Kind;
     const next = this.#model.step(this.states.at(state), input, output);
     return next === undefined ? -1 : this.states.idOf(next);
   }

@@ -24,16 +24,32 @@ export function textOf(value: unknown): string {
   }
   if (value === null) return 'null';
   if (Array.isArray(value)) return `[${value.map(textOf).join(',')}]`;
-  const fields = Object.entries(value)
-    .filter(([, field]) => field !== undefined)
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([key, field]) => `${JSON.stringify(key)}:${textOf(field)}`);
-  return `{${fields.join(',')}}`;
+  let text = '';
+  for (const key of Object.keys(value).sort()) {
+    const field = (value as Fields)[key];
+    if (field === undefined) continue;
+    text += `${text === '' ? '' : ','}${JSON.stringify(key)}:${textOf(field)}`;
+  }
+  return `{${text}}`;
 }
+
+type Fields = Readonly<Record<string, unknown>>;
 
 /** Whether two values have the same content. */
 export function isSame(one: unknown, other: unknown): boolean {
   if (one === other) return true;
   if (typeof one !== 'object' || typeof other !== 'object') return false;
-  return textOf(one) === textOf(other);
+  if (one === null || other === null) return false;
+  return haveSameFields(one as Fields, other as Fields) || textOf(one) === textOf(other);
+}
+
+/** Whether two objects have identical fields. That is common, and much faster to see than their texts. */
+function haveSameFields(one: Fields, other: Fields): boolean {
+  if (Array.isArray(one) || Array.isArray(other)) return false;
+  const keys = Object.keys(one);
+  const otherKeys = Object.keys(other);
+  return (
+    keys.length === otherKeys.length &&
+    keys.every((key, at) => key === otherKeys[at] && one[key] === other[key])
+  );
 }

@@ -83,7 +83,8 @@ export class VisitedRows {
     const old = this.#slots;
     this.#slots = new Int32Array(old.length * 2);
     this.#mask = this.#slots.length - 1;
-    for (const taken of old) {
+    for (let at = 0; at < old.length; at += 1) {
+      const taken = old[at] as number;
       if (taken === 0) continue;
       const segment = this.#segments[(taken - 1) >>> SEGMENT_BITS] as Int32Array;
       let slot = (segment[(taken - 1) & SEGMENT_MASK] as number) & this.#mask;

@@ -115,12 +115,12 @@ function partsOf(history: History, model: Model): Map<string | undefined, Operat
   const keys = counted.map(({ input }) => model.partition?.(input));
   const isUndivided = keys.includes(undefined);
   const parts = new Map<string | undefined, Operation[]>();
-  for (const [index, operation] of counted.entries()) {
+  counted.forEach((operation, index) => {
     const key = isUndivided ? undefined : String(keys[index]);
     const part = parts.get(key);
     if (part === undefined) parts.set(key, [operation]);
     else part.push(operation);
-  }
+  });
   return parts;
 }
 

@@ -43,12 +43,13 @@ export function eventsOf(history: readonly Operation[], model: Model, steps: Ste
     .sort((one, other) => one.invokedAt - other.invokedAt);
   const operations = [...returned, ...open];
   const completed = returned.length;
-  const kinds = Int32Array.from(operations, ({ input, output, outcome }) =>
-    steps.kindOf(input, outcome === 'ok' ? (output ?? null) : undefined),
-  );
-  const readOnly = Uint8Array.from(operations, ({ input, output, outcome }) =>
-    model.isReadOnly?.(input, outcome === 'ok' ? (output ?? null) : undefined) === true ? 1 : 0,
-  );
+  const kinds = new Int32Array(operations.length);
+  const readOnly = new Uint8Array(operations.length);
+  operations.forEach(({ input, output, outcome }, index) => {
+    const known = outcome === 'ok' ? (output ?? null) : undefined;
+    kinds[index] = steps.kindOf(input, known);
+    readOnly[index] = model.isReadOnly?.(input, known) === true ? 1 : 0;
+  });
   const order = inOrder(operations, completed);
   return {
     operations,

@@ -44,7 +44,7 @@ export class Search {
   #at: number;
   /** 1 while the walk tries operations that only read; 0 while it tries the others. */
   #reading = 1;
-  #furthest: Furthest = { lowest: -1, order: [], state: 0 };
+  #furthest: Furthest = { lowest: -1, order: new Int32Array(), state: 0 };
 
   constructor(operations: readonly Operation[], model: Model) {
     this.steps = new Steps(model);
@@ -274,7 +274,7 @@ export class Search {
   #remember(): void {
     this.#furthest = {
       lowest: this.#lowest,
-      order: [...this.#stack.subarray(0, this.#depth)],
+      order: this.#stack.slice(0, this.#depth),
       state: this.#state,
     };
   }
@@ -286,14 +286,14 @@ export class Search {
 
 interface Furthest {
   readonly lowest: number;
-  readonly order: readonly number[];
+  readonly order: Int32Array;
   readonly state: number;
 }
 
 /** Returns a random number for each operation. The hash of a set is the exclusive or of its members' numbers (Zobrist). */
 function randomIntegers(count: number): Int32Array {
   let state = 0x2545_f491;
-  return Int32Array.from({ length: count }, () => {
+  return new Int32Array(count).map(() => {
     state ^= state << 13;
     state ^= state >>> 17;
     state ^= state << 5;

@@ -196,8 +196,8 @@ export class EdnReader {
         return this.#fail(`${quoted(this.rest)} is no EDN`);
       default:
     }
-    if (!/^[+-]?\d/.test(token)) return token;
-    const number = Number(token.replace(/[NM]$/, ''));
+    if (!NUMBER.test(token)) return token;
+    const number = Number(token.endsWith('N') || token.endsWith('M') ? token.slice(0, -1) : token);
     if (Number.isNaN(number)) return token;
     // A larger integer stays text: as a number, two different ones could become equal.
     return Number.isInteger(number) && !Number.isSafeInteger(number) ? token : number;
@@ -227,6 +227,7 @@ export function nameOf(text: string): string {
   return text.startsWith(':') ? text.slice(1) : text;
 }
 
+const NUMBER = /^[+-]?\d/;
 const NEWLINE = 10;
 const SEMICOLON = 59;
 const HASH = 35;

@@ -27,17 +27,17 @@ export interface EventLog {
 }
 
 /** Other tools' names for Jepsen's fields. */
-const NAMES = {
+const NAMES = Object.entries({
   process: ['p', 'client'],
   time: ['t', 'ts', 'timestamp', 'time_ns', 't_ns'],
   key: ['k'],
   value: ['v'],
-} as const;
+});
 
 /** Renames the fields of a record to Jepsen's names. Fields that have these names already stay. */
 function withKnownNames(record: Readonly<Record<string, unknown>>) {
   let known = record;
-  for (const [name, others] of Object.entries(NAMES)) {
+  for (const [name, others] of NAMES) {
     if (name in record) continue;
     const other = others.find((one) => one in record);
     if (other === undefined) continue;
@@ -52,7 +52,14 @@ export function eventOf(
   line: number,
   fields: Readonly<Record<string, unknown>>,
 ): LogEvent | undefined {
-  const record = withKnownNames(fields);
+  return eventOfJepsen(line, withKnownNames(fields));
+}
+
+/** Like {@link eventOf}, for a record whose fields have Jepsen's names. */
+export function eventOfJepsen(
+  line: number,
+  record: Readonly<Record<string, unknown>>,
+): LogEvent | undefined {
   const type = nameOf(String(record['type'])).trim().toLowerCase();
   const process = processIn(record['process']);
   if (process === undefined) {

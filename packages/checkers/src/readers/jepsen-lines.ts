@@ -1,5 +1,5 @@
 import { EdnReader, nameOf } from './edn.ts';
-import { type EventLog, eventOf, type LogEvent } from './event.ts';
+import { type EventLog, eventOfJepsen, type LogEvent } from './event.ts';
 import { linesOf, quoted } from './lines.ts';
 import { HistoryFileError } from './problem.ts';
 
@@ -32,9 +32,9 @@ export function readJepsenLines(text: string): EventLog {
   const events: LogEvent[] = [];
   let others = 0;
   let isAmongOthers = false;
-  for (const [line, content] of linesOf(text)) {
-    const [, process = '', type = '', f = '', rest = ''] = OPERATION.exec(content) ?? [];
-    if (process === '') {
+  for (const { line, content } of linesOf(text)) {
+    const match = OPERATION.exec(content);
+    if (match === null) {
       if (!isAmongOthers && !OTHER_MESSAGE.test(content)) {
         const form = '<process> :<type> :<function> <value>';
         throw new HistoryFileError(line, `${quoted(content)} is not of the form ${form}`);
@@ -44,6 +44,7 @@ export function readJepsenLines(text: string): EventLog {
       continue;
     }
     isAmongOthers = false;
+    const { 1: process = '', 2: type = '', 3: f = '', 4: rest = '' } = match;
     // The nemesis is written as a keyword, and its values need not be EDN.
     if (process.startsWith(':')) continue;
     if (rest === '') {
@@ -51,7 +52,7 @@ export function readJepsenLines(text: string): EventLog {
     }
     const reader = new EdnReader(rest, line);
     const value = reader.next()?.value ?? null;
-    const event = eventOf(line, {
+    const event = eventOfJepsen(line, {
       process: Number(process),
       type: `:${type}`,
       f: nameOf(f),

@@ -16,8 +16,8 @@ export function elementsOf(text: string): Element[] {
   if (text[start] === '[') return inArray(text, start);
   const [first] = linesOf(text);
   const elements =
-    first !== undefined && isWhole(first[1])
-      ? Array.from(linesOf(text), ([line, content]) => ({ line, value: parse(line, content) }))
+    first !== undefined && isWhole(first.content)
+      ? Array.from(linesOf(text), ({ line, content }) => ({ line, value: parse(line, content) }))
       : split(text, start, lineAt(text, start), undefined).elements;
   const [only] = elements;
   return elements.length === 1 && only !== undefined ? within(only) : elements;

@@ -1,10 +1,21 @@
-/** The lines of a text that are not empty, with their numbers from 1. */
-export function* linesOf(text: string): Generator<readonly [line: number, text: string]> {
+/** A line of a text, without the space around it. */
+interface Line {
+  /** Its number, from 1. */
+  readonly line: number;
+  readonly content: string;
+}
+
+/** The lines of a text that are not empty. */
+export function* linesOf(text: string): Generator<Line> {
   let line = 0;
-  for (const raw of text.replace(/^\uFEFF/, '').split('\n')) {
+  for (let start = 0; start < text.length;) {
+    const found = text.indexOf('\n', start);
+    const end = found < 0 ? text.length : found;
     line += 1;
-    const trimmed = raw.trim();
-    if (trimmed !== '') yield [line, trimmed];
+    // `trim` also removes a byte-order mark.
+    const content = text.slice(start, end).trim();
+    if (content !== '') yield { line, content };
+    start = end + 1;
   }
 }
 

@@ -7,6 +7,7 @@ import { type Ending, type Entry, pair } from './pairing.ts';
 import { HistoryFileError } from './problem.ts';
 import {
   type Fields,
+  hasKind,
   inputOf,
   kindsOf,
   outputOf,
@@ -135,22 +136,24 @@ function split({ line, type, f, fields }: LogEvent): Fields {
 /** Reads an operation's input. */
 function meaningOf({ line, process, f }: LogEvent, fields: Fields, reading: Reading): Fields {
   const { model, isKeyed, isJepsen } = reading;
-  const { process: _process, type: _type, f: _f, time: _time, index: _index, ...rest } = fields;
-  if (model === 'own') return expectMeaning(line, inputOf(model, { ...rest, kind: f }), '');
+  if (model === 'own') {
+    const { process: _process, type: _type, f: _f, time: _time, index: _index, ...rest } = fields;
+    return expectMeaning(line, inputOf(model, { ...rest, kind: f }), '');
+  }
   // Jepsen's register always has compare-and-set, even if a history does not use it.
   const known = isJepsen && model === 'register' ? 'cas-register' : model;
   const advice = adviceFor(f, known);
-  if (isJepsen && !kindsOf(known).includes(f)) {
+  if (isJepsen && !hasKind(known, f)) {
     const kinds = kindsOf(known).map((kind) => `:${kind}`);
     throw new HistoryFileError(line, `:${f} is none of ${kinds.join(', ')}${advice}`);
   }
-  const { value } = rest;
+  const { value } = fields;
   if (f === 'cas' && value !== undefined && !isPair(value)) {
     throw new HistoryFileError(line, `${quoted(textOf(value))} is not of the form [from to]`);
   }
-  const operation = { owner: process, ...rest, kind: f };
+  const operation = { owner: process, ...fields, kind: f };
   const input = expectMeaning(line, inputOf(known, operation), advice);
-  return isKeyed ? { ...input, key: textOf(rest['key']) } : input;
+  return isKeyed ? { ...input, key: textOf(fields['key']) } : input;
 }
 
 function expectMeaning(line: number, meaning: ReturnType<typeof inputOf>, advice: string): Fields {
@@ -160,10 +163,10 @@ function expectMeaning(line: number, meaning: ReturnType<typeof inputOf>, advice
 
 /** Names the models that have this operation, if the chosen one does not. */
 function adviceFor(f: string, model: ModelName): string {
-  if (kindsOf(model).includes(f)) return '';
+  if (hasKind(model, f)) return '';
   if (f === 'txn') return '; transactions are checked with --isolation';
   const names = ['cas-register', 'kv', 'queue', 'set', 'lock', 'counter'] as const;
-  const others = names.filter((name) => kindsOf(name).includes(f));
+  const others = names.filter((name) => hasKind(name, f));
   return others.length === 0 ? '' : `; use the model ${others.join(' or ')}`;
 }
 

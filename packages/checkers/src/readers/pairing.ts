@@ -38,7 +38,8 @@ interface Open {
 export function pair(entries: readonly Entry[], times?: readonly number[]): Operation[] {
   const open = new Map<number | string, Open>();
   const operations: Operation[] = [];
-  for (const [index, entry] of entries.entries()) {
+  for (let index = 0; index < entries.length; index += 1) {
+    const entry = entries[index] as Entry;
     const time = times?.[index] ?? index + 1;
     const { process, line } = entry;
     const begun = open.get(process);
@@ -56,7 +57,7 @@ export function pair(entries: readonly Entry[], times?: readonly number[]): Oper
     expectSame(entry, begun.entry);
     open.delete(process);
     if (entry.type === 'info') operations.push(unfinished(begun));
-    else operations.push(Object.assign(operationOf(begun), entry.ending, { returnedAt: time }));
+    else operations.push(finished(begun, entry.ending, time));
   }
   for (const begun of open.values()) operations.push(unfinished(begun));
   return named(operations.sort((one, other) => one.invokedAt - other.invokedAt));
@@ -78,13 +79,18 @@ function expectSame(entry: Entry, begun: Entry): void {
   }
 }
 
-function unfinished(begun: Open): Operation {
-  return Object.assign(operationOf(begun), { outcome: 'info' } as const);
+// Each operation is written out: on Node 20, a field after a leading spread is slow to add and to read.
+
+function unfinished({ entry: { line: id, process, input }, invokedAt }: Open): Operation {
+  return { id, process, input, invokedAt, outcome: 'info' };
 }
 
-/** Callers add fields with `Object.assign`: on Node 20, a field after a leading spread is slow to add and to read. */
-function operationOf({ entry, invokedAt }: Open) {
-  return { id: entry.line, process: entry.process, input: entry.input, invokedAt };
+function finished({ entry, invokedAt }: Open, ending: Ending, returnedAt: number): Operation {
+  const { line: id, process, input } = entry;
+  const { outcome, output } = ending;
+  return 'output' in ending
+    ? { id, process, input, invokedAt, outcome, output, returnedAt }
+    : { id, process, input, invokedAt, outcome, returnedAt };
 }
 
 /** Gives each operation the line where it begins as id, or its number if several begin in one line. */

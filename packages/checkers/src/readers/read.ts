@@ -129,15 +129,16 @@ export function formatOf(text: string): HistoryFormat {
   // EDN may begin with comments; no other format has any.
   if (/^\s*(;[^\n]*\n\s*)*[[(]?\s*(;[^\n]*\n\s*)*(#[\w.]+\s*)?\{\s*:/.test(text)) return 'edn';
   if (/^\s*[[{]/.test(text)) return 'json';
+  const [first = { line: 1, content: '' }] = linesOf(text);
+  // Most logs begin with an invocation. That is much faster to see than the head of a table.
+  if (/\s:invoke\s/.test(first.content) && isJepsenLine(first.content)) return 'jepsen';
   if (looksLikeTable(text)) return 'csv';
   let looked = 0;
-  let first: readonly [number, string] | undefined;
-  for (const [line, content] of linesOf(text)) {
-    first ??= [line, content];
+  for (const { content } of linesOf(text)) {
     if (isJepsenLine(content)) return 'jepsen';
     if (++looked === MOST_LOOKED_AT) break;
   }
-  const [line, content] = first ?? [1, ''];
+  const { line, content } = first;
   throw new HistoryFileError(
     line,
     `${quoted(content)} begins no history that is known: Jepsen's history.edn, history.txt or jepsen.log, JSON, a table with named columns, or a netsplit trace`,

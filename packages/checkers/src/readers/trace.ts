@@ -1,4 +1,4 @@
-import { readTrace } from '@netsplit/simulator';
+import { readTrace } from '@netsplit/simulator/trace';
 import type { History, Operation } from '../history.ts';
 import { HistoryFileError } from './problem.ts';
 import { historyOfTrace, type Meaning } from './trace-operations.ts';

@@ -28,6 +28,10 @@ export function kindsOf(model: ModelName): readonly string[] {
   return Object.keys(VOCABULARY[model]);
 }
 
+export function hasKind(model: ModelName, kind: string): boolean {
+  return Object.hasOwn(VOCABULARY[model], kind);
+}
+
 /** The kinds of operations that return a value. */
 const RETURNING: readonly string[] = ['read', 'get', 'dequeue'];
 
@@ -65,7 +69,7 @@ export function inputOf(
   const { value } = operation;
   const parameters =
     kind === 'cas' && Array.isArray(value) && value.length === 2
-      ? { ...operation, from: value[0], to: value[1] }
+      ? { from: value[0], to: value[1] }
       : operation;
   const input: Record<string, unknown> = { kind };
   for (const field of fields) {
