@@ -172,7 +172,8 @@ async function check(
       const checked = { file, history, result, ms: performance.now() - begun, model: own };
       sayVerdict(checked, own, terminal);
       if (drawn === undefined || (isViolated(result) && !isViolated(drawn.result))) drawn = checked;
-      return { verdict: verdictOf(result), document: { ...documentOf(checked, own), format } };
+      const document = terminal.json ? { ...documentOf(checked, own), format } : {};
+      return { verdict: verdictOf(result), document };
     });
     if (options.svg !== undefined && drawn !== undefined) {
       writeResult(options.svg, pictureOf(drawn, drawn.model));

@@ -23,7 +23,8 @@ export function sayVerdict(
     for (const line of reasonOf(result, model)) terminal.say(`  ${line}`);
     return;
   }
-  const steps = result.effort.steps.toLocaleString('en');
+  // `toLocaleString` would load the locale's data, which takes longer than most checks.
+  const steps = String(result.effort.steps).replaceAll(/\B(?=(\d{3})+$)/g, ',');
   const cost = dim(`${history.length} operations, ${steps} steps, ${ms.toFixed(0)} ms`);
   switch (result.verdict) {
     case 'linearizable':
@@ -39,7 +40,7 @@ export function sayVerdict(
       terminal.say(
         `${red(bold(result.verdict.replace('-', ' ').padEnd(VERDICT_WIDTH)))}  ${file}  ${cost}`,
       );
-      for (const line of story(result, model)) terminal.say(`  ${line}`);
+      terminal.say(`  ${story(result, model).join('\n  ')}`);
   }
 }
 
