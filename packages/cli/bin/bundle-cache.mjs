@@ -13,7 +13,6 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { threadId } from 'node:worker_threads';
 
 /** Another process may still load files of an older bundle. */
 const KEEP_OLD_MS = 24 * 60 * 60 * 1000;
@@ -30,6 +29,7 @@ export async function cachedBundle(cache, version, make) {
   const index = join(cache, 'bundle.json');
   const current = currentBundle(index, version);
   if (current !== undefined) return join(cache, current);
+  const { threadId } = await import('node:worker_threads');
   const name = `${process.pid}-${threadId}-${Date.now().toString(36)}`;
   const beganMs = Date.now();
   const files = await make(join(cache, name));

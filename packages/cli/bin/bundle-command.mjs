@@ -7,10 +7,13 @@ const BIN = dirname(fileURLToPath(import.meta.url));
 const require = createRequire(import.meta.url);
 
 /** Packages of others that go into the bundle, because they consist of many files. The rest are loaded from where they are installed. */
-const BUNDLED_PACKAGES = ['zod', 'diff'];
+const BUNDLED_PACKAGES = ['zod', 'diff', 'csv-parse', '@noble/hashes'];
 
 /** Packages in CommonJS. To import one, Node 20 first searches its text for exports, which takes longer than to run it. */
 const REQUIRED_PACKAGES = /^(esbuild|commander)$/;
+
+/** Packages in CommonJS that few runs call. They are loaded at the first use of their default export. */
+const LATE_PACKAGES = /^iconv-lite$/;
 
 /** Options of esbuild for entries that share their common modules. */
 export const SHARED_MODULES = {
@@ -30,7 +33,7 @@ export const SHARED_MODULES = {
  * @returns {Promise<string[]>} the files whose changes make the bundle out of date
  */
 export async function bundleCommand(entries, libraries, outdir) {
-  // Loaded only here: most starts find a bundle.
+  // Loaded only here: the bundles of labs need this module on every start.
   const { build } = await import('esbuild');
   const starts = entries.map((entry, index) => [`entry${index}`, fileURLToPath(entry)]);
   const sources = libraries.map((library, index) => [
@@ -42,20 +45,25 @@ export async function bundleCommand(entries, libraries, outdir) {
     entryPoints: Object.fromEntries([...starts, ...sources]),
     outdir,
     ...SHARED_MODULES,
-    plugins: [packagesAreRequired, packagesStayOutside, filesKnowTheirPlace],
+    plugins: [packagesAreRequired, packagesLoadLate, packagesStayOutside, filesKnowTheirPlace],
   });
-  const isOfPackage = (path) =>
-    BUNDLED_PACKAGES.some((name) => path.includes(join('node_modules', name, '/')));
-  const own = Object.keys(metafile.inputs)
-    .filter((path) => !path.startsWith('required:'))
+  const files = Object.keys(metafile.inputs)
+    .filter((path) => !/^(required|late):/.test(path))
     .map((path) => resolve(BIN, path));
-  // A package changes with its version only: one file stands for all of it.
-  const manifests = BUNDLED_PACKAGES.map((name) => require.resolve(`${name}/package.json`));
-  return [
-    ...own.filter((path) => !isOfPackage(path)),
-    ...manifests,
-    fileURLToPath(import.meta.url),
-  ];
+  return [...new Set(files.map(standIn)), fileURLToPath(import.meta.url)];
+}
+
+/** A package changes with its version only: its manifest stands for all its files. */
+function standIn(path) {
+  const folders = BUNDLED_PACKAGES.map((name) => join('node_modules', name, '/'));
+  const folder = folders.find((one) => path.includes(one));
+  if (folder === undefined) return path;
+  return join(path.slice(0, path.lastIndexOf(folder)), folder, 'package.json');
+}
+
+/** The code that requires a package. */
+function requiring(name) {
+  return `createRequire(${JSON.stringify(import.meta.url)})('${name}')`;
 }
 
 const packagesAreRequired = {
@@ -64,11 +72,21 @@ const packagesAreRequired = {
     onResolve({ filter: REQUIRED_PACKAGES }, ({ path }) => ({ path, namespace: 'required' }));
     onLoad({ filter: /./, namespace: 'required' }, ({ path }) => {
       const names = Object.keys(require(path)).filter((name) => name !== 'default');
-      const loaded = `createRequire(${JSON.stringify(import.meta.url)})('${path}')`;
       return {
-        contents: `import { createRequire } from 'node:module'; export const { ${names.join()} } = ${loaded};`,
+        contents: `import { createRequire } from 'node:module'; export const { ${names.join()} } = ${requiring(path)};`,
       };
     });
+  },
+};
+
+const packagesLoadLate = {
+  name: 'packages-load-late',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: LATE_PACKAGES }, ({ path }) => ({ path, namespace: 'late' }));
+    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
+      contents: `import { createRequire } from 'node:module'; let loaded;
+        export default new Proxy({}, { get: (_, name) => (loaded ??= ${requiring(path)})[name] });`,
+    }));
   },
 };
 
@@ -80,7 +98,7 @@ const packagesStayOutside = {
       { filter: isPackageName },
       async ({ path, kind, importer, resolveDir, pluginData }) => {
         if (kind === 'entry-point' || pluginData === ASKED) return undefined;
-        if (BUNDLED_PACKAGES.includes(path.split('/')[0])) return undefined;
+        if (BUNDLED_PACKAGES.some((name) => `${path}/`.startsWith(`${name}/`))) return undefined;
         if (!path.startsWith('@netsplit/')) return { path, external: true };
         // A handout has no grader: the commands that need it say so, and the others are bundled all the same.
         const { errors } = await resolve(path, { kind, importer, resolveDir, pluginData: ASKED });

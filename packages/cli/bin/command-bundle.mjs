@@ -8,7 +8,6 @@ import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { cachedBundle } from './bundle-cache.mjs';
-import { bundleCommand } from './bundle-command.mjs';
 
 const BIN = dirname(fileURLToPath(import.meta.url));
 
@@ -57,7 +56,11 @@ export async function commandBundle() {
     const cache = join(nodeModules(), '.cache/netsplit');
     // A copied node_modules has a bundle that names files of the original, and an earlier version had other entries.
     const version = [BIN, ...ENTRIES, ...LIBRARIES].join();
-    const make = (folder) => bundleCommand(ENTRIES.map(sourceOf), LIBRARIES, folder);
+    const make = async (folder) => {
+      // Loaded only here: most starts find a bundle.
+      const { bundleCommand } = await import('./bundle-command.mjs');
+      return bundleCommand(ENTRIES.map(sourceOf), LIBRARIES, folder);
+    };
     return urlsIn(await cachedBundle(cache, version, make));
   } catch {
     return undefined;

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { distrustInstall } from './install-stamp.mjs';
 import { sourceOf } from './command-bundle.mjs';
 import { loadEntry } from './load-entry.mjs';
 
@@ -34,6 +33,7 @@ async function ifInstalled(load) {
       process.exit(4);
     }
     // A file is gone though its package is there, and no stamp tells: let the next start install anew.
+    const { distrustInstall } = await import('./install-stamp.mjs');
     distrustInstall(ROOT);
     console.error('The packages that netsplit needs are not installed, or only half.');
     console.error(`This installs them, and then does what you asked for: ${installingCommand()}`);

@@ -1,7 +1,6 @@
 import * as module from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { commandBundle } from './command-bundle.mjs';
-import { bundledLabFile } from './lab-bundle.mjs';
 
 /** The URL of each library, if this thread runs from the bundle. */
 let bundledLibraries = {};
@@ -38,6 +37,7 @@ function offerLabLoader(bundle, around) {
   const allowSources = () =>
     (allowed ??= around(() => register().then(() => useLibraries(bundle.libraries))));
   const urlOf = async (file) => {
+    const { bundledLabFile } = await import('./lab-bundle.mjs');
     const copy = await bundledLabFile(file, bundle);
     if (copy === undefined) await allowSources();
     else process.setSourceMapsEnabled(true);
