@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import {
   hostNode,
   Node,
@@ -87,6 +87,24 @@ test('a trace has a message as it was sent, though its receiver changes it', () 
   simulation.runFor(100);
   simulation.close();
   expect(text.toString().match(/"hops":\d/g)).toEqual(['"hops":0', '"hops":1', '"hops":2']);
+});
+
+test('a subclass of TraceFile gets all lines in its own write', () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const chunks: string[] = [];
+  class Copying extends TraceFile {
+    override write(chunk: string): void {
+      chunks.push(chunk);
+      super.write(chunk);
+    }
+  }
+  const file = new Copying(join(folder, 'run.trace'));
+  const { simulation } = scene(['n1', 'n2'], Counting, { record: new TraceWriter(file) });
+  simulation.runFor(100);
+  simulation.close();
+  expect(chunks.join('')).toContain('"kind":"start"');
+  expect(readFileSync(file.path, 'utf8')).toBe(chunks.join(''));
 });
 
 test('a fault injected later appears in the trace where it begins', () => {

@@ -40,11 +40,17 @@ export class TraceFile implements TraceSink {
 
   /** @throws {TraceFileError} */
   write(chunk: string): void {
-    this.writeBytes(Buffer.from(chunk, 'utf8'));
+    this.#append(Buffer.from(chunk, 'utf8'));
   }
 
   /** @throws {TraceFileError} */
   writeBytes(bytes: Uint8Array): void {
+    // A subclass that overrides `write` expects all lines there.
+    if (this.write === TraceFile.prototype.write) this.#append(bytes);
+    else this.write(new TextDecoder().decode(bytes));
+  }
+
+  #append(bytes: Uint8Array): void {
     try {
       let written = 0;
       while (written < bytes.length) written += writeSync(this.#descriptor, bytes, written);
