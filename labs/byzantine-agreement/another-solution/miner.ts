@@ -13,7 +13,7 @@ import {
 /** It keeps every proven block, and judges each branch anew from its end. It also relays each new tip. */
 export class Miner extends Node<MinerMessage, Mine | FindPayment, Mined | Receipt, Outputs> {
   tip = GENESIS;
-  blocks: Record<string, Block> = {};
+  blocks = new Map<string, Block>();
 
   override onStart(): void {
     this.setTimer('announce', ANNOUNCE_MS);
@@ -39,7 +39,7 @@ export class Miner extends Node<MinerMessage, Mine | FindPayment, Mined | Receip
 
   override onMessage(from: NodeId, message: MinerMessage): void {
     if (message.kind === 'get-block') {
-      const block = this.blocks[message.hash];
+      const block = this.blocks.get(message.hash);
       if (block) this.send(from, { kind: 'block', block });
     } else if (hasProof(message.block)) {
       this.keep(message.block);
@@ -49,24 +49,22 @@ export class Miner extends Node<MinerMessage, Mine | FindPayment, Mined | Receip
   }
 
   override onTimer(): void {
-    const block = this.blocks[this.tip];
+    const block = this.blocks.get(this.tip);
     if (block) this.broadcast({ kind: 'block', block });
     this.setTimer('announce', ANNOUNCE_MS);
   }
 
   keep(arrived: Block): void {
     const key = digestOf(arrived);
-    if (key in this.blocks) return;
-    this.blocks[key] = arrived;
+    if (this.blocks.has(key)) return;
+    this.blocks.set(key, arrived);
     const affected = [key];
     const before = this.tip;
     for (const hash of affected) {
       if (this.workOf(hash) > this.workOf(this.tip)) this.tip = hash;
-      affected.push(
-        ...Object.keys(this.blocks).filter((each) => this.blocks[each]?.parent === hash),
-      );
+      for (const [each, { parent }] of this.blocks) if (parent === hash) affected.push(each);
     }
-    const block = this.blocks[this.tip];
+    const block = this.blocks.get(this.tip);
     if (!block || this.tip === before) return;
     this.broadcast({ kind: 'block', block });
     this.output('adopts', { hash: this.tip, block });
@@ -75,7 +73,8 @@ export class Miner extends Node<MinerMessage, Mine | FindPayment, Mined | Receip
   /** The newest block comes first. */
   chainOf(hash: string): Block[] {
     const chain = [];
-    for (let block = this.blocks[hash]; block; block = this.blocks[block.parent]) chain.push(block);
+    for (let block = this.blocks.get(hash); block; block = this.blocks.get(block.parent))
+      chain.push(block);
     return chain;
   }
 
