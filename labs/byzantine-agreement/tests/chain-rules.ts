@@ -130,7 +130,7 @@ class Ledger {
     const count = at === -1 ? 0 : this.#chain.length - at;
     if (response.to === to && response.confirmations === count) return undefined;
     return [
-      `answered that ${coin} went to ${response.to} with ${response.confirmations} confirmations; its chain says ${to} with ${count}`,
+      `answered that ${JSON.stringify(coin)} went to ${JSON.stringify(response.to)} with ${response.confirmations} confirmations; its chain says ${JSON.stringify(to)} with ${count}`,
       ADVICE.receipt,
     ];
   }

@@ -85,7 +85,7 @@ function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
   if (second)
     return [
       [
-        `${second.words} as its second order. All loyal lieutenants got both orders, and must make the same choice`,
+        `${second.words} as its second order. All loyal lieutenants got both orders in time, so each must keep both and make the same choice`,
         second.act,
       ],
     ];
