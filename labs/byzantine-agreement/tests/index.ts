@@ -1,28 +1,37 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
+import { partADepth } from './part-a-depth.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
+import { partCClient } from './part-c-client.ts';
 import { partCProperties } from './part-c-properties.ts';
 import { repliesAndRetries } from './part-c-replies.ts';
 import { partCRoutes } from './part-c-routes.ts';
+import { unusualRequests } from './part-c-values.ts';
 import { partDCheckpoints } from './part-d-checkpoints.ts';
 import { earlyRival } from './part-d-early.ts';
+import { partDLarge } from './part-d-large.ts';
 import { partDLaterViews } from './part-d-later-views.ts';
 import { partDOverlaps } from './part-d-overlaps.ts';
 import { partDProgress } from './part-d-progress.ts';
 import { partDProofs } from './part-d-proofs.ts';
 import { fullTime, partDTimers } from './part-d-timers.ts';
 import { partDViews } from './part-d-views.ts';
+import { waitingRequests } from './part-d-waiting.ts';
 import { partE } from './part-e.ts';
+import { partELimits } from './part-e-limits.ts';
 import { relay } from './part-e-relay.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
+  ...partADepth,
   ...partB,
   ...partC,
   ...partCProperties,
   ...partCRoutes,
   repliesAndRetries,
+  ...partCClient,
+  unusualRequests,
   ...partDCheckpoints,
   ...partDViews,
   ...partDProgress,
@@ -32,6 +41,9 @@ export const tests: readonly LabTest[] = [
   ...partDProofs,
   ...partDLaterViews,
   fullTime,
+  ...partDLarge,
+  waitingRequests,
   ...partE,
   relay,
+  ...partELimits,
 ];

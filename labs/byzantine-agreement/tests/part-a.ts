@@ -17,7 +17,7 @@ import { IMPOSSIBILITY, ORAL } from './readings.ts';
 import { aCutLostAMessage, aLiarSpoke } from './traitors.ts';
 
 /** The last general of the path sends an order, by default at the beginning of the path's round. */
-function says(
+export function says(
   path: readonly NodeId[],
   to: NodeId,
   order: Order,

@@ -9,6 +9,7 @@ import {
   battleTest,
   expectAllObey,
   expectDecisions,
+  type Move,
   ORDERS,
 } from './army.ts';
 import { SIGNED, TIME_OUTS } from './readings.ts';
@@ -30,6 +31,11 @@ const forged = (message: SignedOrder): SignedOrder => ({ ...message, signature: 
 function onlyToG2(atMs: number, message: SignedOrder): Battle {
   const from = message.signer === 'g1' ? 'g1' : 'g4';
   return { generals: 4, traitors: ['g1', 'g4'], moves: [[atMs, from, 'g2', message]] };
+}
+
+/** g1, g4 and g5 are traitors. They show g2 one message, and g3 none. */
+function onlyToG2OfFive(atMs: number, message: SignedOrder): Battle {
+  return { generals: 5, traitors: ['g1', 'g4', 'g5'], moves: [[atMs, 'g5', 'g2', message]] };
 }
 
 const loyalArmy = battleTest('general-signed', {
@@ -117,11 +123,7 @@ const lastMoment = battleTest('general-signed', {
   battles: [85, 95, 185, 195, 285, 295, 385].flatMap((atMs): Battle[] => [
     onlyToG2(atMs, written('attack')),
     onlyToG2(atMs, countersigned(written('attack'), 'g4')),
-    {
-      generals: 5,
-      traitors: ['g1', 'g4', 'g5'],
-      moves: [[atMs, 'g5', 'g2', countersigned(written('attack'), 'g4', 'g5')]],
-    },
+    onlyToG2OfFive(atMs, countersigned(written('attack'), 'g4', 'g5')),
     ...ORDERS.map((order): Battle => ({
       generals: 4,
       traitors: ['g1', 'g4'],
@@ -162,6 +164,56 @@ const randomTraitors = clusterProperty<Generals>({
   needs: [aLiarSpoke(), aCutLostAMessage()],
 });
 
+const falseThenTrue = battleTest('general-signed', {
+  id: 'B8',
+  title: 'an ignored message does not block a valid one with the same order',
+  reading: SIGNED,
+  guide:
+    'An order is new until you have accepted it. Check the signatures and the time first, and remember nothing of a message that fails.',
+  battles: ORDERS.flatMap((order): Battle[] => {
+    const other = written(order === 'attack' ? 'retreat' : 'attack');
+    // g2 gets the order just in time. The copy that it passes on reaches g3 after the traitor's message.
+    const moves: Move[] = [[87, 'g1', 'g2', written(order)]];
+    const spoilers: Move[] = [
+      [20, 'g1', 'g3', forged(written(order))],
+      [92, 'g1', 'g3', written(order)],
+    ];
+    return spoilers.flatMap((spoiler) =>
+      [moves, [...moves, [0, 'g1', 'g2', other] as const]].map((rest) => ({
+        generals: 3,
+        traitors: ['g1'],
+        moves: [spoiler, ...rest],
+      })),
+    );
+  }),
+});
+
+const longChains = battleTest('general-signed', {
+  id: 'B9',
+  title: 'every check holds for a long chain of signatures, too',
+  reading: SIGNED,
+  guide:
+    'Unwrap the message in a loop, however many layers it has. Verify each layer, compare all signers with each other, and accept k signatures only until round k ends.',
+  battles: [
+    ...ORDERS.map((order): Battle => {
+      const lie = forged(written(order === 'attack' ? 'retreat' : 'attack'));
+      return {
+        generals: 5,
+        order,
+        traitors: ['g3', 'g4', 'g5'],
+        moves: [[310, 'g5', 'g2', countersigned(lie, 'g3', 'g4', 'g5')]],
+      };
+    }),
+    onlyToG2OfFive(385, countersigned(written('attack'), 'g4', 'g4', 'g5')),
+    onlyToG2OfFive(385, countersigned(written('attack'), 'g4', 'g1', 'g5')),
+    onlyToG2OfFive(385, countersigned(forged(countersigned(written('attack'), 'g3')), 'g4', 'g5')),
+    // A lieutenant may decide at any time of round m + 2.
+    ...[395, 415, 435, 455, 485].map((atMs) =>
+      onlyToG2OfFive(atMs, countersigned(written('attack'), 'g4', 'g5')),
+    ),
+  ],
+});
+
 export const partB: readonly LabTest[] = [
   loyalArmy,
   twoOrders,
@@ -170,4 +222,6 @@ export const partB: readonly LabTest[] = [
   lastMoment,
   paddedChains,
   randomTraitors,
+  falseThenTrue,
+  longChains,
 ];
