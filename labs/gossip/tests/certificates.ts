@@ -124,7 +124,12 @@ const laterDeletionWins = labTest<AntiEntropy>({
       cause: () => {
         const node = cluster.nodes.find(lacksIt);
         const at = cluster.delivered((act) => act.node === node && act.message.kind === 'update');
-        return { sentence: `${node} keeps the certificate of the earlier deletion`, at: at.at(-1) };
+        return {
+          sentence: `the last change that ${node} has output is the earlier deletion`,
+          at: at.at(-1),
+          advice:
+            'Compare the stamps first, also between two certificates: the activation timestamps decide only if the stamps are equal. A certificate with another stamp is another version, so output that change, although the value stays null.',
+        };
       },
     });
   },

@@ -388,6 +388,18 @@ const laterItemStays = labTest<AntiEntropy>({
     await cluster.runUntil(() => allAgree(cluster), {
       withinMs: cycles(40),
       what: 'all sites have the "tea" that was written after the deletion',
+      cause: () => {
+        const node = cluster.nodes.find(
+          (one) => lastChange(cluster, one, 'tea')?.data.value !== 'black',
+        );
+        if (node === undefined) return undefined;
+        return {
+          sentence: `${node} does not have it`,
+          at: lastChange(cluster, node, 'tea'),
+          advice:
+            'An item with a greater stamp takes the place of a certificate, whether that is active or dormant. Compare with the ordinary stamp, which never changes, and not with the activation timestamp.',
+        };
+      },
     });
     await cluster.runFor(ACTIVE_MS + cycles(3));
     for (const node of cluster.nodes) {

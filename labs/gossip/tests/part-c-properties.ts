@@ -4,7 +4,7 @@ import type { FaultArbitrary, LabTest, Liveness, Need, Scene } from '@netsplit/h
 import fc from 'fast-check';
 import type { BroadcastRequest, TreeBroadcast } from '../contract.ts';
 import { broadcast, deliversOnceWhatWasBroadcast, names, nodes } from './broadcasts.ts';
-import { readsTellWhatWasDelivered, whatIsLost } from './broadcasts.ts';
+import { readsTellWhatWasDelivered, whatIsLost, type Group } from './broadcasts.ts';
 
 // Part C: what holds whatever happens to the network and to the nodes.
 
@@ -65,9 +65,25 @@ const nothingIsLost: Liveness<TreeBroadcast> = {
   what: 'whatever a node that stayed up broadcast or delivered, all that are up have delivered',
   cause: (cluster) => {
     const lost = whatIsLost(cluster);
-    return lost && { sentence: lost.why, at: lost.at };
+    if (lost === undefined) return undefined;
+    const cause = { sentence: lost.why, at: lost.at };
+    return hasBroadcastInTwoLives(cluster) ? { ...cause, advice: NEW_SOURCE } : cause;
   },
 };
+
+const NEW_SOURCE =
+  'A node has broadcast before and after a crash. It must not reuse the source and numbers of its earlier life, or its old and new texts pass for the same. Draw a new source name in onStart, from billions of names. If you do, look for a lost message that nobody sends again.';
+
+function hasBroadcastInTwoLives({ acts }: Group): boolean {
+  const broadcasters = new Set<string>();
+  const crashedSince = new Set<string>();
+  return acts.some((act) => {
+    if (act.kind === 'crashed' && broadcasters.has(act.node)) crashedSince.add(act.node);
+    if (act.kind !== 'requested' || act.request.kind !== 'broadcast') return false;
+    broadcasters.add(act.node);
+    return crashedSince.has(act.node);
+  });
+}
 
 const invariants = [deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered];
 
@@ -124,7 +140,7 @@ const whoComesBackCatchesUp = clusterProperty<TreeBroadcast>({
   title: 'a node that crashes and comes back gets what the others have',
   reading: { work: 'leitao-2007', section: 'Dynamic Membership' },
   guide:
-    'A restarted node must not reuse the source and numbers of its earlier life, or its old and new texts pass for the same. Draw a new source name in onStart. It gets the old texts back through the digests of its neighbours.',
+    'A node that comes back has no texts, and gets them through the digests of its neighbours. So send a digest to each neighbour in turn, on the links of the tree too, even without news.',
   violates: 'all nodes that are up deliver the same texts, each once in a life',
   // With few nodes, a node that came back is more often asked to broadcast again.
   scene: groups('broadcaster', [badNodes, ...badNetwork], [2, 4]),

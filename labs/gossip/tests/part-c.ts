@@ -1,4 +1,4 @@
-import { labTest, type LabTest, type Subject, type StallCause } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../contract.ts';
 import { costOf, expectBatches, expectWithin, type Budget } from './budget.ts';
@@ -13,6 +13,7 @@ import {
 } from './broadcasts.ts';
 import type { Group } from './broadcasts.ts';
 import { deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered } from './broadcasts.ts';
+import { whyLate, whyMissing } from './missing-text.ts';
 
 // Part C: broadcast under a budget.
 
@@ -38,6 +39,15 @@ const aTextReachesAll = labTest<TreeBroadcast>({
     await cluster.runUntil(() => delivered(cluster) >= 3 * NODES, {
       withinMs: 2000,
       what: 'all 25 nodes have delivered "tea", which two of them were asked to broadcast, twice, and "cake" once',
+      cause: () => {
+        if (reached(cluster, 'cake').length < NODES) return undefined;
+        return {
+          sentence: `"cake" has reached all, but "tea" was delivered ${reached(cluster, 'tea').length} times, not ${2 * NODES}`,
+          at: again,
+          advice:
+            'Two broadcasts may have the same words, or the same number. Tell them apart by source and number together, as keep(texts, text) does.',
+        };
+      },
     });
     await cluster.runFor(SETTLED_MS);
     expectNothingLost(cluster);
@@ -78,6 +88,10 @@ const MENDED_MS = 10_000;
 /** The limit once the tree is whole again. It may be deeper than before: up to ten links of 100 ms. */
 const QUICK_AGAIN_MS = 1000;
 
+function afterTheCrash(number: number): string {
+  return `after the crash, no. ${number}`;
+}
+
 const anyNodeMayCrash = labTest<TreeBroadcast>({
   id: 'C3',
   title: 'whichever node crashes, the others still reach each other',
@@ -92,19 +106,25 @@ const anyNodeMayCrash = labTest<TreeBroadcast>({
       const alive = cluster.nodes.filter((node) => node !== hub);
       for (const [index, node] of [alive[3], alive[20], alive[11], alive[16]].entries()) {
         if (node === undefined) continue;
-        const text = `after the crash, no. ${index + 1}`;
+        const text = afterTheCrash(index + 1);
         const isMended = index === 3;
         broadcast(cluster, node, text);
         await cluster.runUntil(() => reached(cluster, text).length >= alive.length, {
           withinMs: isMended ? QUICK_AGAIN_MS : MENDED_MS,
           what: `${hub} has crashed, and the 24 others deliver what ${node} broadcasts${isMended ? ' after three others, along a tree that is whole again' : ''}`,
-          cause: () => missingAt(cluster, text, alive),
+          cause: () =>
+            isMended
+              ? whyLate(cluster, text, afterTheCrash(index))
+              : whyMissing(cluster, text, { among: alive, withinMs: MENDED_MS }),
         });
         await cluster.runFor(SETTLED_MS / 2);
       }
     }
   },
 });
+
+const CUT_MS = 60_000;
+const MADE_UP_MS = 30_000;
 
 const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
   id: 'C4',
@@ -125,13 +145,18 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
         atMs: cluster.nowMs + index * 500,
       });
     }
-    await cluster.runFor(60_000);
+    await cluster.runFor(CUT_MS);
     expectSides(cluster, texts, near, far);
     const healedAtMs = cluster.nowMs;
     cluster.heal();
     await cluster.runUntil(() => delivered(cluster) >= 41 * NODES, {
-      withinMs: 30_000,
+      withinMs: MADE_UP_MS,
       what: 'a partition of a minute has healed, and all 25 nodes have delivered all 40 texts',
+      cause: () => {
+        const text = texts.find((one) => reached(cluster, one).length < NODES);
+        if (text === undefined) return undefined;
+        return whyMissing(cluster, text, { among: cluster.nodes, withinMs: MADE_UP_MS });
+      },
     });
     await cluster.runFor(SETTLED_MS);
     const messages = cluster
@@ -146,24 +171,10 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
       sendings <= 4 * needed,
       `after healing the 40 texts were sent ${sendings} times, and were missing ${needed} times: send a neighbour what it has not`,
       cluster.outputs('delivered').at(-1),
-      'Answer a graft with only the texts that the neighbour lacks, and ask one neighbour at a time.',
+      'Answer a graft with only the texts that the neighbour lacks, and ask one neighbour at a time. What a graft brings goes on along the tree, so prune each link that brings a copy.',
     );
   },
 });
-
-/** Names the nodes that lack a text. The report shows the last delivery of the text. */
-function missingAt(
-  cluster: Group,
-  text: string,
-  among: readonly NodeId[],
-): StallCause<TreeBroadcast> {
-  const by = reached(cluster, text);
-  const missing = among.filter((node) => !by.includes(node));
-  return {
-    sentence: `"${text}" was delivered ${by.length === 1 ? 'once' : `${by.length} times`}${missing.length === 0 ? '' : `, but not by ${missing.join(', ')}`}`,
-    at: cluster.outputs('delivered').findLast(({ data }) => data.text === text),
-  };
-}
 
 function expectSides(
   cluster: Group,
@@ -172,14 +183,14 @@ function expectSides(
   far: readonly NodeId[],
 ): void {
   for (const [index, text] of texts.entries()) {
-    const side = index % 2 === 0 ? near : far;
-    const by = reached(cluster, text);
-    const { sentence, at } = missingAt(cluster, text, side);
+    const among = index % 2 === 0 ? near : far;
+    if (reached(cluster, text).length === among.length) continue;
+    const { sentence, at, advice } = whyMissing(cluster, text, { among, withinMs: CUT_MS });
     cluster.expect(
-      by.length === side.length,
-      `a partition had left ${side.length} nodes together for a minute. ${sentence}`,
+      false,
+      `a partition had left ${among.length} nodes together for a minute. ${sentence}`,
       at,
-      'A node whose tree link is cut must graft another one. Announce and hand out all texts that you have, also those from other sources.',
+      advice,
     );
   }
 }
@@ -194,6 +205,12 @@ async function settled(
   await cluster.runUntil(() => reached(cluster, 'the first').length === NODES, {
     withinMs: SETTLED_MS,
     what: `all 25 nodes have delivered the first text, from ${from}`,
+    cause: () => ({
+      sentence: `no node has crashed and no message was lost, and it has reached ${reached(cluster, 'the first').length} of them`,
+      at: cluster.outputs('delivered').at(-1) ?? cluster.operations[0],
+      advice:
+        'At first all links are of the tree: deliver a new text, and send it on to all neighbours but its sender. C1 tests this for Broadcaster.',
+    }),
   });
   await cluster.runFor(SETTLED_MS);
   return cluster;
