@@ -3,7 +3,11 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Gossip } from '../contract.ts';
 import { cycleAt, CYCLE_MS, type Manner } from '../given.ts';
-import { feedbackIsOfTheCyclesStart, heardFromSomebody } from './rumour-rules.ts';
+import {
+  feedbackIsOfTheCyclesStart,
+  heardFromSomebody,
+  interestIsLostByTheRule,
+} from './rumour-rules.ts';
 import { cycles, isFeedback, isRumour, learnings, mannerText, sites, type Sites } from './sites.ts';
 
 const RUMOURS = ['tea', 'cake', 'rain'];
@@ -50,23 +54,28 @@ function expectAllSpread(cluster: Sites, cycle: number): void {
   }
 }
 
+/** The manner of a rumour, and the delay of its contacts in ms. */
+const LATE = [
+  ['feedback', 2300],
+  ['blind', 2300],
+  ['feedback', 65_300],
+] as const;
+
 const lateContactsAreAnswered = labTest<Gossip>({
   id: 'A8',
   title: 'a site answers a late contact for the cycle in which it was sent',
   reading: { work: 'demers-1987', section: 'Complex Epidemics: Blind vs. Feedback' },
   guide:
-    'Answer every rumour message with one feedback message, whatever its manner. The feedback repeats the cycle of the rumour message.',
+    'Answer every rumour message with one feedback message, whatever its manner and however late it comes. The feedback repeats the cycle of the rumour message.',
   run: async (subject) => {
-    for (const counts of ['feedback', 'blind'] as const) {
+    for (const [counts, byMs] of LATE) {
       const manner = { counts, by: 'counter', k: 4 } as const;
       const cluster = sites(subject, 2, {
         invariants: [heardFromSomebody, feedbackIsOfTheCyclesStart],
-        faults: [
-          { kind: 'rule', atMs: 0, from: 's1', message: 'rumour', verdict: 'delay', byMs: 2300 },
-        ],
+        faults: [{ kind: 'rule', atMs: 0, from: 's1', message: 'rumour', verdict: 'delay', byMs }],
       });
       const told = cluster.request('s1', { kind: 'tell', rumour: 'tea', manner });
-      for (let cycle = 0; cycle < 7; cycle++) {
+      while (cluster.nowMs < byMs + cycles(4)) {
         await cluster.runFor(CYCLE_MS);
         expectAllAnswered(cluster, manner);
       }
@@ -96,4 +105,51 @@ function expectAllAnswered(cluster: Sites, manner: Manner): void {
   }
 }
 
-export const contacts: readonly LabTest[] = [eachRumourInEachCycle, lateContactsAreAnswered];
+const MANY = [
+  'tea',
+  '',
+  'constructor',
+  '__proto__',
+  ...Array.from({ length: 66 }, (_, index) => `rumour ${index + 1}`),
+];
+
+const manyRumours = labTest<Gossip>({
+  id: 'A9',
+  title: 'a site keeps many rumours apart, whatever they say, and forgets none',
+  reading: { work: 'demers-1987', section: 'Complex Epidemics' },
+  guide:
+    'Keep a manner and a counter for each rumour, and spread every hot rumour in each cycle, however many there are.',
+  run: async (subject, { seed }) => {
+    const invariants = [heardFromSomebody, feedbackIsOfTheCyclesStart, interestIsLostByTheRule];
+    const cluster = sites(subject, 2, { seed, invariants });
+    const tell = (node: string, rumour: string, index: number) => {
+      const manner: Manner = { counts: 'blind', by: 'counter', k: 2 + (index % 2) };
+      return cluster.request(node, { kind: 'tell', rumour, manner });
+    };
+    await cluster.runFor(CYCLE_MS / 2);
+    for (const [index, rumour] of MANY.entries()) {
+      const request = tell('s1', rumour, index);
+      await cluster.runFor(1);
+      cluster.expect(
+        learnings(cluster).length > index,
+        `s1 was told "${rumour}" and did not say that it learned it`,
+        request,
+        'Output each new rumour as learned. Any text may be a rumour, the empty text too. Keep rumours in a Map: a plain object already has keys such as "constructor".',
+      );
+    }
+    await cluster.runFor(cycles(2) + 1 - cluster.nowMs);
+    for (const cycle of [1, 2]) expectAllSpread(cluster, cycle);
+    // s2 knows "tea" since cycle 1. This request comes just before the contact of cycle 2, and must not change the answer.
+    tell('s2', 'tea', 0);
+    await cluster.runFor(cycles(4));
+    // No rumour is hot any more. A site that has forgotten one learns it a second time.
+    for (const [index, rumour] of ['the last', ...MANY].entries()) tell('s1', rumour, index);
+    await cluster.runFor(CYCLE_MS);
+  },
+});
+
+export const contacts: readonly LabTest[] = [
+  eachRumourInEachCycle,
+  lateContactsAreAnswered,
+  manyRumours,
+];

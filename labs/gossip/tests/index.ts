@@ -1,8 +1,11 @@
 import type { LabTest } from '@netsplit/harness';
 import { awakenings } from './awakenings.ts';
+import { catchingUp } from './catching-up.ts';
 import { certificates } from './certificates.ts';
 import { contacts } from './contacts.ts';
 import { theCallerDecides } from './direction.ts';
+import { longDelays } from './long-delays.ts';
+import { manyKeys } from './many-keys.ts';
 import { partA } from './part-a.ts';
 import { tablesOfThePaper } from './part-a-tables.ts';
 import { partB } from './part-b.ts';
@@ -24,9 +27,12 @@ export const tests: readonly LabTest[] = [
   ...awakenings,
   theCallerDecides,
   ...certificates,
+  ...manyKeys,
   ...partC,
   ...partCProperties,
   ...repairUnderLoad,
+  ...catchingUp,
   ...partD,
   ...waitingTransfers,
+  ...longDelays,
 ];
