@@ -114,14 +114,19 @@ function adviceAfterDeletion(value: string | null, ageMs: number): string | unde
   return ageMs >= ACTIVE_MS ? RETAINS : undefined;
 }
 
+const OWN_STAMP =
+  'The site made this stamp itself, for a request. For a write and for a deletion, the time is this.now(), or one more than the time of the entry that it replaces, if that is greater. A death certificate is such an entry, too.';
+
 /** A site's stamp of a key only grows, until the site may forget a death certificate. */
 const nothingOlderComesBack = invariant<AntiEntropy>(
   'a site never takes an older version for a newer one, nor an item for its death certificate',
   (report) => {
     const held = new Map<string, ReplicaOutputs['changed'] & { event: number }>();
     const deletions = new Deletions();
+    let lastRequest: number | undefined;
     return (act) => {
       deletions.add(act);
+      if (act.kind === 'requested') lastRequest = act.event;
       if (act.kind !== 'output' || act.output !== 'changed') return;
       const { node, data, atMs } = act;
       const it = `${node} ${data.key}`;
@@ -136,10 +141,12 @@ const nothingOlderComesBack = invariant<AntiEntropy>(
         before.value === null
           ? `its deletion at ${time} ms${retains ? ', whose certificate it retains' : ''}`
           : `${text(before.value)} of ${time} ms`;
+      const advice =
+        before.value === null ? adviceAfterDeletion(data.value, atMs - time) : undefined;
       report(
         `at ${atMs} ms ${node} took ${data.value === null ? 'the deletion' : text(data.value)} of ${data.stamp.time} ms for "${data.key}": it had ${had} (#${before.event})`,
         act,
-        before.value === null ? adviceAfterDeletion(data.value, atMs - time) : undefined,
+        act.event === lastRequest ? OWN_STAMP : advice,
       );
     };
   },
