@@ -3,6 +3,7 @@
 import { invariant } from '@netsplit/harness';
 import type { Raft } from '../contract.ts';
 import { safetyInvariants } from './invariants.ts';
+import { snapshotsNameTheirTerm } from './snapshot-rules.ts';
 
 const previousEntryHasATerm = invariant<Raft>(
   'prevLogTerm is the term of the entry at prevLogIndex',
@@ -44,10 +45,10 @@ const commitIndexNeverGoesBack = invariant<Raft>(
   },
 );
 
-/** The rules of Figure 3, and those of this file. */
+/** The rules of Figure 3, those of this file, and the rule for the term of a snapshot. */
 export const contractInvariants = [
+  snapshotsNameTheirTerm,
   ...safetyInvariants,
-
   previousEntryHasATerm,
   commitIndexNeverGoesBack,
 ];

@@ -15,7 +15,7 @@ const REPLICATION_WITHIN_MS = 1000;
 export async function runUntilSeen(
   cluster: RaftCluster,
   isWanted: (act: RaftAct) => boolean,
-  options: { withinMs: number; what: string },
+  options: Parameters<RaftCluster['runUntil']>[1],
 ): Promise<void> {
   let seen = cluster.acts.length;
   await cluster.runUntil(() => {

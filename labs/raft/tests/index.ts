@@ -1,4 +1,5 @@
 import type { LabTest } from '@netsplit/harness';
+import { checkedPartB, checkedPartD } from './added-invariants.ts';
 import { aBareMajority } from './bare-majority.ts';
 import { catchingUp } from './catching-up.ts';
 import { changeLimits } from './change-limits.ts';
@@ -22,9 +23,7 @@ import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
 import { partA } from './part-a.ts';
-import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
-import { partD } from './part-d.ts';
 import { partE1 } from './part-e1.ts';
 import { partE2 } from './part-e2.ts';
 import { partE3 } from './part-e3.ts';
@@ -52,7 +51,7 @@ export const tests: readonly LabTest[] = [
   termNumbers,
   oldRequests,
   freshTimeouts,
-  ...partB,
+  ...checkedPartB,
   ...everyRun.B,
   aConflictDeletesTheRest,
   ...catchingUp,
@@ -66,7 +65,7 @@ export const tests: readonly LabTest[] = [
   replacedEntries,
   ...restartedLogs.C,
   anOwnVoteSurvives,
-  ...partD,
+  ...checkedPartD,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,

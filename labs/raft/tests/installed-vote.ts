@@ -8,6 +8,8 @@ import { agreeOn, ask } from './cluster-scenes.ts';
 import { put } from './commands.ts';
 import { lose, nextSent } from './next-message.ts';
 import { except, raftCluster, scatter } from './raft-cluster.ts';
+import { keptEntries } from './snapshot-causes.ts';
+import { stuckFollower } from './stall-causes.ts';
 import { stopClock } from './stopped-clocks.ts';
 import { askTwice } from './timer-scenes.ts';
 
@@ -43,6 +45,7 @@ export const aVoteOutlivesAnInstallation = labTest<Raft>({
           first,
           'InstallSnapshot',
           `${first} sends its snapshot to ${voter}`,
+          () => keptEntries(cluster, first, voter) ?? stuckFollower(cluster, [voter]),
         );
         // With an entry of the new term, the voter would refuse the second candidate for its log.
         lose(cluster, { from: first });

@@ -1,6 +1,6 @@
 // Steps that wait for one message of a server, or lose its messages.
 
-import type { SentAct } from '@netsplit/harness';
+import type { SentAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 import type { Message } from '../given.ts';
@@ -16,10 +16,11 @@ export async function nextSent<Kind extends Message['kind']>(
   server: NodeId,
   kind: Kind,
   what: string,
+  cause?: () => StallCause<Raft> | undefined,
 ): Promise<Sent<Kind>> {
   const isWanted = (act: RaftAct): act is Sent<Kind> =>
     act.kind === 'sent' && act.node === server && act.message.kind === kind;
-  await runUntilSeen(cluster, isWanted, { withinMs: LEADER_WITHIN_MS, what });
+  await runUntilSeen(cluster, isWanted, { withinMs: LEADER_WITHIN_MS, what, cause });
   return cluster.need(cluster.acts.findLast(isWanted), what);
 }
 

@@ -8,6 +8,7 @@ import { put } from './commands.ts';
 import { nextSent } from './next-message.ts';
 import { cutOff, except, raftCluster } from './raft-cluster.ts';
 import { changeMembers, membershipInvariants } from './reconfiguration.ts';
+import { noSnapshot } from './snapshot-causes.ts';
 
 const invariants = [...contractInvariants, ...membershipInvariants];
 
@@ -33,6 +34,7 @@ const notInTheSnapshot = labTest<Raft>({
       leader,
       'InstallSnapshot',
       `${leader} sends its snapshot to s3`,
+      () => noSnapshot(cluster, leader, 's3'),
     );
     const { members = [], lastIncludedIndex } = sent.message;
     cluster.expect(

@@ -9,6 +9,7 @@ import { agreeOn, ask, leaderOf, propose } from './cluster-scenes.ts';
 import { append } from './commands.ts';
 import { holdLink, lose, nextSent } from './next-message.ts';
 import { except, raftCluster, type RaftCluster } from './raft-cluster.ts';
+import { noSnapshot } from './snapshot-causes.ts';
 
 /** Longer than two checks of a leader's majority. */
 const LATE_MS = 3 * ELECTION_TIMEOUT_MAX_MS;
@@ -59,7 +60,9 @@ const refused = labTest<Raft>({
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     await cluster.runFor(1);
     const old = await compactWithout(cluster, 's3');
-    await nextSent(cluster, old, 'InstallSnapshot', `${old} sends its snapshot to s3`);
+    await nextSent(cluster, old, 'InstallSnapshot', `${old} sends its snapshot to s3`, () =>
+      noSnapshot(cluster, old, 's3'),
+    );
     holdLink(cluster, old, 's3');
     lose(cluster, { from: old });
     lose(cluster, { to: old });

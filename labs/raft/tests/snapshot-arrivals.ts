@@ -10,6 +10,7 @@ import { append } from './commands.ts';
 import { whoHearsOrVotesWaits } from './election-timers.ts';
 import { holdLink, lose, nextSent } from './next-message.ts';
 import { except, raftCluster, type RaftCluster } from './raft-cluster.ts';
+import { needlessElection, noSnapshot } from './snapshot-causes.ts';
 
 /** Long enough for the leader to send the snapshot again, and for another command. */
 const SNAPSHOT_TAKES_MS = 4 * ELECTION_TIMEOUT_MAX_MS;
@@ -28,7 +29,11 @@ async function leaveBehind(cluster: RaftCluster): Promise<{ leader: NodeId; behi
 }
 
 /** Delays the leader's next snapshot, and lets time pass until it is sent. Returns the earliest time of its arrival. */
-async function delaySnapshot(cluster: RaftCluster, leader: NodeId): Promise<number> {
+async function delaySnapshot(
+  cluster: RaftCluster,
+  leader: NodeId,
+  behind: NodeId,
+): Promise<number> {
   const slow = { message: 'InstallSnapshot', nth: 1, verdict: 'delay' } as const;
   cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...slow, byMs: SNAPSHOT_TAKES_MS });
   await nextSent(
@@ -36,6 +41,7 @@ async function delaySnapshot(cluster: RaftCluster, leader: NodeId): Promise<numb
     leader,
     'InstallSnapshot',
     `${leader} sends its snapshot to the follower that lacks an entry of it`,
+    () => noSnapshot(cluster, leader, behind),
   );
   return cluster.nowMs + SNAPSHOT_TAKES_MS;
 }
@@ -74,12 +80,13 @@ const alone = labTest<Raft>({
       invariants: [...contractInvariants, whoHearsOrVotesWaits],
     });
     const { leader, behind } = await leaveBehind(cluster);
-    await restartBefore(cluster, behind, await delaySnapshot(cluster, leader));
+    await restartBefore(cluster, behind, await delaySnapshot(cluster, leader, behind));
     const reply = await nextSent(
       cluster,
       behind,
       'InstallSnapshotReply',
       `${behind} replies to the snapshot of ${leader}`,
+      () => needlessElection(cluster, leader),
     );
     const asked = await ask(cluster, behind, { kind: 'propose', command: append('x', 'c') });
     cluster.expect(
@@ -100,7 +107,7 @@ const afterARestart = labTest<Raft>({
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const { leader, behind } = await leaveBehind(cluster);
-    const arrivesMs = await delaySnapshot(cluster, leader);
+    const arrivesMs = await delaySnapshot(cluster, leader, behind);
     await agreeOn(cluster, append('x', 'c'));
     await ask(cluster, behind, { kind: 'take-snapshot' });
     const taken = cluster.eventCount;
@@ -130,7 +137,9 @@ const ofAnEarlierTerm = labTest<Raft>({
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const { leader: old, behind } = await leaveBehind(cluster);
-    await nextSent(cluster, old, 'InstallSnapshot', `${old} sends its snapshot to ${behind}`);
+    await nextSent(cluster, old, 'InstallSnapshot', `${old} sends its snapshot to ${behind}`, () =>
+      noSnapshot(cluster, old, behind),
+    );
     holdLink(cluster, old, behind);
     lose(cluster, { from: old });
     lose(cluster, { to: old });

@@ -10,30 +10,8 @@ import { append } from './commands.ts';
 import { holdLink, lose, nextSent } from './next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from './raft-cluster.ts';
 import { crown } from './reigns.ts';
+import { noSnapshot } from './snapshot-causes.ts';
 import { stopClock } from './stopped-clocks.ts';
-
-const snapshotsNameTheirTerm = invariant<Raft>(
-  'lastIncludedTerm is the term of the entry at lastIncludedIndex',
-  (report) => {
-    const terms = new Map<number, number>();
-    return (act) => {
-      if (act.kind === 'output' && act.output === 'applied') {
-        terms.set(act.data.index, act.data.term);
-      }
-      if (act.kind !== 'sent' || act.message.kind !== 'InstallSnapshot') return;
-      const { lastIncludedIndex, lastIncludedTerm } = act.message;
-      const term = terms.get(lastIncludedIndex);
-      if (term === undefined || term === lastIncludedTerm) return;
-      report(
-        `${act.node} sent a snapshot up to index ${lastIncludedIndex} with lastIncludedTerm ${lastIncludedTerm}, and the entry at that index has term ${term}`,
-      );
-    };
-  },
-  {
-    advice:
-      'Keep the term of the last entry with the snapshot, and send that term. It may be earlier than currentTerm.',
-  },
-);
 
 /** State Machine Safety for one case: the store came from a server that had itself installed a snapshot. */
 const passedOnStoresAreWhole = invariant<Raft>(
@@ -65,7 +43,7 @@ const passedOnStoresAreWhole = invariant<Raft>(
   },
 );
 
-const invariants = [passedOnStoresAreWhole, ...contractInvariants, snapshotsNameTheirTerm];
+const invariants = [passedOnStoresAreWhole, ...contractInvariants];
 
 /** These servers commit a command and take snapshots. Returns their leader. */
 async function commitAndDiscard(
@@ -120,7 +98,9 @@ const lostOrOvertaken = labTest<Raft>({
         cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...first });
       } else {
         const what = `${behind} gets the snapshot of ${leader}, and replies`;
-        await nextSent(cluster, behind, 'InstallSnapshotReply', what);
+        await nextSent(cluster, behind, 'InstallSnapshotReply', what, () =>
+          noSnapshot(cluster, leader, behind),
+        );
         holdLink(cluster, behind, leader);
         lose(cluster, { to: behind });
         await commitAndDiscard(cluster, 'b', except(cluster, behind));
