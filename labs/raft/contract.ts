@@ -41,7 +41,7 @@ export interface Propose {
   readonly command: Command;
 }
 
-/** Part D. Take a snapshot of the applied state, and discard the log entries that it covers. */
+/** Part D. Take a snapshot of the applied state, and discard all log entries that it covers. */
 export interface TakeSnapshot {
   readonly kind: 'take-snapshot';
 }
@@ -189,7 +189,7 @@ export interface Outputs {
     readonly command: Command;
     readonly result: string;
   };
-  /** Part D. This server's state up to `index` is in its snapshot, and its log begins after `index`. */
+  /** Part D. This server's state up to `index` is in its snapshot. */
   readonly 'snapshot-taken': { readonly index: number };
   /** Part D. This server has replaced its state up to `index` with the snapshot of another server. */
   readonly 'snapshot-installed': { readonly index: number };

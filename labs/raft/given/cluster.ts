@@ -29,7 +29,7 @@ export const ELECTION_TIMEOUT_MAX_MS = 300;
 /** The time between two heartbeats of a leader. It has to be well below the election timeout (§5.6). */
 export const HEARTBEAT_MS = 50;
 
-/** Part D. A server takes a snapshot by itself when it has this many applied entries in its log. */
+/** Part D. A server takes a snapshot by itself when it has applied this many entries since its last one. */
 export const SNAPSHOT_AFTER_ENTRIES = 100;
 
 /**

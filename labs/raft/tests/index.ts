@@ -43,6 +43,7 @@ import { snapshotBounds } from './snapshot-bounds.ts';
 import { aSnapshotBeforeOldEntries } from './snapshot-reply.ts';
 import { snapshotSenders } from './snapshot-senders.ts';
 import { termNumbers } from './term-numbers.ts';
+import { aBoundedLog } from './trailing-entries.ts';
 import { transferElections } from './transfer-elections.ts';
 
 export const tests: readonly LabTest[] = [
@@ -74,6 +75,7 @@ export const tests: readonly LabTest[] = [
   aVoteOutlivesAnInstallation,
   ...restartedLogs.D,
   ...snapshotSenders,
+  aBoundedLog,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,
