@@ -3,6 +3,8 @@ import { checkedPartB, checkedPartD } from './added-invariants.ts';
 import { aBareMajority } from './bare-majority.ts';
 import { catchingUp } from './catching-up.ts';
 import { changeLimits } from './change-limits.ts';
+import { changeRequests } from './change-requests.ts';
+import { aClientReads } from './client-reads.ts';
 import { aClientMovesOn } from './client-search.ts';
 import { commitLimits } from './commit-limits.ts';
 import { aConflictDeletesTheRest } from './deleted-entries.ts';
@@ -16,11 +18,13 @@ import { aConfigurationAfterASnapshot } from './kept-configuration.ts';
 import { aLaggingFollowerRefusesVotes } from './lagging-voter.ts';
 import { entriesInASnapshot, lateEntriesOfAnOldTerm } from './late-entries.ts';
 import { aLateHeartbeat } from './late-heartbeat.ts';
+import { lateRetries } from './late-retries.ts';
 import { aTargetFallsBehind } from './late-transfer.ts';
 import { latestConfiguration } from './latest-configuration.ts';
 import { aNewcomerLeads } from './newcomer-leads.ts';
 import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
+import { outdatedMembers } from './outdated-members.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
 import { partA } from './part-a.ts';
 import { partC } from './part-c.ts';
@@ -30,10 +34,12 @@ import { partE3 } from './part-e3.ts';
 import { partF } from './part-f.ts';
 import { partF2 } from './part-f2.ts';
 import { pendingConfigurations } from './pending-configurations.ts';
+import { promiseEffects } from './promise-effects.ts';
 import { standsAfterCheckQuorum } from './quorum-loss.ts';
 import { aReadDuringAChange } from './read-during-change.ts';
 import { readMajorities } from './read-majorities.ts';
 import { aRefusalHasTheRound, theFirstMissingIndex } from './refusal-fields.ts';
+import { refusalsCount } from './refusing-follower.ts';
 import { aRemovedFollowerConfirmsNothing, removedMembers } from './removed-members.ts';
 import { replacedEntries } from './replaced-entries.ts';
 import { restartedLogs } from './restarted-logs.ts';
@@ -45,6 +51,8 @@ import { snapshotSenders } from './snapshot-senders.ts';
 import { termNumbers } from './term-numbers.ts';
 import { aBoundedLog } from './trailing-entries.ts';
 import { transferElections } from './transfer-elections.ts';
+import { transferLimits } from './transfer-limits.ts';
+import { aLongOutage } from './waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -80,18 +88,25 @@ export const tests: readonly LabTest[] = [
   aBareMajority,
   aVoteIsNoPreVote,
   standsAfterCheckQuorum,
+  ...promiseEffects,
   ...partE2,
   ...changeLimits,
   ...latestConfiguration,
   ...pendingConfigurations,
   ...removedMembers,
   aConfigurationAfterASnapshot,
+  ...changeRequests,
+  ...outdatedMembers,
+  refusalsCount,
   ...partE3,
   failedTransfers,
   aTargetFallsBehind,
   ...transferElections,
+  ...transferLimits.E3,
   ...partF,
   aClientMovesOn,
+  ...lateRetries,
+  aLongOutage,
   ...partF2,
   ...readMajorities,
   aLateHeartbeat,
@@ -102,4 +117,6 @@ export const tests: readonly LabTest[] = [
   ...earlyReads,
   aRemovedFollowerConfirmsNothing,
   aLaggingFollowerRefusesVotes,
+  ...transferLimits.F2,
+  aClientReads,
 ];
