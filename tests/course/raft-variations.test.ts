@@ -109,3 +109,38 @@ describe('if a read waits for the next regular heartbeat', () => {
     expect(await verdictsWith(edits, 'F2.1')).toEqual(failedWith(sentence));
   });
 });
+
+const TRAILING_LOG = `
+export function wholeLog({ log, snapshot: { trailing } }: State) {
+  return trailing ? { ...trailing, entries: [...trailing.entries, ...log.entries] } : log;
+}
+function trailingLog(state: State, index: number, kept: number) {
+  const log = wholeLog(state);
+  const snapshotIndex = Math.max(log.snapshotIndex, index - kept);
+  const entries = entriesFrom(log, snapshotIndex + 1, index - snapshotIndex);
+  return { snapshotIndex, snapshotTerm: termAt(log, snapshotIndex) ?? 0, entries };
+}
+export function takeSnapshot(step: Step, kept = 0)`;
+
+/** A server that takes a snapshot by itself keeps so many of the covered entries, and sends them to followers. */
+const keepsEntries = (count: number): readonly Edit[] => [
+  ['compaction.ts', 'export function takeSnapshot(step: Step)', TRAILING_LOG],
+  ['compaction.ts', 'snapshot = {', 'snapshot = { trailing: trailingLog(state, index, kept),'],
+  ['commit.ts', 'takeSnapshot(step)', `takeSnapshot(step, ${count})`],
+  ['replication.ts', 'import { sendSnapshot }', 'import { sendSnapshot, wholeLog }'],
+  ['replication.ts', 'const { log } = step.state;', 'const log = wholeLog(step.state);'],
+  ['replication.ts', 'term, log, commitIndex', 'term, commitIndex'],
+  ['replication.ts', 'const prevLogIndex', 'const log = wholeLog(step.state); const prevLogIndex'],
+];
+
+describe('if a log keeps entries that its snapshot covers', () => {
+  // In these tests, servers take snapshots by themselves.
+  test.each(['D1', 'D17', 'D28', 'F.14'])('%s accepts a hundred of them', async (id) => {
+    expect(await verdictsWith(keepsEntries(100), id)).toEqual(PASSED);
+  });
+
+  test('D28 rejects a log that keeps all', async () => {
+    const verdicts = await verdictsWith(keepsEntries(Infinity), 'D28');
+    expect(verdicts).toEqual(failedWith(/caught up without output/));
+  });
+});
