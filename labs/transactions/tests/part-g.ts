@@ -11,6 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { groupOf, MASTER, serversOf } from '../given.ts';
 import { assign, groups, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
+import { type Interruption, movesMidway } from './moves-midway.ts';
 import { answered, isolate } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
 import { audit, commits, everyAnswer, KEY_OF_SHARD, oneByOne } from './workloads.ts';
@@ -190,30 +191,17 @@ export const partG: readonly LabTest[] = [
     reading: moving,
     guide:
       'Either a move waits until the shard has no locks, or the locks move with it. The answers of finished transactions move too, because a client may repeat its request at the new group.',
-    run: async (subject) => {
-      // The shard of y moves and is used again, while the decision cannot leave g1.
-      await atEachStep(subject, 1, (cluster) => {
-        cluster.request(MASTER, assign('g1 g3 g3'));
-        cluster.inject({
-          kind: 'cut',
-          atMs: cluster.nowMs,
-          links: ['s2', 's3'].map((to) => ['s1', to]),
-          forMs: 400,
-        });
-      });
-      // The answer is lost, so c1 asks again after the move.
-      for (const texts of [['g2 g1 g3'], ['g1 g3 g3', 'g3 g2 g3']]) {
-        await atEachStep(subject, 1, (cluster) => {
-          for (const text of texts) cluster.request(MASTER, assign(text));
-          cluster.inject({
-            kind: 'cut',
-            atMs: cluster.nowMs,
-            links: cluster.nodesOf('server').map((from) => [from, 'c1']),
-            forMs: 300,
-          });
-        });
-      }
-    },
+    run: (subject) =>
+      movesMidway(subject, [
+        // The shard of y moves and is used again, while the decision cannot leave g1.
+        { moves: ['g1 g3 g3'], links: ['s2', 's3'].map((to) => ['s1', to]), forMs: 400 },
+        // The answer is lost, so c1 asks again after the move.
+        ...[['g2 g1 g3'], ['g1 g3 g3', 'g3 g2 g3']].map((moves): Interruption => ({
+          moves,
+          links: ['s1', 's2', 's3'].map((from) => [from, 'c1']),
+          forMs: 300,
+        })),
+      ]),
   }),
   labTest<Transactions>({
     id: 'G8',
