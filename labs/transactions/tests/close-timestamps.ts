@@ -116,6 +116,12 @@ export const closeTimestamps: readonly LabTest[] = [
         await cluster.runUntil(() => reader.answered, {
           withinMs: PATIENCE_MS + WITHIN_MS,
           what: `r1 (read ${key}) is answered, which reached ${store} before the writer r2 began`,
+          cause: () => ({
+            sentence: `r2 cannot end, and may hold the lock on ${key}`,
+            at: reader,
+            advice:
+              'Repeat a read with the same timestamp. The store answers each copy, unless a prepared writer has a proposed timestamp at or below it.',
+          }),
         });
       }
     },

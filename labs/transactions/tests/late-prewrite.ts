@@ -10,7 +10,7 @@ import { afterEachSend, answered } from './run.ts';
 import { audit, commits } from './workloads.ts';
 
 const guide =
-  'Lock the primary first. If you prewrite in parallel, a rollback leaves a record in the primary row, also if that has no lock yet, and a prewrite that finds the record aborts.';
+  'Lock the primary first. If you prewrite in parallel, a rollback leaves a record in the primary row, also if that has no lock yet, and a prewrite that finds the record aborts. Answer committed only when the primary row shows your write.';
 const rule = isolation('snapshot-isolation', guide, (cluster) => changesBy(cluster, 'c2'));
 const spec = { nodes: PERCOLATOR, invariants: [rule], network: { delayMs: 5 } };
 const WRITER = 'append x, append y';

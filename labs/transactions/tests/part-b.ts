@@ -98,6 +98,16 @@ export const partB: readonly LabTest[] = [
       );
       await untilPrepared(cluster, 'p1', 'p2', 'p3');
       cluster.restart('c1');
+      await cluster.runUntil(() => cluster.outputs('decided').length > 0, {
+        withinMs: WITHIN_MS,
+        what: 'a participant learns the outcome',
+        cause: () => ({
+          sentence: 'Your crash blocked all participants, and then c1 restarted',
+          at: cluster.acts.findLast(({ kind }) => kind === 'started'),
+          advice:
+            'blockingCrash is right. A participant in doubt keeps asking the coordinator too, and a restarted coordinator without a record aborts.',
+        }),
+      });
       await settle(cluster);
     },
   }),
