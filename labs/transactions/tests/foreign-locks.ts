@@ -5,6 +5,7 @@ import type { Transactions } from '../contract.ts';
 import { storeOf } from '../given.ts';
 import { PERCOLATOR, transact } from '../scenarios/clusters.ts';
 import { isolation } from './history.ts';
+import { untilLocked } from './row-changes.ts';
 import { afterEachSend, answered, isolate, type Run, WITHIN_MS } from './run.ts';
 import { audit, commits } from './workloads.ts';
 
@@ -17,18 +18,7 @@ const spec = { nodes: PERCOLATOR, invariants: [rule], network: { delayMs: 5 } };
 
 /** c2 appends to the keys, and crashes as soon as each of their rows has changed. */
 async function leaveLocks(cluster: Run, ...keys: readonly string[]): Promise<void> {
-  const asked = cluster.request('c2', transact(keys.map((key) => `append ${key}`).join(', ')));
-  const unchanged = new Set(keys);
-  let seen = cluster.acts.length;
-  await cluster.runUntil(
-    () => {
-      for (const act of cluster.acts.slice(seen))
-        if (act.kind === 'wrote') unchanged.delete(act.key);
-      seen = cluster.acts.length;
-      return unchanged.size === 0 || asked.answered;
-    },
-    { withinMs: WITHIN_MS, what: `c2 locks ${keys.join(' and ')}, or answers ${asked.id}` },
-  );
+  await untilLocked(cluster, 'c2', keys);
   cluster.crash('c2');
 }
 

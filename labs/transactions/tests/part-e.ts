@@ -194,7 +194,7 @@ export const partE: readonly LabTest[] = [
     reading,
     violates: sagaOrder.rule,
     guide:
-      'This test knows no time, only order: a compensation may overtake its step. First make E3 and E4 pass.',
+      'This test knows no time, only order: a compensation may overtake its step, and a node may crash. The coordinator syncs its turn to compensation before it sends one, and a service syncs each change of a step. First make E3, E4 and E7 pass.',
     space: {
       nodes: SAGA,
       requests: [{ node: 'c1', request: saga(undefined, ['s1', 's2']) }],
