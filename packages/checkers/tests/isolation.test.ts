@@ -148,6 +148,10 @@ describe('isolation', () => {
     ['G1c', 'read-committed', 'x+1 y=1', 'y+1 x=1'],
     ['internal', 'snapshot-isolation', 'x+1 x='],
     ['unwritten-read', 'read-uncommitted', 'x=7'],
+    // A transaction reads its own later write. The register of the third may have begun with 1.
+    ['unwritten-read', 'read-uncommitted', 'x=1 x+1'],
+    ['unwritten-read', 'read-uncommitted', 'x~7', 'x~1 x:1'],
+    ['', undefined, 'x~1 x:1'],
     ['', undefined, 'x:1', 'x~7', 'x~1'],
     ['unwritten-read', 'read-uncommitted', 'x:1', 'x~7', 'x~8'],
     ['duplicate-elements', 'read-uncommitted', 'x+1', 'x=1,1'],

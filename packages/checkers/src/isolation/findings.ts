@@ -35,6 +35,13 @@ export class Findings {
     if (!this.#shown.has(name)) this.#shown.set(name, { name, by, why: why() });
   }
 
+  /** A transaction read a value that only a later step of its own wrote. */
+  showEarlyRead(transaction: number, key: string, value: Value): void {
+    const why = () =>
+      `${this.name(transaction)} read ${textOf(value)} in ${key} before it wrote that value itself`;
+    this.show('unwritten-read', [transaction], why);
+  }
+
   /**
    * Records that a write of the transaction was read. It committed then, even if its client got no answer.
    */

@@ -71,8 +71,11 @@ function readOwn(transaction: number, lists: ReadonlyMap<string, List>, findings
   for (const { kind, key, value } of findings.transactions[transaction]?.steps ?? []) {
     const before = expected.get(key) ?? { lastRead: undefined, own: [] };
     expected.set(key, before);
-    if (kind !== 'read') before.own.push(value ?? null);
-    else if (value !== undefined) {
+    if (kind !== 'read') {
+      before.own.push(value ?? null);
+      if (before.lastRead?.some((one) => isSame(one, value)) === true)
+        findings.showEarlyRead(transaction, key, value ?? null);
+    } else if (value !== undefined) {
       const read = Array.isArray(value) ? (value as readonly Value[]) : [];
       const { lastRead, own } = before;
       const lengthBefore = read.length - own.length;

@@ -85,12 +85,16 @@ function order({ writes, found, writers }: Register, key: number, findings: Find
   const { graph, keys } = findings;
   const name = keys[key] ?? '';
   const initial = firstValueOf(writes, found);
+  // Unless a read shows another initial value, a transaction may have read that and written it again.
+  const isInitialRead = found.some(({ value }) => writes.of(value) === undefined);
   // Version → the transactions that read it and wrote another one.
   const replacing = new Map<unknown, number[]>();
   for (const { transaction, value: read } of found) {
     const value = isSame(read, initial) ? null : read;
     const write = value === null ? undefined : writes.of(value);
-    if (write !== undefined) {
+    if (write?.transaction === transaction && isInitialRead) {
+      findings.showEarlyRead(transaction, name, value);
+    } else if (write !== undefined) {
       readFrom(write, transaction, key, findings);
     } else if (value !== null) {
       findings.show(
