@@ -107,7 +107,9 @@ export const validity = invariant<Transactions>(
         report(
           `${node} committed ${transaction} with the change ${JSON.stringify(act.data.change)}, but its work was "${change}"`,
           act,
-          'A yes promises that the participant can commit even after a crash. Write the change and sync before you vote.',
+          cluster.acts.some((one) => one.kind === 'crashed' && one.node === node)
+            ? 'A yes promises that the participant can commit even after a crash. Write the change and sync before you vote.'
+            : "Keep the change of each transaction, and output it with 'decided' when that transaction commits.",
         );
       }
     };

@@ -38,6 +38,9 @@ const ADVICE: Partial<Record<AnomalyName, string>> = {
     'A transaction reads its own appends. Apart from those, a key must not change between two of its reads.',
 };
 
+const RAN_TWICE =
+  'The transaction read after its own append was stored, for example in a second run after a retry. Keep the answer of each transaction that has ended, and repeat that answer.';
+
 /** Checks all answers so far after each new one, so that a report begins at the first wrong answer. `clue` adds to its sentence. */
 export function isolation(
   level: IsolationLevel,
@@ -86,7 +89,18 @@ export function objection(
     forbidden.find(({ links }) => links.length > 0) ??
     forbidden[0];
   if (anomaly === undefined) return { sentence: `the answers break the level ${level}` };
-  return { sentence: told(anomaly), advice: ADVICE[anomaly.name] };
+  const ranTwice = anomaly.name === 'unwritten-read' && anomaly.transactions.some(foundOwnAppend);
+  return { sentence: told(anomaly), advice: ranTwice ? RAN_TWICE : ADVICE[anomaly.name] };
+}
+
+/** Whether a transaction read its own append before it made it. */
+function foundOwnAppend({ id, steps }: Transaction): boolean {
+  return steps.some(
+    ({ key, value }, at) =>
+      Array.isArray(value) &&
+      value.includes(id) &&
+      steps.findIndex((step) => step.kind === 'append' && step.key === key) > at,
+  );
 }
 
 export function isWellFormed({ steps, answer }: Observed): boolean {
@@ -169,7 +183,7 @@ function wrongRead(history: readonly Observed[]): Objection | undefined {
           return {
             sentence: `${read()}, but by its own reads ${writer.id} appends "${valueOf(writer, key)}"`,
             advice:
-              'An append may depend on a key of another shard. Give effectOf the lists of all keys.',
+              'The append and the answer come from different reads. Either effectOf did not get the lists of all keys, also those of other shards, or the transaction ran twice and answered with the reads of its other run.',
           };
         }
       }

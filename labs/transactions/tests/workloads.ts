@@ -64,7 +64,7 @@ export async function audit(cluster: Run, client = 'c1'): Promise<void> {
       cluster.nowMs < untilMs,
       `${asked.id} runs alone and is aborted, as were all such transactions in the last ${WITHIN_MS} ms`,
       asked,
-      'A transaction that has ended still has a lock. Was its release lost, or did a late message take the lock again?',
+      'It has no rival, so find the check that aborts it. If that finds a lock of a transaction that has ended, the release was lost, or a late message took the lock again. A transaction must not take its own lock for a conflict.',
     );
     await cluster.runFor(2 * PATIENCE_MS);
   }
