@@ -22,6 +22,12 @@ export const LONG_SILENCE_MS = 6 * 60_000;
 /** The limit of events for a long silence or hundreds of requests. Right code may need more than the usual limit there. */
 export const MANY_EVENTS = 1_000_000;
 
+/**
+ * The limit of events for a property. Two dozen requests that are sent again in each round trip stay below it for
+ * {@link EVENTUALLY_MS}. So a request without an answer fails as such, and not as a run that never ends.
+ */
+export const EVENTS_OF_RETRIES = 250_000;
+
 type Conditions = Pick<ClusterSpec<FirstContact>, 'network' | 'faults' | 'maxEvents'>;
 
 /** A server and its clients `c1`, `c2` and so on. Messages take 5 ms unless `network` says otherwise. */

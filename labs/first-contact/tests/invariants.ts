@@ -10,18 +10,25 @@ export const aLineIsPrintedOnce = invariant<FirstContact>(
   'a request takes effect at most once',
   (report, cluster) => {
     const printed = new Map<string, number[]>();
+    const lastEvents = new Map<string, number>();
     return (act) => {
       if (act.kind !== 'output' || act.output !== 'printed') return;
       const { client, line, page } = act.data;
       const key = JSON.stringify([client, line]);
       const pages = [...(printed.get(key) ?? []), page];
       printed.set(key, pages);
+      const isSameEvent = lastEvents.get(key) === act.event;
+      lastEvents.set(key, act.event);
       const asked = invoked(cluster, client, act.atMs).filter(
         ({ request }) => request.kind === 'print' && request.line === line,
       );
       if (pages.length <= asked.length) return;
       report(
         `'${line}' was printed on pages ${listed(pages)}, and ${client} asked for it ${times(asked.length)}`,
+        act,
+        isSameEvent
+          ? 'One event performed the request twice. If requests wait for their turn, a copy must not wait beside the original: keep them under their numbers.'
+          : undefined,
       );
     };
   },
@@ -64,7 +71,13 @@ export const anAnswerNamesItsPage = invariant<FirstContact>(
       printed === undefined
         ? 'nothing was printed there'
         : `that page has '${printed.data.line}' of ${printed.data.client}`;
-    report(`${told(operation)}, and ${there}`);
+    report(
+      `${told(operation)}, and ${there}`,
+      act,
+      printed?.data.client === act.node
+        ? `That is the answer to another request of ${act.node}. In the client, give each number once, and respond to the request whose number the reply has. In the server, keep each answer under the number of its request.`
+        : undefined,
+    );
   },
   {
     advice:

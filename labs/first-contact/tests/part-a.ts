@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, EVENTUALLY_MS, exchange, silence, told } from './exchange.ts';
-import { LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
+import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
@@ -242,14 +242,31 @@ const anAnswerIsItsRequestsOwn = invariant<FirstContact>(
     if (act.kind !== 'responded') return;
     const operation = cluster.operations.find(({ id }) => id === act.id);
     if (operation === undefined || isEcho(operation)) return;
-    report(told(operation));
+    report(told(operation), act, adviceOnWrongEcho(cluster, operation));
   },
   {
     advice:
-      'Several requests may be open at once. A reply says by its number which of them it answers: respond to that one, with ' +
-      'the text of that reply.',
+      'Let the server send the text of the request back, and respond with the text of that reply.',
   },
 );
+
+/** The request to which the wrong text belongs shows who mixed the two up. */
+function adviceOnWrongEcho(cluster: Exchange, { node, response }: Asked): string | undefined {
+  const owners = cluster.operations.filter(
+    ({ request, invokedAtMs }) =>
+      invokedAtMs <= cluster.nowMs &&
+      request.kind === 'echo' &&
+      response?.kind === 'echoed' &&
+      request.text === response.text,
+  );
+  const owner = owners.find((one) => one.node === node) ?? owners[0];
+  if (owner === undefined) return undefined;
+  if (owner.node !== node)
+    return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
+  return owner.answered
+    ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
+    : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number.`;
+}
 
 const retriesArePatient = invariant<FirstContact>(
   'a client asks again no sooner than an answer can have come',
@@ -272,13 +289,17 @@ const retriesArePatient = invariant<FirstContact>(
       report(
         `${node} has sent ${count} messages for ${own.length} of its requests: asked again once in each round ` +
           `trip of ${ROUND_TRIP_MS} ms, they take ${patient} at most`,
+        act,
+        own.every((operation) => operation.answered)
+          ? `${node} has all its answers, and still sends. An answer ends the retries of its request: forget the request and cancel its timer when the answer comes.`
+          : undefined,
       );
     };
   },
   {
     advice:
       'Send a request again only when its own timer fires, and let that timer last for longer than ROUND_TRIP_MS. A timer ' +
-      'that fires resends one request, not all of them.',
+      'that fires resends one request, not all of them, and none that is answered.',
   },
 );
 
@@ -305,6 +326,7 @@ const everyRequestIsAnswered = clusterProperty<FirstContact>({
       linkFaults({ lossProbability: [0.5, 1] }),
     ],
   }),
+  maxEvents: EVENTS_OF_RETRIES,
   invariants: [anAnswerIsItsRequestsOwn, retriesArePatient],
   liveness: {
     goal: ({ operations }) => operations.every((operation) => operation.answered),

@@ -7,10 +7,10 @@ import { SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, pageOf, shown } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
-import { LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
+import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
-import { firstAnswerIsGone } from './stalls.ts';
+import { firstAnswerIsGone, forgotTooEarly } from './stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
   aPartitionCutAClientOff,
@@ -339,6 +339,7 @@ const eachRequestTakesEffectOnce = clusterProperty<FirstContact>({
       linkFaults({ lossProbability: [0.5, 1], delayMs: [50, 500], forMs: [10, 400] }),
     ],
   }),
+  maxEvents: EVENTS_OF_RETRIES,
   invariants: [aLineIsPrintedOnce, anAnswerNamesItsPage],
   liveness: {
     goal: ({ operations }) => operations.every((operation) => operation.answered),
@@ -360,8 +361,7 @@ const allIsForgottenInTheEnd = clusterProperty<FirstContact>({
   title: 'whatever was lost, the server forgets in the end what its clients have had',
   reading: { work: 'lee-2015', section: 'Garbage collection' },
   guide:
-    'A word of the client that is lost must not matter: say it again with the next message, and so ' +
-    'that it covers everything before.',
+    'First make B8 pass: this test counts the answers that the server keeps only after every line has been answered.',
   violates: 'the server remembers only answers that a client may still ask for',
   scene: scene({
     nodes: { client: [1, 3], server: 1 },
@@ -376,11 +376,13 @@ const allIsForgottenInTheEnd = clusterProperty<FirstContact>({
     withinMs: 1000,
     faults: [partitions({ forMs: [100, 1000] }), oneWayCuts()],
   }),
-  invariants: [aLineIsPrintedOnce],
+  maxEvents: EVENTS_OF_RETRIES,
+  invariants: [aLineIsPrintedOnce, anAnswerNamesItsPage],
   liveness: {
     goal: ({ operations }) => operations.every((operation) => operation.answered),
     withinMs: EVENTUALLY_MS,
     what: 'every line is answered with its page',
+    cause: forgotTooEarly,
   },
   check: async (cluster) => {
     const clients = cluster.nodesOf('client');
@@ -403,8 +405,9 @@ const allIsForgottenInTheEnd = clusterProperty<FirstContact>({
       `${SERVER} still remembers ${left?.data.answers} answers in the end, though its clients ` +
         `(${clients.join(', ')}) have had all of theirs: no more than ${most} can be in doubt`,
       left,
-      'Let every message of a client say below which number all its requests are answered: that makes up for a lost one. ' +
-        "Let the server delete all answers below that number, and output('remembers', { answers }) after it deletes, too.",
+      "Follow the last request of a client to the server. It has to say below which number all of the client's requests are " +
+        'answered, because an earlier confirmation may be lost: check that this number rises with the answers. The server ' +
+        "has to delete all answers below it, and output('remembers', { answers }) after it deletes, too.",
     );
   },
   needs: [aReplyWasLostAfterTheEffect, aPartitionCutAClientOff],
