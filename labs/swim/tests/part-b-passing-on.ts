@@ -1,7 +1,7 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import { labTest, type SentAct, type Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
-import { MOST_UPDATES, spreadRounds, type Message } from '../given.ts';
-import { names, periods } from './group.ts';
+import { MOST_UPDATES, spreadRounds, type Message, type Update } from '../given.ts';
+import { names, periods, type Group, type GroupAct } from './group.ts';
 import {
   amongPuppets,
   carries,
@@ -26,7 +26,6 @@ export const passingOn = labTest<Swim>({
   run: async (subject) => {
     for (const kind of ['ping', 'ping-req', 'ack'] as const) await hearAndTell(subject, kind);
     await tellOnAnErrand(subject);
-    await tellMoreThanFits(subject);
     // The count is the same whether the failed member is part of n or not.
     for (const size of [7, 9]) {
       const cluster = await amongPuppets(subject, size);
@@ -43,6 +42,7 @@ export const passingOn = labTest<Swim>({
         'The count of an update begins at 0 and grows by 1 with each message that carries it. Forget the update when the count reaches spreadRounds(n). You are one of the n.',
       );
     }
+    await tellMoreThanFits(subject);
   },
 });
 
@@ -62,18 +62,58 @@ async function hearAndTell(
     ack: { kind: 'ack', ...said, member: probe.to },
   };
   const heard = await deliver(cluster, messages[kind]);
-  expectBelief(cluster, failure, `the ${kind} of ${probe.to} told m1 that ${failed} failed`, heard);
+  expectBelief(
+    cluster,
+    failure,
+    `the ${kind} of ${probe.to} told m1 that ${failed} failed`,
+    heard,
+    adviceOnDisbelief(
+      kind,
+      sentSince(cluster, heard).some((act) => carries(act, failure)),
+    ),
+  );
   await tell(cluster, [], other);
   await cluster.runFor(periods(1));
   const bare = sentSince(cluster, heard).find(
     (act) =>
       act.event > heard.event && act.to !== probe.to && act.to !== failed && !carries(act, failure),
   );
+  if (bare === undefined) return;
+  // Later messages show whether m1 still has the update.
+  await tell(cluster, [], other);
+  await cluster.runFor(periods(1));
   cluster.expect(
-    bare === undefined,
-    `m1 had just heard that ${failed} failed (#${heard.event}), and its ${bare?.message.kind} to ${bare?.to} does not say so`,
+    false,
+    `m1 had just heard that ${failed} failed (#${heard.event}), and its ${bare.message.kind} to ${bare.to} does not say so`,
     bare,
+    adviceOnSilence(cluster, failure, heard, bare),
   );
+}
+
+/** The scene with a ping comes first. So for another kind of message, m1 is known to believe the update in a ping. */
+function adviceOnDisbelief(kind: Message['kind'], isPassedOn: boolean): string {
+  if (isPassedOn)
+    return "m1 passes the update on, and has not output it. Call output('believes', …) for what you hear, too.";
+  return kind === 'ping'
+    ? "Read the updates of each message, and call output('believes', …) for each that is new to you. That a member failed is new even if its incarnation is the one that you know."
+    : `m1 believes the same update if it comes in a ping. Read the updates of every message before you look at its kind.`;
+}
+
+function adviceOnSilence(
+  cluster: Group,
+  failure: Update,
+  heard: GroupAct,
+  bare: SentAct<Swim>,
+): string {
+  const carriers = sentSince(cluster, heard).filter(
+    (act) => act.to !== failure.member && carries(act, failure),
+  );
+  const last = carriers.at(-1);
+  if (last === undefined)
+    return 'm1 passed the update on in no message. Spread the updates that you hear like your own, and put them into the messages that you send.';
+  return last.event > bare.event
+    ? `m1 still had the update: its ${last.message.kind} at #${last.event} carries it. Send every message, each ${bare.message.kind} too, through one method that adds the updates.`
+    : `m1 passed the update on for the last time at #${last.event}. Send no extra messages for an update. Keep it, and add it to the messages that you send anyway, until spreadRounds(n) of them have carried it.`;
 }
 
 /** The ping for another member and the forwarded ack are messages like any other. */
@@ -115,7 +155,7 @@ async function tellMoreThanFits(subject: Subject<Swim>): Promise<void> {
       carriers.length >= times,
       `m1 had ${failures.length} updates, more than fit into a message. Only ${carriers.length} of its next ${sent.length} messages said that ${failure.member} failed: it should be ${times}`,
       carriers.at(-1) ?? heard,
-      'Count a message only for the updates that it carries. An update that found no room keeps its count and waits. Forget it when its count reaches spreadRounds(n).',
+      'Forget an update only when spreadRounds(n) messages have carried it. One that finds no room in a message stays, keeps its count, and waits.',
     );
   }
 }
