@@ -1,6 +1,7 @@
 import type { LabTest } from '@netsplit/harness';
 import { copiesOfCountersAndRegisters, copiesOfSets } from './copies.ts';
 import { stateAfterRestart, stateWithSameValue } from './hidden-news.ts';
+import { inheritedNames } from './inherited-names.ts';
 import { lateBound, lateDelta } from './late-messages.ts';
 import { countersApart, deltasApart, devicesApart, phoneApart } from './long-partitions.ts';
 import { partA } from './part-a.ts';
@@ -31,6 +32,7 @@ export const tests: readonly LabTest[] = [
   copiesOfSets,
   unusualElements,
   stateWithSameValue,
+  inheritedNames,
   ...partC,
   ...limitsOfDeltas,
   lateDelta,

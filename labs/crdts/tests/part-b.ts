@@ -164,7 +164,7 @@ export const partB: readonly LabTest[] = [
     title: 'an add wins across a partition, and no dot is used again after a restart',
     reading: SETS,
     guide:
-      'SetReplica is your replica of part A around the set of B3. Save the causal context together with the elements, and take new dots from it.',
+      'SetReplica is your replica of part A around the set of B3. First make A8 to A11, B3 and B4 pass.',
   }),
   setsConverge('set', {
     id: 'B9',

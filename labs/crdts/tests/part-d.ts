@@ -3,11 +3,12 @@ import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
 import { convergence, everyRun } from './convergence.ts';
 import { changesOfDisks } from './disk-changes.ts';
+import { grownField } from './growth.ts';
 import { CHAIN, expectHandedOff, invariants, neverTooMuch, runToMessage } from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
 import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
-import { storedBy } from './sizes.ts';
+import { jsonLength, storedBy } from './sizes.ts';
 import { count, increments, told } from './specifications.ts';
 
 /** A handoff takes four messages. Tests disturb it after each of them, and after two more. */
@@ -65,6 +66,17 @@ export async function sizesAfter(
   await cluster.runUntil(() => retirements.every(({ answered }) => answered), {
     withinMs: SETTLE_MS,
     what: 'every phone retires',
+    cause: () => {
+      const open = retirements.find(({ answered }) => !answered);
+      return (
+        open && {
+          sentence: `${open.node} has not answered, although every node shows the whole count`,
+          at: open,
+          advice:
+            'Answer retire as soon as the phone holds no count and no token: check that in onRequest, and after each message. If it still has a token: drop a token when its destination has used the slot.',
+        }
+      );
+    },
   });
   for (const { node } of retirements) cluster.crash(node);
   await cluster.runFor(SETTLE_MS);
@@ -72,6 +84,17 @@ export async function sizesAfter(
     cluster,
     sizes: ['h1', ...cluster.nodesOf('gateway')].map((node) => storedBy(cluster, node)),
   };
+}
+
+/** Advice for a node that is larger in the cluster of many phones than in that of few. */
+function adviceOnGrowth(node: string, few: Replicas, many: Replicas): string {
+  const [before, after] = [few.inspect(node), many.inspect(node)];
+  const inFields = jsonLength(after) - jsonLength(before);
+  // A saved field counts twice, so the disk is to blame only if it has grown far more.
+  const isOnDisk = storedBy(many, node) - storedBy(few, node) > 3 * inFields;
+  const path = grownField(before, after).join('.');
+  const field = path === '' ? 'fields' : `field \`${path}\``;
+  return `Look at the ${isOnDisk ? 'disk' : field} of ${node} at the end of the run: most of the growth is there. Keep nothing for each phone or each handoff but open slots and tokens. A slot goes when the source clock has passed it, and a cached token when its destination has used the slot.`;
 }
 
 export const partD: readonly LabTest[] = [
@@ -207,7 +230,7 @@ export const partD: readonly LabTest[] = [
     title: 'hubs and gateways keep nothing about phones that have retired',
     reading: HANDOFF,
     guide:
-      'Only a slot or a token may name a phone. A late message can open a slot that no token will fill: drop it when the source clock has passed it.',
+      'First make D1, D2 and D4 pass: this test measures the nodes only after every count has arrived and every phone has retired.',
     run: async (subject) => {
       const few = await sizesAfter(subject, 2, 2);
       const { cluster, sizes } = await sizesAfter(subject, 30, 2);
@@ -217,7 +240,7 @@ export const partD: readonly LabTest[] = [
           growth <= 100,
           `${node} keeps ${growth} characters more after 30 phones have retired than after 2; 100 are allowed`,
           undefined,
-          'Look at its slots and tokens. Drop a slot when the source clock has passed it. Drop a cached token like one of your own, when its destination has used the slot.',
+          adviceOnGrowth(node, few.cluster, cluster),
         );
       }
     },

@@ -3,7 +3,8 @@
 import { invariant, labTest, type LabTest, type TestDescription } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
 import { convergence, everyRun } from './convergence.ts';
-import { ask, expectSettled, expectShown, reboot, replicas } from './replicas.ts';
+import { expectPassedOn } from './passed-on.ts';
+import { ask, reboot, replicas, shownBy } from './replicas.ts';
 import { causalConsistency, updatesAreLocal, wrongSet } from './rules.ts';
 import { add, remove, setUpdates, told } from './specifications.ts';
 
@@ -26,42 +27,77 @@ const boundedMessages = invariant<Crdts>(
 
 export const setRules = [updatesAreLocal, causalConsistency, boundedMessages];
 
+const SAVE_THE_CONTEXT =
+  'Write and sync the causal context with the elements, and read it in onStart. Without it, a replica forgets its removes, and uses a dot again.';
+
 function pairOf(role: Role): readonly [string, string] {
   return role === 'set' ? ['s1', 's2'] : ['d1', 'd2'];
 }
 
 export function addWinsAcrossACut(role: Role, description: TestDescription): LabTest {
   const [one, other] = pairOf(role);
+  const typeTest = role === 'set' ? 'B3' : 'C1';
   return labTest<Crdts>({
     ...description,
     run: async (subject) => {
       const cluster = replicas(subject, { [role]: 2 }, setRules);
       await ask(cluster, one, add('milk'));
       await ask(cluster, one, add('tea'));
-      await expectSettled(cluster, ['milk', 'tea'], `${one} added both`);
+      await expectPassedOn(cluster, {
+        writer: one,
+        value: ['milk', 'tea'],
+        story: `${one} added both`,
+        advice: () =>
+          `Check that the messages of ${one} carry both adds, that a replica merges them into its state (${typeTest}), and that it outputs \`shows\` after the merge.`,
+      });
       await ask(cluster, other, remove('tea'));
-      await expectSettled(cluster, ['milk'], `${other} removed tea`);
+      await expectPassedOn(cluster, {
+        writer: other,
+        value: ['milk'],
+        story: `${other} removed tea`,
+        advice: (_node, shown) =>
+          shown.includes('tea')
+            ? `A remove has no new dot, and is news all the same: send it, and merge it. The merge drops a dot that the other side has seen and no longer has (${typeTest}).`
+            : `The remove of tea must cancel only the dot of tea. Check which dots the message of ${other} has in its context, and which of them it still has (${typeTest}).`,
+      });
       cluster.partition([one], [other]);
       await ask(cluster, one, add('milk'));
       await ask(cluster, other, remove('milk'));
       await cluster.runFor(5000);
       cluster.heal();
-      await expectSettled(
-        cluster,
-        ['milk'],
-        `${other} removed milk, but had not seen the second add of ${one}`,
-      );
+      await expectPassedOn(cluster, {
+        writer: one,
+        value: ['milk'],
+        story: `${other} removed milk, but had not seen the second add of ${one}`,
+        advice: (node) =>
+          node === one
+            ? `Every add gets a new dot, even if the element is there. A remove cancels only the dots that its replica has seen (${typeTest}).`
+            : `${one} has the right value. Check that its messages after the partition carry the new dot of milk, and that ${other} merges them.`,
+      });
       cluster.partition([one], [other]);
       await ask(cluster, one, remove('milk'));
       await reboot(cluster, one);
-      expectShown(cluster, [one], [], 'it answered the remove of milk before its crash');
+      const restarted = shownBy(cluster, one);
+      cluster.expect(
+        told(restarted?.data?.value) === told([]),
+        `${one} shows ${told(restarted?.data?.value)} instead of []: it answered the remove of milk before its crash`,
+        restarted,
+        'Write and sync the state before you answer, after a remove too. In onStart, read it and show it.',
+      );
       await ask(cluster, one, add('jam'));
       cluster.heal();
-      await expectSettled(
-        cluster,
-        ['jam'],
-        `${one} removed milk, restarted, and added jam, which needs a dot that ${one} has never used`,
-      );
+      await expectPassedOn(cluster, {
+        writer: one,
+        value: ['jam'],
+        story: `${one} removed milk, restarted, and added jam`,
+        advice: (node, shown) => {
+          if (node === one)
+            return `${one} had the right value before it heard from ${other}. ${SAVE_THE_CONTEXT}`;
+          return shown.includes('jam')
+            ? `The add has arrived, but not the remove from before the crash. A message after a restart must also carry the updates from before it: send the whole state if you no longer have them apart.`
+            : `${other} may take the messages or the add for old ones. If messages have numbers, these must not begin again after a restart. ${SAVE_THE_CONTEXT}`;
+        },
+      });
     },
   });
 }
