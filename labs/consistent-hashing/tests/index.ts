@@ -1,5 +1,6 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
+import { repeatedKeysAreAnswered } from './part-a-repeats.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { allAgreeOnMaglev } from './part-c-agreement.ts';
@@ -21,6 +22,7 @@ import { aStandInHoldsOnlyHints } from './part-g-stand-ins.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
+  repeatedKeysAreAnswered,
   ...partB,
   ...partC,
   jumpsAtTheEdge,

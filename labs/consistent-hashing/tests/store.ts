@@ -248,7 +248,8 @@ export function allIn({ values, hints }: Kept): readonly string[] {
   return [...values, ...Object.values(hints).flat()];
 }
 
-async function misplaced(
+/** Asks every node once for each key, and returns the first problem. */
+export async function misplaced(
   store: Store,
   members: readonly NodeId[],
   copies: number,
