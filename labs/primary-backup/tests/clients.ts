@@ -2,7 +2,7 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { type Command, DEAD_AFTER_MS, PING_EVERY_MS } from '../given.ts';
-import { told } from './history.ts';
+import { told } from './told.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
 
 /** The longest time to an answer after a crash: the view changes, and the client finds the new primary. */

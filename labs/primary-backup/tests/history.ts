@@ -1,8 +1,9 @@
 // Makes a history for the checker, from the requests and responses of clients.
 
 import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
-import type { Command } from '../given.ts';
 import type { Service } from './service.ts';
+import { told } from './told.ts';
+import { whyWrong } from './wrong-answer.ts';
 
 const plain = kv();
 
@@ -20,14 +21,6 @@ const store: Model<Value, KvInput, Value> = {
 
 /** A hundred times as many as the hardest history of these tests needs. */
 const MAX_STEPS = 2_000_000;
-
-/** A command in a sentence: `x ← 3`, `x ← x + 3` or `read x`. */
-export function told({ key, ...command }: Command): string {
-  if (command.kind === 'get') return `read ${key}`;
-  return command.kind === 'put'
-    ? `${key} ← ${command.value}`
-    : `${key} ← ${key} + ${command.value}`;
-}
 
 /** Expects that one server, performing one command after the other, could have given all answers so far. */
 export function expectLinearizable(cluster: Service): void {
@@ -55,14 +48,20 @@ export function expectLinearizable(cluster: Service): void {
   const result = checkLinearizability(history, store, { maxSteps: MAX_STEPS });
   if (result.verdict === 'unknown') throw new Error('the history is too hard to check');
   if (result.verdict === 'linearizable') return;
-  const culprit = asked[history.findIndex(({ id }) => id === result.culprit.id)];
+  const timed = asked.map((operation) => ({
+    operation,
+    begin: begun.get(operation.id) ?? 0,
+    end: ended.get(operation.id) ?? Infinity,
+  }));
+  const culprit = timed.find(({ operation }) => operation.id === result.culprit.id);
   if (culprit === undefined) throw new Error('the checker names a command that nobody asked for');
-  const { node, request, invokedAtMs, answeredAtMs = 0, response } = culprit;
-  const before = result.prefix.length === 0 ? 'at first' : 'after all that was answered before';
+  const { node, request, invokedAtMs, answeredAtMs = 0, response } = culprit.operation;
+  const { sentence, advice } = whyWrong(cluster, culprit, timed);
   cluster.expect(
     false,
     `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${response?.result ?? ''}' at ` +
-      `${Math.round(answeredAtMs)} ms. No order of the commands gives that: ${before}, ${request.key} holds ${result.state}`,
-    culprit,
+      `${Math.round(answeredAtMs)} ms. ${sentence}`,
+    culprit.operation,
+    advice,
   );
 }

@@ -26,7 +26,7 @@ const invariants = [...viewRules, aPromotedBackupHasTheState];
 const reading = { work: 'herlihy-wing-1990', section: '2.2' };
 
 const guide =
-  'The answer that is named has no place in any order. Follow its command: which servers have performed it, in which view, and who was told of it?';
+  'Follow the commands that are named: which servers have performed them, in which order and in which view, and who was told of them?';
 const violates =
   'each operation appears to take effect once, at some moment between its invocation and its response';
 
@@ -90,8 +90,7 @@ const repeatedCrashes = labTest<PrimaryBackup>({
   id: 'B13',
   title: 'one server after the other crashes, under load, on a good network and on a bad one',
   reading,
-  guide:
-    'Between two crashes there is time for a new backup to copy everything. If a client waits for ever, see which view it knows, and which server knows that it is primary.',
+  guide: `${guide} If a client waits for ever, see which view it knows, and which server knows that it is primary.`,
   run: async (subject, { seed }) => {
     for (const lossProbability of [0, 0.2]) {
       const cluster = service(subject, { servers: 3, clients: 3, invariants });

@@ -20,7 +20,7 @@ import { commandsTo, cutsOf } from './weather.ts';
 const invariants = chainRules;
 const reading = { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' };
 const guide =
-  'The answer that is named has no place in any order. Which server gave it, in which chain, and what had come to that server by then?';
+  'Follow the commands that are named: which server answered each, in which chain, and which writes had that server applied by then, in which order?';
 const violates =
   'each operation appears to take effect once, at some moment between its invocation and its response';
 
@@ -121,8 +121,7 @@ const repeatedCrashes = labTest<PrimaryBackup>({
   title:
     'head, middle and tail crash one after the other, under load, on a good network and on a bad one',
   reading,
-  guide:
-    'Between two crashes there is time for a new tail to copy everything. If a client waits for ever, see which chain it knows, and where its write is.',
+  guide: `${guide} If a client waits for ever, see which chain it knows, and where its write is.`,
   run: async (subject, { seed }) => {
     for (const lossProbability of [0, 0.2]) {
       const cluster = await chainOf(subject, {

@@ -246,7 +246,7 @@ const linearizable = clusterProperty<PrimaryBackup>({
     'whatever is lost and cut: clients are answered as by one server, and all of them in the end',
   reading,
   guide:
-    'Look at the value that is named: which servers had it, and which of them did the reader ask? If two clients write at once, all servers must agree on which of them was later.',
+    'Follow the commands that are named through both of their questions. Did more than half of all servers answer each, and that very question? Did the client go on with the highest number among the answers, and a writer with a higher one? Did each server keep the later of two values, by the same rule for equal numbers?',
   violates:
     'each operation appears to take effect once, at some moment between its invocation and its response',
   scene: scene<PrimaryBackup>({
