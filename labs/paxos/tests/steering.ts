@@ -20,14 +20,18 @@ export function connectOnly(cluster: LogCluster, ...nodes: readonly NodeId[]): v
   cluster.partition(nodes, ...others.map((node) => [node]));
 }
 
-/** Lets time pass until the goal is met, to the millisecond, or the time is over. */
+/** Lets time pass until the goal is met, to the millisecond, or the time is over. Only an event may meet the goal. */
 export async function runAtMost(
   cluster: LogCluster,
   ms: number,
   goal: () => boolean,
 ): Promise<void> {
   const untilMs = cluster.nowMs + ms;
-  while (cluster.nowMs < untilMs && !goal()) await cluster.runFor(1);
+  while (cluster.nowMs < untilMs && !goal()) {
+    // Each call of runFor costs as much as several events, so one call passes over the milliseconds without any.
+    const nextMs = cluster.pending().reduce((first, { atMs }) => Math.min(first, atMs), untilMs);
+    await cluster.runFor(Math.max(1, Math.floor(nextMs - cluster.nowMs)));
+  }
 }
 
 /**
