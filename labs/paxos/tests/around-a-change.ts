@@ -1,8 +1,8 @@
 // Part D: proposals, votes and requests that wait while the members change or the leader is replaced.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { Command, ReplicatedLog } from '../contract.ts';
+import type { Command } from '../contract.ts';
 import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS, type Members } from '../given.ts';
 import {
   append,
@@ -17,7 +17,8 @@ import {
   restart,
   told,
 } from './log-cluster.ts';
-import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from './steering.ts';
+import { type Led, sceneTest, type Tested } from './scene-test.ts';
+import { ALONE_MS, connectOnly, favour, finish, runAtMost } from './steering.ts';
 
 const OLD = ['r1', 'r2', 'r3'];
 const SPARE = ['r4', 'r5'];
@@ -28,33 +29,14 @@ const NODES = Object.fromEntries([
 ]);
 
 /** One of the first members leads, c1 and c2 know it, and x is 'a'. r4 and r5 have been down from the start. */
-interface Beginning {
-  readonly cluster: LogCluster;
-  readonly leader: NodeId;
-  readonly second: NodeId;
-  readonly third: NodeId;
-}
-
-/** Makes a test whose scene calls `begin` for each cluster that it needs. */
-function sceneTest(
-  about: { readonly id: string; readonly title: string; readonly guide: string },
-  scene: (begin: () => Promise<Beginning>) => Promise<void>,
-): LabTest {
-  const spec = { nodes: NODES, invariants: lawsWith(about.guide), network: { delayMs: 5 } };
-  return labTest<ReplicatedLog>({
-    ...about,
-    reading: { work: 'lamport-2001', section: '§3' },
-    run: (subject) =>
-      scene(async () => {
-        const cluster = subject.cluster(spec);
-        crash(cluster, ...SPARE);
-        for (const client of ['c1', 'c2']) await getDone(cluster, client, put('x', 'a'));
-        await cluster.runFor(HEARTBEAT_MS);
-        const leader = lastHeardBy(cluster, 'c2');
-        const [second = '', third = ''] = OLD.filter((replica) => replica !== leader);
-        return { cluster, leader, second, third };
-      }),
-  });
+async function withTwoClients({ subject, invariants }: Tested): Promise<Led> {
+  const cluster = subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 } });
+  crash(cluster, ...SPARE);
+  for (const client of ['c1', 'c2']) await getDone(cluster, client, put('x', 'a'));
+  await cluster.runFor(HEARTBEAT_MS);
+  const leader = lastHeardBy(cluster, 'c2');
+  const [second = '', third = ''] = OLD.filter((replica) => replica !== leader);
+  return { cluster, leader, second, third };
 }
 
 function crash(cluster: LogCluster, ...replicas: readonly NodeId[]): void {
@@ -86,6 +68,7 @@ const repeatedBehind = sceneTest(
     guide:
       'A command waits until all slots before it are applied. Check that also where a heartbeat repeats the accept requests.',
   },
+  withTwoClients,
   async (begin) => {
     for (const nth of [1, 2]) {
       const { cluster, leader, second, third } = await begin();
@@ -127,6 +110,7 @@ const requestAtTheChange = sceneTest(
     guide:
       'The new members may have chosen the next slot already. Stop leading in the handler that applies the change: a request can arrive before any timer fires.',
   },
+  withTwoClients,
   async (begin) => {
     const { cluster, leader, second, third } = await begin();
     // The followers do not hear that the change is chosen. Then only one replica knows that b is chosen.
@@ -161,6 +145,7 @@ const voteAtTheChange = sceneTest(
     guide:
       'A refusal or a change of the members ends your ballot at once. Count no more votes for its proposals.',
   },
+  withTwoClients,
   async (begin) => {
     for (const delay of [
       { nth: 1, byMs: 1 },
@@ -205,6 +190,7 @@ const waitingProposal = sceneTest(
     guide:
       'When you apply a slot, propose for the next one only if you lead now, with the promises of a majority of the members.',
   },
+  withTwoClients,
   async (begin) => {
     const { cluster, leader, second, third } = await begin();
     // The leader gets two commands, and the others choose d and e for their slots. r4 learns only d.
@@ -242,6 +228,7 @@ const answerAfterRestart = sceneTest(
     guide:
       'The old members were switched off after the answer, so r4 needs the log by then. Save the slot of the last change together with the store and the members.',
   },
+  withTwoClients,
   async (begin) => {
     const { cluster } = await begin();
     const others = [...OLD, 'r5'];

@@ -1,8 +1,7 @@
 // Part B: replicas restart with slots that they have accepted and not applied. The next leader needs each of them.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { ReplicatedLog } from '../contract.ts';
 import { HEARTBEAT_MS } from '../given.ts';
 import {
   append,
@@ -15,32 +14,22 @@ import {
   put,
   restart,
 } from './log-cluster.ts';
-import { ALONE_MS, connectOnly, finish, lawsWith, runAtMost } from './steering.ts';
+import { sceneTest, type Tested } from './scene-test.ts';
+import { ALONE_MS, connectOnly, finish, runAtMost } from './steering.ts';
 
 /** A client's command reaches the leader in this time, and the accept request reaches the others. */
 const ACCEPTED_MS = 18;
 
 const BEHIND = append('x', 'b');
 
-/** Makes a test whose scene calls `begin` for each cluster: three replicas, and clients that know the leader. */
-function sceneTest(
-  about: { readonly id: string; readonly title: string; readonly guide: string },
-  scene: (begin: (clients: number) => Promise<LogCluster>) => Promise<void>,
-): LabTest {
-  const invariants = lawsWith(about.guide);
-  return labTest<ReplicatedLog>({
-    ...about,
-    reading: { work: 'lamport-2001', section: '§3' },
-    run: (subject) =>
-      scene(async (clients) => {
-        const cluster = logCluster(subject, { clients, invariants });
-        for (const client of cluster.nodesOf('client')) {
-          await getDone(cluster, client, put(client, 'here'));
-        }
-        await cluster.runFor(2 * HEARTBEAT_MS);
-        return cluster;
-      }),
-  });
+/** Three replicas, and clients that know the leader. */
+async function withClients({ subject, invariants }: Tested, clients: number): Promise<LogCluster> {
+  const cluster = logCluster(subject, { clients, invariants });
+  for (const client of cluster.nodesOf('client')) {
+    await getDone(cluster, client, put(client, 'here'));
+  }
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  return cluster;
 }
 
 /** The leader alone accepts a command. All accept another one for the next slot. Returns the leader. */
@@ -66,6 +55,7 @@ const tenthSlot = sceneTest(
     guide:
       'Compare slots as numbers. The keys of an object and the names on the disk are texts, and sort() puts 10 before 9.',
   },
+  withClients,
   async (begin) => {
     const cluster = await begin(5);
     for (const value of ['a', 'b']) await getDone(cluster, 'c1', put('x', value));
@@ -94,6 +84,7 @@ const behindAHole = sceneTest(
     guide:
       'A slot behind a hole may be chosen. After a restart, load every slot that is on the disk: savedNames lists them.',
   },
+  withClients,
   async (begin) => {
     for (const afterMs of TRIES_AFTER_MS) {
       const cluster = await begin(3);
@@ -114,6 +105,7 @@ const savedNoOp = sceneTest(
     guide:
       'A command that does nothing may be chosen. Save it with its ballot before you answer, like any other.',
   },
+  withClients,
   async (begin) => {
     for (const afterMs of TRIES_AFTER_MS) {
       const cluster = await begin(2);

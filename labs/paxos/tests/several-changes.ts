@@ -1,8 +1,7 @@
 // Part D: one change of the members follows another, and old and new members have replicas in common.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import type { LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { ReplicatedLog } from '../contract.ts';
 import { HEARTBEAT_MS, type Members } from '../given.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -15,7 +14,8 @@ import {
   put,
   restart,
 } from './log-cluster.ts';
-import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from './steering.ts';
+import { type Led, sceneTest, type Tested } from './scene-test.ts';
+import { ALONE_MS, connectOnly, favour, finish, runAtMost } from './steering.ts';
 
 const OLD = ['r1', 'r2', 'r3'];
 const SPARE = ['r4', 'r5'];
@@ -24,25 +24,15 @@ const NODES = Object.fromEntries([
   ...['c1', 'c2'].map((client) => [client, 'client'] as const),
 ]);
 
-/** Makes a test whose scene begins when x is 'a'. It gets the first members, the leader first. r4 and r5 are down. */
-function sceneTest(
-  about: { readonly id: string; readonly title: string; readonly guide: string },
-  scene: (cluster: LogCluster, first: readonly [NodeId, NodeId, NodeId]) => Promise<void>,
-): LabTest {
-  const spec = { nodes: NODES, invariants: lawsWith(about.guide), network: { delayMs: 5 } };
-  return labTest<ReplicatedLog>({
-    ...about,
-    reading: { work: 'lamport-2001', section: '§3' },
-    run: async (subject) => {
-      const cluster = subject.cluster(spec);
-      for (const replica of SPARE) cluster.crash(replica);
-      await getDone(cluster, 'c1', put('x', 'a'));
-      await cluster.runFor(2 * HEARTBEAT_MS);
-      const leader = lastHeardBy(cluster, 'c1');
-      const [second = '', third = ''] = OLD.filter((replica) => replica !== leader);
-      await scene(cluster, [leader, second, third]);
-    },
-  });
+/** One of the first members leads, c1 knows it, and x is 'a'. r4 and r5 are down. */
+async function withOneClient({ subject, invariants }: Tested): Promise<Led> {
+  const cluster = subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 } });
+  for (const replica of SPARE) cluster.crash(replica);
+  await getDone(cluster, 'c1', put('x', 'a'));
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  const leader = lastHeardBy(cluster, 'c1');
+  const [second = '', third = ''] = OLD.filter((replica) => replica !== leader);
+  return { cluster, leader, second, third };
 }
 
 function members(...replicas: readonly NodeId[]): Members {
@@ -61,7 +51,9 @@ const aMajorityOfTheNew = sceneTest(
     guide:
       'Count anew for each change: which of the new members have the log up to its slot? Answer when they are more than half. Do not wait for the rest.',
   },
-  async (cluster, [leader, second, third]) => {
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
     const rounds = [
       { up: [leader], returns: 'r4', staysDown: 'r5' },
       { up: [leader, 'r4'], returns: second, staysDown: third },
@@ -92,7 +84,9 @@ const replacedChange = sceneTest(
     guide:
       'The members of the first change may be switched off by now. Before you answer a copy, ask whether a majority of the present members has the log up to the latest change.',
   },
-  async (cluster) => {
+  withOneClient,
+  async (begin) => {
+    const { cluster } = await begin();
     cluster.restart('r4');
     for (const replica of [...OLD, ...SPARE]) cluster.cutOneWay(replica, 'c1');
     const first = members('r4');
@@ -116,7 +110,9 @@ const lateChange = sceneTest(
     guide:
       'A change takes effect once, like every command. Look at the number of its client first, and set the members only if the command is no copy.',
   },
-  async (cluster, [leader, second, third]) => {
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
     const atMs = cluster.nowMs;
     // The first request is late. The client asks again, and goes on to a second change.
     const late = { from: 'c1', verdict: 'delay', byMs: LATE_MS, forMs: 1 } as const;
@@ -140,7 +136,9 @@ const leaderAmongTheNew = sceneTest(
     guide:
       'The other new members may have chosen a command already. After every change, ask for promises again, also if you are still a member.',
   },
-  async (cluster, [leader, second, third]) => {
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
     // The second member misses the change. The third accepts it, and does not hear that it is chosen.
     const change = members(second, ...SPARE);
     crash(cluster, second);
