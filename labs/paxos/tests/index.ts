@@ -9,6 +9,7 @@ import { lateCrash } from './late-crash.ts';
 import { laterBallots } from './later-ballots.ts';
 import { leftBehind } from './left-behind.ts';
 import { lonelyCandidate, lonelyProposer, lonelyRevoker } from './long-outages.ts';
+import { minorityVotes } from './minority-votes.ts';
 import { emptyValue, oddTexts } from './odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
 import { ownBallots } from './own-ballots.ts';
@@ -55,6 +56,7 @@ export const tests: readonly LabTest[] = [
   ...deepLogs,
   oddTexts,
   ...savedSlots,
+  ...minorityVotes,
   ...partC,
   unevenQuorums,
   ...partD,

@@ -110,7 +110,7 @@ export function apply(stages: Stages, replica: NodeId, value: string, allows: Al
  * A leader and a voter have just saved a command. If nobody has applied anything, the disks of this design show what is
  * accepted. Only then can the later stages count who has accepted a command.
  */
-function countTheDisks(stages: Stages): void {
+export function countTheDisks(stages: Stages): void {
   const { state } = stages;
   if (state === undefined || appliedIn(state).length > 0) return;
   stages.alsoCheck(savedByAMajority(Object.keys(state.nodes), [A, B, C, D]));
