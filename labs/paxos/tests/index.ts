@@ -10,6 +10,7 @@ import { laterBallots } from './later-ballots.ts';
 import { leftBehind } from './left-behind.ts';
 import { lonelyCandidate, lonelyProposer, lonelyRevoker } from './long-outages.ts';
 import { minorityVotes } from './minority-votes.ts';
+import { oddQuorums } from './odd-quorums.ts';
 import { emptyValue, oddTexts } from './odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
 import { ownBallots } from './own-ballots.ts';
@@ -19,6 +20,7 @@ import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
 import { partE } from './part-e.ts';
 import { partF } from './part-f.ts';
+import { patientLimits } from './patient-limits.ts';
 import { quietLog } from './quiet-log.ts';
 import { rareLogs } from './rare-logs.ts';
 import { redirectCircle } from './redirect-circle.ts';
@@ -26,6 +28,8 @@ import { savedSlots } from './saved-slots.ts';
 import { severalChanges } from './several-changes.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { suspicions } from './suspicions.ts';
+import { turnBallots } from './turn-ballots.ts';
+import { turnLimits } from './turn-limits.ts';
 import { turnProgress } from './turn-progress.ts';
 import { unevenQuorums } from './uneven-quorums.ts';
 import { unknownChoices } from './unknown-choices.ts';
@@ -59,6 +63,7 @@ export const tests: readonly LabTest[] = [
   ...minorityVotes,
   ...partC,
   unevenQuorums,
+  ...oddQuorums,
   ...partD,
   ...unseenChanges,
   ...aroundAChange,
@@ -69,7 +74,10 @@ export const tests: readonly LabTest[] = [
   ...disturbedRevocations,
   lonelyRevoker,
   voteWithoutPromise,
+  ...turnLimits,
+  ...turnBallots,
   ...partF,
   lateCrash,
   ...suspicions,
+  ...patientLimits,
 ];
