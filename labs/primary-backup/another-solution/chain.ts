@@ -168,7 +168,8 @@ export class ChainServer extends Node<Message, never, never, Outputs> {
     this.results.set(client, { ticket, text: perform(this.texts, command) });
     if (this.isLast()) return this.tell(client);
     const next = this.line.names[this.line.names.indexOf(this.name) + 1];
-    if (next === undefined) return;
+    // The next server would take the first entries of a copy for all of them.
+    if (next === undefined || !this.isReady()) return;
     this.send(hostOf(next), { kind: 'take', epoch: this.line.epoch, after, entries: [entry] });
   }
 

@@ -21,6 +21,7 @@ import { repeatedCommands } from './repeated-commands.ts';
 import { secondServers } from './second-servers.ts';
 import { similarWrites } from './similar-writes.ts';
 import { twoFailures } from './two-failures.ts';
+import { twoNewcomers } from './two-newcomers.ts';
 import { unconfirmedWrites } from './unconfirmed-writes.ts';
 import { wholeLease } from './whole-lease.ts';
 import { writeNumbers } from './write-numbers.ts';
@@ -52,6 +53,7 @@ export const tests: readonly LabTest[] = [
   ...formerLeaders.C,
   ...secondServers.C,
   wholeLease,
+  twoNewcomers,
   ...partD,
   ...competingWrites,
   ...progress.D,
