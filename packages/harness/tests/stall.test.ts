@@ -1,4 +1,5 @@
 // A run that stalls says who could have moved it, and why nobody did.
+import type { Fault } from '@netsplit/simulator';
 import { Node, type RequestId } from '@netsplit/simulator/node';
 import { describe, expect, test } from 'vitest';
 import {
@@ -17,6 +18,19 @@ const lossy = {
   network: { delayMs: 5 },
   faults: [{ kind: 'link', atMs: 0, from: 'c1', to: 's1', lossProbability: 1, forMs: 20 }],
 } as const;
+
+const crashOfC1 = { kind: 'crash', node: 'c1' } as const;
+
+/** s1 has a cycle, and sends only in the first one. */
+class Rumour extends Node<string> {
+  override onStart(): void {
+    if (this.id === 's1') this.setTimer('cycle', 10);
+  }
+  override onTimer(): void {
+    if (this.now() === 10) this.send('s2', 'digest');
+    this.setTimer('cycle', 10);
+  }
+}
 
 /** Only s1 sets its timer again. */
 class Follower extends Node<never> {
@@ -556,7 +570,7 @@ describe('a stall', () => {
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
     expect(conclusion).toContain('no cause was found');
-    expect(advice).toBe(`General advice for this test: ${GUIDE}`);
+    expect(advice).toBe(GENERAL);
   });
 
   test('blames no exchange that ended long before', async () => {
@@ -607,6 +621,243 @@ describe('a stall', () => {
   });
 });
 
+describe('a stall with a crash', () => {
+  test.each([
+    ['at once', { atMs: 30 }],
+    ['inside its handler', { atMs: 0, afterEffects: 1 }],
+  ])('asks nothing of a client that crashed for good, %s', async (_, when) => {
+    const { conclusion, advice } = await stallOf(subjectOf(counter), (counters) =>
+      addsInVain(counters, [
+        { ...lossy.faults[0], forMs: 50 },
+        { ...crashOfC1, ...when },
+      ]),
+    );
+    expect(conclusion).toMatch(/^no cause was found\. No node has/);
+    expect(advice).toBe(GENERAL);
+  });
+
+  test('knows the timers of a client whose crash has not struck', async () => {
+    class Patient extends Client {
+      override onRequest(id: RequestId): void {
+        super.onRequest(id);
+        this.setTimer(id, 2000);
+      }
+    }
+    const { conclusion } = await stallOf(subjectOf({ ...counter, client: Patient }), (counters) =>
+      addsInVain(counters, [...lossy.faults, { ...crashOfC1, atMs: 30, afterEffects: 1 }]),
+    );
+    expect(conclusion).toMatch(/set its timer r1 for 2000 ms/);
+  });
+
+  test('does not ask for a timer that the client had until its crash', async () => {
+    class Greeting extends Client {
+      override onStart(): void {
+        if (this.now() > 0) this.send('s1', { kind: 'add', request: 'hello' });
+      }
+    }
+    const { advice } = await stallOf(subjectOf({ ...counter, client: Greeting }), (counters) =>
+      addsInVain(counters, [...lossy.faults, { ...crashOfC1, atMs: 30, forMs: 10 }]),
+    );
+    expect(advice).toBe(GENERAL);
+  });
+
+  test('names the question that a node leaves open after its restart', async () => {
+    class Asking extends Server {
+      override onMessage(): void {
+        this.onTimer();
+      }
+      override onTimer(): void {
+        this.send('c1', { kind: 'add', request: 'what now' });
+        this.setTimer('ask', 50);
+      }
+    }
+    const { conclusion, advice } = await stallOf(
+      subjectOf({ ...counter, server: Asking }),
+      (counters) => addsInVain(counters, [{ ...crashOfC1, atMs: 30, forMs: 10 }]),
+    );
+    expect(conclusion).toMatch(/^c1 restarted at #\d+ .* has got add from s1 \d+ times/);
+    expect(advice).toContain('What should c1 reply to this add');
+  });
+
+  test('does not ask for a timer that a node needs only to recover', async () => {
+    class Recovering extends Node<never> {
+      override onStart(): void {
+        if (this.now() > 0) this.setTimer('recover', 10);
+      }
+      override onTimer(): void {}
+    }
+    const { advice } = await stallOf(subjectOf({ server: Recovering }), (servers) =>
+      spreadsInVain(servers, [{ kind: 'crash', atMs: 15, node: 's1', forMs: 10 }]),
+    );
+    expect(advice).toBe(GENERAL);
+  });
+
+  test.each(['s1', 's2'])('does not blame a lost message if %s is down', async (node) => {
+    const { advice } = await stallOf(subjectOf({ server: Rumour }), (servers) =>
+      spreadsInVain(servers, [{ kind: 'crash', atMs: 15, node }]),
+    );
+    expect(advice).toBe(GENERAL);
+  });
+});
+
+describe('a stall with two requests', () => {
+  /** Has room for one request, and one timer. Its messages do not say which request they are for. */
+  class OneSlot extends Client {
+    open = '';
+    override onRequest(id: RequestId): void {
+      this.remember(id);
+      this.onTimer();
+    }
+    override onTimer(): void {
+      this.send('s1', { kind: 'add', request: 'any' });
+      this.setTimer('retry', 50);
+    }
+    override onMessage(): void {
+      this.cancelTimer('retry');
+      const id = this.take();
+      if (id !== '') this.respond(id, { value: 1 });
+    }
+    remember(id: RequestId): void {
+      this.open = id;
+    }
+    take(): RequestId {
+      const { open } = this;
+      this.open = '';
+      return open;
+    }
+  }
+
+  const twoRequests = async (counters: Subject<Counter>): Promise<void> => {
+    const cluster = counters.cluster({ nodes, network: { delayMs: 5 } });
+    const first = cluster.request('c1', { kind: 'add' });
+    cluster.request('c1', { kind: 'add' }, { atMs: 7 });
+    await cluster.runUntil(() => first.answered, { withinMs: 1000, what: 'it is added' });
+  };
+
+  test('names the field in which the second overwrote the id of the first', async () => {
+    const { conclusion, advice, violation } = await stallOf(
+      subjectOf({ ...counter, client: OneSlot }),
+      twoRequests,
+    );
+    expect(conclusion).toBe(
+      `at #${violation.event}, c1 overwrote the id of r1 with that of r2, in open. No field of c1 has the id of r1 any more`,
+    );
+    expect(advice).not.toContain('timer');
+  });
+
+  test('blames no timer if no message was lost', async () => {
+    class OnDisk extends OneSlot {
+      override remember(id: RequestId): void {
+        this.disk.write('open', id);
+      }
+      override take(): RequestId {
+        const id = String(this.disk.read('open'));
+        this.disk.write('open', '');
+        return id;
+      }
+    }
+    const { conclusion } = await stallOf(subjectOf({ ...counter, client: OnDisk }), twoRequests);
+    expect(conclusion).toMatch(/^the last that c1 heard/);
+  });
+
+  test('blames no field if the lost message had the id', async () => {
+    class Stateless extends Client {
+      latest = '';
+      override onRequest(id: RequestId): void {
+        this.latest = id;
+        this.send('s1', { kind: 'add', request: id });
+      }
+      override onMessage(_: string, { request }: Counter['message']): void {
+        this.respond(request, { value: 1 });
+      }
+    }
+    const { conclusion } = await stallOf(subjectOf({ ...counter, client: Stateless }), (counters) =>
+      addsInVain(counters, lossy.faults, [{ node: 'c1', atMs: 30 }]),
+    );
+    expect(conclusion).toMatch(/^c1's add to s1 was lost/);
+  });
+});
+
+describe('a stall at a server that holds a request back', () => {
+  const lostReplies = [{ ...lossy.faults[0], from: 's1', to: 'c1', forMs: 120 }];
+
+  test.each([
+    ['its first reply', 20],
+    ['several replies', 70],
+  ])('names what has changed at the server after %s', async (_, atMs) => {
+    class Locking extends Server {
+      isLocked = false;
+      override onMessage(client: string, message: Counter['message']): void {
+        if (client === 'c2') this.isLocked = true;
+        if (!this.isLocked) super.onMessage(client, message);
+      }
+    }
+    const { advice, events } = await stallOf(
+      subjectOf({ client: Client, server: Locking }),
+      (counters) => addsInVain(counters, lostReplies, [{ node: 'c2', atMs }]),
+    );
+    const lock = events.find(({ sentence }) => sentence.includes('isLocked false → true'));
+    expect(advice).toContain(`changed at #${lock?.n}`);
+    expect(advice).toContain('holds the add back');
+  });
+
+  test('does not take the reply to another request for a reply to this one', async () => {
+    /** Replies to a request when the next one comes. */
+    class OneBehind extends Server {
+      held = '';
+      override onMessage(client: string, { request }: Counter['message']): void {
+        if (request === this.held) return;
+        const [earlier = '', later = ''] = [this.held, request].toSorted();
+        if (earlier !== '') this.send(client, { kind: 'total', request: earlier, value: 1 });
+        this.held = later;
+      }
+    }
+    const { conclusion, advice } = await stallOf(
+      subjectOf({ client: Client, server: OneBehind }),
+      async (counters) => {
+        const cluster = counters.cluster({ ...lossy, faults: lostReplies });
+        cluster.request('c1', { kind: 'add' });
+        const second = cluster.request('c1', { kind: 'add' }, { atMs: 1 });
+        await cluster.runUntil(() => second.answered, { withinMs: 1000, what: 'it is added' });
+      },
+    );
+    expect(conclusion).toMatch(/^s1 has got the same add from c1 \d+ times, and sent nothing back/);
+    expect(advice).not.toContain('reply again');
+  });
+});
+
+describe('a stall among nodes that send periodically', () => {
+  test('names the timer that leaves a node out, and asks for no confirmation', async () => {
+    const { conclusion, advice } = await stallOf(subjectOf({ server: Rumour }), (servers) =>
+      spreadsInVain(servers, []),
+    );
+    expect(conclusion).toMatch(/nobody else has, although s1's timer cycle has fired \d+ times$/);
+    expect(advice).toBe(GENERAL);
+  });
+
+  test('blames no gossip whose timer a request has set anew', async () => {
+    class Gossiping extends Client {
+      override onStart(): void {
+        this.onTimer();
+      }
+      override onRequest(): void {
+        this.onTimer();
+      }
+      override onTimer(): void {
+        this.send('s1', { kind: 'total', request: 'gossip', value: 0 });
+        this.setTimer('gossip', 10);
+      }
+    }
+    class Silent extends Server {
+      override onMessage(): void {}
+    }
+    const { advice } = await stallOf(subjectOf({ client: Gossiping, server: Silent }), (counters) =>
+      addsInVain(counters, []),
+    );
+    expect(advice).toBe(GENERAL);
+  });
+});
+
 describe('a rule that a node breaks by doing nothing', () => {
   test('is reported at the event that ended its last timer', async () => {
     const stands = invariant<Counter>('every server stands for election', (report) => (act) => {
@@ -628,6 +879,29 @@ describe('a rule that a node breaks by doing nothing', () => {
 });
 
 const GUIDE = 'Send the request to the server.';
+const GENERAL = `General advice for this test: ${GUIDE}`;
+
+/** Waits for the answer to a request of c1. */
+async function addsInVain(
+  counters: Subject<Counter>,
+  faults: readonly Fault[],
+  later: readonly { node: string; atMs: number }[] = [],
+): Promise<void> {
+  const cluster = counters.cluster({ ...lossy, nodes: { ...nodes, c2: 'client' }, faults });
+  const add = cluster.request('c1', { kind: 'add' }, { atMs: 1 });
+  for (const { node, atMs } of later) cluster.request(node, { kind: 'add' }, { atMs });
+  await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
+}
+
+/** Runs two servers on a network that loses everything. */
+async function spreadsInVain(servers: Subject<Counter>, faults: readonly Fault[]): Promise<void> {
+  const cluster = servers.cluster({
+    nodes: { s1: 'server', s2: 'server' },
+    network: { lossProbability: 1 },
+    faults,
+  });
+  await cluster.runUntil(() => false, { withinMs: 1000, what: 'the word is everywhere' });
+}
 
 async function stallOf(
   subject: Subject,

@@ -8,3 +8,20 @@ export function crashBegunBy(event: TraceEvent, trace: Trace): Crash | undefined
   const fault = trace.faultOf(event);
   return fault?.kind === 'crash' ? fault : undefined;
 }
+
+/** The fault by which a node crashes in an event: at once, or in the middle of its handler. */
+export function crashIn(event: TraceEvent, trace: Trace): Crash | undefined {
+  if (event.kind === 'fault') {
+    const fault = crashBegunBy(event, trace);
+    return fault !== undefined && !strikesLater(fault) ? fault : undefined;
+  }
+  if (event.crashedAfter === undefined) return undefined;
+  return trace.events
+    .filter(({ n }) => n < event.n)
+    .map((earlier) => crashBegunBy(earlier, trace))
+    .findLast((fault) => fault?.node === event.node && strikesLater(fault));
+}
+
+function strikesLater({ afterEffects, afterWrite }: Crash): boolean {
+  return (afterEffects ?? afterWrite) !== undefined;
+}

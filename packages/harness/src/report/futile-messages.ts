@@ -2,12 +2,13 @@
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
-import { type Asked, type Delivery, isSignOfLife } from './heartbeats.ts';
+import { followersOf } from './followers.ts';
+import { type Asked, type Delivery, isGossip, isSignOfLife } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
-import { forgottenBetween } from './provenance.ts';
-import { hasSent, replyOf } from './sent.ts';
+import { hasReplied } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
+import { afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
 import { isSame } from './values.ts';
 
 /** A message counts as ignored after this many copies: a single copy may have come at a bad moment. */
@@ -15,16 +16,17 @@ const OFTEN = 3;
 
 /** Explains a stall in which a node asks again and again, its messages arrive, and the receiver sends nothing back. */
 export function ignored(asked: Asked, trace: Trace): Stall | undefined {
-  const effects = effectsOf(asked, trace);
+  const followers = followersOf(asked, trace);
   const heard = trace.events.filter(
     (event): event is Delivery =>
       event.kind === 'message' &&
       event.from === asked.node &&
-      effects.has(event.cause[0]) &&
+      followers.has(event.cause[0]) &&
       !isReply(event, trace),
   );
   const last = lastIgnored(heard);
-  if (last === undefined || isSignOfLife(asked, last, trace)) return undefined;
+  if (last === undefined || isSignOfLife(asked, last, trace) || isGossip(asked, last, trace))
+    return undefined;
   const copies = silentCopiesOf(last, heard);
   const name = nameOf(last.message);
   const [firstCopy = last] = copies;
@@ -33,32 +35,15 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       event.kind === 'message' && event.n > asked.n && event.n < firstCopy.n && isCopy(event, last),
   );
   const since = `It has got ${copies.length} copies of the ${name} since, and sent nothing back`;
-  const answered = before.findLast(hasReplied);
+  const replies = lastRepliesAmong(before, trace);
+  const answered = replies.at(-1);
   if (answered !== undefined) {
     if (lossOf(answered, trace)?.to !== asked.node) return undefined;
-    const [stray, ...more] = last.effects.filter((effect) => effect.do === 'send');
-    if (stray && more.length === 0 && isSame(stray.message, replyOf(answered))) {
-      return {
-        at: last,
-        events: [asked, answered, firstCopy],
-        conclusion: `${last.node} replied to ${asked.node}'s ${name} at #${answered.n}, and the reply was lost. For a copy of the ${name}, it sends that reply to ${stray.to} instead`,
-        advice: `Let ${last.node} send its reply to the node that the copy came from.`,
-      };
-    }
-    const forgot = forgottenBetween(answered, firstCopy, trace);
-    const memory = forgot === undefined ? '' : ` At #${forgot.event.n}, it removed ${forgot.what}.`;
-    const kept =
-      forgot === undefined
-        ? `Let ${last.node} send its reply again for each copy.`
-        : `Let ${last.node} keep what it needs to send its reply again, until ${asked.node} has it.`;
-    return {
-      at: last,
-      events: [asked, answered, ...(forgot === undefined ? [] : [forgot.event]), firstCopy],
-      conclusion: `${last.node} replied to ${asked.node}'s ${name} at #${answered.n}, and the reply was lost.${memory} ${since}`,
-      advice: `A copy of a message means that the reply may be lost. ${kept}`,
-    };
+    return afterLostReply(asked, { replies, answered, firstCopy, last, since }, trace);
   }
-  const passedOn = [...before, firstCopy].find(hasSent);
+  const passedOn = [...before, firstCopy].find(({ effects }) =>
+    effects.some((effect) => effect.do === 'send' && effect.to !== asked.node),
+  );
   if (passedOn !== undefined) {
     return {
       at: passedOn,
@@ -73,16 +58,6 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
     conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them`,
     advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}: what does ${last.node} believe, and since when?`,
   };
-}
-
-/**
- * The numbers of a request's event and of all that follow from it; the cause of a timer is the event that set it. A node also
- * sends messages for other requests, and gossip that began at its start.
- */
-function effectsOf(asked: Asked, trace: Trace): ReadonlySet<number> {
-  const effects = new Set([asked.n]);
-  for (const { n, cause } of trace.events) if (effects.has(cause[0])) effects.add(n);
-  return effects;
 }
 
 /** Whether a message answers one of its receiver, and so needs no reply. */
@@ -173,8 +148,4 @@ export function unheard(asked: Asked, own: readonly TraceEvent[], trace: Trace):
 function isReplyTo({ node, n }: Asked, { cause }: Delivery, trace: Trace): boolean {
   const sent = trace.eventAt(cause[0]);
   return sent?.kind === 'message' && sent.from === node && sent.cause[0] >= n;
-}
-
-function hasReplied({ effects, from }: Delivery): boolean {
-  return effects.some((effect) => effect.do === 'send' && effect.to === from);
 }

@@ -1,6 +1,7 @@
 // Heartbeats repeat in every run, stalled or not, so they explain no stall.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { hasReplied } from './sent.ts';
 import { holds } from './values.ts';
 
 export type Asked = Extract<TraceEvent, { readonly kind: 'request' }>;
@@ -38,6 +39,30 @@ export function isSignOfLife(asked: Asked, { message }: Delivery, trace: Trace):
         event.kind !== 'message' ||
         nameOf(event.message) !== name ||
         event.effects.every((effect) => effect.do !== 'send'),
+    )
+  );
+}
+
+/**
+ * Whether a message is gossip: its sender sent such messages periodically before the request, it does not carry the request, and
+ * no node ever replies to one of its kind.
+ */
+export function isGossip(asked: Asked, delivery: Delivery, trace: Trace): boolean {
+  const { message } = delivery;
+  const name = nameOf(message);
+  const isOfKind = (other: unknown): boolean => nameOf(other) === name;
+  return (
+    beatsSinceBefore(asked, delivery, trace) &&
+    !holds(message, asked.request) &&
+    !holds(message, asked.id) &&
+    !trace.events.some(
+      (event) => event.kind === 'message' && isOfKind(event.message) && hasReplied(event),
+    ) &&
+    trace.events.some(
+      ({ n, node, effects }) =>
+        n < asked.n &&
+        node === asked.node &&
+        effects.some((effect) => effect.do === 'send' && isOfKind(effect.message)),
     )
   );
 }

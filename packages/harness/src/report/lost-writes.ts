@@ -1,5 +1,5 @@
 import type { Trace, TraceEvent } from '@netsplit/simulator';
-import { type Crash, crashBegunBy } from './crash.ts';
+import { crashIn } from './crash.ts';
 import { listed } from './listed.ts';
 
 const MOST_KEYS = 4;
@@ -29,21 +29,4 @@ export function lostWriteWords(crash: TraceEvent, trace: Trace): string {
   return size === 1
     ? `; the write of ${keys} was not synced, and is lost`
     : `; the writes of ${keys} were not synced, and are lost`;
-}
-
-/** The fault by which a node crashes in an event: at once, or in the middle of its handler. */
-function crashIn(event: TraceEvent, trace: Trace): Crash | undefined {
-  if (event.kind === 'fault') {
-    const fault = crashBegunBy(event, trace);
-    return fault !== undefined && !strikesLater(fault) ? fault : undefined;
-  }
-  if (event.crashedAfter === undefined) return undefined;
-  return trace.events
-    .filter(({ n }) => n < event.n)
-    .map((earlier) => crashBegunBy(earlier, trace))
-    .findLast((fault) => fault?.node === event.node && strikesLater(fault));
-}
-
-function strikesLater({ afterEffects, afterWrite }: Crash): boolean {
-  return (afterEffects ?? afterWrite) !== undefined;
 }

@@ -1,11 +1,11 @@
 import type { NodeId, Trace, TraceEvent } from '@netsplit/simulator';
-import { crashBegunBy } from './crash.ts';
+import { crashIn } from './crash.ts';
 
 /** The timers of a node at the end of a run. */
 export interface NodeTimers {
   /** The timers that are set and have not fired. */
   readonly names: ReadonlySet<string>;
-  /** Whether the node sets a timer when it starts. Such a node should always have a timer; others only react to messages. */
+  /** Whether the node sets a timer each time it starts. Such a node should always have a timer; others only react to messages. */
   readonly isStanding: boolean;
   /** The event in which its last timer fired or was cancelled; absent while a timer is set. */
   readonly lastLost?: TraceEvent;
@@ -14,10 +14,11 @@ export interface NodeTimers {
 /** Node → its timers at the end of a run. Leaves out nodes that are down. */
 export function openTimers(trace: Trace): ReadonlyMap<NodeId, NodeTimers> {
   const open = new Map<NodeId, NodeTimers>();
+  const startedIdle = new Set<NodeId>();
   for (const event of trace.events) {
     const { node, kind } = event;
     if (kind === 'drop' || kind === 'fault' || node === '') {
-      if (crashBegunBy(event, trace) !== undefined) open.delete(node);
+      if (crashIn(event, trace) !== undefined) open.delete(node);
       continue;
     }
     const before = kind === 'start' ? undefined : open.get(node);
@@ -31,10 +32,16 @@ export function openTimers(trace: Trace): ReadonlyMap<NodeId, NodeTimers> {
       open.delete(node);
       continue;
     }
-    const isStanding = before?.isStanding ?? (kind === 'start' && names.size > 0);
+    if (kind === 'start' && names.size === 0) startedIdle.add(node);
+    const isStanding = before?.isStanding ?? (kind === 'start' && !startedIdle.has(node));
     const lastLost =
       names.size > 0 ? undefined : (before?.names.size ?? 0) > 0 ? event : before?.lastLost;
     open.set(node, { names, isStanding, ...(lastLost && { lastLost }) });
   }
   return open;
+}
+
+/** The nodes that are up at the end of a run. Advice to any other node is void: a node that is down does nothing. */
+export function runningNodes(trace: Trace): ReadonlySet<NodeId> {
+  return new Set(openTimers(trace).keys());
 }

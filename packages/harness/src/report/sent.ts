@@ -10,3 +10,7 @@ export function replyOf({ effects, from }: Delivery): unknown {
 export function hasSent({ effects }: TraceEvent): boolean {
   return effects.some((effect) => effect.do === 'send');
 }
+
+export function hasReplied({ effects, from }: Delivery): boolean {
+  return effects.some((effect) => effect.do === 'send' && effect.to === from);
+}

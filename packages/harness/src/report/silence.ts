@@ -1,5 +1,7 @@
-import { nameOf, type NodeId, type Trace } from '@netsplit/simulator';
+import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { lossOf } from './loss.ts';
+import type { NodeTimers } from './open-timers.ts';
+import { hasSent } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 
 /** A node counts as silent after this part of the time that the test waited. */
@@ -8,8 +10,16 @@ const LONG_SILENCE = 1 / 2;
 /**
  * Explains a stall by the last message to a node that hears nothing any more: the message was lost, and its sender has sent that
  * node nothing since. Undefined if there is no such node.
+ *
+ * @param timers the timers of the nodes that are up at the end of the run
  */
-export function silentSince(trace: Trace, withinMs: number): Stall | undefined {
+export function silentSince(
+  trace: Trace,
+  {
+    timers,
+    withinMs,
+  }: { readonly timers: ReadonlyMap<NodeId, NodeTimers>; readonly withinMs: number },
+): Stall | undefined {
   const end = trace.events.at(-1);
   if (end === undefined) return undefined;
   const lastFault = trace.events.findLast(({ kind }) => kind === 'fault')?.n ?? 0;
@@ -25,6 +35,8 @@ export function silentSince(trace: Trace, withinMs: number): Stall | undefined {
     // A lost reply is not for its sender to repeat: whoever asked has to ask again.
     if (cause.kind === 'message') continue;
     const { to, message } = lost;
+    const pending = timers.get(cause.node)?.names;
+    if (pending === undefined || !timers.has(to)) continue;
     const isSilent =
       event.t < latestUs &&
       (heard.get(to) ?? 0) <= cause.n &&
@@ -42,12 +54,41 @@ export function silentSince(trace: Trace, withinMs: number): Stall | undefined {
         advice: `A crash takes the fields and the timers. After its restart, does ${cause.node} still know that it has to send to ${to}?`,
       };
     }
+    const conclusion = `${cause.node}'s ${nameOf(message)} to ${to} was lost${where}. ${cause.node} has sent ${to} nothing since, and nobody else has`;
+    const cycle = cycleAfter(cause, pending, trace);
+    if (cycle !== undefined) {
+      // A later cycle may be meant to make up for a loss, without confirmations. Only the test knows the protocol.
+      return {
+        at: event,
+        events: [cause, cycle.last],
+        conclusion: `${conclusion}, although ${cause.node}'s timer ${cycle.timer} has fired ${cycle.count} times`,
+      };
+    }
     return {
       at: event,
       events: [cause],
-      conclusion: `${cause.node}'s ${nameOf(message)} to ${to} was lost${where}. ${cause.node} has sent ${to} nothing since, and nobody else has`,
+      conclusion,
       advice: `Only ${cause.node} can know that this ${nameOf(message)} may be lost. Let it send the message again until it is sure that ${to} has it.`,
     };
+  }
+  return undefined;
+}
+
+/** A timer on which a node has sent messages, and which has gone on firing from one of its events to the end of the run. */
+function cycleAfter(
+  { n, node }: TraceEvent,
+  pending: ReadonlySet<string>,
+  { events }: Trace,
+): { readonly timer: string; readonly count: number; readonly last: TraceEvent } | undefined {
+  for (const timer of pending) {
+    const firings = events.filter(
+      (event) => event.kind === 'timer' && event.node === node && event.timer === timer,
+    );
+    const later = firings.filter((event) => event.n > n);
+    const last = later.at(-1);
+    if (last !== undefined && later.length > 1 && firings.some(hasSent)) {
+      return { timer, count: later.length, last };
+    }
   }
   return undefined;
 }

@@ -2,7 +2,7 @@ import type { NodeId, RequestId, Trace, TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import { leftOver } from './left-over.ts';
 import { listed } from './listed.ts';
-import { openTimers } from './open-timers.ts';
+import { openTimers, runningNodes } from './open-timers.ts';
 import { isQuestion } from './question.ts';
 import { roleIn } from './role.ts';
 import { sameReplies } from './same-replies.ts';
@@ -36,19 +36,20 @@ export function stallOf(
     neverBegun(trace) ??
     (unanswered.length > 0 ? undefined : withoutTimer(timers, trace)) ??
     standstillOf(goal, trace, { asked }) ??
-    silentSince(trace, withinMs) ??
+    silentSince(trace, { timers, withinMs }) ??
     (stuck ? leftOver(trace) : asked[0] && sameReplies(asked[0], trace))
   );
 }
 
-/** The events of the requests that a stalled test waits for, the oldest first. */
+/** The events of the requests that a stalled test waits for, the oldest first. A node that is down owes no answer. */
 export function awaitedIn(
   trace: Trace,
   { goal, unanswered }: Pick<Goal, 'goal' | 'unanswered'>,
 ): readonly Asked[] {
+  const running = runningNodes(trace);
   const open = unanswered.flatMap((id) => {
     const request = trace.events.find((event) => event.kind === 'request' && event.id === id);
-    return request?.kind === 'request' ? [request] : [];
+    return request?.kind === 'request' && running.has(request.node) ? [request] : [];
   });
   // A test may cut one client off on purpose, and wait for another.
   const words = new Set(goal.match(/\w+/g));

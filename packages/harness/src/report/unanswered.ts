@@ -1,11 +1,14 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { changedAttempts } from './changed-attempts.ts';
 import { didNothing } from './did-nothing.ts';
+import { followersOf } from './followers.ts';
 import { ignored, toTheDead, unheard } from './futile-messages.ts';
 import type { Asked } from './heartbeats.ts';
 import { type Loss, lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
 import type { NodeTimers } from './open-timers.ts';
+import { overwrittenId } from './overwritten-id.ts';
+import { afterRestart } from './restarted.ts';
 import { hasSent } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { holds, isSame } from './values.ts';
@@ -27,16 +30,14 @@ export function whyUnanswered(
   const { node } = asked;
   const own = trace.events.filter((event) => event.node === node && event.n >= asked.n);
   const lastSending = own.findLast(hasSent);
+  const overwritten = overwrittenId(asked, own, trace);
+  if (overwritten !== undefined) return overwritten;
   if (lastSending === undefined) return untouched(asked, trace);
   const hasNoTimer = (timers.get(node)?.names.size ?? 0) === 0;
   const restart = own.findLast(({ kind }) => kind === 'start');
-  if (hasNoTimer && restart !== undefined && lastSending.n < restart.n) {
-    return {
-      at: restart,
-      events: [asked],
-      conclusion: `${node} restarted at #${restart.n} while ${requestIn(asked, trace)} was open. It has sent nothing since, and has no timer`,
-      advice: `A crash takes the fields, the timers and all writes that are not synced. Let ${node} write and sync its open work before it sends anything for it, and take that work up again in onStart.`,
-    };
+  if (hasNoTimer && restart !== undefined) {
+    // The crash took the timers that the request had set, so their absence shows no other mistake.
+    return lastSending.n < restart.n ? afterRestart(asked, restart, trace) : undefined;
   }
   // The node's last message may be about a later request, so look at the messages of this request first.
   const lost = lastingLossOf(asked, trace) ?? lastingLossOf(lastSending, trace);
@@ -220,7 +221,8 @@ function lastWord(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall
   const endsOther = end?.effects.some(
     (effect) => effect.do === 'respond' && effect.id !== asked.id,
   );
-  if (end !== undefined && end.kind !== 'timer' && endsOther === true) {
+  // Without a loss, the node had no need of its timer.
+  if (end !== undefined && end.kind !== 'timer' && endsOther === true && hasLoss(asked, trace)) {
     const conclusion = `${asked.node} ${said.replace('for it', `for ${requestIn(asked, trace)}`)}`;
     return { at: end, events: [asked], conclusion, advice };
   }
@@ -230,4 +232,10 @@ function lastWord(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall
     conclusion: `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n}); it has no timer, and ${requestIn(asked, trace)} is still open`,
     advice: `What did ${asked.node} still wait for at #${last.n}? Either it had all it needed to go on, or somebody has not told it something.`,
   };
+}
+
+/** Whether a message was lost that followed from a request. */
+function hasLoss(asked: Asked, trace: Trace): boolean {
+  const followers = followersOf(asked, trace);
+  return trace.events.some((event) => followers.has(event.n) && lossOf(event, trace) !== undefined);
 }
