@@ -858,6 +858,25 @@ describe('a stall among nodes that send periodically', () => {
   });
 });
 
+describe('the cause that a test names', () => {
+  test.each([
+    ['the last change is old', 'The last change is old'],
+    ['a copy came late', 'A copy came late'],
+    ['s1 took it', 's1 took it'],
+    ['alice took it', 'alice took it'],
+    ['commitIndex is 3', 'commitIndex is 3'],
+    ['x is empty', 'x is empty'],
+    ['a ← 3 is lost', 'a ← 3 is lost'],
+  ])('begins with a capital, unless it begins with a name: %s', async (sentence, printed) => {
+    const { violation } = await stallOf(subjectOf(counter), async (counters) => {
+      const cluster = counters.cluster({ nodes: { ...nodes, alice: 'client' } });
+      const cause = () => ({ sentence, at: undefined });
+      await cluster.runUntil(() => false, { withinMs: 10, what: 'it is added', cause });
+    });
+    expect(violation.sentence).toBe(`this did not happen within 10 ms: it is added. ${printed}`);
+  });
+});
+
 describe('a rule that a node breaks by doing nothing', () => {
   test('is reported at the event that ended its last timer', async () => {
     const stands = invariant<Counter>('every server stands for election', (report) => (act) => {

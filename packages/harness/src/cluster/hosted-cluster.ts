@@ -19,6 +19,7 @@ import type {
 } from '../contract/act.ts';
 import type { DiskAfterCrash } from '../property/arbitrary/crashes.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
+import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
@@ -165,7 +166,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     throw new Violated(
       {
         kind: 'stalled',
-        sentence: `this did not happen within ${Math.round(options.withinMs)} ms: ${options.what}${cause ? `. ${cause.sentence}` : ''}`,
+        sentence: `this did not happen within ${Math.round(options.withinMs)} ms: ${options.what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
         goal: options.what,
         withinMs: options.withinMs,
         waiting: describeWaiting(this, this.#simulation.pending(), {

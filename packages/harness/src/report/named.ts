@@ -2,7 +2,7 @@ import { type NodeId, requestWords, type Trace } from '@netsplit/simulator';
 
 /** The nodes that a sentence names, in its order. `request r1` names no node. */
 export function nodesIn(sentence: string, trace: Trace): readonly NodeId[] {
-  const words = sentence.replaceAll(/\brequest r\d+/g, '').match(/\w+/g);
+  const words = sentence.replaceAll(/\b[Rr]equest r\d+/g, '').match(/\w+/g);
   return [...new Set(words)].filter((word) => trace.has(word));
 }
 

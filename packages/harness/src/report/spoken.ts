@@ -63,7 +63,7 @@ export function lossesOf(sentence: string, end: TraceEvent, trace: Trace): reado
 
 /** Whether a sentence mentions timers. Its report then tells which events set them. */
 export function speaksOfTimers(sentence: string): boolean {
-  return /\btimers?\b/.test(sentence);
+  return /\b[Tt]imers?\b/.test(sentence);
 }
 
 /** The last change of each field that a sentence mentions: if possible, the last change to a value that is in the sentence. */
@@ -125,9 +125,9 @@ function numbersIn(sentence: string): readonly (readonly [name: string, value: n
 }
 
 function has(message: unknown, name: string, value: number): boolean {
-  return (
-    typeof message === 'object' &&
-    message !== null &&
-    (message as Readonly<Record<string, unknown>>)[name] === value
+  if (typeof message !== 'object' || message === null) return false;
+  // The first word of a sentence has a capital.
+  return Object.entries(message).some(
+    ([field, its]) => its === value && field.toLowerCase() === name.toLowerCase(),
   );
 }
