@@ -47,7 +47,7 @@ function unmetAdvice(
 
 const RUNAWAY_ADVICE = {
   events:
-    'Look for a node that replies to every reply, or sets a timer that fires at once, again and again. If the code is right and needs more events, raise --max-events',
+    'Look for a node that replies to every reply, retries without ever getting an answer, or sets a timer that fires at once. If the code is right and needs more events, raise --max-events',
   'virtual time':
     'Look for the event that the test waits for, and for the node that should cause it',
   'wall time':
