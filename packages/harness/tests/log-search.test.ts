@@ -1,4 +1,11 @@
-import { Node, type NodeId, Replica, type RequestId } from '@netsplit/simulator/node';
+import {
+  type FromLog,
+  Node,
+  type NodeId,
+  Replica,
+  type RequestId,
+  type ToLog,
+} from '@netsplit/simulator/node';
 import { expect, test } from 'vitest';
 import { logSearch, ReplicatedLog, runTests, subjectOf, type TestResult } from '../src/index.ts';
 
@@ -52,9 +59,33 @@ class Server extends Replica<Add, Message, null> {
   }
 }
 
+/** The same server without `Replica`, as a program in another language has to write it. */
+class OwnReplica extends Node<Message | FromLog | ToLog, null> {
+  log = { next: 1 };
+  sum = 0;
+  sums = new Map<RequestId, number>();
+  override onRequest(): void {}
+  override onMessage(_from: NodeId, message: Message | FromLog | ToLog): void {
+    if (message.kind === 'add') this.send('l1', { kind: 'append-to-log', entry: message });
+    if (message.kind !== 'log' || !this.isNext(message)) return;
+    const { id } = message.entries[0] as Add;
+    if (this.isNew(id)) this.sum += 1;
+    if (!this.sums.has(id)) this.sums.set(id, this.sum);
+    this.send('c1', { kind: 'sum', id, sum: this.sums.get(id) ?? 0 });
+  }
+  isNext({ after }: FromLog): boolean {
+    if (after + 1 !== this.log.next) return false;
+    this.log.next += 1;
+    return true;
+  }
+  isNew(id: RequestId): boolean {
+    return !this.sums.has(id);
+  }
+}
+
 /** Two commands, and a change that the server gets at any step. */
 async function search(
-  server: new () => Server,
+  server: new () => Server | OwnReplica,
   {
     states,
     limits = { states: 200 },
@@ -87,6 +118,28 @@ async function search(
 
 test('tries all runs of right code, although entries repeat and timers count', async () => {
   expect(await search(Server)).toMatchObject({ status: 'passed', explored: { complete: true } });
+});
+
+test('tries all runs of a server that counts its entries in a field of its own', async () => {
+  expect(await search(OwnReplica)).toMatchObject({
+    status: 'passed',
+    explored: { complete: true },
+  });
+});
+
+test('takes no other number for the count of entries, although each entry adds one to it', async () => {
+  class AddsForEachEntry extends OwnReplica {
+    override isNew(): boolean {
+      return true;
+    }
+  }
+  class CountsNoEntries extends AddsForEachEntry {
+    override isNext(): boolean {
+      return true;
+    }
+  }
+  for (const server of [AddsForEachEntry, CountsNoEntries])
+    expect((await search(server))?.failure?.violation.sentence).toMatch(/^r2 got 3/);
 });
 
 test('says up to which length it has tried all runs', async () => {

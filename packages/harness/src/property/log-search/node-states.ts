@@ -1,6 +1,7 @@
 import { type Envelope, InternedValues } from '@netsplit/explorer';
 import { copyState, type NodeId } from '@netsplit/simulator';
 import { type Effort, sizeOf } from './effort.ts';
+import { EntryCounters } from './entry-counters.ts';
 import { type Handled, type NodeEvent, type NodesOnLog, RunningNode } from './running-node.ts';
 import { isSameValue } from './same-value.ts';
 
@@ -47,9 +48,6 @@ export interface NodeState {
 /** A timer only counts if it changes nothing but numbers, and sends the same, this many times in a row. */
 const FIRINGS = 10;
 
-/** The field of `Replica` that each entry changes. */
-const ENTRIES_READ = 'entriesRead';
-
 /**
  * Learns the states and steps of nodes. Each event runs once in each state.
  *
@@ -61,6 +59,7 @@ export class NodeStates {
   readonly effort: Effort;
   readonly #cluster: NodesOnLog;
   readonly #values: InternedValues;
+  readonly #counters = new EntryCounters();
   readonly #states = new Map<number, NodeState>();
   readonly #messages = new Map<number, KnownMessage>();
   readonly #inboxes = new Map<NodeId, Inbox>();
@@ -112,6 +111,7 @@ export class NodeStates {
     const handled = node.handle(event);
     const firings = event.kind === 'timer' ? FIRINGS : 1;
     this.effort.countHandlers(firings * (1 + handled.viaLog.length / 2), state.size);
+    if (!this.isExact) this.#counters.learn(state.fields, node, handled);
     const isUnchanged = this.#isStill(state, node, false);
     state.spare = isUnchanged ? node : undefined;
     const next = isUnchanged ? state : this.#stateAfter(state, node, event, handled);
@@ -134,19 +134,22 @@ export class NodeStates {
 
   #isStill(state: NodeState, node: RunningNode, ignoresNumbers: boolean): boolean {
     if (!isSameValue(state.node.belongings, node.belongings)) return false;
-    const { fields } = node;
-    for (const name in state.fields) {
-      const [before, now] = [state.fields[name], fields[name]];
+    const [known, fields] = [this.#compared(node, state.fields), this.#compared(node, node.fields)];
+    for (const name in known) {
+      const [before, now] = [known[name], fields[name]];
       const isIgnored = ignoresNumbers && typeof before === 'number' && typeof now === 'number';
-      if (!isIgnored && !isSameValue(before, now) && (this.isExact || name !== ENTRIES_READ))
-        return false;
+      if (!isIgnored && !isSameValue(before, now)) return false;
     }
-    return Object.keys(fields).length === Object.keys(state.fields).length;
+    return Object.keys(fields).length === Object.keys(known).length;
+  }
+
+  #compared({ id }: RunningNode, fields: Fields): Fields {
+    return this.isExact ? fields : this.#counters.without(id, fields);
   }
 
   #stateOf(node: RunningNode): NodeState {
     const fields = copyState({ ...node.fields });
-    const compared = this.isExact ? fields : { ...fields, [ENTRIES_READ]: 0 };
+    const compared = this.#compared(node, fields);
     const key = this.#values.part([node.id, compared, node.belongings], `the state of ${node.id}`);
     const known = this.#states.get(key);
     if (known !== undefined) {

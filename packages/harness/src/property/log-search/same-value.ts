@@ -32,6 +32,6 @@ function isSameCollection(copy: Map<unknown, unknown> | Set<unknown>, live: Fiel
   return copy.size === 0 || isSameList([...copy], [...(live as unknown as Iterable<unknown>)]);
 }
 
-function isObject(value: unknown): value is Fields {
+export function isObject(value: unknown): value is Fields {
   return typeof value === 'object' && value !== null;
 }
