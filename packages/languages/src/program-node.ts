@@ -7,17 +7,20 @@ import {
 import type { Answer, Line } from './protocol.ts';
 import type { Exchange, Program } from './program.ts';
 import { ProgramFailed, ThrownByProgram } from './program-failed.ts';
+import type { ShownState, StateCheck } from './state-check.ts';
 
 /** The settings that a node shares with its copies. */
 export interface NodeSettings {
   readonly role: string;
   /** Present in a search through all runs. `hasDraws` says whether the search offers random numbers. */
-  readonly search?: { readonly hasDraws: boolean } | undefined;
+  readonly search?: { readonly hasDraws: boolean; readonly check: StateCheck } | undefined;
   /** Whether to drop the lines that the node prints. */
   readonly isMuted?: boolean | undefined;
   /** Gets the length of each answer before its effects are performed. It may throw to refuse them. */
   readonly onEffects?: ((context: NodeContext, characters: number) => void) | undefined;
 }
+
+type EventExchange = Exchange<'event' | 'eventWithDraws'>;
 
 /** A search offers few values, so a loop that draws until it gets another one may never end. */
 const MOST_DRAWS = 10_000;
@@ -65,6 +68,10 @@ export class ProgramNode implements HostedNode {
   #prepared: Exchange<'event'> | undefined;
   /** A node whose start failed may not exist in the program. */
   #hasStarted = false;
+  /** A search reads the fields several times between two events. */
+  #fields: Readonly<Record<string, unknown>> | undefined;
+  /** Known in a search, once it has read the fields. */
+  #shown: ShownState | undefined;
 
   constructor(nodes: ProgramNodes, settings: NodeSettings, context: NodeContext) {
     this.#nodes = nodes;
@@ -86,7 +93,7 @@ export class ProgramNode implements HostedNode {
         peers: context.peers,
         seed: this.#asksDraws || search?.hasDraws === false ? 0 : context.draw(),
         ...(this.#asksDraws && { asksDraws: true }),
-        disk: Object.fromEntries(context.keys().map((key) => [key, context.read(key)])),
+        disk: diskOf(context),
       }),
     );
     this.#hasStarted = true;
@@ -114,8 +121,20 @@ export class ProgramNode implements HostedNode {
     const { program } = this.#nodes;
     // The failed event is still recorded, and its error must not be replaced by another.
     if (!this.#hasStarted || program.ended !== undefined) return {};
+    if (this.#fields !== undefined) return this.#fields;
     const { state } = program.ask('state', { type: 'state', node: this.#number });
-    return Object.fromEntries(Object.entries(state).map(([key, item]) => [key, withSets(item)]));
+    const fields = Object.fromEntries(
+      Object.entries(state).map(([key, item]) => [key, withSets(item)]),
+    );
+    const { search } = this.#settings;
+    if (search === undefined || !program.hello.copies) return fields;
+    const context = this.#context;
+    this.#shown = search.check.visit(
+      context.id,
+      () => [state, diskOf(context)],
+      () => this.copy(context),
+    );
+    return (this.#fields = fields);
   }
 
   /** JSON is always plain data. */
@@ -123,15 +142,24 @@ export class ProgramNode implements HostedNode {
     return 0;
   }
 
-  copy(context: NodeContext): HostedNode {
+  copy(context: NodeContext): ProgramNode {
     const { program } = this.#nodes;
     if (!program.hello.copies)
       throw new ProgramFailed('The program cannot copy its nodes: let it answer `copy`.');
     const copy = new ProgramNode(this.#nodes, this.#settings, context);
     copy.#hasStarted = true;
+    copy.#shown = this.#shown;
     // It goes out in one batch with the copy's first event.
     program.queue('copy', { type: 'copy', node: copy.#number, of: this.#number });
     return copy;
+  }
+
+  /** The answer of a copy to an event. Its effects are not performed. */
+  tryOut(event: ComingEvent, nowMs: number): Answer<'event'> {
+    const copy = this.copy(this.#context);
+    const last = copy.#withDraws(copy.#queue(copy.#lineOf(event, nowMs)), () => 0);
+    copy.release();
+    return this.#nodes.program.answerOf(last);
   }
 
   release(): void {
@@ -148,19 +176,26 @@ export class ProgramNode implements HostedNode {
     return type === 'timer' ? { type, ...at, name } : { type, ...at, id: name, request: body };
   }
 
-  #queue(line: Line): Exchange<'event' | 'eventWithDraws'> {
+  #queue(line: Line): EventExchange {
     return this.#nodes.program.queue(this.#asksDraws ? 'eventWithDraws' : 'event', line);
   }
 
   #handle(event: ComingEvent): void {
     const exchange = this.#prepared ?? this.#queue(this.#lineOf(event, this.#context.now()));
-    this.#prepared = undefined;
+    const before = this.#shown;
+    this.#prepared = this.#fields = this.#shown = undefined;
+    if (before !== undefined) {
+      const answer = this.#nodes.program.answerOf(exchange);
+      // A step with random numbers may end in several ways.
+      if (!('ask' in answer))
+        this.#settings.search?.check.noteStep(before, event, this.#context.now(), answer);
+    }
     this.#perform(exchange);
   }
 
-  #perform(first: Exchange<'event' | 'eventWithDraws'>): void {
+  /** Answers the program's questions for random numbers. Returns the exchange that has the effects. */
+  #withDraws(first: EventExchange, draw: () => number): EventExchange {
     const { program } = this.#nodes;
-    const { search, isMuted, onEffects } = this.#settings;
     let exchange = first;
     for (let draws = 0; 'ask' in program.answerOf(exchange); draws++) {
       if (draws === MOST_DRAWS) {
@@ -168,11 +203,17 @@ export class ProgramNode implements HostedNode {
           new ProgramFailed(`A handler drew more than ${MOST_DRAWS} random numbers.`),
         );
       }
-      exchange = this.#queue({
-        type: 'drawn',
-        value: search?.hasDraws === true ? this.#context.draw() : 0,
-      });
+      exchange = this.#queue({ type: 'drawn', value: draw() });
     }
+    return exchange;
+  }
+
+  #perform(first: EventExchange): void {
+    const { program } = this.#nodes;
+    const { search, isMuted, onEffects } = this.#settings;
+    const exchange = this.#withDraws(first, () =>
+      search?.hasDraws === true ? this.#context.draw() : 0,
+    );
     // A search without random numbers refuses this draw. It comes last, so that the program has finished its handler.
     if (exchange !== first && search?.hasDraws === false) this.#context.draw();
     const { effects, error }: Answer<'event'> = program.answerOf(exchange);
@@ -182,6 +223,10 @@ export class ProgramNode implements HostedNode {
     }
     if (error !== undefined) throw new ThrownByProgram(error.message, error.trace);
   }
+}
+
+function diskOf(context: NodeContext): Record<string, unknown> {
+  return Object.fromEntries(context.keys().map((key) => [key, context.read(key)]));
 }
 
 /** JSON has no sets: `{"$set": […]}` stands for one. */

@@ -12,6 +12,7 @@ import { adviceIn } from './advice.ts';
 import type { Language } from './language.ts';
 import { ProgramFailed, ThrownByProgram } from './program-failed.ts';
 import { type NodeSettings, ProgramNode, type ProgramNodes } from './program-node.ts';
+import { StateCheck } from './state-check.ts';
 
 interface ProgramHost extends Pick<NodeSettings, 'isMuted' | 'onEffects'> {
   readonly name: string;
@@ -39,7 +40,19 @@ export function programSubject(host: ProgramHost): Subject {
     cluster: (spec, place) => subject.cluster({ ...spec, wallMs: spec.wallMs ?? wallMs }, place),
     search: (exploration, options, start) => {
       const hasDraws = (exploration.draws ?? []).length > 0;
-      return subjectFor(hostingOf(host, { hasDraws })).search(exploration, options, start);
+      const check = new StateCheck();
+      const search = subjectFor(hostingOf(host, { hasDraws, check })).search(
+        exploration,
+        options,
+        start,
+      );
+      return {
+        ...search,
+        get progress() {
+          return search.progress;
+        },
+        result: () => check.judged(search.result()),
+      };
     },
   };
 }

@@ -2,7 +2,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { defineContract, invariant, logSearch, runTests } from '@netsplit/harness';
+import {
+  defineContract,
+  invariant,
+  logSearch,
+  runTests,
+  type Subject,
+  type TestResult,
+} from '@netsplit/harness';
 import { openProgram } from '../src/index.ts';
 
 const contract = defineContract({ lab: 'echo', roles: { client: 'Client', server: 'Server' } });
@@ -137,12 +144,8 @@ test('a search without random numbers can start a program’s nodes', () => {
   expect(subject.search({ nodes, properties: [] }, {}).advance()).toBe(false);
 });
 
-test('a search on a replicated log finds the wrong answer of a program', async () => {
-  const subject = open(
-    program(`line.type === 'hello' ? { protocol: 1, copies: true }
-      : line.type === 'state' ? { state: {} }
-      : line.type === 'request' ? { effects: [{ do: 'respond', id: line.id, response: 2 }] } : {}`),
-  );
+/** The result of a search on a replicated log, in which c1 has to answer 1 to each of its requests. */
+async function logSearchOf(subject: Subject, requests = 1): Promise<TestResult | undefined> {
   const search = logSearch({
     id: 'A1',
     title: 'the answer is 1',
@@ -153,11 +156,65 @@ test('a search on a replicated log finds the wrong answer of a program', async (
       nodes: { c1: 'client' },
       log: 'l1',
       changes: [],
-      commands: [{ node: 'c1', request: null }],
+      commands: Array.from({ length: requests }, () => ({ node: 'c1', request: null })),
       stages: [{ changes: 0, answers: 0, states: 100 }],
-      wrong: ([answer]) => answer && (answer.response === 1 ? undefined : 'c1 did not answer 1'),
+      wrong: (answers) =>
+        answers.every(({ response }) => response === 1) ? undefined : 'c1 did not answer 1',
     },
   });
-  const [result] = await runTests({ tests: [search], subject });
-  expect(result?.failure?.violation.sentence).toBe('c1 did not answer 1');
+  return (await runTests({ tests: [search], subject }))[0];
+}
+
+test('a search on a replicated log finds the wrong answer of a program', async () => {
+  const subject = open(
+    program(`line.type === 'hello' ? { protocol: 1, copies: true }
+      : line.type === 'state' ? { state: {} }
+      : line.type === 'request' ? { effects: [{ do: 'respond', id: line.id, response: 2 }] } : {}`),
+  );
+  expect((await logSearchOf(subject))?.failure?.violation.sentence).toBe('c1 did not answer 1');
+});
+
+test('a search on a replicated log gives a program the random number that it gives a class', async () => {
+  const subject = open(
+    program(`line.type === 'hello' ? { protocol: 1, copies: true, asksDraws: true }
+      : line.type === 'state' ? { state: {} }
+      : line.type === 'request' ? { ask: 'draw' }
+      : line.type === 'drawn' ? { effects: [{ do: 'respond', id: 'r1', response: line.value / 2 ** 31 }] } : {}`),
+  );
+  expect((await logSearchOf(subject))?.status).toBe('passed');
+});
+
+/** A client that answers at once. Its timer counts to two, and it outputs the count. `state` is an expression of `node`. */
+const counting = (state: string): string => `
+const nodes = {};
+function answerTo({ type, node: number, of, id }) {
+  if (type === 'hello') return { protocol: 1, copies: true };
+  const node = (nodes[number] ??= { count: 0, ...nodes[of] });
+  if (type === 'copy') return {};
+  if (type === 'state') return { state: ${state} };
+  if (type === 'request') return { effects: [{ do: 'respond', id, response: 1 }] };
+  if (type === 'timer') node.count = Math.min(node.count + 1, 2);
+  return { effects: [{ do: 'timer', name: 'count', delayMs: 1 }, { do: 'output', kind: 'count', data: node.count }] };
+}
+${program('answerTo(line)')}`;
+
+function searched(source: string, holds: () => true | string) {
+  const properties = [{ kind: 'always', name: 'it holds', holds }] as const;
+  const search = open(source).search({ nodes: { c1: 'client' }, timers: 3, properties }, {});
+  search.advance();
+  return search.result();
+}
+
+test('a search claims all states only of a program whose state leaves nothing out', () => {
+  expect(searched(counting('node'), () => true).complete).toBe(true);
+  expect(searched(counting('{}'), () => true).complete).toBe(false);
+});
+
+test('a failure of a search says that the program’s state leaves out data', () => {
+  const whyOf = (state: string): string | undefined => {
+    let states = 0;
+    return searched(counting(state), () => ++states < 3 || 'it broke').properties[0]?.why;
+  };
+  expect(whyOf('node')).toBe('it broke');
+  expect(whyOf('{}')).toMatch(/^it broke\. .*c1 .*`state` leaves out data/);
 });

@@ -10,6 +10,7 @@ import { type Limits, limitsOf } from './limits.ts';
 import type { LogScene } from './log-scene.ts';
 import { NodeStates } from './node-states.ts';
 import { RealRun } from './real-run.ts';
+import { DRAWS } from './running-node.ts';
 import { SceneSearch } from './scene-search.ts';
 import { requestsOf, SceneStates } from './scene-states.ts';
 
@@ -41,7 +42,13 @@ export function logSearch<P extends Protocol>({ scene, ...spec }: LogSearchSpec<
   const anyScene = scene as unknown as LogScene;
   const test = clusterExploration({
     ...spec,
-    explore: { nodes: scene.nodes, requests: requestsOf(anyScene), network: 'set', properties: [] },
+    explore: {
+      nodes: scene.nodes,
+      requests: requestsOf(anyScene),
+      network: 'set',
+      draws: DRAWS,
+      properties: [],
+    },
   });
   return {
     ...test,

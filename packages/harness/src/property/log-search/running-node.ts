@@ -45,6 +45,9 @@ export interface Handled {
 /** Ends the step of a server that always has another entry to append. The log may still store the others later. */
 const MOST_ENTRIES_IN_A_STEP = 50;
 
+/** Each random number in a search is this one. */
+export const DRAWS = [0.5];
+
 const NOTHING: Belongings = { timers: [], disk: new Map(), asked: [], responses: new Map() };
 
 /** A node whose log stores each entry in the step that appends it. */
@@ -64,7 +67,7 @@ export class RunningNode {
     const { disk, asked, responses } = belongings;
     const peers = cluster.names.filter((name) => name !== id);
     const answered = [...responses.keys()];
-    this.#context = recorderIn({ id, peers, nowMs: 0, disk, asked, answered, draws: [0.5] });
+    this.#context = recorderIn({ id, peers, nowMs: 0, disk, asked, answered, draws: DRAWS });
   }
 
   /** Its fields, live. */
