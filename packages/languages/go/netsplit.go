@@ -371,7 +371,12 @@ func (e encoder) encode(v reflect.Value) string {
 	case reflect.String:
 		return quote(v.String())
 	case reflect.Interface:
-		return e.encode(v.Elem())
+		text, held := e.encode(v.Elem()), reflect.Indirect(v.Elem())
+		// Structs of two types may have equal fields, and a search must not take them for one state.
+		if e.above != nil && held.Kind() == reflect.Struct && text[0] == '{' {
+			return strings.TrimSuffix(`{"$type":`+quote(held.Type().Name())+","+text[1:len(text)-1], ",") + "}"
+		}
+		return text
 	case reflect.Pointer:
 		if self := (reference{v.Pointer(), v.Type()}); e.above[self] {
 			return quote("<" + v.Type().String() + ">")

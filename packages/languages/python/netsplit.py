@@ -16,13 +16,16 @@ import collections.abc
 import copy
 import enum
 import faulthandler
+import io
 import itertools
 import json
 import math
 import numbers
+import pickle
 import random
 import sys
 import traceback
+import types
 
 PROTOCOL = 1
 
@@ -112,6 +115,7 @@ class Node:
     _effects = None
     _now_ms = 0
     _disk = None
+    _not_copied = None
 
     def _do(self, what, **details):
         if self._effects is None:
@@ -122,6 +126,51 @@ class Node:
         except (TypeError, ValueError) as error:
             allowed = "dicts, lists, strings, finite numbers, True, False and None"
             raise TypeError(f"{what} takes {allowed}: {error}") from None
+
+
+class Replica(Node):
+    """A server of a group with a replicated log. All servers of the group get the same entries in the same order.
+
+    A server that restarts gets them all again. Make your fields in `__init__`. `on_start`, `on_message` and `on_timer` are
+    taken: they read the log.
+    """
+
+    def on_entry(self, entry):
+        """The next entry of the log."""
+
+    def on_message_from(self, sender, message):
+        """A message that is not from the log."""
+
+    def on_tick(self):
+        """Called every 50 milliseconds."""
+
+    def append(self, entry):
+        """Append an entry to the group's log. It may be lost. If you append it again, it may come back twice."""
+        self.send("l1", {"kind": "append-to-log", "entry": entry})
+
+    def on_start(self):
+        """Begins to read the log. An override must call `super().on_start()`."""
+        self.entries_read = 0
+        self.on_timer("tick")
+
+    def on_message(self, sender, message):
+        if sender != "l1":
+            self.on_message_from(sender, message)
+        elif message["after"] > self.entries_read:
+            # A message before this one was lost, or comes later.
+            self._read_log()
+        else:
+            for entry in message["entries"][self.entries_read - message["after"] :]:
+                self.entries_read += 1
+                self.on_entry(entry)
+
+    def on_timer(self, name):
+        self.set_timer("tick", 50)
+        self._read_log()
+        self.on_tick()
+
+    def _read_log(self):
+        self.send("l1", {"kind": "read-log", "after": self.entries_read})
 
 
 class _Output:
@@ -187,6 +236,85 @@ class _AskedRandom(random.Random):
         return self
 
 
+class _Copier(pickle.Pickler):
+    """Copies a node. `copy.deepcopy` is slower, and would let a lambda in the copy act on the original."""
+
+    #: What the copy shares with the original. A pickle has only places in this list.
+    shared = []
+
+    @classmethod
+    def copy(cls, value):
+        file = io.BytesIO()
+        try:
+            cls(file, pickle.HIGHEST_PROTOCOL).dump(value)
+            return pickle.loads(file.getvalue())
+        finally:
+            cls.shared.clear()
+
+    def reducer_override(self, value):
+        if value is _shared:
+            return NotImplemented
+        if isinstance(value, types.MethodType):
+            return types.MethodType, (value.__func__, value.__self__)
+        if isinstance(value, types.CellType):
+            return types.CellType, (), _contents(value), None, None, _fill
+        if isinstance(value, types.FunctionType) and "<" in value.__qualname__:
+            defaults = (value.__defaults__, value.__kwdefaults__)
+            return _function, (self._share(value), value.__closure__, *defaults)
+        if isinstance(value, (type, types.FunctionType, types.ModuleType, enum.Enum)):
+            return _shared, (self._share(value),)
+        if hasattr(value, "__deepcopy__"):
+            return _shared, (self._share(copy.deepcopy(value)),)
+        return NotImplemented
+
+    def _share(self, value):
+        self.shared.append(value)
+        return len(self.shared) - 1
+
+
+def _shared(place):
+    return _Copier.shared[place]
+
+
+def _contents(cell):
+    """A list with the value of a closure's variable, which may have none yet."""
+    try:
+        return [cell.cell_contents]
+    except ValueError:
+        return []
+
+
+def _fill(cell, contents):
+    for value in contents:
+        cell.cell_contents = value
+
+
+def _function(place, closure, defaults, keyword_defaults):
+    old = _shared(place)
+    new = types.FunctionType(old.__code__, old.__globals__, old.__name__, defaults, closure)
+    new.__qualname__, new.__kwdefaults__ = old.__qualname__, keyword_defaults
+    new.__dict__.update(old.__dict__)
+    return new
+
+
+def _copy_of(node):
+    """A copy of a node. If a field cannot be copied, the copy fails at its first event."""
+    try:
+        return _Copier.copy(node)
+    except Exception as error:
+        failed, name = copy.copy(node), "the node"
+        for field, value in _fields(node).items():
+            try:
+                _Copier.copy(value)
+            except Exception:
+                name = f"self.{field}"
+                # A helper that knows its node fails, too.
+                if isinstance(value, collections.abc.Iterator):
+                    break
+        failed._not_copied = f"a search cannot copy {name} ({error}): keep only data in the fields"
+        return failed
+
+
 def _breakpoint():
     """Opens pdb on the terminal, because the standard input and output belong to Netsplit."""
     import pdb
@@ -194,7 +322,7 @@ def _breakpoint():
     pdb.Pdb(stdin=open("/dev/tty"), stdout=open("/dev/tty", "w")).set_trace(sys._getframe(1))
 
 
-_OWN = ("id", "peers", "random", "_effects", "_now_ms", "_disk")
+_OWN = ("id", "peers", "random", "_effects", "_now_ms", "_disk", "_not_copied")
 
 
 def _plain(value, above=()):
@@ -202,6 +330,15 @@ def _plain(value, above=()):
     # A search takes two nodes with the same JSON for the same node, so no data may be left out.
     if value is None or isinstance(value, (str, bool)):
         return value
+    # Most values are of these types, and a search asks for the state after each event.
+    kind = type(value)
+    if kind is int and -(2**53) <= value <= 2**53:
+        return value
+    if (kind is dict or kind is list) and id(value) not in above:
+        above = (*above, id(value))
+        if kind is list:
+            return [_plain(item, above) for item in value]
+        return {_key(key): _plain(item, above) for key, item in value.items()}
     if isinstance(value, enum.Enum):
         return value.name
     if isinstance(value, int):
@@ -220,8 +357,27 @@ def _plain(value, above=()):
         return [_plain(item, above) for item in value]
     if isinstance(value, (set, frozenset)):
         return {"$set": sorted((_plain(item, above) for item in value), key=json.dumps)}
+    if isinstance(value, (type, types.ModuleType)):
+        return f"<{value.__name__}>"
+    if isinstance(value, types.MethodType):
+        return {"$function": value.__name__, "self": _plain(value.__self__, above)}
+    if isinstance(value, types.FunctionType):
+        return _plain(_held(value), above)
     fields = _fields(value)
-    return _plain(fields, above) if fields or hasattr(value, "__dict__") else f"<{type(value).__name__}>"
+    if not fields and not hasattr(value, "__dict__"):
+        return f"<{kind.__name__}>"
+    return _plain({"$class": kind.__name__, **fields}, above)
+
+
+def _held(function):
+    """The name of a function, and the values that it carries. Lambdas differ by their lines."""
+    code = function.__code__
+    held = {"$function": function.__name__, "$line": code.co_firstlineno}
+    for name, cell in zip(code.co_freevars, function.__closure__ or ()):
+        held.update((name, value) for value in _contents(cell))
+    if function.__defaults__ or function.__kwdefaults__:
+        held["$defaults"] = [function.__defaults__, function.__kwdefaults__]
+    return held
 
 
 def _fields(value):
@@ -230,6 +386,8 @@ def _fields(value):
 
 
 def _key(key):
+    if type(key) is int and abs(key) <= 2**53:
+        return str(key)
     return key if isinstance(key, str) else json.dumps(_plain(key))
 
 
@@ -264,6 +422,8 @@ def run(roles, functions=None):
             node._disk = line["disk"]
             nodes[node_number] = node
         node = nodes[node_number]
+        if node._not_copied is not None:
+            return json.dumps({"error": {"message": node._not_copied}})
         node._now_ms, node._effects, output.node = line["nowMs"], [], node
         error = None
         try:
@@ -293,7 +453,7 @@ def run(roles, functions=None):
                 {"state": {key: _plain(value) for key, value in fields.items() if key not in _OWN}}
             )
         if kind == "copy":
-            nodes[line["node"]] = copy.deepcopy(nodes[line["of"]])
+            nodes[line["node"]] = _copy_of(nodes[line["of"]])
             return "{}"
         if kind == "call":
             try:

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { defineContract } from '@netsplit/harness';
 import { runnable } from '../src/build.ts';
 import { openProgram, Program, type ProgramSubject } from '../src/index.ts';
@@ -79,3 +79,15 @@ for (const language of LANGUAGE_NAMES) {
     });
   });
 }
+
+test.skipIf(!isInstalled('go'))(
+  'a state in Go has the type of a struct in an interface',
+  async () => {
+    const cwd = await starterOf('go', 'raft', 'probe');
+    const subject = openProgram({ command: '.', cwd, contract });
+    onTestFinished(() => subject.close());
+    const cluster = subject.cluster({ nodes });
+    await cluster.runFor(1);
+    expect(cluster.inspect('n1')).toMatchObject({ role: { $type: 'leader', term: 1 } });
+  },
+);

@@ -6,8 +6,11 @@ import (
 	"lab/netsplit"
 )
 
+type leader struct{ term int }
+
 type Probe struct {
 	netsplit.Node
+	role   any
 	starts int
 	inner  *netsplit.Node
 }
@@ -18,6 +21,7 @@ func (n *Probe) OnStart() {
 		n.starts = netsplit.As[int](saved)
 	}
 	n.starts++
+	n.role = &leader{1}
 	n.inner = &n.Node
 	n.Write("starts", n.starts)
 	n.Sync()

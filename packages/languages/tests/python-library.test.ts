@@ -57,12 +57,12 @@ run({"node": Odd})
     { effects: [] },
     {
       state: {
-        helper: { node: '<Odd>', self: '<Helper>' },
+        helper: { $class: 'Helper', node: '<Odd>', self: '<Helper>' },
         least: 'inf',
         pairs: { '[1, 2]': 3, '4': 5 },
         names: { $set: ['a', 'b'] },
         queue: [1],
-        slotted: { term: '1152921504606846976' },
+        slotted: { $class: 'Slotted', term: '1152921504606846976' },
         role: 'LEADER',
         later: '<generator>',
       },
@@ -97,5 +97,103 @@ run({"node": Odd})
       },
       { error: { message: "run() got no class for the role 'other'" } },
     ]);
+  },
+);
+
+const TIMER = { type: 'timer', nowMs: 0, name: 'tick' };
+const COPY = { type: 'copy', node: 2, of: 1 };
+
+test.skipIf(!hasPython)(
+  'a function in a field acts on the copy of its node, and shows what it holds',
+  () => {
+    const program = `
+import collections, enum
+from netsplit import Node, run
+
+class Counts(Node):
+    def on_start(self):
+        count, role = 0, enum.Enum("Role", "LEADER").LEADER
+        def step():
+            nonlocal count
+            count += 1
+        self.step, self.tell = step, lambda node=self: node.send("n2", [count, self.role is role])
+        self.role, self.zeros, self.bound = role, collections.defaultdict(lambda: 0), self.__act
+
+    def __act(self):
+        self.step()
+        self.tell()
+
+    def on_timer(self, name):
+        self.bound()
+
+run({"node": Counts})
+`;
+    const sent = { effects: [{ do: 'send', to: 'n2', message: [1, true] }] };
+    const events = [2, 1].map((node) => ({ ...TIMER, node }));
+    expect(answersOf(program, START, COPY, ...events, { type: 'state', node: 2 })).toMatchObject([
+      { effects: [] },
+      {},
+      sent,
+      sent,
+      { state: { step: { $function: 'step', count: 1 }, bound: { $function: '__act' } } },
+    ]);
+  },
+);
+
+test.skipIf(!hasPython)('a copy fails with the name of the field that cannot be copied', () => {
+  const program = `
+from netsplit import Node, run
+
+class Odd(Node):
+    def on_start(self):
+        self.fine, self.ids = [], (number for number in [1])
+
+run({"node": Odd})
+`;
+  const lines = [START, COPY, { ...TIMER, node: 2 }, { type: 'state', node: 2 }];
+  expect(answersOf(program, ...lines)).toMatchObject([
+    { effects: [] },
+    {},
+    { error: { message: expect.stringMatching(/cannot copy self\.ids.*generator/) as unknown } },
+    { state: { fine: [] } },
+  ]);
+});
+
+test.skipIf(!hasPython)(
+  'a Replica gets each entry once and in order, and asks for those that it missed',
+  () => {
+    const program = `
+from netsplit import Replica, run
+
+class Server(Replica):
+    def on_entry(self, entry):
+        self.note(entry)
+
+    def on_message_from(self, sender, message):
+        self.append(message)
+
+run({"node": Server})
+`;
+    const from = (sender: string, message: unknown) => ({
+      type: 'message',
+      node: 1,
+      nowMs: 0,
+      from: sender,
+      message,
+    });
+    const log = (after: number, ...entries: string[]) =>
+      from('l1', { kind: 'log', after, entries });
+    const toLog = (message: object) => ({ do: 'send', to: 'l1', message });
+    expect(
+      answersOf(program, START, from('c1', 'a'), log(0, 'a'), log(2, 'c'), log(0, 'a', 'b')),
+    ).toEqual(
+      [
+        [{ do: 'timer', name: 'tick', delayMs: 50 }, toLog({ kind: 'read-log', after: 0 })],
+        [toLog({ kind: 'append-to-log', entry: 'a' })],
+        [{ do: 'note', text: 'a' }],
+        [toLog({ kind: 'read-log', after: 1 })],
+        [{ do: 'note', text: 'b' }],
+      ].map((effects) => ({ effects })),
+    );
   },
 );
