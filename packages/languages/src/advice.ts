@@ -42,6 +42,9 @@ export function adviceIn(language: Language | undefined, advice: string): string
     .replace(METHOD, (_, name: string) => `${NODE[language]}.${spelled(name)}`)
     .replace(/\bthis\.disk\b/g, NODE[language])
     .replace(/\bthis\.(?=[a-z])/g, `${SELF[language]}.`)
-    .replace(/\b(on(Start|Message|Timer|Request)|(set|cancel)Timer)\b/g, (name) => spelled(name))
+    .replace(
+      /\b(on(Start|Message|Timer|Request|Entry|MessageFrom|Tick)|(set|cancel)Timer)\b/g,
+      (name) => spelled(name),
+    )
     .replace(/ ([=!])== /g, ' $1= ');
 }

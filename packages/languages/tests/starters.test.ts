@@ -41,6 +41,15 @@ for lab in sys.argv[1:]:
   );
 });
 
+test.each([
+  ['python', /class ShardServer\(Replica\):\n {4}def on_entry.*class Client\(Node\)/s],
+  ['go', /any-language\.md.*\ntype ShardServer struct/],
+  ['rust', /any-language\.md.*\ndata! {\n.*\n +struct ShardServer/],
+] as const)('a starter in %s leads a server to its replicated log', async (language, expected) => {
+  const folder = await starterOf(language, 'sharded-store');
+  expect(readFileSync(join(folder, LANGUAGES[language].main), 'utf8')).toMatch(expected);
+});
+
 test.skipIf(!isInstalled('go'))('every lab’s starter in Go compiles', async () => {
   const folder = await allStarters('go');
   for (const lab of labs) {
@@ -122,4 +131,10 @@ test.each([
       'In onTimer: this.setTimer(this.id, this.random.integer(1, 2)), this.disk.sync(). Do this. a Map',
     ),
   ).toBe(expected);
+});
+
+test('advice has the names of Python’s Replica', () => {
+  expect(adviceIn('python', 'onEntry, onMessageFrom, onTick')).toBe(
+    'on_entry, on_message_from, on_tick',
+  );
 });

@@ -4,6 +4,7 @@ import {
   type Definition,
   fixedValue,
   type LabOutline,
+  replicaDoc,
   type Shape,
   storedShape,
 } from './shape.ts';
@@ -77,9 +78,10 @@ function declared(definition: Definition): string {
   return `${comment('//', doc)}type ${name} struct {\n${fields.join('')}}\n`;
 }
 
-function program({ lab, roles, functions }: LabOutline): string {
+function program(outline: LabOutline): string {
+  const { lab, roles, functions } = outline;
   const structs = [...new Set(Object.values(roles))].map(
-    (name) => `type ${name} struct {
+    (name) => `${comment('//', replicaDoc(name, outline))}type ${name} struct {
 \tnetsplit.Node
 }
 

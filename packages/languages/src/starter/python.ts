@@ -61,22 +61,17 @@ function declared(definition: Definition): string {
     : `${name} = TypedDict("${name}", {\n${lines((field) => `"${field.name}": ${fieldType(field)},`)}})\n`;
 }
 
-function program({ lab, roles, functions }: LabOutline): string {
-  const classes = [...new Set(Object.values(roles))].map(
-    (name) => `class ${name}(Node):
-    def on_start(self):
-        pass
+const HANDLERS = {
+  Node: ['on_start(self)', 'on_message(self, sender, message)', 'on_timer(self, name)'],
+  Replica: ['on_entry(self, entry)', 'on_message_from(self, sender, message)', 'on_tick(self)'],
+};
 
-    def on_message(self, sender, message):
-        pass
-
-    def on_timer(self, name):
-        pass
-
-    def on_request(self, id, request):
-        pass
-`,
-  );
+function program({ lab, roles, replicas, functions }: LabOutline): string {
+  const classes = [...new Set(Object.values(roles))].map((name) => {
+    const base = replicas.includes(name) ? 'Replica' : 'Node';
+    const handlers = [...HANDLERS[base], 'on_request(self, id, request)'];
+    return `class ${name}(${base}):\n${handlers.map((one) => `    def ${one}:\n        pass\n`).join('\n')}`;
+  });
   const stubs = functions.map(({ name, doc, parameters, result }) => {
     const list = parameters
       .map((one) => `${identifier(one.name)}: ${typeOf(one.shape)}`)
@@ -90,7 +85,7 @@ function program({ lab, roles, functions }: LabOutline): string {
   return `"""Lab ${lab}. Its requests, responses and outputs are in contract.py."""
 
 from contract import *
-from netsplit import Node, run
+from netsplit import Node, ${replicas.length === 0 ? '' : 'Replica, '}run
 
 
 ${[...classes, ...stubs].join('\n\n')}

@@ -4,6 +4,7 @@ import {
   type Definition,
   fixedValue,
   type LabOutline,
+  replicaDoc,
   type Shape,
   storedShape,
 } from './shape.ts';
@@ -94,9 +95,10 @@ function declared(definition: Definition): string {
   return data(`struct ${name}${values.length === 0 ? '' : ` [${values.join(', ')}]`}`, fields);
 }
 
-function program({ lab, roles, functions }: LabOutline): string {
+function program(outline: LabOutline): string {
+  const { lab, roles, functions } = outline;
   const structs = [...new Set(Object.values(roles))].map(
-    (name) => `data! {
+    (name) => `${comment('//', replicaDoc(name, outline))}data! {
     #[derive(Default)]
     struct ${name} {}
 }

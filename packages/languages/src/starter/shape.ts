@@ -31,6 +31,8 @@ export interface LabOutline {
   readonly lab: string;
   /** Role → the name of its class. */
   readonly roles: Readonly<Record<string, string>>;
+  /** The classes that extend `Replica` in the lab's own starter. */
+  readonly replicas: readonly string[];
   /** Each comes after the definitions that it uses. */
   readonly definitions: readonly Definition[];
   readonly functions: readonly Signature[];
@@ -51,6 +53,13 @@ export function fixedValue({ shape, isOptional }: Field): string | boolean | und
 /** The shape of a field in a language where an absent value is a null. */
 export function storedShape({ shape, isOptional }: Field): Shape {
   return isOptional && shape.kind !== 'nullable' ? { kind: 'nullable', of: shape } : shape;
+}
+
+/** Says what a class needs in a language whose library has no `Replica`. */
+export function replicaDoc(name: string, { replicas }: LabOutline): string {
+  return replicas.includes(name)
+    ? 'In the handout, this is a Replica. Write that part yourself:\nsee "A replicated log" in docs/guides/student/any-language.md.'
+    : '';
 }
 
 /** Comment lines that begin with `mark`. They list the values of a shape that has only a few. */

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { contractOf, importLabFile } from '@netsplit/harness/host';
 import { adviceIn } from '../advice.ts';
@@ -45,5 +45,23 @@ async function outlineOf(labDir: string): Promise<LabOutline> {
       typeof value === 'string' || (typeof value === 'number' && Number.isFinite(value));
     return isExported && isPlain ? [{ name, doc, value }] : [];
   });
-  return { lab, roles, definitions: reader.definitions, functions: signatures, constants };
+  const replicas = replicasIn(join(labDir, 'starter'));
+  return {
+    lab,
+    roles,
+    replicas,
+    definitions: reader.definitions,
+    functions: signatures,
+    constants,
+  };
+}
+
+function replicasIn(folder: string): readonly string[] {
+  return (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((file) => file.endsWith('.ts'))
+    .flatMap(
+      (file) =>
+        readFileSync(join(folder, file), 'utf8').match(/(?<=class )\w+(?= extends Replica\b)/g) ??
+        [],
+    );
 }
