@@ -70,7 +70,7 @@ export class StateCheck {
         ? { ...one, why: `${one.why ?? `this does not hold: ${one.name}`}. ${note}` }
         : one,
     );
-    return { ...rest, complete: false, properties };
+    return { ...rest, complete: false, hasHiddenState: true, properties };
   }
 
   /** The twins take turns, each with the latest steps of its state first. */

@@ -207,7 +207,10 @@ function searched(source: string, holds: () => true | string) {
 
 test('a search claims all states only of a program whose state leaves nothing out', () => {
   expect(searched(counting('node'), () => true).complete).toBe(true);
-  expect(searched(counting('{}'), () => true).complete).toBe(false);
+  expect(searched(counting('{}'), () => true)).toMatchObject({
+    complete: false,
+    hasHiddenState: true,
+  });
 });
 
 test('a failure of a search says that the program’s state leaves out data', () => {

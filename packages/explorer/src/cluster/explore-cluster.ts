@@ -14,6 +14,8 @@ export interface ClusterResult extends SearchResult<ClusterState, ClusterAction>
    * any verdict may be wrong: search again with `keepsOrder`.
    */
   readonly hasMergedOrders?: true;
+  /** The host of the nodes saw one of them act in two ways in the same state. Any verdict may then be wrong. */
+  readonly hasHiddenState?: true;
 }
 
 /** A search of a cluster in time slices. */

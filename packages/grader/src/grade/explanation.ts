@@ -2,6 +2,7 @@ import {
   type LabFailure,
   type LabTest,
   mannerOf,
+  type RunReport,
   SubjectError,
   type Violation,
 } from '@netsplit/harness';
@@ -125,4 +126,14 @@ function messageOf(violation: Violation, rule: string): string {
 
 function sentence(text: string): string {
   return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?!]$/.test(text) ? '' : '.'}`;
+}
+
+/** The message of a search that passed because it could not judge the code. */
+export function reservationOf({ explored }: RunReport): string | undefined {
+  const unjudged = 'Passed, but this search could not judge the code';
+  if (explored?.hasHiddenState === true)
+    return `${unjudged}: a node acted in two ways in what the program shows as one state.`;
+  return explored?.neverMet === undefined
+    ? undefined
+    : `${unjudged}: none of its runs got as far as an ordinary run does.`;
 }

@@ -12,7 +12,7 @@ import { expectParsable } from './parse-check.ts';
 import { type SeedRun, TestRunner } from './test-runner.ts';
 import { stage } from './stage.ts';
 import { type StoryOptions, tellStories } from './story.ts';
-import type { Verdict } from './verdict.ts';
+import { PASSED, type Verdict } from './verdict.ts';
 import { type Explanation, explainLoadFailure } from './explanation.ts';
 
 export interface GradeOptions {
@@ -215,12 +215,13 @@ function verdictOf(
   const explanation = isSharing
     ? SHARING
     : seedRuns.find(({ verdict }) => verdict.status === status)?.explanation;
+  const reservation = seedRuns.find((run) => run.reservation !== undefined)?.reservation;
   const sum = (of: (run: SeedRun) => number): number =>
     seedRuns.reduce((total, run) => total + of(run), 0);
   return {
     ...verdictHead(options, submission, test),
     status,
-    ...(explanation ?? { message: 'Passed.' }),
+    ...(explanation ?? { message: reservation ?? PASSED }),
     seeds: seedRuns.map(({ verdict }) => verdict),
     fingerprint: combined(seedRuns.map(({ verdict }) => verdict.fingerprint)),
     cost: {

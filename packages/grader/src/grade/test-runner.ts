@@ -1,13 +1,21 @@
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises';
 import { LabFailure, type LabTest } from '@netsplit/harness';
 import type { CodeHost, OpenHost } from './code-host.ts';
-import { CANNOT_COPY, type Explanation, explainFailure, explainEnd } from './explanation.ts';
+import {
+  CANNOT_COPY,
+  type Explanation,
+  explainFailure,
+  explainEnd,
+  reservationOf,
+} from './explanation.ts';
 import type { SeedVerdict } from './verdict.ts';
 
 /** The result of one test with one seed. */
 export interface SeedRun {
   readonly verdict: SeedVerdict;
   readonly explanation?: Explanation;
+  /** Why a pass says less than it seems to. */
+  readonly reservation?: string | undefined;
   readonly ms: number;
   readonly cpuMs: number;
 }
@@ -174,6 +182,7 @@ export class TestRunner {
       const { fingerprint, events } = report;
       return {
         verdict: { seed, status: 'passed', fingerprint, runs: report.runs, events },
+        reservation: reservationOf(report),
         ...cost,
       };
     } catch (error) {

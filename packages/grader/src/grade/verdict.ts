@@ -27,6 +27,9 @@ export const whySchema = z.enum([
   'machine',
 ]);
 
+/** The message of a test that passed without a reservation. */
+export const PASSED = 'Passed.';
+
 export const seedVerdictSchema = z.object({
   seed: z.int(),
   status: z.enum(['passed', 'failed', 'error', 'not-run']),

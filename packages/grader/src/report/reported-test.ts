@@ -1,3 +1,4 @@
+import { PASSED } from '../grade/verdict.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import type { TestScore } from '../gradebook/score.ts';
 
@@ -72,7 +73,8 @@ function hiddenTestMessage({ status }: TestScore): string {
 }
 
 function resultMessage({ status, verdict }: TestScore): string {
-  if (status === 'passed') return '';
+  if (status === 'passed')
+    return verdict?.status === 'passed' && verdict.message !== PASSED ? verdict.message : '';
   if (status === 'waiting') return WAITING;
   return verdict?.message ?? NOT_RUN;
 }

@@ -77,12 +77,13 @@ async function exploreAll<P extends Protocol>(
   await session.attempt(async () => {
     const wanted = options.states ?? spec.explore.states ?? DEFAULT_STATES;
     const states = Math.min(wanted, options.maxStates ?? Infinity);
-    const { properties, distinct, depth, complete, bound } = explored(() =>
+    const { properties, distinct, depth, complete, bound, hasHiddenState } = explored(() =>
       checkedSearch(subject, spec.explore, states),
     );
     seen = { states: distinct, complete };
     // The search is breadth first: all levels before the last are complete.
     if (bound === 'states') seen = { ...seen, steps: Math.max(0, depth - 2) };
+    if (hasHiddenState === true) seen = { states: distinct, complete: false, hasHiddenState };
     const broken = properties.find(({ verdict }) => verdict === 'violated');
     if (broken === undefined) return;
     if (broken.kind === 'sometimes' && (await passesInTime(spec, anySubject, options))) {

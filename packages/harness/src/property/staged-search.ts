@@ -42,6 +42,7 @@ export class Stages {
   /** The search of the latest stage. */
   #latest: Search | undefined;
   #hasMergedOrders = false;
+  #hasHiddenState = false;
   /** Whether a stage had merged orders before the way ended. */
   #isWayInDoubt = false;
   #states = 0;
@@ -151,6 +152,7 @@ export class Stages {
         complete,
         properties,
         ...(!complete && { bound: 'states' }),
+        ...(this.#hasHiddenState && { hasHiddenState: true }),
         // A second search of all stages would double the time of each pass.
         ...(this.#broken !== undefined && this.#hasMergedOrders && { hasMergedOrders: true }),
       }),
@@ -196,6 +198,7 @@ export class Stages {
     this.#states += result.distinct;
     this.#latest = search;
     this.#hasMergedOrders ||= result.hasMergedOrders === true;
+    this.#hasHiddenState ||= result.hasHiddenState === true;
     const broken = result.properties.find(
       ({ name, verdict }) => name !== GOAL && verdict === 'violated',
     );

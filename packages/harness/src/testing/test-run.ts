@@ -57,6 +57,8 @@ export interface RunReport {
     readonly steps?: number;
     /** Properties that no explored run met, although the code meets them in a cluster with virtual time. */
     readonly neverMet?: string;
+    /** A node of a program acted in two ways in the same state, so the search may have missed any run. */
+    readonly hasHiddenState?: true;
   };
   /** The kinds of fault that a property's cases had. */
   readonly drawn?: {

@@ -59,8 +59,12 @@ export class ResultLines {
     this.#terminal.say(`  ${mark} ${result.id}  ${result.title}  ${dim(cost)}`);
     this.#sayReason(result);
     if (explored === undefined || !passed) return;
-    const { states, complete, steps, neverMet } = explored;
-    if (neverMet !== undefined) {
+    const { states, complete, steps, neverMet, hasHiddenState } = explored;
+    if (hasHiddenState === true) {
+      const why =
+        'This test could not judge your code: a node acted in two ways in what your program shows as one state. Keep all data in the fields of the node, not in a global variable or in the order of a set.';
+      this.#terminal.say(yellow(wrap(why, this.#terminal.columns, '      ')));
+    } else if (neverMet !== undefined) {
       const why =
         'This test could not judge your code. It tries a limited number of states, fires only a few timers, and its clock does not run. So none of its runs got to this: ' +
         `${neverMet}. In an ordinary run your code gets there, and the other tests judge it.`;
