@@ -2,8 +2,9 @@
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
-import type { Asked, Delivery } from './heartbeats.ts';
+import type { Asked } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
+import type { Delivery } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { holds, isSame } from './values.ts';
 

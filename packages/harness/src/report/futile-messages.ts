@@ -3,10 +3,10 @@
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
 import { followersOf } from './followers.ts';
-import { type Asked, type Delivery, isGossip, isSignOfLife } from './heartbeats.ts';
+import { type Asked, isGossip, isSignOfLife } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
-import { hasReplied } from './sent.ts';
+import { type Delivery, hasReplied } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
 import { isSame } from './values.ts';

@@ -1,11 +1,10 @@
 // Heartbeats repeat in every run, stalled or not, so they explain no stall.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
-import { hasReplied } from './sent.ts';
+import { type Delivery, hasReplied } from './sent.ts';
 import { holds } from './values.ts';
 
 export type Asked = Extract<TraceEvent, { readonly kind: 'request' }>;
-export type Delivery = Extract<TraceEvent, { readonly kind: 'message' }>;
 
 /** Whether a message was sent by a timer that was running already when its sender got a request. */
 export function beatsSinceBefore(asked: Asked, { cause }: Delivery, trace: Trace): boolean {

@@ -1,6 +1,7 @@
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
-import type { Asked, Delivery } from './heartbeats.ts';
+import type { Asked } from './heartbeats.ts';
 import { requestIn } from './named.ts';
+import type { Delivery } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { isSame } from './values.ts';
 

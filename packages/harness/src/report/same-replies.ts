@@ -1,7 +1,7 @@
 import { brief, nameOf, type NodeId, type Trace } from '@netsplit/simulator';
-import type { Asked, Delivery } from './heartbeats.ts';
+import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
-import { replyOf } from './sent.ts';
+import { type Delivery, replyOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { holds, isSame } from './values.ts';
 

@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@netsplit/simulator';
-import type { Delivery } from './heartbeats.ts';
+
+export type Delivery = Extract<TraceEvent, { readonly kind: 'message' }>;
 
 /** The first message that the receiver sent back; undefined if it sent none. */
 export function replyOf({ effects, from }: Delivery): unknown {

@@ -1,8 +1,8 @@
 import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
-import { type Asked, beatsSinceBefore, type Delivery } from './heartbeats.ts';
+import { type Asked, beatsSinceBefore } from './heartbeats.ts';
 import { listed } from './listed.ts';
 import { nodesIn } from './named.ts';
-import { replyOf } from './sent.ts';
+import { type Delivery, replyOf } from './sent.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
 import { isSame, Values } from './values.ts';

@@ -1,10 +1,10 @@
 // Stalls in which a reply was lost, and its sender does not reply to the copies of the message.
 
 import { nameOf, type Trace } from '@netsplit/simulator';
-import type { Asked, Delivery } from './heartbeats.ts';
+import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
 import { forgottenBetween } from './provenance.ts';
-import { hasReplied, replyOf } from './sent.ts';
+import { type Delivery, hasReplied, replyOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { isSame } from './values.ts';
 
