@@ -203,7 +203,10 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
         if (network !== 'set') this.#lose(row, at, found, lost);
         continue;
       }
-      for (const outcome of this.#transitions.outcomes(words[to] as number, message, tick)) {
+      const outcomes = this.#transitions.outcomes(words[to] as number, message, tick);
+      // Most of these lists are empty, and an iterator would cost more than their lookup.
+      for (let index = 0; index < outcomes.length; index++) {
+        const outcome = outcomes[index] as Outcome;
         if (this.#admits(used, outcome)) this.#deliver(row, at, to, outcome, found);
       }
       if (canDrop) this.#drop(row, at, found);
@@ -250,8 +253,10 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     const { timers: most } = this.#cluster;
     if (most !== undefined && usedOf(used, 'timers') >= most) return;
     for (let at = 0; at < this.#count; at++) {
+      const timers = this.#transitions.timers(row.words[at] as number);
+      if (timers.length === 0) continue;
       const node = this.#names[at] as NodeId;
-      for (const { timer, event } of this.#transitions.timers(row.words[at] as number)) {
+      for (const { timer, event } of timers) {
         for (const outcome of this.#outcomes(row, at, event)) {
           if (!this.#admits(used, outcome) || !this.#apply(row, at, outcome, -1)) continue;
           if (most !== undefined) this.#next.use('timers');

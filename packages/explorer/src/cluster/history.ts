@@ -2,6 +2,7 @@ import type { EffectRecord, NodeId } from '@netsplit/simulator';
 import type { InternedValues } from '../model/interned-values.ts';
 import type { Row } from '../space/row.ts';
 import type { ExploredCluster, HistoryEvent } from './cluster.ts';
+import { PairTable } from './pair-table.ts';
 
 /** An event and the preceding history. 0 is the empty history. */
 interface Link {
@@ -17,7 +18,9 @@ export class Histories {
   /** The position of the first history in a row. */
   readonly #first: number;
   /** For each effect or request: the history after it, by what came before. Thousands of states repeat each of these steps. */
-  readonly #after = new WeakMap<object, Map<number | string, number>>();
+  readonly #after = new WeakMap<object, Map<number, number>>();
+  /** Numbers the lists of a history and the counts of finished operations, element by element. */
+  readonly #lists = new PairTable();
   /** The number of finished operations in each history. */
   readonly #ended = new Map<number, number>([[0, 0]]);
   readonly #events = new Map<number, readonly HistoryEvent[]>([[0, Object.freeze([])]]);
@@ -81,21 +84,23 @@ export class Histories {
   ): number {
     const chain = words[this.#first + node] as number;
     // The node's own earlier operations have ended anyway.
-    const ended = this.#names.map((_, at) =>
-      at === node ? 0 : (this.#ended.get(words[this.#first + at] as number) ?? 0),
-    );
-    const key = `${chain} ${ended.join()}`;
+    const endedAt = (at: number): number =>
+      at === node ? 0 : (this.#ended.get(words[this.#first + at] as number) ?? 0);
+    let key = this.#lists.numbered(0, chain);
+    for (let at = 0; at < this.#names.length; at++) key = this.#lists.numbered(key, endedAt(at));
     const known = this.#knownAfter(cause);
     let next = known.get(key);
     if (next === undefined) {
-      const seen = this.#names.flatMap((name, at) => (ended[at] === 0 ? [] : [[name, ended[at]]]));
+      const seen = this.#names.flatMap((name, at) =>
+        endedAt(at) === 0 ? [] : [[name, endedAt(at)]],
+      );
       next = this.#add(chain, { kind: 'begin', ...what, seen: Object.fromEntries(seen) });
       known.set(key, next);
     }
     return next;
   }
 
-  #knownAfter(cause: object): Map<number | string, number> {
+  #knownAfter(cause: object): Map<number, number> {
     let known = this.#after.get(cause);
     if (known === undefined) this.#after.set(cause, (known = new Map()));
     return known;

@@ -118,7 +118,6 @@ export class Transitions {
 
   /** The timers that may fire in this state of the node, sorted by name. */
   timers(part: number): readonly PendingTimer[] {
-    if (this.node(part).timers.size === 0) return [];
     let timers = this.#timers.get(part);
     if (timers === undefined) {
       timers = [...this.node(part).timers]
