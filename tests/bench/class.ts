@@ -14,6 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
+import { sized } from './size.ts';
 
 const [lab = 'lamport-clocks', count = '300', jobs = '2', runs = '100'] = process.argv.slice(2);
 const LAB_DIR = resolve(import.meta.dirname, '../../labs', lab);
@@ -107,6 +108,7 @@ try {
       join(desk, 'class'),
       ...`--lab ${lab} --jobs ${jobs} --runs ${runs} --seeds 1,2 --json --out`.split(' '),
       join(desk, 'out'),
+      ...sized([], ['--tests', 'A1']),
     ],
     { stdio: ['ignore', 'pipe', 'pipe'] },
   );

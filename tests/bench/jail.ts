@@ -23,7 +23,9 @@ const runs = Number(process.argv[3] ?? 20);
 const labDir = resolve(import.meta.dirname, '../../labs', lab);
 const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
 // Leaves out exhaustive tests, which run no cluster, and tests of pure functions, which are called many at a time.
-const clusters = tests.filter(({ kind, input }) => kind !== 'exhaustive' && input === undefined);
+const clusters = tests
+  .filter(({ kind, input }) => kind !== 'exhaustive' && input === undefined)
+  .slice(0, sized(Infinity, 1));
 
 async function graded(host: 'direct' | 'jail', atOnce = 1, cases = runs): Promise<Cost> {
   const began = performance.now();
