@@ -35,11 +35,13 @@ export function restartJournal(disk: Disk, end: JournalEnd, record: unknown): Jo
 }
 
 /**
- * Reads the records from the last {@link restartJournal} on, the oldest first. Deletes all others: earlier records are
+ * Reads the records from the last {@link restartJournal} on, the oldest first, and syncs them. Deletes all others: earlier records are
  * replaced, and records after a torn one were never synced.
  */
 export function readJournal(disk: Disk): { records: unknown[]; end: JournalEnd } {
   const numbers = numbersOn(disk);
+  // A record may have survived the crash without its sync. The next crash could still take it.
+  if (numbers.length > 0) disk.sync();
   const written = new Map(numbers.map((number) => [number, readWritten(disk, number)]));
   const first = numbers.findLast((number) => written.get(number)?.isFirst === true) ?? 0;
   const records: unknown[] = [];

@@ -52,6 +52,7 @@ import { termNumbers } from './term-numbers.ts';
 import { aBoundedLog } from './trailing-entries.ts';
 import { transferElections } from './transfer-elections.ts';
 import { transferLimits } from './transfer-limits.ts';
+import { twoCrashes } from './two-crashes.ts';
 import { aLongOutage } from './waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
@@ -74,6 +75,7 @@ export const tests: readonly LabTest[] = [
   replacedEntries,
   ...restartedLogs.C,
   anOwnVoteSurvives,
+  twoCrashes,
   ...checkedPartD,
   ...snapshotArrivals,
   snapshotBounds,
