@@ -253,3 +253,15 @@ describe('JSON lines', () => {
     });
   });
 });
+
+it('reports the reservation of a pass, and nothing about a plain pass', () => {
+  const message = 'Passed, but this search could not judge the code.';
+  const results = jsonLines(
+    book({
+      handIns: [handIn('ada')],
+      verdicts: [verdict('hash-of-ada', 'A1', { message }), verdict('hash-of-ada', 'A2')],
+    }),
+  );
+  expect(results).toContain(message);
+  expect(results).not.toContain('"Passed."');
+});
