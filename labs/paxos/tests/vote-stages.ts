@@ -21,7 +21,7 @@ const MOST_ANSWERS = 3;
 /** Many states share each disk. */
 const savedValues = new WeakMap<object, string>();
 
-/** What a replica has saved. Names are left out, because `save` takes a new one each time. */
+/** The values on a replica's disk, as text. Their names are left out, because `save` takes a new one each time. */
 function savedBy({ nodes }: State, replica: NodeId): string {
   const disk = nodes[replica]?.disk ?? {};
   let text = savedValues.get(disk);

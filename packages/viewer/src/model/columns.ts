@@ -59,7 +59,7 @@ export interface Columns {
   readonly lane: Int16Array;
   readonly kind: Uint8Array;
   readonly marks: Uint8Array;
-  /** What each event is about. A pass over one topic skips all other events: see {@link eachAbout}. */
+  /** The {@link TOPIC} bits of each event. A pass over one topic skips all other events: see {@link eachAbout}. */
   readonly topics: Uint8Array;
   /** The number of messages that each event sends, with duplicates. */
   readonly sends: Int32Array;
