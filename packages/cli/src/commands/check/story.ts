@@ -5,6 +5,7 @@ import {
   type Operation,
   type Ordering,
 } from '@netsplit/checkers';
+import { withCommas } from '../../terminal/with-commas.ts';
 import { VERDICT_WIDTH } from './each-file.ts';
 import type { Checked, Searched } from './result.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
@@ -23,8 +24,7 @@ export function sayVerdict(
     for (const line of reasonOf(result, model)) terminal.say(`  ${line}`);
     return;
   }
-  // `toLocaleString` would load the locale's data, which takes longer than most checks.
-  const steps = String(result.effort.steps).replaceAll(/\B(?=(\d{3})+$)/g, ',');
+  const steps = withCommas(result.effort.steps);
   const cost = dim(`${history.length} operations, ${steps} steps, ${ms.toFixed(0)} ms`);
   switch (result.verdict) {
     case 'linearizable':

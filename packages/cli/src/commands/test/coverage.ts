@@ -1,4 +1,5 @@
 import type { TestResult } from '@netsplit/harness';
+import { withCommas } from '../../terminal/with-commas.ts';
 
 /** How much the tests of a run have tried, all together. */
 export interface Coverage {
@@ -20,9 +21,6 @@ export function coverageOf(results: readonly TestResult[]): Coverage {
     states: sum(({ explored }) => explored?.states ?? 0),
   };
 }
-
-/** `toLocaleString` would first load the data of languages, which takes longer than most tests. */
-const withCommas = (value: number): string => String(value).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** `1,702 clusters ran, with 2,104,311 events and 4,873 faults; 124,000 states were explored`; empty when no cluster ran. */
 export function coverageText({ clusters, events, faults, states }: Coverage): string {
