@@ -34,3 +34,53 @@ test('an operation sees the finished ones of a node with an equal history', () =
   );
   expect(verdict).toBe(verdictOf(() => true));
 });
+
+/** Each timer outputs its own name and a count, and fires twice. */
+class Counter extends Node<never, never, never, { count: [string, number]; done: null }> {
+  counts = { x: 0, y: 0 };
+
+  override onStart(): void {
+    this.setTimer('y', 1);
+    this.setTimer('x', 1);
+  }
+
+  override onTimer(name: 'x' | 'y'): void {
+    this.counts[name] += 1;
+    this.output('count', [name, this.counts[name]]);
+    if (this.counts[name] < 2) this.setTimer(name, 1);
+    else if (name === 'y') this.output('done', null);
+  }
+}
+
+test('a history keeps the latest output of each key, so their order makes no state', () => {
+  const ends = new Set<string>();
+  const counters: ExploredCluster = {
+    nodes: [{ id: 'a', create: (context) => hostNode(Counter, context) }],
+    timers: 4,
+    outputs: ['count', 'done'],
+    properties: [],
+  };
+  const keyed = exploreCluster({
+    ...counters,
+    outputKey: (output, data) => (output === 'count' ? (data as string[])[0] : undefined),
+    properties: [
+      {
+        kind: 'always',
+        name: 'the ends are noted',
+        holds: ({ nodes, histories }) => {
+          if (nodes.a?.timers.length === 0) ends.add(JSON.stringify(histories.a));
+          return true;
+        },
+      },
+    ],
+  });
+  expect(exploreCluster(counters).distinct).toBe(19);
+  expect(keyed.distinct).toBe(9);
+  expect([...ends].map((end) => JSON.parse(end))).toEqual([
+    [
+      { kind: 'output', output: 'count', data: ['x', 2] },
+      { kind: 'output', output: 'count', data: ['y', 2] },
+      { kind: 'output', output: 'done', data: null },
+    ],
+  ]);
+});

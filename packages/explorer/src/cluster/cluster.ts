@@ -78,6 +78,11 @@ export interface ExploredCluster {
   /** The kinds of outputs to keep in a node's history. */
   readonly outputs?: readonly string[];
   /**
+   * For outputs that describe a node's present state. A history keeps only the latest output of each key, sorted by key and
+   * before all other events. So a repeated output or another order makes no new state. An output without a key stays in order.
+   */
+  readonly outputKey?: (output: string, data: unknown) => string | undefined;
+  /**
    * For nodes that are clients themselves: the kinds of outputs that mark the begin and the end of an
    * operation.
    */

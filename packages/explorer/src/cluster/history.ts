@@ -8,12 +8,15 @@ import { PairTable } from './pair-table.ts';
 interface Link {
   readonly before: number;
   readonly event: HistoryEvent;
+  /** Only for an output that a later one with the same key replaces. */
+  readonly key?: string;
 }
 
 /** The histories of nodes as linked lists. One integer identifies a whole history. */
 export class Histories {
   readonly #parts: InternedValues;
   readonly #operations: ExploredCluster['operations'];
+  readonly #outputKey: ExploredCluster['outputKey'];
   readonly #names: readonly NodeId[];
   /** The position of the first history in a row. */
   readonly #first: number;
@@ -29,6 +32,7 @@ export class Histories {
     this.#first = first;
     this.#parts = parts;
     this.#operations = cluster.operations;
+    this.#outputKey = cluster.outputKey;
     this.#names = cluster.nodes.map(({ id }) => id);
   }
 
@@ -42,7 +46,11 @@ export class Histories {
     let next = known.get(chain);
     if (next === undefined) {
       const event = this.#eventOf(effect);
-      next = event === undefined ? chain : this.#add(chain, event);
+      const key =
+        event?.kind === 'output' ? this.#outputKey?.(event.output, event.data) : undefined;
+      if (event === undefined) next = chain;
+      else if (key === undefined) next = this.#add({ before: chain, event });
+      else next = this.#replace(chain, event, key);
       known.set(chain, next);
     }
     return next;
@@ -94,7 +102,10 @@ export class Histories {
       const seen = this.#names.flatMap((name, at) =>
         endedAt(at) === 0 ? [] : [[name, endedAt(at)]],
       );
-      next = this.#add(chain, { kind: 'begin', ...what, seen: Object.fromEntries(seen) });
+      next = this.#add({
+        before: chain,
+        event: { kind: 'begin', ...what, seen: Object.fromEntries(seen) },
+      });
       known.set(key, next);
     }
     return next;
@@ -106,8 +117,18 @@ export class Histories {
     return known;
   }
 
-  #add(before: number, event: HistoryEvent): number {
-    const link: Link = { before, event };
+  /** Puts an output at the place of its key, in place of an earlier one. */
+  #replace(chain: number, event: HistoryEvent, key: string): number {
+    const last = chain === 0 ? undefined : (this.#parts.value(chain) as Link);
+    if (last === undefined || (last.key !== undefined && last.key < key)) {
+      return this.#add({ before: chain, event, key });
+    }
+    if (last.key === key) return this.#add({ before: last.before, event, key });
+    return this.#add({ ...last, before: this.#replace(last.before, event, key) });
+  }
+
+  #add(link: Link): number {
+    const { before, event } = link;
     // `ClusterSpace` has reserved 0 for the empty history.
     const chain = this.#parts.part(link, 'a history');
     const ended = (this.#ended.get(before) ?? 0) + (event.kind === 'end' ? 1 : 0);
