@@ -549,6 +549,21 @@ describe('a stall', () => {
     expect(conclusion).toMatch(/^s2 \(follower\) has no timer, .* fired at #\d+$/);
   });
 
+  test('does not take a node that has only seen a word for one that stores it', async () => {
+    class Seeing extends Copy {
+      override onStart(): void {
+        this.output('seen' as never, { word: 'blue' } as never);
+        super.onStart();
+      }
+    }
+    const { conclusion } = await stallOf(subjectOf({ server: Seeing }), async (servers) => {
+      const cluster = servers.cluster({ nodes: { s1: 'server', s2: 'server', s3: 'server' } });
+      const what = 's1, s2, s3 store the word blue';
+      await cluster.runUntil(() => false, { withinMs: 200, what });
+    });
+    expect(conclusion).toMatch(/^s3 has not done this, the others have/);
+  });
+
   test('names the node that lacks what the others have, and the exchange that changes nothing', async () => {
     const { conclusion, events } = await stallOf(subjectOf({ server: Copy }), async (servers) => {
       const cluster = servers.cluster({ nodes: { s1: 'server', s2: 'server', s3: 'server' } });

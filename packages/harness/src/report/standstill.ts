@@ -2,6 +2,7 @@ import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netspl
 import { type Asked, beatsSinceBefore } from './heartbeats.ts';
 import { listed } from './listed.ts';
 import { nodesIn } from './named.ts';
+import { runningNodes } from './open-timers.ts';
 import { type Delivery, replyOf } from './sent.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -9,6 +10,9 @@ import { isSame, Values } from './values.ts';
 
 /** This many equal messages in a row show that they have no effect. */
 const OFTEN = 5;
+
+/** Two forms of a verb share this many letters. */
+const STEM = 4;
 
 /**
  * Explains a run in which nodes exchange messages and nothing changes: which of the nodes that the goal names have not reached
@@ -24,6 +28,8 @@ export function standstillOf(
   const named = nodesIn(goal, trace);
   const done = nodesThatDid(goal, trace);
   const behind = named.filter((node) => !done.has(node));
+  // A node that is down can tell the others nothing, so their heartbeats are not to blame.
+  if (done.size > 0 && ![...runningNodes(trace)].some((node) => done.has(node))) return undefined;
   // If no node has reached the goal, the repeated messages may be normal heartbeats, unless a node sends them for a request.
   const isForARequest = (last: Delivery): boolean =>
     asked.some((request) => request.node === last.from && !beatsSinceBefore(request, last, trace));
@@ -60,14 +66,19 @@ export function standstillOf(
 /**
  * The nodes that have reached a goal: all texts of one of their outputs are in the goal, as those of
  * `applied {command put(x, 3)}` are in `s1 and s2 apply x ← 3`. The outputs with the most such texts count.
+ * If the goal names a kind of output, as `apply` names `applied`, other kinds do not count.
  */
 function nodesThatDid(goal: string, trace: Trace): ReadonlySet<NodeId> {
   const values = new Values(trace);
+  const isNamed = (kind: string): boolean => ` ${goal}`.includes(` ${kind.slice(0, STEM)}`);
+  const namesAKind = trace.events.some(({ effects }) =>
+    effects.some((effect) => effect.do === 'output' && isNamed(effect.kind)),
+  );
   let most = 1;
   let nodes = new Set<NodeId>();
   for (const { node, effects } of trace.events) {
     for (const effect of effects) {
-      if (effect.do !== 'output') continue;
+      if (effect.do !== 'output' || (namesAKind && !isNamed(effect.kind))) continue;
       for (const part of values.partsOf(effect.data)) {
         if (typeof part !== 'object') continue;
         const texts = values.partsOf(part).filter((inner) => typeof inner === 'string');
