@@ -66,8 +66,22 @@ export interface Done {
   readonly result: string;
 }
 
+/** Part B. A slot of the log, and a value for it. */
+export interface SlotValue {
+  readonly slot: number;
+  /** Null for a command that does nothing. */
+  readonly command: Command | Members | null;
+}
+
 /** Parts B and E. The outputs of a replica: `output(kind, data)`. */
 export interface Outputs {
+  /** Part B. This replica has accepted this value for the slot, as a follower or as the leader. It may say so again. */
+  readonly accepted: SlotValue;
+  /**
+   * Part B. This replica takes this value for chosen. It says so at once, also for a command that does nothing and while
+   * earlier slots are open. It may say so again.
+   */
+  readonly chosen: SlotValue;
   /**
    * This replica has applied the command that is chosen for this slot of the log. It says so once for each command, in
    * the order of the slots, and not for slots without a command or for copies that are skipped. After a restart, a

@@ -143,7 +143,7 @@ export class Member extends Node<Letter, never, never, Outputs> {
         const line = lines[at - first];
         if (line !== undefined && line.ballot > best.ballot) best = line;
       }
-      ledger.lines[at - ledger.first] = { ...best, ballot: this.claim };
+      this.enter(at, { ...best, ballot: this.claim });
       if (best.deed?.command.kind !== 'members') continue;
       // Other voters decide what comes after this line. What this member has of it, it keeps as it was.
       this.limit = at;
@@ -172,7 +172,8 @@ export class Member extends Node<Letter, never, never, Outputs> {
       ({ deed }) => deed?.client === client && deed.ticket === ticket,
     );
     if (isThere || !this.mayWrite()) return;
-    this.ledger.lines.push({ ballot: this.claim, deed: { client, ticket, command } });
+    const { first, lines } = this.ledger;
+    this.enter(first + lines.length, { ballot: this.claim, deed: { client, ticket, command } });
     this.same = this.end();
     this.keep();
     for (const member of this.others()) {
@@ -219,7 +220,7 @@ export class Member extends Node<Letter, never, never, Outputs> {
     if (letter.first <= this.same + 1) {
       letter.lines.forEach((line, index) => {
         const at = letter.first + index;
-        if (at > ledger.settled && at >= ledger.first) ledger.lines[at - ledger.first] = line;
+        if (at > ledger.settled && at >= ledger.first) this.enter(at, line);
       });
       this.same = Math.max(this.same, letter.first + letter.lines.length - 1);
     }
@@ -253,6 +254,7 @@ export class Member extends Node<Letter, never, never, Outputs> {
     while (this.applied < ledger.settled) {
       this.applied += 1;
       const deed = ledger.lines[this.applied - ledger.first]?.deed;
+      this.output('chosen', { slot: this.applied, command: deed?.command ?? null });
       if (deed === undefined || (this.served.get(deed.client)?.ticket ?? 0) >= deed.ticket)
         continue;
       const result = this.perform(deed.command);
@@ -285,6 +287,11 @@ export class Member extends Node<Letter, never, never, Outputs> {
     this.supporters = null;
     this.cancelTimer('pulse');
     this.wait();
+  }
+
+  private enter(at: number, line: Line): void {
+    this.ledger.lines[at - this.ledger.first] = line;
+    this.output('accepted', { slot: at, command: line.deed?.command ?? null });
   }
 
   private end(): number {

@@ -21,7 +21,7 @@ const hole = scenario<ReplicatedLog>({
     },
     { when: (act) => act.kind === 'crashed', say: 'The leader crashes.' },
     {
-      when: (act) => act.kind === 'output',
+      when: (act) => act.kind === 'output' && act.output === 'applied',
       say: 'A new leader has found the command of c2, filled the slot before it, and the log goes on.',
     },
     { when: (act) => act.kind === 'responded', say: 'A client has its answer.' },
@@ -71,7 +71,7 @@ const replaced = scenario<ReplicatedLog>({
       say: 'c2 is on the side of the majority, and writes new.',
     },
     {
-      when: (act) => act.kind === 'output' && act.data.result === 'new',
+      when: (act) => act.kind === 'output' && act.output === 'applied' && act.data.result === 'new',
       say: 'The others have a new leader, and x is new.',
     },
     {

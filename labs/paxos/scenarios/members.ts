@@ -14,7 +14,8 @@ const moved = scenario<ReplicatedLog>({
       say: 'c1 asks for other members: r3, r4 and r5. This takes a slot of the log, like every command.',
     },
     {
-      when: (act) => act.kind === 'output' && act.data.command.kind === 'members',
+      when: (act) =>
+        act.kind === 'output' && act.output === 'applied' && act.data.command.kind === 'members',
       say: 'The old members have chosen the change, and the first replica applies it. From the next slot on, two of r3, r4 and r5 choose.',
     },
     {

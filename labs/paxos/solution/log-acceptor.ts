@@ -38,6 +38,8 @@ export abstract class LogAcceptor extends Node<Message, never, never, Outputs> {
   protected write(slot: Slot, accepted: Accepted): void {
     this.log.set(slot, accepted);
     save(this.disk, `slot/${slot}`, accepted);
+    const command = accepted.entry.kind === 'request' ? accepted.entry.command : null;
+    this.output(accepted.isChosen ? 'chosen' : 'accepted', { slot, command });
   }
 
   protected erase(slot: Slot): void {

@@ -19,5 +19,8 @@ export class Replica extends Node<Message, never, never, Outputs> {
     //   const result = perform(this.store, command);
     //   this.output('applied', { slot, command, result });
     // and the leader answers the client.
+    // Step 9: say what you accept, and what you take for chosen:
+    //   this.output('accepted', { slot, command });
+    //   this.output('chosen', { slot, command });
   }
 }

@@ -6,6 +6,7 @@ import type { ReplicatedLog } from '../contract.ts';
 import { appliedIn } from './every-log.ts';
 import { append, expectResult, getDone, logCluster } from './log-cluster.ts';
 import { resultsGoOn } from './results-go-on.ts';
+import { chosenByAMajority, WITH_VOTES } from './vote-count.ts';
 
 type State = Parameters<Allows>[1];
 type Envelope = State['messages'][number];
@@ -69,7 +70,7 @@ export const everyHole: LabTest = clusterExploration<ReplicatedLog>({
     requests: CLIENTS.map((node, at) => ({ node, request: append('x', 'abc'.charAt(at)) })),
     timers: 3,
     draws: [0],
-    outputs: ['applied'],
+    ...WITH_VOTES,
     countsNoOps: true,
     // r1 is cut off before r3 and c3 do anything.
     isLost: ({ from, to }) =>
@@ -98,6 +99,7 @@ export const everyHole: LabTest = clusterExploration<ReplicatedLog>({
     keepsOrder: true,
     states: 12_000,
     properties: [
+      chosenByAMajority,
       {
         kind: 'always',
         name: 'the result of each append goes on from the results of the earlier slots',

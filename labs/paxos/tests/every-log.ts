@@ -10,6 +10,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { Done, Outputs, ReplicatedLog } from '../contract.ts';
 import { append, expectResult, getDone, logCluster, told } from './log-cluster.ts';
+import { chosenByAMajority, WITH_VOTES } from './vote-count.ts';
 
 type Property = Exploration<ReplicatedLog>['properties'][number];
 type State = Parameters<Property['holds']>[0];
@@ -58,13 +59,13 @@ const twoLeaders = clusterExploration<ReplicatedLog>({
     requests: TWO_CLIENTS.slice(0, 1),
     timers: 2,
     draws: [0],
-    outputs: ['applied'],
+    ...WITH_VOTES,
     allows: (step, state) => {
       if (step.kind === 'timer') return step.node === 'r1' || step.node === 'r2';
       return step.kind !== 'request' || state.messages.length > 0;
     },
     states: 12_000,
-    properties: [sameInASlot, aCommandIsApplied],
+    properties: [chosenByAMajority, sameInASlot, aCommandIsApplied],
   },
   inTime: async (subject: Subject<ReplicatedLog>) => {
     const cluster = logCluster(subject, { clients: 2 });
@@ -119,11 +120,12 @@ const noRunOfAMinority = clusterExploration<ReplicatedLog>({
     requests: TWO_CLIENTS.slice(0, 1),
     timers: 3,
     draws: [0],
-    outputs: ['applied'],
+    ...WITH_VOTES,
     isLost: ({ from, to }) => !MINORITY.includes(from) || !MINORITY.includes(to),
     allows: (step) => step.kind !== 'timer' || MINORITY.includes(step.node),
     states: 10_000,
     properties: [
+      chosenByAMajority,
       {
         kind: 'always',
         name: 'r1 and r2 apply nothing',
@@ -164,7 +166,7 @@ const twoMajorities = clusterExploration<ReplicatedLog>({
     timers: 4,
     draws: [0],
     network: 'fifo',
-    outputs: ['applied'],
+    ...WITH_VOTES,
     allows: (step, state) => {
       const isFirst = resultOf(state, 'c1') === undefined;
       const side = isFirst ? ['r1', 'r2', 'c1'] : ['r2', 'r3', 'c2'];
@@ -179,6 +181,7 @@ const twoMajorities = clusterExploration<ReplicatedLog>({
     },
     states: 10_000,
     properties: [
+      chosenByAMajority,
       sameInASlot,
       {
         kind: 'always',
@@ -212,7 +215,7 @@ export function appliedIn({
   const found: (Outputs['applied'] & { readonly node: NodeId })[] = [];
   for (const [node, history] of Object.entries(histories)) {
     for (const event of history) {
-      if (event.kind !== 'output') continue;
+      if (event.kind !== 'output' || event.output !== 'applied') continue;
       found.push({ ...(event.data as Outputs['applied']), node });
     }
   }

@@ -27,6 +27,7 @@ import { redirectCircle } from './redirect-circle.ts';
 import { savedSlots } from './saved-slots.ts';
 import { severalChanges } from './several-changes.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
+import { statedVotes } from './stated-votes.ts';
 import { suspicions } from './suspicions.ts';
 import { turnBallots } from './turn-ballots.ts';
 import { turnLimits } from './turn-limits.ts';
@@ -61,6 +62,7 @@ export const tests: readonly LabTest[] = [
   oddTexts,
   ...savedSlots,
   ...minorityVotes,
+  statedVotes,
   ...partC,
   unevenQuorums,
   ...oddQuorums,

@@ -3,6 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../contract.ts';
 import { HEARTBEAT_MS } from '../given.ts';
+import { ACCEPTED_MS, BEHIND, makeHole } from './holes.ts';
 import {
   append,
   appliersOf,
@@ -18,9 +19,6 @@ import {
 import { ALONE_MS, connectOnly, finish, lawsWith, runAtMost } from './steering.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
-
-/** A client's command reaches the leader in this time, and the accept request reaches the others. */
-const ACCEPTED_MS = 18;
 
 /** Three replicas, and clients that know the leader. */
 async function withClients(
@@ -47,21 +45,11 @@ const underANoOp = labTest<ReplicatedLog>({
     for (let round = 0; round < 3; round++) {
       const cluster = await withClients(subject, 2, NO_OPS_COUNT, `${seed} ${round}`);
       // A request that is repeated with a heartbeat closes the hole, so the rounds begin at different times.
-      await cluster.runFor(1 + round * ACCEPTED_MS);
-      const old = lastHeardBy(cluster, 'c2');
-      const others = except(cluster, old);
-      const behind = append('x', 'b');
-      // The leader alone accepts a. All accept b for the next slot.
-      connectOnly(cluster, old, 'c1');
-      cluster.request('c1', append('x', 'a'));
-      await cluster.runFor(ACCEPTED_MS);
-      connectOnly(cluster, old, ...others, 'c2');
-      cluster.request('c2', behind);
-      await cluster.runFor(ACCEPTED_MS);
+      const old = await makeHole(cluster, 1 + round * ACCEPTED_MS);
       cluster.crash(old);
       // The next leader fills the hole, and only it knows that this is chosen.
-      await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, behind).size > 0);
-      const [next = ''] = appliersOf(cluster, behind);
+      await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, BEHIND).size > 0);
+      const [next = ''] = appliersOf(cluster, BEHIND);
       connectOnly(cluster, ...except(cluster, next));
       cluster.restart(old);
       await cluster.runFor(ALONE_MS);

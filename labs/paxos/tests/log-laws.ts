@@ -1,4 +1,4 @@
-// Rules that must hold after every event of part B. They judge only what replicas apply and what clients answer.
+// Rules that must hold after every event of part B. They judge only the outputs of replicas and the answers of clients.
 
 import {
   checkLinearizability,
@@ -12,6 +12,7 @@ import { invariant, type RespondedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, ReplicatedLog } from '../contract.ts';
 import { type LogCluster, told } from './log-cluster.ts';
+import { votesAreCounted } from './vote-count.ts';
 
 /**
  * §3: "all servers execute the same sequence of commands". The result is compared too, because it depends on the store
@@ -22,7 +23,7 @@ const sameCommandInASlot = invariant<ReplicatedLog>(
   (report) => {
     const applied = new Map<number, { readonly text: string; readonly node: NodeId }>();
     return (act) => {
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot, command, result } = act.data;
       const text = `${told(command)} with the result '${result}'`;
       const first = applied.get(slot) ?? { text, node: act.node };
@@ -46,7 +47,7 @@ export const inOrder = invariant<ReplicatedLog>(
     const last = new Map<NodeId, number>();
     return (act) => {
       if (act.kind === 'started') last.delete(act.node);
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot } = act.data;
       const before = last.get(act.node) ?? 0;
       last.set(act.node, slot);
@@ -68,7 +69,7 @@ const takesEffectOnce = invariant<ReplicatedLog>(
   (report, cluster) => {
     const slots = new Map<string, Set<number>>();
     return (act) => {
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const name = told(act.data.command);
       const before = slots.get(name) ?? new Set();
       if (before.has(act.data.slot)) return;
@@ -89,7 +90,7 @@ const takesEffectOnce = invariant<ReplicatedLog>(
   },
 );
 
-export const logLaws = [sameCommandInASlot, takesEffectOnce, inOrder];
+export const logLaws = [votesAreCounted, sameCommandInASlot, takesEffectOnce, inOrder];
 
 /** The checkers' model of a store. It expects no output of a put or an append. */
 const plain = kv();

@@ -52,7 +52,8 @@ const theFirstToApplyCrashed: Need<ReplicatedLog> = {
     let hasCrashed = false;
     return acts.some((act) => {
       if (act.kind === 'crashed' && act.node === first) hasCrashed = true;
-      if (act.kind !== 'output' || slots.has(act.data.slot)) return false;
+      if (act.kind !== 'output' || act.output !== 'applied') return false;
+      if (slots.has(act.data.slot)) return false;
       slots.add(act.data.slot);
       if (hasCrashed && act.node !== first) return true;
       first = act.node;

@@ -7,6 +7,7 @@ import { appliedIn } from './every-log.ts';
 import { resultsGoOn } from './results-go-on.ts';
 import { append, expectResult, getDone, logCluster } from './log-cluster.ts';
 import { hasApplied, hasSaved, savedByAMajority } from './saved-commands.ts';
+import { chosenByAMajority, WITH_VOTES } from './vote-count.ts';
 
 type State = Parameters<Allows>[1];
 
@@ -52,6 +53,7 @@ export function around(
 }
 
 const properties: Exploration['properties'] = [
+  chosenByAMajority,
   {
     kind: 'always',
     name: 'all replicas apply the same sequence of commands',
@@ -163,4 +165,4 @@ export async function inTime(subject: Subject<ReplicatedLog>): Promise<void> {
   await expectResult(cluster, 'c2', append('x', B), A + B);
 }
 
-export const SEARCHED = { draws: [0], outputs: ['applied'], states: 10_000, properties };
+export const SEARCHED = { ...WITH_VOTES, draws: [0], states: 10_000, properties };

@@ -319,7 +319,8 @@ const whateverFails = clusterProperty<ReplicatedLog>({
       when: ({ acts }) => {
         let hasChanged = false;
         return acts.some((act) => {
-          if (act.kind === 'output' && act.data.command.kind === 'members') hasChanged = true;
+          const isApplied = act.kind === 'output' && act.output === 'applied';
+          if (isApplied && act.data.command.kind === 'members') hasChanged = true;
           return hasChanged && act.kind === 'dropped' && act.why === 'cut';
         });
       },

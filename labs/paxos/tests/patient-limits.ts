@@ -128,9 +128,62 @@ const emptyValue = labTest<DelayedSynod>({
   },
 });
 
+const SILENCE_MS = 2000;
+/** Patience that grows by 5 ms with each mistake needs this many. */
+const MOST_SILENCES = 400;
+const SILENCES_IN_A_ROW = 4;
+/** A leader begins another ballot in this time, unless its time-outs grow so fast that it begins none in four silences. */
+const CALM_MS = 12_000;
+
+const longSilences = labTest<DelayedSynod>({
+  id: 'F14',
+  title: 'proposers learn to wait through silences of two seconds',
+  reading: accuracy,
+  guide:
+    'Nobody tells you the longest silence. Each time that a suspected proposer is heard again, wait longer for it, without an upper limit.',
+  run: async (subject) => {
+    const cluster = withProposers(subject, 2);
+    cluster.crash('a1');
+    for (const proposer of ['p1', 'p2']) cluster.request(proposer, RED);
+    const preparesAfter = (from: number): ReturnType<typeof cluster.sent> =>
+      cluster.sent(({ event, message }) => event > from && message.kind === 'Prepare');
+    await cluster.runFor(CALM_MS);
+    const leader = preparesAfter(0).at(-1)?.node;
+    cluster.expect(
+      leader !== undefined,
+      'p1 and p2 were asked for a value, and neither has sent Prepare',
+      cluster.operations[0],
+      'First make F3 pass.',
+    );
+    const rivalAfter = (from: number): ReturnType<typeof cluster.sent>[number] | undefined =>
+      preparesAfter(from).findLast(({ node }) => node !== leader);
+    let rival;
+    for (let silences = 0; silences < MOST_SILENCES; silences += SILENCES_IN_A_ROW) {
+      const from = cluster.eventCount;
+      for (let count = 0; count < SILENCES_IN_A_ROW; count++) {
+        cluster.partition(['p1'], ['p2']);
+        await cluster.runFor(SILENCE_MS);
+        cluster.heal();
+        await cluster.runFor(3 * HEARTBEAT_MS);
+      }
+      rival = rivalAfter(from);
+      if (rival === undefined) return;
+    }
+    // In another design, the two may have agreed on the other one as their leader.
+    const from = cluster.eventCount;
+    await cluster.runFor(CALM_MS);
+    cluster.expect(
+      rivalAfter(from) !== undefined,
+      `${leader} was silent for two seconds and then heard again, ${MOST_SILENCES} times, and ${rival?.node} still begins a ballot in such a silence`,
+      rival,
+    );
+  },
+});
+
 export const patientLimits: readonly LabTest[] = [
   leaderReturns,
   slowMessages,
   elevenProposers,
   emptyValue,
+  longSilences,
 ];

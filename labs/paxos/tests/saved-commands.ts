@@ -30,7 +30,8 @@ export function hasSaved({ nodes }: State, replica: NodeId, value: string): bool
 /** All commands append to one key, so the latest result has all values that a replica has applied. */
 export function hasApplied({ histories }: State, replica: NodeId, value: string): boolean {
   const last = histories[replica]?.at(-1);
-  return last?.kind === 'output' && (last.data as Outputs['applied']).result.includes(value);
+  if (last?.kind !== 'output' || last.output !== 'applied') return false;
+  return (last.data as Outputs['applied']).result.includes(value);
 }
 
 /**

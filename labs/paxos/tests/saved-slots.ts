@@ -1,8 +1,8 @@
 // Part B: replicas restart with slots that they have accepted and not applied. The next leader needs each of them.
 
 import type { LabTest } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
 import { HEARTBEAT_MS } from '../given.ts';
+import { BEHIND, makeHole, TRIES_AFTER_MS } from './holes.ts';
 import {
   append,
   appliersOf,
@@ -17,11 +17,6 @@ import {
 import { sceneTest, type Tested } from './scene-test.ts';
 import { ALONE_MS, connectOnly, finish, runAtMost } from './steering.ts';
 
-/** A client's command reaches the leader in this time, and the accept request reaches the others. */
-const ACCEPTED_MS = 18;
-
-const BEHIND = append('x', 'b');
-
 /** Three replicas, and clients that know the leader. */
 async function withClients({ subject, invariants }: Tested, clients: number): Promise<LogCluster> {
   const cluster = logCluster(subject, { clients, invariants });
@@ -31,22 +26,6 @@ async function withClients({ subject, invariants }: Tested, clients: number): Pr
   await cluster.runFor(2 * HEARTBEAT_MS);
   return cluster;
 }
-
-/** The leader alone accepts a command. All accept another one for the next slot. Returns the leader. */
-async function makeHole(cluster: LogCluster, afterMs: number): Promise<NodeId> {
-  await cluster.runFor(afterMs);
-  const leader = lastHeardBy(cluster, 'c2');
-  connectOnly(cluster, leader, 'c1');
-  cluster.request('c1', append('x', 'a'));
-  await cluster.runFor(ACCEPTED_MS);
-  connectOnly(cluster, ...except(cluster), 'c2');
-  cluster.request('c2', BEHIND);
-  await cluster.runFor(ACCEPTED_MS);
-  return leader;
-}
-
-/** A request that is repeated with a heartbeat closes the hole, so the tries begin at different times. */
-const TRIES_AFTER_MS = [1, 1 + HEARTBEAT_MS / 2];
 
 const tenthSlot = sceneTest(
   {

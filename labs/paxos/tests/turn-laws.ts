@@ -18,7 +18,7 @@ const inAnOwnSlot = invariant<ReplicatedLog>(
     const replicas = replicasOf(cluster.nodes);
     const used = new Map<string, Set<number>>();
     return (act) => {
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot, command } = act.data;
       const [owner, name] = [ownerOf(slot, replicas), told(command)];
       const slots = used.get(`${owner} ${name}`) ?? new Set();
@@ -52,7 +52,7 @@ const oneValueInASlot = invariant<ReplicatedLog>(
     return (act) => {
       // After a restart, a replica may go on from a saved store, so its first slot shows no gap.
       if (act.kind === 'crashed') last.set(act.node, Infinity);
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot, command } = act.data;
       const after = last.get(act.node) ?? 0;
       last.set(act.node, slot);
@@ -85,7 +85,7 @@ const rightResult = invariant<ReplicatedLog>(
     let hasCrashed = false;
     return (act) => {
       if (act.kind === 'crashed') hasCrashed = true;
-      if (act.kind !== 'output') return;
+      if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot, command, result } = act.data;
       const right = results.get(slot) ?? (hasCrashed ? result : perform(store, command as Command));
       results.set(slot, right);
