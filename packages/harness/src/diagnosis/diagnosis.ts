@@ -138,11 +138,12 @@ function comparable(
   symptoms: readonly Symptom[],
   fails: MutantFailures['fails'],
 ): readonly Symptom[] {
-  const passes = ({ part, manner }: Symptom): string[] => (manner === undefined ? [part] : []);
-  const begun = new Set(symptoms.flatMap(passes));
-  const begunThere = new Set(
-    symptoms.flatMap(({ test, part }) => passes({ test, part, manner: fails[test] })),
-  );
+  const begun = new Set<string>();
+  const begunThere = new Set<string>();
+  for (const { test, part, manner } of symptoms) {
+    if (manner === undefined) begun.add(part);
+    if (fails[test] === undefined) begunThere.add(part);
+  }
   const compared = symptoms.filter(({ part }) => begun.has(part) || !begunThere.has(part));
   return compared.length < FEWEST_TESTS ? [] : compared;
 }

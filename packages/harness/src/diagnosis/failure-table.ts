@@ -5,13 +5,7 @@ import { join } from 'node:path';
 import type { Quarry } from '../hunt/par.ts';
 import type { CheckCache } from '../subject/files.ts';
 import { hashOfTests, type TestVersion, withoutComments } from './test-version.ts';
-import {
-  codeHashOf,
-  listMutants,
-  sourceFilesOf,
-  SubjectError,
-  type SubjectSource,
-} from '../subject/index.ts';
+import { listMutants, sourceOf, SubjectError, type SubjectSource } from '../subject/index.ts';
 
 /**
  * The content of `mutants/failures.json`: which tests fail on each of a lab's mutants, and how. `verify` runs only the tests
@@ -102,15 +96,15 @@ export async function codeOf(options: {
   readonly source: SubjectSource;
   readonly checks: CheckCache;
 }): Promise<CodeText> {
-  const files = await sourceFilesOf(options);
+  const { files, codeHash } = await sourceOf(options);
   const compiled = compiledTexts.get(options.checks) ?? new Map<string, Promise<string>>();
   compiledTexts.set(options.checks, compiled);
-  const texts = files.map(async ({ name, text }) => {
+  const texts = [...files.values()].map(async ({ name, text }) => {
     const code = compiled.get(text) ?? withoutComments(text);
     compiled.set(text, code);
     return [name, await code];
   });
-  return { texts: (await Promise.all(texts)).flat(), earlier: [await codeHashOf(options)] };
+  return { texts: (await Promise.all(texts)).flat(), earlier: [codeHash] };
 }
 
 /** Hashes some code together with the hash of the tests that were run on it. */

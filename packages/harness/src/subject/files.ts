@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { checkFile, type CheckedFile, type SourceFile } from './check.ts';
 import { type Problem, SubjectError } from './problem.ts';
@@ -37,7 +36,7 @@ export async function collectFiles(
   ];
   for (const { file: path, at } of waiting) {
     if (files.has(path)) continue;
-    const text = edited.get(path) ?? (await readText(path));
+    const text = edited.get(path) ?? readText(path);
     if (text === undefined) {
       problems.push(at);
       continue;
@@ -46,7 +45,8 @@ export async function collectFiles(
     files.set(path, file);
     const last = cache.get(path);
     const checked = last?.text === text ? last.checked : await checkFile(file, folders);
-    cache.set(path, { text, checked });
+    // The next mutant needs the solution's own file again.
+    if (!edited.has(path)) cache.set(path, { text, checked });
     problems.push(...checked.problems);
     if (checked.warning !== undefined) warnings.push(checked.warning);
     waiting.push(...checked.imports);
@@ -56,14 +56,15 @@ export async function collectFiles(
   return {
     ...folders,
     files: new Map(sorted.map((file) => [file.path, file])),
-    codeHash: hashOf(sorted, await readText(join(folders.labDir, 'given.ts'))),
+    codeHash: hashOf(sorted, readText(join(folders.labDir, 'given.ts'))),
     warnings,
   };
 }
 
-async function readText(path: string): Promise<string | undefined> {
+/** Synchronous, because a small file takes several times as long through the thread pool. */
+function readText(path: string): string | undefined {
   try {
-    return await readFile(path, 'utf8');
+    return readFileSync(path, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'EISDIR' || code === 'ENOTDIR') return undefined;

@@ -162,16 +162,9 @@ export async function hostingOf(
   };
 }
 
-/** The hash of a lab's code, as in its subject, without loading the code. */
-export async function codeHashOf(options: Omit<LoadOptions, 'contract'>): Promise<string> {
-  return (await readSource(options, options.checks ?? new Map())).codeHash;
-}
-
-/** The files of a lab's code with their texts, without loading them. */
-export async function sourceFilesOf(
-  options: Omit<LoadOptions, 'contract'>,
-): Promise<readonly SourceFile[]> {
-  return [...(await readSource(options, options.checks ?? new Map())).files.values()];
+/** The files of a lab's code and their hash, without loading the code. */
+export function sourceOf(options: Omit<LoadOptions, 'contract'>): Promise<SubjectFiles> {
+  return readSource(options, options.checks ?? new Map());
 }
 
 function nameOf(source: SubjectSource): string {
