@@ -18,8 +18,6 @@ const LABS = [
 ];
 /** A few cases of each property: `npm run equality` goes through all of them. */
 const RUNS = 2;
-/** Of each lab, far apart by their names; all of them take minutes: `npm run equality -- --named --runs 2`. */
-const MUTANTS = 2;
 
 describe.each(LABS)('%s comes to the same here and in the jail', (lab) => {
   test.each(['solution', 'starter'] as const)(
@@ -35,16 +33,14 @@ describe.each(LABS)('%s comes to the same here and in the jail', (lab) => {
     },
   );
 
-  test('its mutants, with the tests that name them', async () => {
+  // All mutants take minutes: `npm run equality -- --named --runs 2`.
+  test('one of its mutants, with the tests that name it', async () => {
     const all = await testsOf(lab);
-    const mutants = await listMutants(labDirOf(lab));
-    const each = Math.ceil(mutants.length / MUTANTS);
-    for (const mutant of mutants.filter((_, at) => at % each === 0)) {
-      const { caughtBy } = await readMutant(labDirOf(lab), mutant);
-      const tests = all.filter(({ id }) => caughtBy.includes(id));
-      const { direct, alone, together } = await compareHosts(lab, { mutant }, tests, RUNS);
-      expect(alone, mutant).toEqual(direct);
-      expect(together, mutant).toEqual(direct);
-    }
+    const [mutant = ''] = await listMutants(labDirOf(lab));
+    const { caughtBy } = await readMutant(labDirOf(lab), mutant);
+    const tests = all.filter(({ id }) => caughtBy.includes(id));
+    const { direct, alone, together } = await compareHosts(lab, { mutant }, tests, RUNS);
+    expect(alone, mutant).toEqual(direct);
+    expect(together, mutant).toEqual(direct);
   });
 });
