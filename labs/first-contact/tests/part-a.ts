@@ -3,7 +3,7 @@ import { linkFaults, requests, scene, type LabTest, type Subject } from '@netspl
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
-import { answered, EVENTUALLY_MS, exchange, silence, told } from './exchange.ts';
+import { answered, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
@@ -176,8 +176,18 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       `${SERVER} sent ${fromServer.length} messages for ${operations.length} requests that each reached it once`,
       fromServer[operations.length],
     );
+    await expectSecondReplyIgnored(subject);
   },
 });
+
+/** Fails a client that throws or responds again when a reply comes for a request that is answered. The simulator reports both. */
+async function expectSecondReplyIgnored(subject: Subject<FirstContact>): Promise<void> {
+  const lateMs = 2 * LONGEST_PAUSE_MS;
+  const cluster = exchange(subject, { faults: [slowness(SERVER, 'c1', lateMs, ROUND_TRIP_MS)] });
+  const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
+  await answered(cluster, 'a request is answered, though its first reply is late', hello);
+  await cluster.runFor(lateMs);
+}
 
 const aPartitionOnlyDelays = labTest<FirstContact>({
   id: 'A5',
