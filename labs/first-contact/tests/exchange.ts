@@ -106,15 +106,17 @@ export function valueOf({ response }: Asked): number | undefined {
 
 /** An answer in a sentence: `page 3`. */
 export function shown({ response }: Asked): string {
+  if (response === undefined) return 'nothing';
+  // Code that does not fit the contract's types runs all the same, and may respond with anything.
   switch (response?.kind) {
-    case undefined:
-      return 'nothing';
     case 'echoed':
       return `'${response.text}'`;
     case 'printed':
       return `page ${response.page}`;
     case 'count':
       return `the value ${response.value}`;
+    default:
+      return JSON.stringify(response);
   }
 }
 

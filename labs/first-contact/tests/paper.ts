@@ -1,5 +1,6 @@
 // Compares the printed lines with the requests and their answers.
 
+import { SERVER } from '../given.ts';
 import { type Asked, type Exchange, pageOf, shown } from './exchange.ts';
 
 /** Expects that each of these lines is printed on exactly one page, and that its answer names that page. */
@@ -11,7 +12,12 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       .outputs('printed')
       .filter(({ data }) => data.client === node && data.line === request.line);
     const [first, second] = pages;
-    const { page } = cluster.need(first, neverPrinted(cluster, operation, request.line)).data;
+    const { page } = cluster.need(
+      first,
+      neverPrinted(cluster, operation, request.line),
+      undefined,
+      adviceOnOutput(cluster),
+    ).data;
     cluster.expect(
       second === undefined,
       `'${request.line}' of ${node} was printed ${pages.length} times, on pages ` +
@@ -25,6 +31,16 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       "The answer to a line names its page: the same number as in output('printed', { client, line, page }). Remember it with the request, and give a copy the same answer.",
     );
   }
+}
+
+/** Advice for a server whose output is missing or names no client. The advice of the tests is about copies. */
+function adviceOnOutput(cluster: Exchange): string | undefined {
+  const [first] = cluster.outputs('printed');
+  if (first === undefined)
+    return "The tests see a line only by this output. Call it where the server takes a new page, and check its kind: 'printed'.";
+  return cluster.nodesOf('client').includes(first.data.client)
+    ? undefined
+    : `In output('printed', { client, line, page }), client is the node that asked for the line: the sender of the message, not ${SERVER}.`;
 }
 
 /** Describes an answered line that is on no page. The page that its answer names may hold another line. */

@@ -38,14 +38,24 @@ const aRequestIsAnswered = labTest<FirstContact>({
       asked.length > 0,
       `c1 was asked for two echoes, and no word of it came to ${SERVER}`,
     );
-    const replied = cluster.delivered(({ node }) => node === 'c1');
-    cluster.expect(replied.length > 0, `${SERVER} was asked by c1, and no word of it came back`);
+    const [reply] = cluster.delivered(({ node }) => node === 'c1');
+    cluster.expect(
+      reply !== undefined,
+      `${SERVER} was asked by c1, and no word of it came back`,
+      asked[0],
+      'In Server.onMessage, send the answer to the node that asked: this.send(from, …). If the server sent nothing, compare ' +
+        'the kinds that it looks for with those in the message.',
+    );
+    // A wrong answer to one request may be the reason why the other has none.
+    for (const operation of [hello, world]) if (operation.answered) expectEcho(cluster, operation);
     for (const operation of [hello, world]) {
       cluster.expect(
         operation.answered,
         `a reply of ${SERVER} came to c1, and c1 has not answered ${operation.id}: respond(id, …)`,
+        operation === hello ? reply : undefined,
+        'In Client.onMessage, find the request by the number in the reply, and call this.respond with its id. If your code ' +
+          'has that call, see why it is not reached: compare the kind and the number of the reply with what the client looks for.',
       );
-      expectEcho(cluster, operation);
       const tookMs = (operation.answeredAtMs ?? 0) - operation.invokedAtMs;
       cluster.expect(
         tookMs <= ROUND_TRIP_MS,
@@ -365,6 +375,8 @@ function expectEcho(cluster: Exchange, operation: Asked): void {
     isEcho(operation),
     `${told(operation)}: the answer to an echo is { kind: 'echoed', text } with the same text`,
     operation,
+    adviceOnWrongEcho(cluster, operation) ??
+      'Look at the value that the client gives to this.respond. It has to be an Echoed (see contract.ts): not the request, the text alone, or the message around it.',
   );
 }
 

@@ -262,6 +262,9 @@ const memoryStaysBounded = labTest<FirstContact>({
       `${SERVER} remembers ${over?.data.answers} answers, and c1 has only one request open at a time: ` +
         'it keeps answers that c1 has had long ago',
       over,
+      'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
+        "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
+        'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes.',
     );
     expectNoGrowth(cluster, grownBy);
     await expectOneCountForAll(subject);

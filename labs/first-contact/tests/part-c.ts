@@ -104,6 +104,12 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
       `${addition.id} added 7 to apples, and after it ${told(reading)}: the reading took effect before the addition`,
       reading,
     );
+    cluster.expect(
+      cluster.outputs('added').length > 0,
+      `${told(addition)}, and ${SERVER} did not tell of it: output('added', { client, counter, amount, value })`,
+      addition,
+      'First make C1 pass: this test reads the order of the effects from the outputs of the server.',
+    );
     await expectLinesInOrder(subject);
     await expectManyToWait(subject);
     await expectLongWait(subject);
