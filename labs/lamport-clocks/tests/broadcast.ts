@@ -31,6 +31,9 @@ type Check = (run: BroadcastRun) => BroadcastVerdict;
 const NUMBERING =
   "In output('delivered', { from, number, text }), `from` is the process that made the broadcast. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
 
+const OUT_OF_TURN =
+  'If the sender did broadcast that text, look at the order in which you deliver: its broadcasts come in the order in which it made them, and none is left out. Compare times as numbers: as texts, 10 comes before 2. Otherwise, look at the number.';
+
 /** Advice for the checks that are not about order. */
 const OWN_ADVICE = new Map<Check, string>([
   [checkNoCreation, NUMBERING],
@@ -87,7 +90,7 @@ export function broadcastInvariant<P extends Broadcasting>(
     return (act) => {
       const length = log.events.length;
       const untrue = log.add(act as Act<Broadcasting>);
-      if (untrue !== undefined) report(untrue, act, NUMBERING);
+      if (untrue !== undefined) report(untrue, act, `${OUT_OF_TURN} ${NUMBERING}`);
       if (log.events.length === length || act.kind !== 'output') return;
       const run = { processes: cluster.nodes, events: log.events };
       for (const check of [checkNoCreation, checkNoDuplication, ...checks]) {

@@ -6,6 +6,8 @@ import type { FifoLinks } from '../contract.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
+const TWO_SENDERS =
+  'Deliver a text with the name of its sender. Each sender has its own row of numbers: if you keep texts that came too early, keep them by sender and number.';
 
 /** The texts that `from` was asked to transmit to `to` so far, in order. */
 function asked(cluster: Cluster<FifoLinks>, from: NodeId, to: NodeId): readonly string[] {
@@ -33,7 +35,9 @@ export const fifoOrder = invariant<FifoLinks>(
       if (text === due) return;
       const said = `${to} delivered '${text}' of ${from}`;
       if (!sent.includes(text)) {
-        report(`${said}, who was never asked to send that`);
+        const other = cluster.nodes.find((node) => asked(cluster, node, to).includes(text));
+        if (other === undefined) report(`${said}, who was never asked to send that`);
+        else report(`${said}, and it was ${other} that sent this text`, act, TWO_SENDERS);
       } else if (due === undefined) {
         report(`${said} once more: all of its texts were delivered before`);
       } else if (!sent.includes(text, before.length)) {
@@ -98,7 +102,7 @@ const KEEP_THE_TEXT =
 const KEEP_THE_TIMER =
   'The sender has stopped, though no answer came. It must never give up. Give each receiver a timer of its own. When that fires, send again what is not confirmed, and set it again.';
 const COMPARE_THE_NUMBERS =
-  'A sender must never give up. If it still sends, compare the numbers that it sends with the one that the receiver waits for. Each receiver has its own row of numbers. The sender keeps a text, and sends it again, until that receiver has confirmed that number.';
+  'A sender must never give up. If it still sends, compare the numbers that it sends with the one that the receiver waits for. Each receiver has its own row of numbers. The sender keeps a text, and sends it again, until that receiver has confirmed that number. If the number that is due does arrive, look at the receiver: it has to find that text among those that it keeps. As texts, 10 sorts before 2.';
 const NOT_BY_THE_TEXT =
   'And two requests may have the same text, as here: the receiver must tell a copy by its number alone.';
 

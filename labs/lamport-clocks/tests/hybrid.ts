@@ -4,6 +4,7 @@ import type { Cluster, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
+import { ONE_STAMP_EACH } from './stamping.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 
@@ -33,6 +34,7 @@ export function expectEveryEventHasATime(cluster: Cluster<HybridClocks>): void {
       count === 1,
       `${act.node} ${deed} and gave ${count} times to it: output('stamped', …) once in each event`,
       act,
+      ONE_STAMP_EACH,
     );
   }
 }
@@ -94,6 +96,25 @@ export function expectHybridStamps(
     stamped[wrong],
     adviceFor(stamped[wrong], times[wrong]),
   );
+}
+
+/** Expects that the events of a process report these readings of its physical clock, in order. */
+export function expectReadings(
+  cluster: Cluster<HybridClocks>,
+  node: NodeId,
+  readings: readonly number[],
+): void {
+  const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
+  for (const [at, reading] of readings.entries()) {
+    const told = stamped[at];
+    if (told === undefined) return;
+    cluster.expect(
+      told.data.physical === reading,
+      `${node} says that its wall showed ${told.data.physical} at ${told.atMs} ms, and it showed ${reading}`,
+      told,
+      'physical is Math.floor(this.now()) of this very event, also if that is less than before. Only l never goes back. Do not round with `| 0`: that keeps only 32 bits.',
+    );
+  }
 }
 
 /** The rule for the half of a time that is wrong. Undefined if an event is missing, or one too many. */

@@ -1,4 +1,8 @@
 import type { LabTest } from '@netsplit/harness';
+import { hybridLimits } from './hybrid-limits.ts';
+import { everyMessageMovesTheClock } from './indirect-requests.ts';
+import { linkBookkeeping } from './link-bookkeeping.ts';
+import { twelveProcessesAgree } from './many-processes.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -6,13 +10,22 @@ import { partD } from './part-d.ts';
 import { partE } from './part-e.ts';
 import { partF } from './part-f.ts';
 import { partG } from './part-g.ts';
+import { aSnapshotMayHaveAnyName } from './snapshot-names.ts';
+import { waitingForCauses, waitingForTheirTurn } from './waiting-broadcasts.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
+  twelveProcessesAgree,
   ...partB,
+  ...linkBookkeeping,
   ...partC,
+  everyMessageMovesTheClock,
   ...partD,
+  ...waitingForCauses,
   ...partE,
+  ...waitingForTheirTurn,
   ...partF,
+  ...hybridLimits,
   ...partG,
+  aSnapshotMayHaveAnyName,
 ];

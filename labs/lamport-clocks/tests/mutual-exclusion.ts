@@ -23,7 +23,7 @@ export const atMostOneInside = invariant<Mutex>(
             "Rule 5 still holds while you are inside, so each message would let you in again. Remember that you are inside, and enter only if you are not. Say output('left', { time }) before you enter for the next request.",
           );
         } else if (inside !== undefined) {
-          const early = enteredTooEarly(cluster.acts, inside, act);
+          const early = enteredTooEarly(cluster, inside, act);
           report(
             `${act.node} entered while ${inside.node} was inside, since #${inside.event}. ${early.why}`,
             early.entry,
@@ -48,7 +48,7 @@ type Entry = OutputAct<Mutex, 'entered'>;
 
 /** Finds which of two processes that are inside broke rule 5, and how. */
 function enteredTooEarly(
-  acts: readonly Act<Mutex>[],
+  { acts, nodes }: Cluster<Mutex>,
   first: Entry,
   second: Entry,
 ): { readonly entry: Entry; readonly why: string; readonly advice?: string } {
@@ -57,14 +57,13 @@ function enteredTooEarly(
     [second, first],
   ] as const) {
     const heard = latestTimeHeard(acts, entry, other.node);
-    if (heard !== undefined && heard > entry.data.time) continue;
-    const latest = heard === undefined ? 'nothing yet' : `nothing later than time ${heard}`;
-    return {
-      entry,
-      why:
-        `It was ${entry.node} that entered too early, at #${entry.event}: its request has the time ${entry.data.time}, ` +
-        `and it had heard ${latest} from ${other.node}`,
-    };
+    if (heard === undefined || heard <= entry.data.time) return notHeard(acts, entry, other.node);
+  }
+  for (const entry of [first, second]) {
+    const silent = nodes.find(
+      (node) => node !== entry.node && (latestTimeHeard(acts, entry, node) ?? 0) < entry.data.time,
+    );
+    if (silent !== undefined) return notHeard(acts, entry, silent);
   }
   const [earlier, later] = first.data.time > second.data.time ? [second, first] : [first, second];
   const passed = passedOver(acts, later, earlier.node);
@@ -77,6 +76,22 @@ function enteredTooEarly(
         ? `${heard}, which has the time ${earlier.data.time}, and entered for its own, of time ${later.data.time}`
         : `${heard}, and both have the time ${later.data.time}: then the names decide, at each process alike`,
     advice: ORDER_OF_THE_QUEUE,
+  };
+}
+
+/** Says that a process entered although it had heard nothing later than its request from `other`. */
+function notHeard(
+  acts: readonly Act<Mutex>[],
+  entry: Entry,
+  other: NodeId,
+): { readonly entry: Entry; readonly why: string } {
+  const heard = latestTimeHeard(acts, entry, other);
+  const latest = heard === undefined ? 'nothing yet' : `nothing later than time ${heard}`;
+  return {
+    entry,
+    why:
+      `It was ${entry.node} that entered too early, at #${entry.event}: its request has the time ${entry.data.time}, ` +
+      `and it had heard ${latest} from ${other}`,
   };
 }
 
@@ -108,7 +123,7 @@ export const eachRequestHasItsTime = invariant<Mutex>(
   },
   {
     advice:
-      "Let the clock move on before you give a request its time: to make a request is an event. And a clock never goes back: at a receipt, take the greater of your time and the message's, and add 1.",
+      "If the process entered twice for one request: when you leave, take the request that was granted out of the queue, which is your earliest. Otherwise, let the clock move on before you give a request its time: to make a request is an event. And a clock never goes back: at a receipt, take the greater of your time and the message's, and add 1.",
   },
 );
 
@@ -118,7 +133,6 @@ export const staysForAsLong = invariant<Mutex>(
   (report, cluster) => {
     const entered = new Map<NodeId, Act<Mutex>>();
     const stays = new Map<NodeId, number>();
-    const responses = new Map<NodeId, number>();
     return (act) => {
       const { node } = act;
       if (act.kind === 'output' && act.output === 'entered') entered.set(node, act);
@@ -131,10 +145,19 @@ export const staysForAsLong = invariant<Mutex>(
           report(`${node} left after ${stayedMs} ms, and its user asked for ${forMs}`);
       }
       if (act.kind === 'responded') {
-        const count = (responses.get(node) ?? 0) + 1;
-        responses.set(node, count);
-        if (count > (stays.get(node) ?? 0))
+        const left = stays.get(node) ?? 0;
+        const user = requestsOf(cluster.acts, node).findIndex(({ id }) => id === act.id);
+        if (user < left) return;
+        const answers = cluster.acts.filter((one) => one.kind === 'responded' && one.node === node);
+        if (answers.indexOf(act) >= left) {
           report(`${node} told its user that it is done, and had not left`);
+        } else {
+          report(
+            `${node} left for its user no. ${left}, and answered its user no. ${user + 1}, who has not had its turn`,
+            act,
+            'Several users of one process may wait. Keep the id of each request with its time, and answer the one for which you have just left.',
+          );
+        }
       }
     };
   },

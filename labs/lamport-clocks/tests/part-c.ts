@@ -310,14 +310,14 @@ function isInside(
   return history.findLast(({ kind }) => kind === 'output')?.output === 'entered';
 }
 
-function contenders(
+export function contenders(
   subject: Subject<Mutex>,
   spec: Partial<Omit<ClusterSpec<Mutex>, 'invariants'>>,
 ): Cluster<Mutex> {
   return subject.cluster({ nodes: THREE, network: CALM, invariants: REQUIREMENTS, ...spec });
 }
 
-async function everyoneIsServed(cluster: Cluster<Mutex>, withinMs: number): Promise<void> {
+export async function everyoneIsServed(cluster: Cluster<Mutex>, withinMs: number): Promise<void> {
   await cluster.runUntil(() => cluster.operations.every(({ answered }) => answered), {
     withinMs,
     what: 'every request is granted and released',

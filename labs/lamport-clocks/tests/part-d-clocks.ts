@@ -18,7 +18,7 @@ const THREE = { p1: 'vector', p2: 'vector', p3: 'vector' };
 const CALM = { delayMs: 5 };
 const RELATING =
   'a is before b if no entry of a is greater than that of b, and they are not the same. Go through the names ' +
-  'of both vectors: an entry that is not there is 0. Neither sums nor the first difference tell it.';
+  'of both vectors: an entry that is not there is 0. Neither sums nor the first difference tell it. Compare entries as numbers: as texts, 10 is smaller than 9.';
 
 const eachEventIsCounted = labTest<VectorClocks>({
   id: 'D1',
@@ -137,6 +137,7 @@ const vectorsAreCompared = labTest<VectorClocks>({
       [{ p2: 1 }, { p1: 1 }],
       [{}, { p3: 1 }],
       [{ p3: 0 }, {}],
+      [{ p1: 9 }, { p1: 10 }],
     ];
     const answers = await askedRelation(cluster, 'p1', pairs);
     for (const [at, [a, b]] of pairs.entries()) {

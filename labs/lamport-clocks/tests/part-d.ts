@@ -13,18 +13,18 @@ import { vectorClocks } from './part-d-clocks.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
 
-const CAUSAL_BROADCAST = { work: 'birman-1991', section: 'the CBCAST protocol' };
+export const CAUSAL_BROADCAST = { work: 'birman-1991', section: 'the CBCAST protocol' };
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 20_000;
 
-const causalOrder: Invariant<CausalBroadcast> = {
+export const causalOrder: Invariant<CausalBroadcast> = {
   ...broadcastInvariant<CausalBroadcast>(
     'a broadcast is delivered after all that may have caused it',
     checkFifoOrder,
     checkCausalOrder,
   ),
   advice:
-    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0. If something is missing, the broadcast waits. The vector counts broadcasts only: a receipt or a delivery does not raise your own entry.',
+    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. The vector counts broadcasts only: a receipt or a delivery does not raise your own entry.',
 };
 
 const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({
@@ -186,7 +186,7 @@ const broadcastsAreCausal = clusterProperty<CausalBroadcast>({
   needs: [aBroadcastOvertookItsCause, aCutDelayedABroadcast],
 });
 
-const CAUSAL_THREE = { p1: 'causal', p2: 'causal', p3: 'causal' };
+export const CAUSAL_THREE = { p1: 'causal', p2: 'causal', p3: 'causal' };
 
 const inEveryRun = clusterExploration<CausalBroadcast>({
   id: 'D9',
@@ -194,7 +194,7 @@ const inEveryRun = clusterExploration<CausalBroadcast>({
   reading: CAUSAL_BROADCAST,
   guide:
     'This test tries every order in which messages can come on FIFO links that lose nothing. First make D6 ' +
-    'and D7 pass.',
+    'and D7 pass. A message may take any time, so no timeout may free a broadcast that waits.',
   violates: 'a broadcast is delivered after all that may have caused it',
   explore: {
     nodes: CAUSAL_THREE,
@@ -253,7 +253,7 @@ function broadcast(text: string): Broadcast {
   return { kind: 'broadcast', text };
 }
 
-async function everythingIsDelivered(
+export async function everythingIsDelivered(
   cluster: Cluster<CausalBroadcast>,
   withinMs: number,
 ): Promise<void> {

@@ -12,7 +12,7 @@ import { whyNotSettled } from './not-delivered.ts';
 // Part E: total order broadcast.
 
 const ORDERING = { work: 'lamport-1978', section: 'Ordering the Events Totally' };
-const TOTAL_ORDER = { work: 'kleppmann-notes', section: '4.3 Broadcast algorithms' };
+export const TOTAL_ORDER = { work: 'kleppmann-notes', section: '4.3 Broadcast algorithms' };
 const THREE = { p1: 'total', p2: 'total', p3: 'total' };
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 30_000;
@@ -252,7 +252,7 @@ function sendersOf(
   );
 }
 
-function processes(
+export function processes(
   subject: Subject<TotalOrderBroadcast>,
   spec: Omit<ClusterSpec<TotalOrderBroadcast>, 'nodes' | 'invariants'>,
 ): Cluster<TotalOrderBroadcast> {
@@ -263,7 +263,7 @@ function broadcast(text: string): Broadcast {
   return { kind: 'broadcast', text };
 }
 
-async function everythingIsDelivered(
+export async function everythingIsDelivered(
   cluster: Cluster<TotalOrderBroadcast>,
   withinMs: number,
 ): Promise<void> {

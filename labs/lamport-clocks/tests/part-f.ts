@@ -5,12 +5,13 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Act, HybridClocks, Tell } from '../contract.ts';
 import { expectEveryEventHasATime, expectHybridStamps, expectHybridTimes } from './hybrid.ts';
+import { expectReadings } from './hybrid.ts';
 
 // Part F: hybrid logical clocks.
 
-const ALGORITHM = { work: 'kulkarni-2014', section: 'HLC Algorithm' };
+export const ALGORITHM = { work: 'kulkarni-2014', section: 'HLC Algorithm' };
 const PROPERTIES = { work: 'kulkarni-2014', section: 'Properties of HLC' };
-const RESILIENCE = { work: 'kulkarni-2014', section: 'Resilience of HLC' };
+export const RESILIENCE = { work: 'kulkarni-2014', section: 'Resilience of HLC' };
 const CALM = { delayMs: 5 };
 const TWO = { p1: 'hybrid', p2: 'hybrid' };
 
@@ -176,6 +177,7 @@ const aWallGoesBack = labTest<HybridClocks>({
       [time(40, 0), time(40, 1), time(40, 2), time(50, 0), time(70, 0), time(70, 1), time(80, 0)],
       'its wall showed 40, was set back by 30 ms at 50, showed 30, 35 and 50, stood at 70 for 20 ms, and went on',
     );
+    expectReadings(cluster, 'p1', [40, 30, 35, 50, 70, 70, 80]);
   },
 });
 
@@ -265,22 +267,22 @@ function expectWalls(cluster: Cluster<HybridClocks>): void {
   }
 }
 
-function processes(
+export function processes(
   subject: Subject<HybridClocks>,
   spec: Omit<ClusterSpec<HybridClocks>, 'nodes'>,
 ): Cluster<HybridClocks> {
   return subject.cluster({ nodes: TWO, network: CALM, ...spec });
 }
 
-function time(l: number, c: number): { l: number; c: number } {
+export function time(l: number, c: number): { l: number; c: number } {
   return { l, c };
 }
 
-function act(what: string): Act {
+export function act(what: string): Act {
   return { kind: 'act', what };
 }
 
-function tell(to: NodeId, what: string): Tell {
+export function tell(to: NodeId, what: string): Tell {
   return { kind: 'tell', to, what };
 }
 

@@ -17,7 +17,7 @@ import {
 // Part G: consistent cuts.
 
 const WORK = 'chandy-lamport-1985';
-const OUTLINE = { work: WORK, section: '3.2 Global-State-Detection Algorithm Outline' };
+export const OUTLINE = { work: WORK, section: '3.2 Global-State-Detection Algorithm Outline' };
 const MOTIVATION = { work: WORK, section: '3.1 Motivation for the Steps of the Algorithm' };
 const TERMINATION = { work: WORK, section: '3.3 Termination of the Algorithm' };
 const RECORDED_STATE = { work: WORK, section: '4. Properties of the Recorded Global State' };
@@ -222,7 +222,7 @@ const inEveryRun = clusterExploration<Bank>({
   reading: RECORDED_STATE,
   guide:
     'Send the marker in the event in which the branch is recorded, before any money. At the other end, money that comes before ' +
-    'the marker belongs to the channel, and later money does not. This test tries every order of the messages.',
+    'the marker belongs to the channel, and later money does not. Only the marker closes a channel: use no timeout. This test tries every order of the messages.',
   violates: 'the recorded global state has all the money in it',
   explore: {
     nodes: THREE,
@@ -272,7 +272,7 @@ function amountsIn(
   });
 }
 
-function bank(
+export function bank(
   subject: Subject<Bank>,
   spec: Omit<ClusterSpec<Bank>, 'nodes' | 'invariants'>,
 ): Cluster<Bank> {
@@ -295,7 +295,7 @@ function transfer(to: NodeId, amount: number): Transfer {
   return { kind: 'transfer', to, amount };
 }
 
-function snapshot(name: string): Snapshot {
+export function snapshot(name: string): Snapshot {
   return { kind: 'snapshot', name };
 }
 

@@ -4,6 +4,9 @@ import type { Cluster, DeliveredAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { LamportClocks } from '../contract.ts';
 
+export const ONE_STAMP_EACH =
+  "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time, and a message that was overtaken is received too: drop neither.";
+
 /** Expects exactly one time for each act, each sending and each receipt. */
 export function expectEveryEventStamped(cluster: Cluster<LamportClocks>): void {
   const stamped = new Map<number, number>();
@@ -18,7 +21,7 @@ export function expectEveryEventStamped(cluster: Cluster<LamportClocks>): void {
       times === 1,
       `${event.node} ${deed(event)} and gave ${times} times to it: output('stamped', …) once in each event`,
       event,
-      "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time: do not drop it.",
+      ONE_STAMP_EACH,
     );
   }
 }

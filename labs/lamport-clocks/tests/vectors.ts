@@ -4,6 +4,7 @@ import type { Cluster, Operation, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
 import type { Relation, Vector } from '../given.ts';
+import { ONE_STAMP_EACH } from './stamping.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 
@@ -38,6 +39,7 @@ export function expectEveryEventHasAVector(cluster: Cluster<VectorClocks>): void
       count === 1,
       `${act.node} ${deed} and gave ${count} vectors to it: output('stamped', …) once in each event`,
       act,
+      ONE_STAMP_EACH,
     );
   }
 }
