@@ -4,6 +4,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../contract.ts';
 import { nodeOf, type MemberId } from '../given.ts';
+import { lastBelief } from './evidence.ts';
 import { beliefs, live, type Group } from './group.ts';
 
 /** Describes the first wrong belief of a member about another node. Undefined if all members agree. */
@@ -17,7 +18,7 @@ export function disagreement(cluster: Group): string | undefined {
       if (node === other) continue;
       const held = believed.of(node, other);
       if (!members.includes(other)) {
-        if (believed.isOut(node, other)) continue;
+        if (believed.isOut(node, other) || mayHaveForgotten(cluster, node, other)) continue;
         return `${node} believes that ${held?.member} is ${held?.state}, and ${other} is ${up.includes(other) ? 'gone' : 'down'}`;
       }
       const own = believed.of(other, other);
@@ -28,16 +29,25 @@ export function disagreement(cluster: Group): string | undefined {
   return undefined;
 }
 
+/** A member that joins again may forget what it knew. No output tells of that. */
+function mayHaveForgotten(cluster: Group, node: NodeId, other: NodeId): boolean {
+  const join = cluster.operations.findLast(
+    (operation) => operation.node === node && operation.request.kind === 'join',
+  );
+  if (join?.answeredAtMs === undefined) return false;
+  return (lastBelief(cluster, node, other)?.atMs ?? 0) <= join.answeredAtMs;
+}
+
 export const theDeadStayDead = invariant<Swim>(
   'a member that was confirmed, or has left, is never believed alive again',
   (report) => {
     const dead = new Map<NodeId, Map<MemberId, string>>();
     return (act) => {
-      if (act.kind === 'started') dead.set(act.node, new Map());
+      if (act.kind === 'started') dead.delete(act.node);
       if (act.kind !== 'output') return;
       const { member, state } = act.data;
-      const known = dead.get(act.node);
-      if (known === undefined) return;
+      const known = dead.get(act.node) ?? new Map<MemberId, string>();
+      dead.set(act.node, known);
       if (state === 'confirmed' || state === 'left') known.set(member, state);
       else if (known.has(member)) {
         report(
