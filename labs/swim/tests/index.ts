@@ -10,6 +10,7 @@ import { hearsay } from './part-c-hearsay.ts';
 import { incarnations } from './part-c-incarnations.ts';
 import { suspects } from './part-c-suspects.ts';
 import { partD } from './part-d.ts';
+import { changingGroup } from './part-d-changing-group.ts';
 import { joining } from './part-d-joining.ts';
 import { lastMembers } from './part-d-last-members.ts';
 import { leaving } from './part-d-leaving.ts';
@@ -17,6 +18,7 @@ import { lives } from './part-d-lives.ts';
 import { recontact } from './part-d-recontact.ts';
 import { welcomes } from './part-d-welcomes.ts';
 import { partE } from './part-e.ts';
+import { fullMessages } from './part-e-full-messages.ts';
 import { nacks } from './part-e-nacks.ts';
 import { newsWithLifeguard } from './part-e-news.ts';
 import { witnesses } from './part-e-witnesses.ts';
@@ -39,8 +41,10 @@ export const tests: readonly LabTest[] = [
   recontact,
   welcomes,
   lastMembers,
+  changingGroup,
   ...partE,
   nacks,
   witnesses,
   newsWithLifeguard,
+  fullMessages,
 ];
