@@ -1,6 +1,7 @@
 import { createContext, Script } from 'node:vm';
 import { HandlerTimeout } from '../contract/hosting.ts';
 import { isBeingDebugged } from '../cluster/stopwatch.ts';
+import { countOverdue, cpuMs } from './pauses.ts';
 import { isWatched, runWatched } from './thread-watch.ts';
 
 /** Calls `pending.run`, because `vm` can only limit the time of scripts. */
@@ -16,11 +17,16 @@ const context = createContext({ pending });
  * Use it for many events at once: it starts a thread, which takes 0.1 ms, or 0.5 ms on a busy machine. If another thread watches
  * this one, it costs nothing, and that thread ends this one instead. While a debugger is attached, nothing is stopped.
  *
+ * A pause of the process stops right code, too. So call this within `repeatIfPaused`.
+ *
  * @throws {HandlerTimeout}
  */
 export function guard<Result>(run: () => Result, timeoutMs: number): Result {
-  if (isWatched()) return runWatched(run);
+  if (isWatched()) return watched(run, timeoutMs);
   if (isBeingDebugged()) return run();
+  const lastMs = performance.now() + timeoutMs;
+  const cpuBeforeMs = cpuMs();
+  let isStopped = false;
   const results: Result[] = [];
   const before = pending.run;
   pending.run = () => {
@@ -29,12 +35,25 @@ export function guard<Result>(run: () => Result, timeoutMs: number): Result {
   try {
     call.runInContext(context, { timeout: timeoutMs });
   } catch (error) {
-    if (isTimeout(error)) throw new HandlerTimeout(`did not return within ${timeoutMs} ms`);
+    isStopped = isTimeout(error);
+    if (isStopped) throw new HandlerTimeout(`did not return within ${timeoutMs} ms`);
     throw error;
   } finally {
     pending.run = before;
+    // After a pause, the call may return before it is stopped. The pause then counts towards the time of its cluster.
+    if (isStopped || performance.now() > lastMs) countOverdue(timeoutMs, cpuMs() - cpuBeforeMs);
   }
   return results[0] as Result;
+}
+
+function watched<Result>(run: () => Result, timeoutMs: number): Result {
+  const lastMs = performance.now() + timeoutMs;
+  try {
+    return runWatched(run);
+  } finally {
+    // The other thread would have ended this one by now, so it stood still as well.
+    if (performance.now() > lastMs && !isBeingDebugged()) countOverdue(timeoutMs, 0);
+  }
 }
 
 function isTimeout(error: unknown): boolean {

@@ -11,6 +11,7 @@ import { type CheckCache, collectFiles, type SubjectFiles } from './files.ts';
 import { definitionOf } from './definition.ts';
 import { guard } from './guard.ts';
 import { applyMutant, readMutant } from './mutant.ts';
+import { repeatIfPaused } from './pauses.ts';
 import { scaledTimeout } from './scaled-timeout.ts';
 import { SubjectError } from './problem.ts';
 import { type ExportFacts, factsOf } from './facts.ts';
@@ -190,7 +191,9 @@ const EVALUATION_MS = 1000;
 async function tryOut(code: LoadedCode, bundled: BundledSubject): Promise<MissingExports> {
   let evaluated;
   try {
-    evaluated = guard(() => code.evaluate(), scaledTimeout(EVALUATION_MS));
+    evaluated = await repeatIfPaused(() =>
+      guard(() => code.evaluate(), scaledTimeout(EVALUATION_MS)),
+    );
   } catch (thrown) {
     throw bundled.failedToLoad(thrown);
   }

@@ -1,4 +1,5 @@
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
+import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { FailureReport } from '../report/failure-report.ts';
 import { reportFailure } from '../report/report-failure.ts';
@@ -91,8 +92,7 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
 }
 
 async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
-  const { subject, seed: firstSeed = DEFAULT_SEED, runs = DEFAULT_RUNS, repeat = 1 } = run;
-  const { faultSet, traceDir, cite, maxEvents, states, program, labWord } = run;
+  const { seed: firstSeed = DEFAULT_SEED, repeat = 1 } = run;
   const { id, part, title, kind } = test;
   const began = performance.now();
   const before: RunReport[] = [];
@@ -112,35 +112,40 @@ async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
     run.onProgress?.(test, repeat === 1 ? progress : { runs: before.length, of: repeat });
   };
   for (let seed = firstSeed; ; seed++) {
-    try {
-      const report = await test.run(subject, {
-        seed,
-        runs,
-        faultSet,
-        maxEvents,
-        states,
-        onProgress,
-      });
-      const isLong = test.kind === 'example' && report.events > (run.twiceUpToEvents ?? Infinity);
-      if (!isLong && (run.twice ?? isContinuousIntegration()))
-        await checkTwice(test, subject, { seed, ran: report });
-      if (seed === firstSeed + repeat - 1) return finish(report);
-      before.push(report);
-      onProgress({ runs: 1, of: 1 });
-    } catch (thrown) {
-      const failure =
-        thrown instanceof LabFailure
-          ? thrown
-          : new LabFailure({ test, violation: testError(thrown) });
-      const how = { seed, faultSet, maxEvents, states, traceDir, cite, program, labWord };
-      // The runs that shrank the case are no drawn cases.
-      const drawn =
-        (failure.counterexample ?? failure.input ?? failure.walk)?.run ?? failure.ran.runs;
-      return finish(
-        { ...failure.ran, runs: drawn },
-        await reportFailure(test, subject, failure, how),
-      );
-    }
+    const { report, failure } = await repeatIfPaused(() => runSeed(test, run, seed, onProgress));
+    if (failure !== undefined || seed === firstSeed + repeat - 1) return finish(report, failure);
+    before.push(report);
+    onProgress({ runs: 1, of: 1 });
+  }
+}
+
+async function runSeed(
+  test: LabTest,
+  run: TestRun,
+  seed: number,
+  onProgress: (progress: RunProgress) => void,
+): Promise<{ readonly report: RunReport; readonly failure?: FailureReport }> {
+  const { subject, runs = DEFAULT_RUNS } = run;
+  const { faultSet, traceDir, cite, maxEvents, states, program, labWord } = run;
+  try {
+    const report = await test.run(subject, { seed, runs, faultSet, maxEvents, states, onProgress });
+    const isLong = test.kind === 'example' && report.events > (run.twiceUpToEvents ?? Infinity);
+    if (!isLong && (run.twice ?? isContinuousIntegration()))
+      await checkTwice(test, subject, { seed, ran: report });
+    return { report };
+  } catch (thrown) {
+    const failure =
+      thrown instanceof LabFailure
+        ? thrown
+        : new LabFailure({ test, violation: testError(thrown) });
+    const how = { seed, faultSet, maxEvents, states, traceDir, cite, program, labWord };
+    // The runs that shrank the case are no drawn cases.
+    const drawn =
+      (failure.counterexample ?? failure.input ?? failure.walk)?.run ?? failure.ran.runs;
+    return {
+      report: { ...failure.ran, runs: drawn },
+      failure: await reportFailure(test, subject, failure, how),
+    };
   }
 }
 
