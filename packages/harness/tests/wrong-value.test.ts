@@ -48,8 +48,39 @@ describe('the report of an effect that came twice', () => {
       complain: () => "s1 added c1's request r1 twice",
     });
     expect(conclusion).toBe(
-      'At #12 s1 did again what it had done at #7: its reply was lost, so c1 sent the request again',
+      'At #12 s1 did again what it had done at #7: its reply was lost, so c1 sent its add again',
     );
+  });
+
+  test('does not take gossip for a request, or a message to a third node for a reply', async () => {
+    type Rumour = { kind: 'rumour'; text: string };
+    /** s1 spreads a rumour in each cycle. s2 takes each copy for news, and passes it on. */
+    class Site extends Node<Rumour, never, never, { heard: { text: string } }> {
+      override onStart(): void {
+        if (this.id === 's1') this.setTimer('cycle', 100);
+      }
+      override onTimer(): void {
+        this.send('s2', { kind: 'rumour', text: 'tea' });
+        this.setTimer('cycle', 100);
+      }
+      override onMessage(_from: string, rumour: Rumour): void {
+        this.output('heard', { text: rumour.text });
+        this.send('s3', rumour);
+      }
+    }
+    const scene = labTest({
+      id: 'A1',
+      title: 'a rumour is news once',
+      reading: { work: 'waldo-1994', section: '§4.3' },
+      run: async (subject) => {
+        const cluster = subject.cluster({ nodes: { s1: 'site', s2: 'site', s3: 'site' } });
+        cluster.cutOneWay('s2', 's3');
+        await cluster.runFor(250);
+        cluster.expect(false, 's2 heard "tea" twice', cluster.outputs().at(-1));
+      },
+    });
+    const [result] = await runTests({ tests: [scene], subject: subjectOf({ site: Site }) });
+    expect(result?.failure?.conclusion).toMatch(/done at #\d+: s1 sent its rumour again$/);
   });
 });
 

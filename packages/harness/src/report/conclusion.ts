@@ -1,6 +1,6 @@
-import { brief, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { isSame } from './values.ts';
-import type { Forgotten, Step } from './provenance.ts';
+import { firstAttemptOf, type Forgotten, type Step } from './provenance.ts';
 
 /**
  * Explains in one sentence how the event `end` came to show a wrong value. Undefined if the events do not show it.
@@ -42,13 +42,21 @@ function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
   }
   const retry = trace.eventAt(end.cause[0]);
   if (retry?.kind !== 'timer') return again;
+  const name = end.kind === 'message' ? nameOf(end.message) : 'message';
+  const resent = `${retry.node} sent its ${name} again`;
+  // A timer that has run since the start of its node sends whether a reply comes or not.
+  if (trace.eventAt(firstAttemptOf(end, trace) ?? 0)?.kind === 'start')
+    return `${again}: ${resent}`;
   const lost = trace.events.find(
-    ({ n, kind, cause }) => kind === 'drop' && cause[0] === first.n && n < retry.n,
+    ({ n, kind, cause, node }) =>
+      kind === 'drop' && cause[0] === first.n && node === retry.node && n < retry.n,
   );
-  const isLost = first.effects.some((effect) => effect.do === 'send' && effect.lost === true);
-  if (lost === undefined && !isLost) return `${again}: ${retry.node} sent its request again`;
+  const isLost = first.effects.some(
+    (effect) => effect.do === 'send' && effect.to === retry.node && effect.lost === true,
+  );
+  if (lost === undefined && !isLost) return `${again}: ${resent}`;
   const where = lost === undefined ? '' : ` (#${lost.n})`;
-  return `${again}: its reply was lost${where}, so ${retry.node} sent the request again`;
+  return `${again}: its reply was lost${where}, so ${resent}`;
 }
 
 /** Explains a client that got another client's answer. */

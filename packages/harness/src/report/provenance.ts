@@ -98,7 +98,7 @@ export function sameBefore(end: TraceEvent, trace: Trace): TraceEvent | undefine
 }
 
 /** The number of the event that sent a message first, before timers sent it again. */
-function firstAttemptOf({ cause }: TraceEvent, trace: Trace): number | undefined {
+export function firstAttemptOf({ cause }: TraceEvent, trace: Trace): number | undefined {
   let sending = trace.eventAt(cause[0]);
   while (sending?.kind === 'timer') sending = trace.eventAt(sending.cause[0]);
   return sending?.n;
