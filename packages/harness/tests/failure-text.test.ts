@@ -97,6 +97,44 @@ describe('the text of a failure', () => {
     await expect(await textOf(atMostOnce(), subject)).toMatchFileSnapshot('golden/broken-code.txt');
   });
 
+  describe('of a handler that throws', () => {
+    class Broken extends Server {
+      override onMessage(): void {
+        throw new TypeError('answers is not iterable');
+      }
+    }
+    const subject = subjectOf({ client: Client, server: Broken });
+    const example = labTest<Counter>({
+      id: 'A1',
+      title: 'the counter counts',
+      reading: { work: 'waldo-1994', section: '§4.3' },
+      guide: 'Add one, and reply.',
+      run: async (code) => {
+        const cluster = code.cluster({ nodes: { c1: 'client', s1: 'server' } });
+        const added = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => added.answered, { withinMs: 100, what: 'c1 is answered' });
+      },
+    });
+
+    test('says what the test was waiting for', async () => {
+      expect(await textOf(example, subject)).toMatch(
+        /When +the test was waiting for this: c1 is answered\n/,
+      );
+    });
+
+    test('puts the error first, and then the guide of an example', async () => {
+      expect(await textOf(example, subject)).toMatch(
+        /What to do +Mend this error first.* General advice for this test: Add one, and reply\./,
+      );
+    });
+
+    test('leaves out the guide of a property, whose rule is not broken', async () => {
+      const text = await textOf(atMostOnce({ guide: 'Find the second effect.' }), subject);
+      expect(text).toMatch(/What to do +Mend this error first/);
+      expect(text).not.toContain('second effect');
+    });
+  });
+
   test('names a need that no run met, and gives advice', async () => {
     const vacuous = atMostOnce({ needs: [{ mark: 'a client crashed', when: () => false }] });
     const subject = subjectOf(counter, { lab: 'counter' });

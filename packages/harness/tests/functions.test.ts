@@ -97,6 +97,7 @@ describe('a function that does not do what it should', () => {
       "export function total(): number {\n  throw new Error('not yet');\n}",
     );
     expect(text).toContain('total failed: not yet\n  at src/index.ts:2:9');
+    expect(text).toMatch(/When +the test called total\(\[\d+, \d+, \d+\]\)\n/);
   });
 
   test('is stopped if it never returns', async () => {

@@ -160,7 +160,13 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     goal: () => boolean,
     options: Parameters<Cluster<P>['runUntil']>[1],
   ): Promise<void> {
-    if (await this.#run.until(goal, options.withinMs)) return;
+    try {
+      if (await this.#run.until(goal, options.withinMs)) return;
+    } catch (thrown) {
+      if (!(thrown instanceof Violated) || thrown.violation.kind !== 'code') throw thrown;
+      const doing = `was waiting for this: ${options.what}`;
+      throw new Violated({ ...thrown.violation, doing }, thrown.cluster);
+    }
     const cause = options.cause?.();
     const at = cause && this.#actAt(cause.sentence, cause.at);
     throw new Violated(

@@ -45,6 +45,8 @@ export type Violation = Moment & { readonly sentence: string } & (
         readonly excerpt?: string;
         /** Advice, if the sentence does not contain it. */
         readonly cure?: string;
+        /** What the test was doing: `was waiting for this: c1 is answered`, or `called total([1, 2])`. */
+        readonly doing?: string;
         /** The handler did not return, and was stopped. */
         readonly isHang?: boolean;
         /** `index.ts` does not export what the test needs, so nothing was run. */

@@ -16,15 +16,26 @@ export function adviceFor(
 ): string | undefined {
   const { violation } = failure;
   if (violation.advice !== undefined) return violation.advice;
+  if (violation.kind === 'code' && violation.cure === undefined) return errorAdvice(kind, guide);
   if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
   return story.advice ?? adviceByKind(failure, kind, subject, how);
 }
 
+const GENERAL = 'General advice for this test: ';
+const ERROR_FIRST =
+  'Mend this error first: it stopped the test before the test could judge the rest.';
+
+/** An example's guide says what the code has to do. Other guides say why a rule breaks, and an error has broken none. */
+function errorAdvice(kind: TestKind, guide: LabTest['guide']): string {
+  if (kind !== 'example' || typeof guide !== 'string') return ERROR_FIRST;
+  return `${ERROR_FIRST} ${GENERAL}${guide}`;
+}
+
 /** A test's guide is about its subject. A run may stall for any other reason, even before the test gets to its subject. */
 function stallAdvice({ advice, hasNotBegun }: Story, guide?: string): string | undefined {
   if (guide === undefined) return advice;
-  const general = `General advice for this test: ${guide}`;
+  const general = `${GENERAL}${guide}`;
   if (hasNotBegun !== true) return advice ?? general;
   // Only the guide can say what the missing code has to do.
   return advice === undefined ? guide : `${advice} ${general}`;

@@ -27,6 +27,7 @@ export function failureText(
   return [
     [`${report.test.id} failed: ${report.test.title}`],
     said(report),
+    when(report),
     rule(report, cite),
     waiting(report),
     theCase(report),
@@ -54,6 +55,11 @@ function said({ violation }: Omit<FailureReport, 'text'>): string[] {
     lines.push('', indent([...message, ...shown].join('\n'), 4));
   }
   return lines;
+}
+
+function when({ violation }: Omit<FailureReport, 'text'>): string[] {
+  if (violation.kind !== 'code' || violation.doing === undefined) return [];
+  return [label('When', `the test ${violation.doing}`)];
 }
 
 function rule({ rule, test, violation }: Omit<FailureReport, 'text'>, cite: Citation): string[] {

@@ -1,4 +1,4 @@
-import { createValueCodec, ValueError } from '@netsplit/simulator';
+import { brief, createValueCodec, ValueError } from '@netsplit/simulator';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
 import { HandlerTimeout, type Hosting } from '../contract/hosting.ts';
@@ -53,7 +53,7 @@ export class CalledFunctions<P extends Protocol = Protocol> {
       );
       return result as ReturnType<FunctionOf<P, Name>>;
     } catch (thrown) {
-      throw thrown instanceof SubjectError ? thrown : this.#violated(name, thrown);
+      throw thrown instanceof SubjectError ? thrown : this.#violated(name, args, thrown);
     }
   }
 
@@ -74,7 +74,8 @@ export class CalledFunctions<P extends Protocol = Protocol> {
     return value;
   }
 
-  #violated(name: string, thrown: unknown): Violated {
+  #violated(name: string, args: readonly unknown[], thrown: unknown): Violated {
+    const doing = `called ${name}(${args.map((argument) => brief(argument)).join(', ')})`;
     const where = this.#hosting.define?.(name, '') ?? {};
     if (thrown instanceof HandlerTimeout) {
       return new Violated({
@@ -83,15 +84,16 @@ export class CalledFunctions<P extends Protocol = Protocol> {
         cure: 'look for a loop whose condition never becomes false, or for work that grows with the square of its input',
         isHang: true,
         handler: name,
+        doing,
         ...where,
       });
     }
     if (thrown instanceof ValueError) {
       const sentence = `${name} returned what is no JSON value: ${thrown.message}`;
-      return new Violated({ kind: 'code', sentence, handler: name, ...where });
+      return new Violated({ kind: 'code', sentence, handler: name, doing, ...where });
     }
     const { message, ...explained } = this.#hosting.explain(thrown);
     const sentence = `${name} failed: ${message}`;
-    return new Violated({ kind: 'code', sentence, handler: name, ...explained });
+    return new Violated({ kind: 'code', sentence, handler: name, doing, ...explained });
   }
 }
