@@ -32,7 +32,7 @@ function decisionOf(act: Act<Transactions>, { operations }: Run) {
  * Names a crash, so that the report shows the handler that it struck: the last that found a write unsynced, or else the last of
  * one of the `suspects`.
  */
-function lastCrash({ acts }: Run, suspects: readonly string[]): string {
+export function lastCrash({ acts }: Pick<Run, 'acts'>, suspects: readonly string[]): string {
   const unsynced = new Map<string, string>();
   let withLoss: string | undefined;
   let ofSuspect = '';
@@ -46,6 +46,27 @@ function lastCrash({ acts }: Run, suspects: readonly string[]): string {
     if (suspects.includes(act.node)) ofSuspect = crash;
   }
   return withLoss ?? ofSuspect;
+}
+
+/** Names two equal messages that a node got from one sender since the request to commit a transaction. */
+function repeatedMessage(cluster: Run, node: string, transaction: string): string {
+  const asked = cluster.acts.find(
+    (act) =>
+      act.kind === 'requested' &&
+      act.request.kind === 'commit' &&
+      act.request.transaction === transaction,
+  );
+  if (node !== asked?.node) return '';
+  const firsts = new Map<string, number>();
+  for (const { from, message, event } of cluster.delivered((act) => act.node === node)) {
+    if (event < asked.event) continue;
+    const text = `${from} ${JSON.stringify(message)}`;
+    const first = firsts.get(text);
+    if (first !== undefined)
+      return `. It got the same message from ${from} twice, in #${first} and #${event}`;
+    firsts.set(text, event);
+  }
+  return '';
 }
 
 export function agreement(advice: string) {
@@ -100,7 +121,9 @@ export const validity = invariant<Transactions>(
       for (const voter of participantsOf(cluster.nodes)) {
         const vote = votes.get(`${voter} ${transaction}`);
         if (vote === undefined || !cluster.happenedBefore(vote, act))
-          report(`${node} committed ${transaction} before it could know of a yes from ${voter}`);
+          report(
+            `${node} committed ${transaction} before it could know of a yes from ${voter}${repeatedMessage(cluster, node, transaction)}`,
+          );
       }
       const change = changes.get(`${node} ${transaction}`);
       if (act.kind === 'output' && act.output === 'decided' && act.data.change !== change) {
@@ -120,36 +143,45 @@ export const validity = invariant<Transactions>(
   },
 );
 
-export const twoPhaseRules = [
-  validity,
-  agreement(
-    'Find the node that decided without knowing, or that forgot. Sync a vote or a decision before another node can hear of it. After its yes, a participant never decides alone.',
-  ),
-];
+export const TO_AGREE =
+  'Find the node that decided without knowing, or that forgot. Sync a vote or a decision before another node can hear of it. After its yes, a participant never decides alone.';
 
-/** The running participants that owe a decision: they voted yes, or have work that no crash has erased. */
-function undecided(cluster: Run): string[] {
-  const owed = new Map<string, { node: string; hasVoted: boolean }>();
+export const twoPhaseRules = [validity, agreement(TO_AGREE)];
+
+export interface OwedDecision {
+  readonly node: string;
+  readonly transaction: string;
+  /** The last yes, or the work. */
+  readonly since: Act<Transactions>;
+  readonly hasVoted: boolean;
+}
+
+/** The decisions that running participants owe: they voted yes, or have work that no crash has erased. */
+export function owedDecisions(cluster: Run): OwedDecision[] {
+  const owed = new Map<string, OwedDecision>();
   const decided = new Set<string>();
   for (const act of cluster.acts) {
     const { node } = act;
     if (act.kind === 'requested' && act.request.kind === 'work') {
-      owed.set(`${node} ${act.request.transaction}`, { node, hasVoted: false });
+      const { transaction } = act.request;
+      owed.set(`${node} ${transaction}`, { node, transaction, since: act, hasVoted: false });
     } else if (act.kind === 'crashed') {
       for (const [share, one] of owed) if (one.node === node && !one.hasVoted) owed.delete(share);
     } else if (act.kind === 'output') {
-      if (act.output === 'prepared')
-        owed.set(`${node} ${act.data?.transaction}`, { node, hasVoted: true });
+      if (act.output === 'prepared') {
+        const transaction = act.data?.transaction;
+        owed.set(`${node} ${transaction}`, { node, transaction, since: act, hasVoted: true });
+      }
       if (act.output === 'decided') decided.add(`${node} ${act.data?.transaction}`);
     }
   }
   return [...owed]
     .filter(([share, { node }]) => !decided.has(share) && cluster.isUp(node))
-    .map(([, { node }]) => node);
+    .map(([, one]) => one);
 }
 
 export const termination: Liveness<Transactions> = {
-  goal: (cluster) => allAnswered(cluster) && undecided(cluster).length === 0,
+  goal: (cluster) => allAnswered(cluster) && owedDecisions(cluster).length === 0,
   withinMs: WITHIN_MS,
   what: "the coordinator answers, and every running participant with work outputs 'decided'",
 };
@@ -161,7 +193,7 @@ export async function settle(cluster: Run): Promise<void> {
     what: 'the coordinator answers',
   });
   for (const node of participantsOf(cluster.nodes)) {
-    await cluster.runUntil(() => !undecided(cluster).includes(node), {
+    await cluster.runUntil(() => owedDecisions(cluster).every((one) => one.node !== node), {
       withinMs: WITHIN_MS,
       what: `${node} learns the outcome and outputs 'decided'`,
       cause: () => {

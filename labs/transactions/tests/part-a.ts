@@ -1,19 +1,30 @@
-import { clusterProperty, crashes, labTest, type LabTest, scene } from '@netsplit/harness';
+import {
+  clusterProperty,
+  crashes,
+  type Invariant,
+  labTest,
+  type LabTest,
+  scene,
+} from '@netsplit/harness';
 import type { Outputs, Transactions } from '../contract.ts';
 import { PATIENCE_MS, RETRY_MS } from '../given.ts';
 import { nodesOf, TWO_PHASE } from '../scenarios/clusters.ts';
 import {
+  agreement,
   ATOMIC_COMMITMENT as reading,
   begin,
   commitRequests,
   giveWork,
   settle,
   termination,
+  TO_AGREE,
   twoPhaseRules as invariants,
   untilPrepared,
+  validity,
   work,
 } from './commit-rules.ts';
 import { answersOf, eventsOf, everyRun } from './every-run.ts';
+import { decisionsNameTransactions, whyUndecided } from './missing-decision.ts';
 import { answered, crashPoints, ends, isolate, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 
@@ -25,6 +36,29 @@ const SILENCE_MS = PATIENCE_MS - 2 * RETRY_MS;
 
 /** The longest patience, for a node that looks at its deadlines only when it repeats a message. */
 const GIVEN_UP_MS = 2 * PATIENCE_MS + 2 * RETRY_MS;
+
+const ONLY_ORDER =
+  'This test knows no time, only order: a timer may fire while a message is still under way.';
+
+/**
+ * A search sees only that two decisions differ. These rules watch the run that it has found, and name the first wrong step in it.
+ */
+function withCauses(search: LabTest): LabTest {
+  const rules = [decisionsNameTransactions, validity, agreement(`${TO_AGREE} ${ONLY_ORDER}`)];
+  // A test of any lab gets a subject without a protocol.
+  const untyped = rules as unknown as readonly Invariant[];
+  return {
+    ...search,
+    run: (subject, options) =>
+      search.run(
+        {
+          ...subject,
+          cluster: (played, place) => subject.cluster({ ...played, invariants: untyped }, place),
+        },
+        options,
+      ),
+  };
+}
 
 export const partA: readonly LabTest[] = [
   labTest<Transactions>({
@@ -178,36 +212,39 @@ export const partA: readonly LabTest[] = [
       faults: [...networkFaults, crashes({ forMs: [1, 600], afterEffects: 5 })],
     }),
     prepare: giveWork,
-    liveness: termination,
+    liveness: { ...termination, cause: whyUndecided },
     needs: [aMessageWasCut, someEnded('committed'), someEnded('aborted')],
   }),
-  everyRun({
-    id: 'A8',
-    title: 'in every run with two participants, a timeout and a crash, the decisions agree',
-    reading,
-    violates,
-    guide:
-      'This test knows no time, only order: a timer may fire while a vote is still under way. Find the node that decided without knowing, or that forgot.',
-    space: {
-      nodes: nodesOf({ coordinator: 1, participant: 2 }),
-      requests: [
-        { node: 'p1', request: { kind: 'work', transaction: 't1', change: 'pay 5' } },
-        { node: 'p2', request: { kind: 'work', transaction: 't1', change: 'get 5' } },
-        { node: 'c1', request: { kind: 'commit', transaction: 't1' } },
-      ],
-      faults: { crashes: 1, insideHandlers: true, restarts: 'at once' },
-      timers: 1,
-      outputs: ['decided'],
-    },
-    wrong: (state) => {
-      const deciders = new Map(answersOf(state).map((outcome) => [outcome, 'c1']));
-      for (const { node, event } of eventsOf(state)) {
-        if (event.kind === 'output')
-          deciders.set((event.data as Outputs['decided'] | null)?.outcome, node);
-      }
-      return deciders.size > 1
-        ? [...deciders].map(([outcome, node]) => `${node} ${String(outcome)} t1`).join(', but ')
-        : undefined;
-    },
-  }),
+  withCauses(
+    everyRun({
+      id: 'A8',
+      title: 'in every run with two participants, a timeout and a crash, the decisions agree',
+      reading,
+      violates,
+      guide: `${TO_AGREE} ${ONLY_ORDER}`,
+      space: {
+        nodes: nodesOf({ coordinator: 1, participant: 2 }),
+        requests: [
+          { node: 'p1', request: { kind: 'work', transaction: 't1', change: 'pay 5' } },
+          { node: 'p2', request: { kind: 'work', transaction: 't1', change: 'get 5' } },
+          { node: 'c1', request: { kind: 'commit', transaction: 't1' } },
+        ],
+        faults: { crashes: 1, insideHandlers: true, restarts: 'at once' },
+        timers: 1,
+        // The search has no ticks. With this, its run is repeated in few milliseconds, so that no deadline passes in it.
+        tickMs: 1,
+        outputs: ['decided'],
+      },
+      wrong: (state) => {
+        const deciders = new Map(answersOf(state).map((outcome) => [outcome, 'c1']));
+        for (const { node, event } of eventsOf(state)) {
+          if (event.kind === 'output')
+            deciders.set((event.data as Outputs['decided'] | null)?.outcome, node);
+        }
+        return deciders.size > 1
+          ? [...deciders].map(([outcome, node]) => `${node} ${String(outcome)} t1`).join(', but ')
+          : undefined;
+      },
+    }),
+  ),
 ];
