@@ -57,6 +57,43 @@ describe('the report of a mutant', () => {
   });
 });
 
+describe('a report of two-phase commit', () => {
+  it.each([
+    ['asks-only-once', 'A7', /p\d voted yes on t\d in #\d+, .* has sent nothing/, /may be lost/],
+    ['a-timer-without-its-transaction', 'A7', /"patience", which no request/, /own timer/],
+    ['a-timer-without-its-transaction', 'A8', /"patience", which no request/, /own timer/],
+    ['counts-a-vote-twice', 'A7', /the same message from p\d twice/, /counts once/],
+    ['counts-a-vote-twice', 'A8', /the same message from p\d twice/, /counts once/],
+    ['forgets-its-vote', 'A8', /p\d crashed in #\d+/, /Sync a vote/],
+    ['forgets-its-decision', 'A8', /c1 crashed in #\d+/, /Sync a vote or a decision/],
+  ])(
+    'names the cause, and shows the events that it names: %s %s',
+    async (mutant, id, cause, advice) => {
+      const failure = (await resultOf('transactions', mutant, id))?.failure;
+      expect(failure?.violation.sentence).toMatch(cause);
+      expect(failure?.advice).toMatch(advice);
+      const named = failure?.violation.sentence.match(/#\d+/g) ?? [];
+      expect(failure?.events.map(({ n }) => `#${n}`)).toEqual(expect.arrayContaining(named));
+    },
+  );
+});
+
+describe('a report of the view service', () => {
+  it('does not blame silence if a ping has cost its server its part', async () => {
+    const failure = (await resultOf('primary-backup', 'view-zero-is-a-restart', 'A9'))?.failure;
+    expect(failure?.advice).toMatch(/names view 0 .* does not show a restart/);
+  });
+
+  it.each([
+    ['moves-on-unacknowledged', /could know of that view, which began in #(\d+)/],
+    ['the-dead-become-backups', /has not heard from it for \d+ ms, since #(\d+)/],
+  ])('shows the earlier event that the rule is about: %s', async (mutant, earlier) => {
+    const failure = (await resultOf('primary-backup', mutant, 'A9'))?.failure;
+    const [, n] = earlier.exec(failure?.violation.sentence ?? '') ?? [];
+    expect(failure?.events.map((event) => event.n)).toContain(Number(n));
+  });
+});
+
 it('does not take two additions to one counter for a request that took effect twice', async () => {
   const failure = (await resultOf('first-contact', 'never-forgets-a-counter-value', 'C5'))?.failure;
   expect(failure?.violation.sentence).toContain('remembers');

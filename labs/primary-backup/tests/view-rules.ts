@@ -9,10 +9,13 @@ import { type Service, toldView, type ViewAct } from './service.ts';
 type View = ViewAct['data'];
 type Heard = ReturnType<Service['delivered']>[number];
 
+/** What is wrong with a view: a sentence, perhaps with advice for this case. */
+type Objection = string | { readonly sentence: string; readonly advice: string };
+
 /** Makes an invariant that compares each new view with the view before. `check` returns what is wrong, or undefined. */
 function eachView(
   rule: string,
-  check: (next: ViewAct, before: ViewAct | undefined, cluster: Service) => string | undefined,
+  check: (next: ViewAct, before: ViewAct | undefined, cluster: Service) => Objection | undefined,
   advice: string,
 ): ReturnType<typeof invariant<PrimaryBackup>> {
   return invariant<PrimaryBackup>(
@@ -22,7 +25,8 @@ function eachView(
       return (act) => {
         if (act.kind !== 'output' || act.output !== 'view') return;
         const wrong = check(act, before, cluster);
-        if (wrong !== undefined) report(wrong);
+        if (typeof wrong === 'string') report(wrong);
+        else if (wrong !== undefined) report(wrong.sentence, act, wrong.advice);
         before = act;
       };
     },
@@ -64,10 +68,10 @@ const aViewIsAcknowledged = eachView(
     if (isAcknowledged) return undefined;
     return (
       `${toldView(next)} begins, and ${primary} cannot have acknowledged ${toldView(before)}: ` +
-      `nothing has come from ${primary} that it sent after it could know of that view`
+      `nothing has come from ${primary} that it sent after it could know of that view, which began in #${before.event}`
     );
   },
-  'The primary acknowledges a view when it sends a ping with the number of that view. Until such a ping has come from the primary itself, the view stays, even if the primary is silent.',
+  'The primary acknowledges a view when it sends a ping with the number of that view. Until such a ping has come from the primary itself, the view stays, even if the primary is silent. Each view needs its own acknowledgement: forget the last one when a view begins.',
 );
 
 const whoHasTheStateServes = eachView(
@@ -81,6 +85,12 @@ const whoHasTheStateServes = eachView(
   'Only the primary and the backup have the data. If the primary fails, the backup takes its place; an idle server may become backup, and never primary.',
 );
 
+const NO_RESTART =
+  'A ping that names view 0 or an old view does not show a restart: its server may have missed the answers, or the ping may be late.';
+const OLD_PING = `The server lost its part when its own ping came. ${NO_RESTART} Let each server draw a number in onStart and send it with each ping: another number shows a restart.`;
+const ONLY_SILENCE =
+  'Remember when each server was last heard. One that was silent for DEAD_AFTER_MS loses its part and gets no new one; one that pings in time keeps its part.';
+
 /** A server becomes primary or backup only if it was heard lately. It remains in the next view unless it was silent or has restarted. */
 const silenceDecides = eachView(
   'a server is taken for dead when it was not heard from for long enough, and not before',
@@ -89,20 +99,27 @@ const silenceDecides = eachView(
     for (const server of [primary, backup]) {
       if (server === null || server === before?.data.primary || server === before?.data.backup)
         continue;
-      const silentMs = next.atMs - lastHeard(cluster, server, next);
+      const last = heardFrom(cluster, server, next).at(-1);
+      const silentMs = next.atMs - (last?.atMs ?? -Infinity);
       if (silentMs > 2 * DEAD_AFTER_MS) {
-        return `${server} gets a part in ${toldView(next)}, and ${VIEW_SERVICE} has not heard from it for ${Math.round(silentMs)} ms`;
+        const silence =
+          last === undefined
+            ? 'has never heard from it'
+            : `has not heard from it for ${Math.round(silentMs)} ms, since #${last.event}`;
+        return `${server} gets a part in ${toldView(next)}, and ${VIEW_SERVICE} ${silence}`;
       }
     }
     for (const server of [before?.data.primary, before?.data.backup ?? undefined]) {
       if (server === undefined || server === primary || server === backup) continue;
       if (before === undefined || mayLoseItsPart(cluster, server, before, next)) continue;
       const silentMs = Math.round(longestSilence(cluster, server, before, next));
-      return `${server} has no part in ${toldView(next)} any more, and was never silent for more than ${silentMs} ms: ${DEAD_AFTER_MS} ms are a reason`;
+      const sentence = `${server} has no part in ${toldView(next)} any more, but has not restarted in view ${before.data.number}, and was never silent for more than ${silentMs} ms: ${DEAD_AFTER_MS} ms are a reason`;
+      const isOwnPing = heardFrom(cluster, server, next).at(-1)?.event === next.event;
+      return { sentence, advice: isOwnPing ? OLD_PING : `${ONLY_SILENCE} ${NO_RESTART}` };
     }
     return undefined;
   },
-  'Remember when each server was last heard. One that was silent for DEAD_AFTER_MS loses its part and gets no new one; one that pings in time keeps its part.',
+  ONLY_SILENCE,
 );
 
 /** The rules of part A. They do not depend on what the servers store. */
@@ -147,10 +164,6 @@ function longestSilence(cluster: Service, server: NodeId, before: ViewAct, next:
     atMs < before.atMs ? 0 : atMs - (times[at - 1] ?? atMs),
   );
   return Math.max(...silences);
-}
-
-function lastHeard(cluster: Service, server: NodeId, by: ViewAct): number {
-  return heardFrom(cluster, server, by).at(-1)?.atMs ?? -Infinity;
 }
 
 /** The messages of a server that had reached the view service when view `by` began. */
