@@ -4,6 +4,7 @@ import { catchingUp } from './catching-up.ts';
 import { certificates } from './certificates.ts';
 import { contacts } from './contacts.ts';
 import { theCallerDecides } from './direction.ts';
+import { laterTrees } from './later-trees.ts';
 import { longDelays } from './long-delays.ts';
 import { manyKeys } from './many-keys.ts';
 import { partA } from './part-a.ts';
@@ -15,6 +16,7 @@ import { partC } from './part-c.ts';
 import { partCProperties } from './part-c-properties.ts';
 import { partD } from './part-d.ts';
 import { repairUnderLoad } from './repair-under-load.ts';
+import { smallMasses } from './small-masses.ts';
 import { waitingTransfers } from './waiting-transfers.ts';
 
 export const tests: readonly LabTest[] = [
@@ -32,7 +34,9 @@ export const tests: readonly LabTest[] = [
   ...partCProperties,
   ...repairUnderLoad,
   ...catchingUp,
+  ...laterTrees,
   ...partD,
   ...waitingTransfers,
   ...longDelays,
+  ...smallMasses,
 ];
