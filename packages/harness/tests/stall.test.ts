@@ -184,6 +184,39 @@ describe('a stall', () => {
     );
   });
 
+  test('says when a timer fired and did nothing at all', async () => {
+    class EarlyReturn extends Client {
+      override onTimer(): void {}
+    }
+    const { conclusion, advice } = await stallOf(
+      subjectOf({ client: EarlyReturn, server: Server }),
+      async (counter) => {
+        const cluster = counter.cluster(lossy);
+        const add = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
+      },
+    );
+    expect(conclusion).toMatch(/c1 did nothing when its timer fired at #\d+/);
+    expect(advice).toContain("the string 'r1'");
+  });
+
+  test('says when a server sends its reply to itself', async () => {
+    class Soliloquist extends Server {
+      override onMessage(from: string, message: Counter['message']): void {
+        if (from !== this.id) super.onMessage(this.id, message);
+      }
+    }
+    const { conclusion } = await stallOf(
+      subjectOf({ client: Client, server: Soliloquist }),
+      async (counter) => {
+        const cluster = counter.cluster({ nodes });
+        const add = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
+      },
+    );
+    expect(conclusion).toMatch(/^s1 got c1's add at #\d+ and sent a message only to itself/);
+  });
+
   test('names the node that ignores a message which comes again and again', async () => {
     class Deaf extends Server {
       override onMessage(): void {}
@@ -936,6 +969,33 @@ async function spreadsInVain(servers: Subject<Counter>, faults: readonly Fault[]
   });
   await cluster.runUntil(() => false, { withinMs: 1000, what: 'the word is everywhere' });
 }
+
+test('an error at a copy of a message is told with the first copy', async () => {
+  class Trusting extends Client {
+    override onMessage(...delivery: Parameters<Client['onMessage']>): void {
+      if (this.waiting.length === 0) throw new TypeError('nothing waits');
+      super.onMessage(...delivery);
+    }
+  }
+  const { events, conclusion } = await stallOf(
+    subjectOf({ client: Trusting, server: Server }),
+    async (counter) => {
+      const slow = {
+        kind: 'link',
+        atMs: 0,
+        from: 's1',
+        to: 'c1',
+        delayMs: 900,
+        forMs: 20,
+      } as const;
+      const cluster = counter.cluster({ ...lossy, faults: [slow] });
+      cluster.request('c1', { kind: 'add' });
+      await cluster.runFor(1000);
+    },
+  );
+  const first = events.find(({ sentence }) => sentence.includes('answered r1'));
+  expect(conclusion).toBe(`c1 had got the same total from s1 before, at #${first?.n}`);
+});
 
 async function stallOf(
   subject: Subject,

@@ -38,7 +38,7 @@ export function unknownReceiver(to: unknown, cluster: Iterable<NodeId>): EffectR
 /** The error for an answer to a request that this node never got. */
 export function neverAsked(id: unknown, node: NodeId): EffectRefused {
   return new EffectRefused(
-    `respond('${String(id)}'): no client asked ${node} this. The id is the one that onRequest was given`,
+    `respond('${String(id)}'): no client asked ${node} this. The id is the one that onRequest was given. To answer a message of another node, use send`,
   );
 }
 

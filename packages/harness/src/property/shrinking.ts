@@ -1,3 +1,4 @@
+import { cpuMs } from '../subject/pauses.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import { brokenRule, type Violation } from '../contract/violation.ts';
 
@@ -69,12 +70,6 @@ export class Shrinking<Case> {
     }
     return this.#rule === rule;
   }
-}
-
-/** The processor time that this process has taken. */
-function cpuMs(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
 }
 
 /** Whether nothing was run, because the code does not export what the test needs. Then every case fails alike. */

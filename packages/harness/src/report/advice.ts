@@ -85,7 +85,9 @@ function adviceByKind(
     case 'runaway':
       return RUNAWAY_ADVICE[violation.limit];
     case 'vacuous':
-      return [unmetAdvice(subject, test, violation.runs, how), guide ?? []].flat().join('. ');
+      return [unmetAdvice(subject, test, violation.runs, how), guide ?? []]
+        .flat()
+        .join(`. ${GENERAL}`);
     case 'nondeterminism':
       return subject.options === undefined
         ? 'Look for state outside the simulation: Math.random, Date, or a variable outside the class. Use this.random and this.now() instead'

@@ -44,6 +44,14 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
   const passedOn = [...before, firstCopy].find(({ effects }) =>
     effects.some((effect) => effect.do === 'send' && effect.to !== asked.node),
   );
+  if (passedOn?.effects.every((effect) => effect.do !== 'send' || effect.to === last.node)) {
+    return {
+      at: passedOn,
+      events: [asked, last],
+      conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and sent a message only to itself. ${since}`,
+      advice: `If that message is the reply, send it to the node that the ${name} came from. If not, follow it through onMessage of ${last.node}.`,
+    };
+  }
   if (passedOn !== undefined) {
     return {
       at: passedOn,

@@ -1,6 +1,7 @@
 import {
   causality,
   isOfTransport,
+  nameOf,
   readTrace,
   sentence,
   type RequestId,
@@ -16,7 +17,7 @@ import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
 import { isBeside, isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
-import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
+import { earlierCopyOf, forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
 import { lostWriteWords } from './lost-writes.ts';
 import { networkOf, scriptOf } from './script.ts';
 import { lastChangesOf, lossesOf, speaksOfTimers } from './spoken.ts';
@@ -115,6 +116,7 @@ function effectsOf(steps: readonly TraceEvent[], trace: Trace): readonly TraceEv
 function storyIn(trace: Trace, violation: Violation): Story {
   if (violation.kind === 'runaway' && violation.limit === 'events')
     return storyOfRunaway(trace, violation);
+  if (violation.kind === 'code') return storyOfError(trace, violation);
   if (violation.kind !== 'stalled') return storyOfEvent(trace, violation);
   // A stall has `noticedAt` if its test has found the event that caused it.
   const story =
@@ -135,6 +137,20 @@ function storyOfRunaway(trace: Trace, violation: Violation): Story {
   if (loop === undefined) return story;
   const { events, conclusion, advice } = loop;
   return { ...story, events: told(events, trace).events, conclusion, advice, at: events.at(-1)?.n };
+}
+
+/** Code that throws at a second copy of a message has often removed something at the first. */
+function storyOfError(trace: Trace, violation: Violation): Story {
+  const story = storyOfEvent(trace, violation);
+  const end = trace.eventAt(violation.event ?? 0);
+  const first = end && earlierCopyOf(end, trace);
+  if (first?.kind !== 'message' || (first.state ?? []).length === 0) return story;
+  const others = story.events.filter(({ n }) => n !== first.n);
+  return {
+    conclusion: `${first.node} had got the same ${nameOf(first.message)} from ${first.from} before, at #${first.n}`,
+    ...story,
+    events: [...others, ...told([first], trace).events].toSorted((one, other) => one.n - other.n),
+  };
 }
 
 function storyOfEvent(trace: Trace, violation: Violation): Story {

@@ -97,6 +97,19 @@ export function sameBefore(end: TraceEvent, trace: Trace): TraceEvent | undefine
   return undefined;
 }
 
+/** The latest earlier delivery of an equal message on the same link. */
+export function earlierCopyOf(end: TraceEvent, trace: Trace): TraceEvent | undefined {
+  if (end.kind !== 'message') return undefined;
+  return trace.events.findLast(
+    (event) =>
+      event.n < end.n &&
+      event.kind === 'message' &&
+      event.node === end.node &&
+      event.from === end.from &&
+      isSame(event.message, end.message),
+  );
+}
+
 /** The number of the event that sent a message first, before timers sent it again. */
 export function firstAttemptOf({ cause }: TraceEvent, trace: Trace): number | undefined {
   let sending = trace.eventAt(cause[0]);

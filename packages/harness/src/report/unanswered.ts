@@ -98,6 +98,13 @@ function retryTimerOf(
       advice: `Let ${node} set a timer whenever it sends, and send again in onTimer until the answer is there.`,
     };
   }
+  if (end.kind === 'timer' && didNothing(end, trace)) {
+    return {
+      end,
+      said: `did nothing when its timer fired at #${end.n}`,
+      advice: `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: the method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
+    };
+  }
   if (end.kind === 'timer') {
     return {
       end,

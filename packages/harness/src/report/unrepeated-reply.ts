@@ -70,13 +70,15 @@ export function afterLostReply(
     changes.length === 0 || changes.length > MOST_CHANGES
       ? `between #${answered.n} and #${firstCopy.n}`
       : `at ${listed(shown.map(({ n }) => `#${n}`))}`;
-  const copy =
-    replies.length === 1 ? ' If it ignores all copies, let it reply to each of them.' : '';
+  const look =
+    replies.length === 1
+      ? `If ${node} ignores all copies, let it reply to each of them. Otherwise, look`
+      : 'Look';
   return {
     at: firstCopy,
     events: [asked, answered, ...shown],
     conclusion,
-    advice: `Look at what has changed ${when}. If ${node} holds the ${name} back since then, find out what it waits for, and whether it has to.${copy}`,
+    advice: `${look} at what has changed ${when}. If ${node} holds the ${name} back since then, find out what it waits for, and whether it has to.`,
   };
 }
 
