@@ -1,6 +1,6 @@
 import type { Picture } from '@netsplit/simulator';
 
-/** The promise and the accepted proposal of each acceptor, the chosen value, and in part B each replica's log. */
+/** The promise and the accepted proposal of each acceptor, the chosen value, and in part B each replica's votes and log. */
 export const picture: Picture = [
   {
     draw: 'table',
@@ -16,6 +16,16 @@ export const picture: Picture = [
     draw: 'table',
     title: 'The proposers: which value each answered is chosen',
     cells: [{ response: 'chosen', column: 'chosen', value: '$value' }],
+  },
+  {
+    draw: 'table',
+    title: 'The votes: which slots each replica has accepted, or takes for chosen',
+    cells: [
+      { output: 'accepted', column: '$slot', value: 'accepted' },
+      { output: 'chosen', column: '$slot', value: 'chosen' },
+    ],
+    signs: { accepted: 'doubt', chosen: 'good' },
+    isSaved: true,
   },
   {
     draw: 'table',
