@@ -6,10 +6,10 @@ import type { Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS } from '../given.ts';
 import { agreeOn, ask, latestLeader, leaderOf, propose } from './cluster-scenes.ts';
 import { put } from './commands.ts';
-import { safetyInvariants } from './invariants.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { stopClock, untilItStands } from './stopped-clocks.ts';
 import { askTwice } from './timer-scenes.ts';
+import { snapshotInvariants } from './snapshot-rules.ts';
 
 const theLostGiveWay = labTest<Raft>({
   id: 'D9',
@@ -19,7 +19,7 @@ const theLostGiveWay = labTest<Raft>({
     'Where the follower has another entry at the last index of the snapshot, its whole log is discarded, and what the log says of that ' +
     'index from then on is lastIncludedTerm. Else it refuses what comes next, and is sent the snapshot again, for ever.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     const old = await agreeOn(cluster, put('x', 1));
     const rest = except(cluster, old);
     cutOff(cluster, old);
@@ -43,7 +43,7 @@ const aSnapshotCountsInVotes = labTest<Raft>({
     'After a snapshot the log may have no entries left. Its last index and term are those of the snapshot then: lastIndex(log) and ' +
     'lastTerm(log) say so, for the candidate and for the voter.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     const old = await agreeOn(cluster, put('x', 1));
     cutOff(cluster, old);
     const rest = except(cluster, old);
@@ -63,7 +63,7 @@ const aSnapshotHasAnOldTerm = labTest<Raft>({
     'The term of a snapshot is termAt(log, lastApplied), and not currentTerm. With the later one, an old log looks newer than it is, and its ' +
     'server is elected without entries that are committed.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     const leader = await agreeOn(cluster, put('x', 1));
     const [old = '', voter = ''] = except(cluster, leader);
     cutOff(cluster, old);
@@ -120,7 +120,7 @@ const aSnapshotLeavesTheVote = labTest<Raft>({
     'in it, or right behind it, before the old records go.',
   run: async (subject, { seed }) => {
     for (let round = 1; round <= 4; round++) {
-      const cluster = raftCluster(subject, { seed: seed + round, invariants: safetyInvariants });
+      const cluster = raftCluster(subject, { seed: seed + round, invariants: snapshotInvariants });
       const leader = await agreeOn(cluster, put('x', round));
       const [voter = ''] = except(cluster, leader);
       const [first = '', second = ''] = except(cluster, voter);

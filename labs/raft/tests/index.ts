@@ -1,5 +1,4 @@
 import type { LabTest } from '@netsplit/harness';
-import { checkedPartB, checkedPartD } from './added-invariants.ts';
 import { aBareMajority } from './bare-majority.ts';
 import { catchingUp } from './catching-up.ts';
 import { changeLimits } from './change-limits.ts';
@@ -27,7 +26,9 @@ import { anOpenOutcome } from './open-outcome.ts';
 import { outdatedMembers } from './outdated-members.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
 import { partA } from './part-a.ts';
+import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
+import { partD } from './part-d.ts';
 import { partE1 } from './part-e1.ts';
 import { partE2 } from './part-e2.ts';
 import { partE3 } from './part-e3.ts';
@@ -61,7 +62,7 @@ export const tests: readonly LabTest[] = [
   termNumbers,
   oldRequests,
   freshTimeouts,
-  ...checkedPartB,
+  ...partB,
   ...everyRun.B,
   aConflictDeletesTheRest,
   ...catchingUp,
@@ -76,7 +77,7 @@ export const tests: readonly LabTest[] = [
   ...restartedLogs.C,
   anOwnVoteSurvives,
   twoCrashes,
-  ...checkedPartD,
+  ...partD,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,

@@ -6,9 +6,9 @@ import type { Command, Raft } from '../contract.ts';
 import { HEARTBEAT_MS } from '../given.ts';
 import { agreeOn, propose } from './cluster-scenes.ts';
 import { put, carries } from './commands.ts';
-import { safetyInvariants } from './invariants.ts';
 import { except, raftCluster, type RaftCluster } from './raft-cluster.ts';
 import { stopClock } from './stopped-clocks.ts';
+import { snapshotInvariants } from './snapshot-rules.ts';
 
 /** The delay of AppendEntries: longer than the leader needs to find out that it has to send a snapshot. */
 const ENTRIES_TAKE_MS = 1000;
@@ -26,7 +26,7 @@ export const aSnapshotInTheMiddle = labTest<Raft>({
     'same term, discardUpTo(…) is all that happens to the log. Keep the later entries on the disk, too.',
   run: async (subject) => {
     for (const restarts of [false, true]) {
-      await play(raftCluster(subject, { invariants: safetyInvariants }), restarts);
+      await play(raftCluster(subject, { invariants: snapshotInvariants }), restarts);
     }
   },
 });

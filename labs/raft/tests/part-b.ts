@@ -24,6 +24,7 @@ import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-c
 import { aReplyOfAnEarlierTerm } from './stale-replies.ts';
 import { firstApplication } from './evidence.ts';
 import { ignoredTerm } from './election-causes.ts';
+import { votesGoToTheUpToDate } from './vote-rules.ts';
 
 const invariants = safetyInvariants;
 
@@ -304,7 +305,10 @@ const figure8 = labTest<Raft>({
   guide:
     'A leader commits by counting only entries of its own term: log[N].term === currentTerm. What is before them is committed with them.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { servers: 5, invariants });
+    const cluster = raftCluster(subject, {
+      servers: 5,
+      invariants: [votesGoToTheUpToDate, ...invariants],
+    });
     const first = await agreeOn(cluster, put('x', 1));
     // (a) The first leader replicates an entry to one follower only.
     const [second = ''] = except(cluster, first);

@@ -32,6 +32,7 @@ import {
 } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
 import { crashesInASnapshot } from './snapshot-crashes.ts';
+import { snapshotInvariants } from './snapshot-rules.ts';
 
 const theLogStaysSmall = labTest<Raft>({
   id: 'D1',
@@ -76,7 +77,7 @@ const aRestartBeginsAtTheSnapshot = labTest<Raft>({
   guide:
     'In onStart, read the snapshot and set the store, commitIndex and lastApplied to it. The log begins after it.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     for (const value of ['a', 'b', 'c']) await agreeOn(cluster, append('x', value));
     const covered = new Map<NodeId, number>();
     for (const server of serversOf(cluster)) {
@@ -132,7 +133,7 @@ const oneLongGone = labTest<Raft>({
     'When nextIndex of a follower is not above snapshotIndex, the entries are gone: send InstallSnapshot instead. The follower ' +
     "takes over the state, says so with output('snapshot-installed', { index }), and answers with matchIndex.",
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     const [gone = ''] = except(cluster, await agreeOn(cluster, append('x', 'a')));
     cutOff(cluster, gone);
     const rest = except(cluster, gone);
@@ -162,7 +163,7 @@ const anOldSnapshotIsNoNews = labTest<Raft>({
   guide:
     'A follower that has committed as far as the snapshot goes, or farther, has no use for it: it answers, and changes nothing.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { servers: 3, invariants: safetyInvariants });
+    const cluster = raftCluster(subject, { servers: 3, invariants: snapshotInvariants });
     const leader = await agreeOn(cluster, append('x', 'a'));
     const [gone = ''] = except(cluster, leader);
     const rest = except(cluster, gone);

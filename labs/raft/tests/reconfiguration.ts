@@ -32,6 +32,12 @@ export async function changeMembers(
     );
     // Without this wait, a leader that refuses at once would be asked again and again in the same millisecond.
     if (!isDone(cluster, change)) await cluster.runFor(20);
+    cluster.expect(
+      isDone(cluster, change) || cluster.nowMs < untilMs,
+      `for ${CHANGED_WITHIN_MS} ms the test asked for '${change.kind} ${change.server}' again and again, and no leader has committed it`,
+      operation,
+      'Look at the answer of the leader. It may refuse a change only until the last one is committed, and an entry of its own term.',
+    );
   }
 }
 

@@ -4,8 +4,8 @@ import { labTest } from '@netsplit/harness';
 import type { Raft } from '../contract.ts';
 import { agreeOn } from './cluster-scenes.ts';
 import { append } from './commands.ts';
-import { safetyInvariants } from './invariants.ts';
 import { raftCluster, serversOf } from './raft-cluster.ts';
+import { snapshotInvariants } from './snapshot-rules.ts';
 
 /** More effects than a server needs to take a snapshot: a write, a sync and some deletions. */
 const MOST_EFFECTS = 8;
@@ -19,7 +19,7 @@ export const crashesInASnapshot = labTest<Raft>({
     'stop after their first effect, then after their second, and so on.',
   run: async (subject) => {
     for (let effects = 0; effects <= MOST_EFFECTS; effects++) {
-      const cluster = raftCluster(subject, { invariants: safetyInvariants });
+      const cluster = raftCluster(subject, { invariants: snapshotInvariants });
       for (const value of ['a', 'b', 'c']) await agreeOn(cluster, append('x', value));
       for (const server of serversOf(cluster)) {
         cluster.crash(server, { afterEffects: effects, disk: 'kept' });

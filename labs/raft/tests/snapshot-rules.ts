@@ -3,6 +3,7 @@
 import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
+import { safetyInvariants } from './invariants.ts';
 
 /**
  * A leader names the term of its snapshot in InstallSnapshot, and in an AppendEntries that begins right after the
@@ -48,3 +49,6 @@ export const snapshotsNameTheirTerm = invariant<Raft>(
       'The term of a snapshot is termAt(log, lastApplied), read before you discard the log, or lastIncludedTerm if you received the snapshot. It may be earlier than currentTerm. Keep it with the snapshot, also on the disk, and send it as lastIncludedTerm and prevLogTerm.',
   },
 );
+
+/** The rules for a scene in which a follower may fall behind a snapshot. */
+export const snapshotInvariants = [snapshotsNameTheirTerm, ...safetyInvariants];
