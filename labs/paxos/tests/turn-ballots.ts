@@ -68,6 +68,24 @@ function repeatAllOf(cluster: LogCluster, from: NodeId): void {
   cluster.inject({ kind: 'rule', atMs: cluster.nowMs, from, verdict: 'duplicate' });
 }
 
+/** Random time-outs let a scene miss its state with up to a third of the seeds. */
+const ROUNDS = 4;
+
+/** Plays a scene several times, and gives the clusters of each round a seed of their own. */
+function inRounds(scene: (subject: Subject<ReplicatedLog>) => Promise<void>) {
+  return async (
+    subject: Subject<ReplicatedLog>,
+    { seed }: { readonly seed: number },
+  ): Promise<void> => {
+    for (let round = 0; round < ROUNDS; round++) {
+      await scene({
+        ...subject,
+        cluster: (spec) => subject.cluster({ ...spec, seed: `${seed} ${round}` }),
+      });
+    }
+  };
+}
+
 const copiesOfPromises = labTest<ReplicatedLog>({
   id: 'E31',
   title: 'a promise that arrives twice counts once',
@@ -95,7 +113,7 @@ const copiesOfVotes = labTest<ReplicatedLog>({
   title: 'a vote for a no-op that arrives twice counts once',
   reading,
   guide: 'A message may arrive twice. Keep the names of the replicas that have voted.',
-  run: async (subject) => {
+  run: inRounds(async (subject) => {
     const cluster = turnCluster(subject, 5);
     crash(cluster, 'r5');
     connectOnly(cluster, 'r2', 'r3', 'r4');
@@ -114,7 +132,7 @@ const copiesOfVotes = labTest<ReplicatedLog>({
     await restart(cluster, 'r4', 'r5');
     await doneWith(cluster, ofOwner);
     expectNoLostCommand(cluster);
-  },
+  }),
 });
 
 /**
@@ -148,7 +166,7 @@ const lateVote = labTest<ReplicatedLog>({
   reading,
   guide:
     'A vote may arrive after you have begun a higher ballot. Count it only for the ballot that it names.',
-  run: async (subject) => {
+  run: inRounds(async (subject) => {
     const cluster = await twoBallots(subject);
     // r1 and r5 vote for a in a third ballot. Then the old vote of r3 arrives.
     cluster.restart('r5');
@@ -162,7 +180,7 @@ const lateVote = labTest<ReplicatedLog>({
     await restart(cluster, 'r2', 'r3', 'r4');
     await getDone(cluster, 'r2', get('x'));
     expectNoLostCommand(cluster);
-  },
+  }),
 });
 
 const sameCommand = labTest<ReplicatedLog>({
@@ -171,7 +189,7 @@ const sameCommand = labTest<ReplicatedLog>({
   reading,
   guide:
     'The same command in a higher ballot is a new vote. Save it with the higher ballot, and compare ballots as numbers.',
-  run: async (subject) => {
+  run: inRounds(async (subject) => {
     const cluster = await twoBallots(subject);
     // r1, r3 and r4 choose a in a third ballot, and only r1 knows.
     connectOnly(cluster, 'r1', 'r3', 'r4');
@@ -183,7 +201,7 @@ const sameCommand = labTest<ReplicatedLog>({
     await restart(cluster, 'r2', 'r5');
     await getDone(cluster, 'r2', get('x'));
     expectNoLostCommand(cluster);
-  },
+  }),
 });
 
 const crashInAPromise = labTest<ReplicatedLog>({
