@@ -77,6 +77,9 @@ export function stepTaker(
   };
 }
 
+/** The effort for the second solution in a quick check. A thorough one gives it the effort that a student's code gets. */
+const QUICK_LOOK = { runs: 25, states: 5000 };
+
 async function checkSolution(
   step: Pick<SolutionFinding, 'of' | 'test'>,
   { subject, problem }: Loaded,
@@ -89,11 +92,14 @@ async function checkSolution(
   const meant = tests.filter(({ id }) => id === step.test);
   // An exhaustive test is the same with every seed.
   const repeat = meant[0]?.kind === 'exhaustive' ? 1 : seeds;
+  const isThorough = runs > DEFAULT_RUNS;
   // Examples with large groups take most of a lab's time, so only a thorough check repeats them.
-  const twiceUpToEvents = runs > DEFAULT_RUNS ? Infinity : 10_000;
+  const twiceUpToEvents = isThorough ? Infinity : 10_000;
   // The second solution gets the seeds after those of the reference, so that the tests meet twice as many.
   const how =
-    step.of === 'solution' ? { seed: 1, runs, twiceUpToEvents } : { seed: seeds + 1, twice: false };
+    step.of === 'solution'
+      ? { seed: 1, runs, twiceUpToEvents }
+      : { seed: seeds + 1, twice: false, ...(!isThorough && QUICK_LOOK) };
   const [result] = await runTests({ ...how, tests: meant, subject, repeat });
   return result?.status === 'failed' ? { ...step, failure: toSent(result) } : step;
 }
