@@ -102,6 +102,21 @@ describe('netsplit test', () => {
   });
 });
 
+test('verify --sample takes other mutants from a fresh record, and runs those that it lacks', async () => {
+  const lab = await mistaken();
+  const mutant = lab.read('mutants/never-asks-again.diff');
+  lab.write('mutants/the-same-again.diff', mutant);
+  await typed(lab, 'verify', '.', '--record');
+  const sample = ['verify', '.', '--runs', '10', '--sample', '1'];
+  expect((await typed(lab, ...sample)).stdout).toContain(
+    '2 of 2 mutants are caught, 1 of them by their record',
+  );
+  const harmless =
+    "--- a/index.ts\n+++ b/index.ts\n@@ -1,1 +1,2 @@\n import { Node } from '@netsplit/simulator/node';\n+export const more = 1;\n";
+  lab.write('mutants/the-same-again.diff', mutant.replace(/--- [^]*/, harmless));
+  expect((await typed(lab, ...sample)).stdout).toContain('1 of 2 mutants are caught\n');
+});
+
 describe('netsplit verify --diagnose', () => {
   test('prints the table of said against true, for mutants and for mistakes made in the reference', async () => {
     const lab = await mistaken();

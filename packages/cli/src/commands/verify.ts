@@ -61,7 +61,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--sample <n>',
-      'with --survivors: make only this many mistakes, and store the result only with --record',
+      'run only this many of the mutants whose record is fresh; with --survivors: make only this many mistakes, and store the result only with --record',
       wholeNumber('--sample', 1),
     )
     .option(
@@ -70,7 +70,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--seed <n>',
-      'with --sample: seed that the mistakes are drawn with (default 1)',
+      'with --sample: the seed that draws it (default 1)',
       wholeNumber('--seed', 0),
     )
     .addHelpText(
@@ -99,8 +99,8 @@ async function verify(
   const lacking = labs.find(lacksReference);
   if (lacking !== undefined && desk.handout !== undefined) throw noReference(lacking);
   if (diagnose) return verifyDiagnoses(labs, { seeds: seeds ?? 0, mistakes }, terminal);
+  const { sample, seed = 1 } = options;
   if (options.survivors === true) {
-    const { sample, seed = 1 } = options;
     const how = { jobs, seed, record, sample, runs: options.runs, only: options.only?.split(',') };
     return verifySurvivors(labs, how, terminal);
   }
@@ -108,7 +108,14 @@ async function verify(
   const catalogue = desk.soundReadings().works;
   const found: Verification[] = [];
   const onStep = (what: string): void => terminal.status(what);
-  const how = { seeds: seeds ?? 1, runs, catalogue, onStep, jobs };
+  const how = {
+    seeds: seeds ?? 1,
+    runs,
+    catalogue,
+    onStep,
+    jobs,
+    ...(sample !== undefined && { sample: { count: sample, seed } }),
+  };
   for await (const [lab, verification] of verifyLabs(labs, how)) {
     terminal.clearStatus();
     found.push(verification);
@@ -142,7 +149,11 @@ function say(verification: Verification, word: string, terminal: Terminal): void
   );
   if (starter.problem !== undefined) terminal.say(indent(starter.problem));
   if (starter.passed > 0) terminal.say(indent(`it passes ${starter.passes.join(', ')}`));
-  line(mutants.missed.length === 0, `${mutants.caught} of ${mutants.total} mutants are caught`);
+  const byRecord = mutants.byRecord ? `, ${mutants.byRecord} of them by their record` : '';
+  line(
+    mutants.missed.length === 0,
+    `${mutants.caught} of ${mutants.total} mutants are caught${byRecord}`,
+  );
   for (const { mutant, mistake, why, seed } of mutants.missed) {
     const when = seed === undefined ? '' : ` with seed ${seed}`;
     terminal.say(indent(`${mutant} (${mistake}): ${why}${when}`));

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import type { Lab } from '@netsplit/course';
 import { DEFAULT_RUNS } from '@netsplit/harness';
 import { idOf, type Mutation, solutionOf } from '@netsplit/harness/mutation';
@@ -17,6 +16,7 @@ import { sayFindings } from '../../survivors/findings-text.ts';
 import { FIRST_RUNS, sweepLab } from '../../survivors/sweep.ts';
 import { tableOf, type Tally, tallyOf } from '../../survivors/tally.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
+import { drawn } from './drawn.ts';
 
 export interface SurvivorOptions {
   readonly jobs: number;
@@ -115,17 +115,4 @@ function named(all: readonly Mutation[], names: readonly string[]): readonly Mut
     `No mistake has the id or the file "${unknown}".`,
     'Give an id that --survivors prints, or a file of the solution.',
   );
-}
-
-/** Draws `count` items. The same names give the same items, which stay in their order. */
-function drawn<Item>(
-  all: readonly Item[],
-  count: number,
-  nameOf: (item: Item) => string,
-): readonly Item[] {
-  const lot = (item: Item): string => createHash('sha256').update(nameOf(item)).digest('hex');
-  const lots = all.map((item) => [lot(item), item] as const);
-  const chosen = lots.toSorted(([one], [other]) => (one < other ? -1 : 1)).slice(0, count);
-  const items = new Set(chosen.map(([, item]) => item));
-  return all.filter((item) => items.has(item));
 }

@@ -7,6 +7,7 @@ import { fromSent } from '../../threads/sent-result.ts';
 import { type SharedWork, shareOut } from '../../threads/share-out.ts';
 import type { VerifyData } from '../../threads/verify-step.ts';
 import { disagreements } from './agreement.ts';
+import { type MutantSample, mutantsToRun } from './mutant-sample.ts';
 import { changedSinceSurvivors } from './survivors.ts';
 import {
   type MissedMutant,
@@ -29,6 +30,8 @@ export interface Verification {
     readonly caught: number;
     readonly total: number;
     readonly missed: readonly MissedMutant[];
+    /** With a sample: how many did not run, and count as caught by their record. */
+    readonly byRecord?: number;
   };
   /** Mutants whose results in `mutants/failures.json` are missing or out of date. */
   readonly failures: { readonly stale: readonly string[] };
@@ -56,6 +59,8 @@ export interface VerifyOptions {
   readonly seeds: number;
   /** The cases of each property that the reference has to pass. */
   readonly runs: number;
+  /** Default: all mutants run. */
+  readonly sample?: MutantSample;
   readonly catalogue: Catalogue;
   readonly onStep: (what: string) => void;
   /** How many checks may run at once; 1 by default. */
@@ -93,16 +98,18 @@ export async function* verifyLabs(
  * must be caught by the test that names its mistake.
  */
 async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification> {
-  const { seeds, runs, catalogue, onStep, jobs = 1, onlyWatches } = options;
+  const { seeds, runs, sample, catalogue, onStep, jobs = 1, onlyWatches } = options;
   const { listMutants, staleMutants } = await import('@netsplit/harness');
   const tests = await loadTests(lab);
   const mutants = await listMutants(lab.dir);
+  const stale = await staleMutants(lab.dir);
+  const toRun = sample === undefined ? mutants : await mutantsToRun(lab, mutants, stale, sample);
   const hasAnother = existsSync(join(lab.dir, 'another-solution'));
   const solutions: RightCode[] = hasAnother ? ['solution', 'another-solution'] : ['solution'];
   const steps: readonly VerifyStep[] = [
     ...solutions.flatMap((of) => tests.map(({ id }) => ({ of, test: id }))),
     { of: 'starter' },
-    ...mutants.map((mutant) => ({ of: 'mutant', mutant }) as const),
+    ...toRun.map((mutant) => ({ of: 'mutant', mutant }) as const),
   ];
   const take = stepTaker(lab, tests, seeds, runs);
   const data: VerifyData = { labDir: lab.dir, seeds, runs, steps };
@@ -125,8 +132,11 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
     reference: resultOf('solution', findings, tests),
     ...(hasAnother && { anotherSolution: resultOf('another-solution', findings, tests) }),
     starter: starterOf(findings, tests),
-    mutants: mutantsOf(findings, mutants.length),
-    failures: { stale: await staleMutants(lab.dir) },
+    mutants: {
+      ...mutantsOf(findings, mutants.length),
+      ...(sample && { byRecord: mutants.length - toRun.length }),
+    },
+    failures: { stale },
     survivors: { stale: await changedSinceSurvivors(lab) },
     readings: { missing: missingWorks(lab.manifest, catalogue) },
     disagreements: await disagreements(lab, tests),

@@ -1,0 +1,33 @@
+import type { Lab } from '@netsplit/course';
+import { drawn } from './drawn.ts';
+
+/** How many mutants with a fresh record run again, and the seed that draws them. */
+export interface MutantSample {
+  readonly count: number;
+  readonly seed: number;
+}
+
+/**
+ * The mutants to run: a sample of those that `mutants/failures.json` shows as caught, and all others.
+ *
+ * @param stale the mutants whose record is out of date
+ */
+export async function mutantsToRun(
+  lab: Lab,
+  mutants: readonly string[],
+  stale: readonly string[],
+  { count, seed }: MutantSample,
+): Promise<readonly string[]> {
+  const { readFailureTable, readMutant } = await import('@netsplit/harness');
+  const table = await readFailureTable(lab.dir);
+  const recorded: string[] = [];
+  for (const name of mutants.filter((one) => !stale.includes(one))) {
+    const fails = table.mutants[name]?.fails ?? {};
+    // A run reports a header that cannot be read.
+    const header = await readMutant(lab.dir, name).catch(() => undefined);
+    const isCaught = (id: string): boolean => fails[id]?.startsWith('test-error') === false;
+    if (header?.caughtBy.every(isCaught) === true) recorded.push(name);
+  }
+  const sample = drawn(recorded, count, (name) => `${seed} ${name}`);
+  return mutants.filter((name) => sample.includes(name) || !recorded.includes(name));
+}
