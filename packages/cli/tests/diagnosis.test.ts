@@ -111,6 +111,10 @@ test('verify --sample takes other mutants from a fresh record, and runs those th
   expect((await typed(lab, ...sample)).stdout).toContain(
     '2 of 2 mutants are caught, 1 of them by their record',
   );
+  // The record is of one seed, and says nothing of a second.
+  expect((await typed(lab, ...sample, '--seeds', '2')).stdout).toContain(
+    '2 of 2 mutants are caught\n',
+  );
   const harmless =
     "--- a/index.ts\n+++ b/index.ts\n@@ -1,1 +1,2 @@\n import { Node } from '@netsplit/simulator/node';\n+export const more = 1;\n";
   lab.write('mutants/the-same-again.diff', mutant.replace(/--- [^]*/, harmless));

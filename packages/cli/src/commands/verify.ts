@@ -61,7 +61,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--sample <n>',
-      'run only this many of the mutants whose record is fresh; with --survivors: make only this many mistakes, and store the result only with --record',
+      'run only this many of the mutants whose record is fresh, unless --seeds is above 1; with --survivors: make only this many mistakes, and store the result only with --record',
       wholeNumber('--sample', 1),
     )
     .option(

@@ -103,7 +103,9 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
   const tests = await loadTests(lab);
   const mutants = await listMutants(lab.dir);
   const stale = await staleMutants(lab.dir);
-  const toRun = sample === undefined ? mutants : await mutantsToRun(lab, mutants, stale, sample);
+  // The record is of the first seed only.
+  const toRun =
+    sample === undefined || seeds > 1 ? mutants : await mutantsToRun(lab, mutants, stale, sample);
   const hasAnother = existsSync(join(lab.dir, 'another-solution'));
   const solutions: RightCode[] = hasAnother ? ['solution', 'another-solution'] : ['solution'];
   const steps: readonly VerifyStep[] = [
