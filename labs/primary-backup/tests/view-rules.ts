@@ -9,7 +9,7 @@ import { type Service, toldView, type ViewAct } from './service.ts';
 type View = ViewAct['data'];
 type Heard = ReturnType<Service['delivered']>[number];
 
-/** What is wrong with a view: a sentence, perhaps with advice for this case. */
+/** A sentence that names the mistake in a view, perhaps with advice for this case. */
 type Objection = string | { readonly sentence: string; readonly advice: string };
 
 /** Makes an invariant that compares each new view with the view before. `check` returns what is wrong, or undefined. */

@@ -45,7 +45,7 @@ export type Violation = Moment & { readonly sentence: string } & (
         readonly excerpt?: string;
         /** Advice, if the sentence does not contain it. */
         readonly cure?: string;
-        /** What the test was doing: `was waiting for this: c1 is answered`, or `called total([1, 2])`. */
+        /** The test's step at that moment: `was waiting for this: c1 is answered`, or `called total([1, 2])`. */
         readonly doing?: string;
         /** The handler did not return, and was stopped. */
         readonly isHang?: boolean;
