@@ -284,3 +284,23 @@ describe('the report of a broken round names the cause', { timeout: TIMEOUT_MS }
     expect(failure?.advice).toMatch(advice);
   });
 });
+
+describe('C6', { timeout: TIMEOUT_MS }, () => {
+  test('passes the reference when a refutation misses a member by chance', async () => {
+    const [result] = await runTests({
+      tests: tests.filter(({ id }) => id === 'C6'),
+      subject: await loadSubject({ labDir, source: 'solution', checks }),
+      seed: 2190,
+      runs: 40,
+      twice: false,
+    });
+    expect(result?.failure?.violation.sentence).toBeUndefined();
+    expect(result?.status).toBe('passed');
+  });
+
+  test('names the member that did not refute', async () => {
+    const edit: Edit = ['believer.ts', 'this.incarnation = incarnation + 1;', ''];
+    const [failure] = await failuresWith([edit], 'C6');
+    expect(failure?.violation.sentence).toMatch(/m\d heard at #\d+ that it is suspected/);
+  });
+});
