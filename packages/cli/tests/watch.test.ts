@@ -84,3 +84,19 @@ test.skipIf(process.platform === 'win32')(
     expect((await end).stdout).toContain('1 of 1 tests pass.');
   },
 );
+
+test.skipIf(process.platform === 'win32')(
+  '--watch leaves no process behind when it is killed',
+  async () => {
+    const child = new LoneLab().start(['test', '--watch']);
+    const end = ended(child);
+    await new Promise<void>((resolve) => {
+      child.stdout?.on('data', (chunk: string) => {
+        if (chunk.includes('Watching')) resolve();
+      });
+    });
+    child.kill('SIGKILL');
+    // The output closes only when each process that has it has ended.
+    expect((await end).signal).toBe('SIGKILL');
+  },
+);
