@@ -1,6 +1,9 @@
 // A process that stands still (SIGSTOP, a closed lid, a starved processor) has no endless loop.
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { labTest, runTests, subjectOf, type TestResult } from '../src/index.ts';
+import { labTest, replay, runHunt, runTests, subjectOf, type TestResult } from '../src/index.ts';
 import { guard } from '../src/subject/index.ts';
 import { Client, type Counter, Server } from './counter.ts';
 
@@ -38,11 +41,32 @@ test('a handler that is stopped in every run fails, however little processor tim
   expect(result?.failure?.violation.sentence).toMatch(/never returned|did not return/);
 });
 
+test('a pause does not catch the mutant of a hunt', async () => {
+  const { scene, subject } = labOf((run) => run === 2 && standStill());
+  const hunt = { test: scene, name: 'amber-beetle' } as Parameters<typeof runHunt>[0];
+  const plan = {} as Parameters<typeof runHunt>[1];
+  const { outcome } = await runHunt(hunt, plan, { reference: subject, mutant: subject });
+  expect(outcome).toBe('survived');
+});
+
+test('a pause does not change a replay', async () => {
+  const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-paused-'));
+  onTestFinished(() => rmSync(traceDir, { recursive: true }));
+  const { scene, subject } = labOf((run) => run === 3 && standStill(), { passes: false });
+  // The test runs once, and once more to record its failure.
+  const [result] = await runTests({ tests: [scene], subject, twice: false, traceDir });
+  const trace = readFileSync(result?.failure?.traceFile ?? '', 'utf8');
+  expect(await replay(trace, subject, { tests: [scene] })).toMatchObject({ kind: 'same' });
+});
+
+async function resultOf(...given: Parameters<typeof labOf>): Promise<TestResult | undefined> {
+  const { scene, subject } = labOf(...given);
+  const [result] = await runTests({ tests: [scene], subject, twice: false });
+  return result;
+}
+
 /** @param inHandler called in the server's handler, with the number of the test's run */
-async function resultOf(
-  inHandler: (run: number) => unknown,
-  { passes = true, limitMs = LIMIT_MS } = {},
-): Promise<TestResult | undefined> {
+function labOf(inHandler: (run: number) => unknown, { passes = true, limitMs = LIMIT_MS } = {}) {
   let runs = 0;
   class PausedServer extends Server {
     override onMessage(...message: Parameters<Server['onMessage']>): void {
@@ -66,6 +90,5 @@ async function resultOf(
     { client: Client, server: PausedServer },
     { guard: (run) => guard(run, limitMs) },
   );
-  const [result] = await runTests({ tests: [scene], subject, twice: false });
-  return result;
+  return { scene, subject };
 }

@@ -1,5 +1,6 @@
 import { type Lab, nearest } from '@netsplit/course';
 import type { Scenario, ScenarioOptions, ScenarioReport, Subject } from '@netsplit/harness';
+import { repeatIfPaused } from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { loadScenarios } from '../workspace/lab-code.ts';
 import { UsageError } from '../errors.ts';
@@ -32,7 +33,15 @@ export async function scenarioOf(lab: Lab, id: string | undefined): Promise<Scen
 }
 
 /** Runs a scenario on a subject, and records it. */
-export async function recordScenario(
+export function recordScenario(
+  scenario: Scenario,
+  subject: Subject,
+  changes: ScenarioChanges,
+): Promise<RecordedScenario> {
+  return repeatIfPaused(() => recordOnce(scenario, subject, changes));
+}
+
+async function recordOnce(
   scenario: Scenario,
   subject: Subject,
   changes: ScenarioChanges,

@@ -1,6 +1,7 @@
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import type { Act } from '../contract/act.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import { readFailureTable } from '../diagnosis/failure-table.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -84,10 +85,10 @@ export async function runHunt(
   { value, score }: HuntCase,
   subjects: { readonly mutant: Subject; readonly reference: Subject },
 ): Promise<HuntResult> {
-  const reference = await run(test, value, subjects.reference);
+  const reference = await repeatIfPaused(() => run(test, value, subjects.reference));
   // The source is hidden: errors name neither the mutant nor its lines.
   const hidden: Subject = { ...subjects.mutant, name: huntSubject(name) };
-  const mutant = withoutSource(await run(test, value, hidden));
+  const mutant = withoutSource(await repeatIfPaused(() => run(test, value, hidden)));
   const outcome =
     reference.violation !== undefined
       ? 'reference-breaks'

@@ -13,6 +13,7 @@ import {
 } from '@netsplit/simulator';
 import { playBroken } from '../property/broken-property.ts';
 import { type Recheck, recheck } from '../property/recheck.ts';
+import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -60,6 +61,15 @@ export async function replay(
   { tests = [], scenarios = [] }: { tests?: readonly LabTest[]; scenarios?: readonly Scenario[] },
 ): Promise<Replay> {
   const recorded = readable(trace);
+  return repeatIfPaused(() => replayOnce(recorded, subject, tests, scenarios));
+}
+
+async function replayOnce(
+  recorded: Trace,
+  subject: Subject,
+  tests: readonly LabTest[],
+  scenarios: readonly Scenario[],
+): Promise<Replay> {
   const origin = originOf(recorded.header, subject);
   const text = new TraceText();
   const cluster = origin.kind === 'test' ? origin.cluster : 0;
