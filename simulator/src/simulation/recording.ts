@@ -12,6 +12,8 @@ import type { DiskRecord, KernelApi } from './kernel-api.ts';
 
 /** The interval of keyframes, in events. Readers seek to a keyframe first. */
 const KEYFRAME_EVERY = 256;
+/** A keyframe has the states of all nodes. So the interval grows by `KEYFRAME_EVERY` with every so many nodes. */
+const NODES_PER_INTERVAL = 128;
 
 type Fields = Readonly<Record<string, Encoded>>;
 
@@ -29,6 +31,7 @@ export interface RecordedCluster {
 export class Recording {
   readonly #writer: TraceWriter;
   readonly #cluster: RecordedCluster;
+  readonly #keyframeEvery: number;
   readonly #plan: Fault[] = [];
   readonly #states = new Map<NodeId, TrackedFields>();
   #isBegun = false;
@@ -39,6 +42,7 @@ export class Recording {
   constructor(writer: TraceWriter, cluster: RecordedCluster) {
     this.#writer = writer;
     this.#cluster = cluster;
+    this.#keyframeEvery = KEYFRAME_EVERY * Math.ceil(cluster.nodes.length / NODES_PER_INTERVAL);
   }
 
   /** A fault was planned. Before the first event, it belongs to the header's plan. */
@@ -98,7 +102,7 @@ export class Recording {
       }
     }
     this.#writer.event(line);
-    if (this.#writer.withState && kernel.number % KEYFRAME_EVERY === 0) this.#keyframe(kernel);
+    if (this.#writer.withState && kernel.number % this.#keyframeEvery === 0) this.#keyframe(kernel);
   }
 
   /** The run ended. With `error`, it ended in the handler of the present event. */

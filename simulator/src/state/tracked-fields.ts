@@ -38,12 +38,12 @@ export class TrackedFields {
    */
   update(fields: Readonly<Record<string, unknown>>): Patch {
     this.#patch = [];
-    this.#path.length = 0;
     try {
       if (!this.#updateFields(fields, this.#encoded)) {
         this.#encoded = this.#replace(this.#encoded, encodeFieldsAfter(fields, this.#encoded));
       }
     } catch (error) {
+      this.#path.length = 0;
       // This pass has no names for errors. `encodeFields` finds the path and throws.
       if (error instanceof StateError) encodeFields(fields);
       throw error;

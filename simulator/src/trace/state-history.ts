@@ -77,8 +77,15 @@ export class StateHistory {
   #stateBefore(first: number): ClusterState {
     let from = first - 1;
     while (from >= 0 && !this.#keyframeByPosition.has(from)) from -= 1;
-    let state = this.#keyframeByPosition.get(from) ?? this.#initial;
-    for (let at = from + 1; at < first; at++) state = this.#stateAfter(at, state);
+    // One copy for all events: a large cluster has thousands of them between two keyframes.
+    let state = new Map(this.#keyframeByPosition.get(from) ?? this.#initial);
+    for (let at = from + 1; at < first; at++) {
+      const event = this.#trace.events[at];
+      if (event === undefined) break;
+      if (this.#followsGap(at)) state = unknown(state);
+      const after = this.#nodeAfter(event, state.get(event.node));
+      if (after !== state.get(event.node)) state.set(event.node, after);
+    }
     return state;
   }
 
@@ -87,11 +94,15 @@ export class StateHistory {
     if (keyframe !== undefined) return keyframe;
     const event = this.#trace.events[at];
     if (event === undefined) return before;
-    const isGap = event.n !== (this.#trace.events[at - 1]?.n ?? 0) + 1;
-    const known = isGap ? unknown(before) : before;
+    const known = this.#followsGap(at) ? unknown(before) : before;
     const state = this.#nodeAfter(event, known.get(event.node));
     if (state === known.get(event.node)) return known;
     return new Map(known).set(event.node, state);
+  }
+
+  #followsGap(at: number): boolean {
+    const { events } = this.#trace;
+    return events[at]?.n !== (events[at - 1]?.n ?? 0) + 1;
   }
 
   #nodeAfter(event: TraceEvent, before: NodeState): NodeState {
@@ -116,6 +127,6 @@ export function isCrash(event: TraceEvent, trace: FaultLookup): boolean {
   return fault?.kind === 'crash' && (fault.afterEffects ?? fault.afterWrite) === undefined;
 }
 
-function unknown(state: ClusterState): ClusterState {
+function unknown(state: ClusterState): Map<NodeId, NodeState> {
   return new Map([...state.keys()].map((id) => [id, undefined]));
 }

@@ -50,6 +50,34 @@ class Restless extends Node<number> {
   }
 }
 
+/** The trace of 20,000 events of nodes that count their timers. */
+function counted(nodes: number): string {
+  class Counter extends Node {
+    count = 0;
+
+    override onStart(): void {
+      this.setTimer('tick', 1);
+    }
+
+    override onTimer(): void {
+      this.count += 1;
+      this.setTimer('tick', 1);
+    }
+  }
+  const text = new TraceText();
+  const simulation = new Simulation({
+    seed: 1,
+    nodes: Array.from({ length: nodes }, (_, at) => ({
+      id: `n${1000 + at}`,
+      create: (context) => hostNode(Counter, context),
+    })),
+    record: new TraceWriter(text),
+  });
+  while (simulation.eventCount < 20_000) simulation.step();
+  simulation.close();
+  return text.toString();
+}
+
 describe('the state at an event', () => {
   it('equals the node’s real state at every event of a run with crashes and keyframes', () => {
     const text = new TraceText();
@@ -79,6 +107,16 @@ describe('the state at an event', () => {
     const numbers = seen.map((_, at) => at + 1);
     for (const n of [...numbers, ...numbers.toReversed()]) {
       expect(stateOf(n)).toEqual(inOrder(seen[n - 1] as unknown as Encoded));
+    }
+  });
+
+  it('is right in a large cluster, whose trace takes no more bytes for an event', () => {
+    const [small, large] = [counted(100), counted(2000)];
+    expect(large.length).toBeLessThan(1.2 * small.length);
+    const { trace } = readTrace(large);
+    for (const n of [20_000, 19_000, 4097, 4096, 2001]) {
+      const counts = [...(trace?.stateAt(n).values() ?? [])].map((fields) => fields?.['count']);
+      expect(counts.reduce((sum: number, count) => sum + Number(count), 0)).toBe(n - 2000);
     }
   });
 
