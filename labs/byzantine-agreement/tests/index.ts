@@ -1,6 +1,7 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
 import { partADepth } from './part-a-depth.ts';
+import { longPaths } from './part-a-paths.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partCClient } from './part-c-client.ts';
@@ -25,6 +26,7 @@ import { relay } from './part-e-relay.ts';
 export const tests: readonly LabTest[] = [
   ...partA,
   ...partADepth,
+  longPaths,
   ...partB,
   ...partC,
   ...partCProperties,
