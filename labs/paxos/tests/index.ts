@@ -26,6 +26,7 @@ import { rareLogs } from './rare-logs.ts';
 import { redirectCircle } from './redirect-circle.ts';
 import { savedSlots } from './saved-slots.ts';
 import { severalChanges } from './several-changes.ts';
+import { sharedBallots } from './shared-ballots.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { statedVotes } from './stated-votes.ts';
 import { suspicions } from './suspicions.ts';
@@ -63,6 +64,7 @@ export const tests: readonly LabTest[] = [
   ...savedSlots,
   ...minorityVotes,
   statedVotes,
+  sharedBallots,
   ...partC,
   unevenQuorums,
   ...oddQuorums,
