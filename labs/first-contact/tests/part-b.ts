@@ -271,6 +271,7 @@ const memoryStaysBounded = labTest<FirstContact>({
     // Every request comes twice here. A server that puts a copy aside and never takes it out grows.
     const doubling = exchange(subject, { network: { duplicateProbability: 1 } });
     expectNoGrowth(doubling, await growthUnderLines(doubling));
+    await expectDeletionTold(subject);
   },
 });
 
@@ -311,6 +312,39 @@ async function expectOneCountForAll(subject: Subject<FirstContact>): Promise<voi
     `c1 has not had the answers to ${owed} of its lines that are on paper, and after a request of c2 ${SERVER} says that it remembers ${told?.data.answers} in all`,
     told,
     "Count the answers that the server keeps, of all clients together, and say that number with output('remembers', { answers }).",
+  );
+}
+
+/**
+ * Fails a server that deletes answers without an output. A server may also keep them until the next request, so the test
+ * fails only if its fields have shrunk, and have less than one character left for each answer that it says it keeps.
+ */
+async function expectDeletionTold(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  const size = (): number => sizeOf(cluster.inspect(SERVER));
+  await ask(cluster, 'c1', { kind: 'print', line: 'first' });
+  const withOne = size();
+  for (let number = 1; number <= MANY; number++) {
+    cluster.request('c1', { kind: 'print', line: `line ${number}` });
+  }
+  await cluster.runFor(2);
+  cluster.request('c1', { kind: 'print', line: 'last' });
+  // Only the last reply is lost. The retry confirms all other answers, and adds none.
+  await cluster.runFor(4);
+  cluster.inject({ ...silence(SERVER, 'c1', 2), atMs: cluster.nowMs });
+  await cluster.runFor(2);
+  const withAll = size();
+  await answeredInTurn(cluster, 'each line is answered');
+  await cluster.runFor(1000);
+  const left = size();
+  const told = cluster.outputs('remembers').at(-1)?.data.answers ?? 0;
+  const hasDeleted = withAll - left >= MANY && left - withOne < MANY;
+  cluster.expect(
+    !hasDeleted || told < MANY,
+    `${SERVER} has deleted answers: its fields shrank from ${withAll} to ${left} characters. ` +
+      `Its last output('remembers', { answers }) still says ${told}`,
+    cluster.delivered(({ node }) => node === SERVER).at(-1),
+    "Say output('remembers', { answers }) after the server deletes answers, too. A retry can make it delete some without storing a new one.",
   );
 }
 
