@@ -20,21 +20,32 @@ export async function agreedOrder(
     withinMs: 1000,
     what: 'every process puts the events in order when asked',
   });
-  const orders = answers.map(({ response }) => response ?? []);
-  const [order = []] = orders;
+  const orderIn = (answer: Operation<LamportClocks> | undefined): readonly Stamp[] =>
+    answer?.response ?? [];
   const asked = sortedText(stamps);
-  for (const [index, other] of orders.entries()) {
-    const { node } = cluster.need(answers[index], 'an answer belongs to a process');
+  for (const answer of answers) {
+    const { node } = answer;
+    const order = listed(orderIn(answer));
     cluster.expect(
-      sortedText(other) === asked,
-      `${node} was asked for the order of ${stamps.length} events, and answered with other ones: ${listed(other)}`,
+      sortedText(orderIn(answer)) === asked,
+      `${node} was asked for the order of ${stamps.length} events, and answered with other ones: ${order}`,
     );
+    const ownFirst = listed(orderIn(answers.find((one) => one.node === node)));
     cluster.expect(
-      listed(other) === listed(order),
-      `the events have two orders: ${answers[0]?.node} says ${listed(order)}, and ${node}, ` +
-        `which was given them in another arrangement, says ${listed(other)}`,
-      answers[index],
-      'Where times are equal, let the names of the processes decide, and prefer no process. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.',
+      order === ownFirst,
+      `the events have two orders: ${node} says ${ownFirst}, and when it is given them in reverse, it says ${order}`,
+      answer,
+      'Where times are equal, let the names of the processes decide. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.',
+    );
+  }
+  const [first] = answers;
+  const order = orderIn(first);
+  for (const answer of answers) {
+    cluster.expect(
+      listed(orderIn(answer)) === listed(order),
+      `two processes were given the same list, and disagree: ${first?.node} says ${listed(order)}, and ${answer.node} says ${listed(orderIn(answer))}`,
+      answer,
+      'The order must not depend on the process that sorts, so no process may prefer its own stamps. Where times are equal, compare the names in the two stamps.',
     );
   }
   return order;
