@@ -115,7 +115,8 @@ const onlyTheNewcomerGains = functionProperty<ConsistentHashing, Joining>({
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
     'Does the place of a point depend on how many members there are, or on where its member stands in ' +
-    'the list? It may depend on the name of the member and the number of the point, and on nothing else.',
+    'the list? It may depend on the name of the member and the number of the point, and on nothing else. ' +
+    'A key belongs to the next point on the ring: a hash modulo the number of members moves most keys.',
   violates: 'monotonicity: no key moves from one old member to another',
   cases: fc
     .record({ membership: memberships(1, 8), keys, newcomer: names })

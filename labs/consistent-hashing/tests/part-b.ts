@@ -137,7 +137,9 @@ const anyPreferences = functionProperty<ConsistentHashing, Listing>({
   id: 'B5',
   title: 'on any ring with weights and zones, lists are those of the definition',
   reading: { work: 'decandia-2007', section: '4.3 Replication' },
-  guide: 'Walk the ring of the case with a finger: whom do you meet, whom do you pass over?',
+  guide:
+    'Walk the points of the case from the key on, and find the first member that your list has in another position. ' +
+    'If two points are at one place, both stay on the ring, and the smaller name comes first.',
   violates: 'different members, in as many zones as can be, nearest first',
   cases: listing,
   told: tellListing,

@@ -167,7 +167,7 @@ const jumpOnlyGrowsAtTheEnd = functionProperty<ConsistentHashing, Growing>({
   guide:
     'Compare with the published loop line by line: first multiply (b + 1) by the quotient, and only then drop the fraction; ' +
     'the shift by 33 takes bits away, it does not wrap.',
-  violates: 'a key moves only from an old bucket to the new one',
+  violates: 'a key is in the bucket that the published code gives, and moves only into a new one',
   cases: fc.record({ buckets: fc.integer({ min: 1, max: 3000 }), keys }),
   told: (one) => [`buckets: ${one.buckets}, and then one more`, `keys: ${one.keys.join(', ')}`],
   check: (functions, { buckets, keys: asked }) => {
