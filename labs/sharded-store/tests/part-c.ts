@@ -122,7 +122,7 @@ const sessionsMoveToo = labTest<ShardedStore>({
   title: 'a command that was answered by the old group is not performed again by the new one',
   reading: once,
   guide:
-    'The answer was lost, the shard has moved, and the client asks its new group. How can that group know? It has the data. What else has to come with them?',
+    'The answer was lost, the shard has moved, and the client asks its new group. How can that group know? It has the data. What else has to come with them? And does the client repeat its command with the same number?',
   run: async (subject) => {
     const cluster = store(subject, { groups: 2, clients: 2, invariants });
     await ask(cluster, join('g1', 'g2'));
