@@ -3,8 +3,10 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
+import { LOG, serversOf } from '../given.ts';
 import { sizeOf } from './memory.ts';
 import { cutGroups, KEY, moveTo, NEIGHBOUR, SHARD, storeWithShard } from './one-shard.ts';
+import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from './outage.ts';
 import { ask, done, leave, move, MOVED_WITHIN_MS, put, type Store } from './store.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
@@ -20,19 +22,19 @@ async function storeWithLongValue(subject: Subject<ShardedStore>): Promise<Store
   return cluster;
 }
 
-/** Fails unless the servers are rid of the long value within `withinMs`. */
+/** Fails unless the servers are rid of the long value within `withinMs`: they keep fewer than `limit` characters. */
 async function expectDeleted(
   cluster: Store,
   servers: readonly NodeId[],
-  { story, withinMs }: { story: string; withinMs: number },
+  { story, withinMs, limit = SIZE }: { story: string; withinMs: number; limit?: number },
 ): Promise<void> {
   const keeper = (): NodeId | undefined =>
-    servers.find((server) => sizeOf(cluster.inspect(server)) >= SIZE);
+    servers.find((server) => sizeOf(cluster.inspect(server)) >= limit);
   for (let ms = 0; ms < withinMs && keeper() !== undefined; ms += 100) await cluster.runFor(100);
   const server = keeper();
   cluster.expect(
     server === undefined,
-    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${SIZE} characters, the size of the shard that it gave away`,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}`,
     cluster.outputs('stops').findLast(({ node, data }) => node === server && data.shard === SHARD),
   );
 }
@@ -53,6 +55,10 @@ const shardComesBack = labTest<ShardedStore>({
       cutGroups(cluster, 'g1', 'g2');
       cutGroups(cluster, 'g2', 'g1');
       await done(cluster, put(KEY, 'short'));
+      // A group may keep all answers of a client. Then the long one comes back with the shard, and is no old copy.
+      const hasLongAnswer = serversOf('g2', cluster.nodes).every(
+        (server) => sizeOf(cluster.inspect(server)) >= SIZE,
+      );
       await ask(cluster, change);
       await cluster.runFor(300);
       cluster.heal();
@@ -60,6 +66,7 @@ const shardComesBack = labTest<ShardedStore>({
         story: `shard ${SHARD} moved from g1 to g2, where its long value was overwritten. While the groups were cut apart, ${what}. Then the network healed`,
         // The first move has to end, and the second one.
         withinMs: 2 * MOVED_WITHIN_MS,
+        limit: hasLongAnswer ? 2 * SIZE : SIZE,
       });
     }
   },
@@ -84,6 +91,43 @@ const oneServerConfirms = labTest<ShardedStore>({
         withinMs: MOVED_WITHIN_MS,
       });
     }
+  },
+});
+
+export const lostDeletion = labTest<ShardedStore>({
+  id: 'D15',
+  title: 'a moved shard is deleted although the entry with the confirmation was lost',
+  reading,
+  guide:
+    'The entry with a confirmation may be lost like any other. Append it again until it comes out of the log.',
+  run: async (subject) => {
+    const cluster = await storeWithLongValue(subject);
+    await moveTo(cluster, 'g2');
+    for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay(server, LOG);
+    await cluster.runFor(400);
+    cluster.heal();
+    await expectDeleted(cluster, ['s1', 's2'], {
+      story: `shard ${SHARD} moved from g1 to g2. Then g1 could not reach its log for 400 ms, and the network healed`,
+      withinMs: MOVED_WITHIN_MS,
+    });
+  },
+});
+
+export const patientDeletion = labTest<ShardedStore>({
+  id: 'D16',
+  title: 'a moved shard is deleted after the groups were cut apart for ten seconds',
+  reading,
+  guide: 'Ask for a confirmation until it comes. Do not limit the number of tries.',
+  run: async (subject) => {
+    const cluster = await storeWithLongValue(subject);
+    await moveTo(cluster, 'g2');
+    cutGroups(cluster, 'g1', 'g2');
+    cutGroups(cluster, 'g2', 'g1');
+    await outage(cluster);
+    await expectDeleted(cluster, ['s1', 's2'], {
+      story: `shard ${SHARD} moved from g1 to g2. Then the groups were cut apart for ${OUTAGE_MS} ms, and the network healed`,
+      withinMs: AFTER_OUTAGE_MS,
+    });
   },
 });
 

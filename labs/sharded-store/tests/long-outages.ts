@@ -2,16 +2,26 @@
 
 import { labTest, type Operation } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
-import { LOG } from '../given.ts';
+import { LOG, serversOf, TICK_MS } from '../given.ts';
+import { arrival } from './arrival.ts';
+import { cutGroups, KEY, SHARD, storeWithShard } from './one-shard.ts';
+import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from './outage.ts';
 import { invariants } from './part-b.ts';
-import { append, ask, done, expectValue, join, start, stop, type Store, store } from './store.ts';
-
-const OUTAGE_MS = 10_000;
-/** Long enough for a node that doubles its wait after each retry. */
-const ANSWERED_WITHIN_MS = 2 * OUTAGE_MS;
+import {
+  append,
+  ask,
+  done,
+  expectValue,
+  join,
+  move,
+  start,
+  stop,
+  type Store,
+  store,
+} from './store.ts';
 
 function answerAfter(cluster: Store, asked: Operation<ShardedStore>, what: string): Promise<void> {
-  return cluster.runUntil(() => asked.answered, { withinMs: ANSWERED_WITHIN_MS, what });
+  return cluster.runUntil(() => asked.answered, { withinMs: AFTER_OUTAGE_MS, what });
 }
 
 export const patientMaster = labTest<ShardedStore>({
@@ -53,5 +63,33 @@ export const patientClient = labTest<ShardedStore>({
       `c1 answers a ← a + 2: g1 was down for ${OUTAGE_MS} ms, and is up again`,
     );
     await expectValue(cluster, 'a', '12', 'c1 appended 2 once, while g1 was down');
+  },
+});
+
+export const patientGroups = labTest<ShardedStore>({
+  id: 'C36',
+  title: 'a shard and its answers still move after the groups were cut apart for ten seconds',
+  reading: { work: 'lee-2015', section: 'retry rendezvous' },
+  guide:
+    'Nothing in a move may expire. Ask for the data until they come, keep them until the new group has them, and keep the last answer of each client however old it is.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2']);
+    for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay(server, 'c1');
+    const asked = cluster.request('c1', append(KEY, '2'));
+    await cluster.runFor(4 * TICK_MS);
+    cutGroups(cluster, 'g1', 'g2');
+    cutGroups(cluster, 'g2', 'g1');
+    const moved = await ask(cluster, move(SHARD, 'g2'));
+    await cluster.runFor(6 * TICK_MS);
+    await outage(cluster);
+    const story = `g1 and g2 were cut apart for ${OUTAGE_MS} ms, and the network has healed`;
+    await arrival(cluster, moved, story, AFTER_OUTAGE_MS);
+    await answerAfter(cluster, asked, `c1 answers ${KEY} ← ${KEY} + 2: ${story}`);
+    await expectValue(
+      cluster,
+      KEY,
+      '12',
+      `c1 appended 2 once, and repeated that command at g2 after ${OUTAGE_MS} ms`,
+    );
   },
 });

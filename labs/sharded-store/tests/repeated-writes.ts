@@ -68,6 +68,49 @@ export const repeatedPut = labTest<ShardedStore>({
   },
 });
 
+const CLIENTS = 20;
+
+export const retryAmongMany = labTest<ShardedStore>({
+  id: 'B15',
+  title: 'a group recognizes a retry after commands of twenty other clients',
+  reading: { work: 'lee-2015', section: 'completion record durability' },
+  guide:
+    'Keep the last answer of every client, under its whole name. A client may repeat its command at any later time.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1'], CLIENTS + 1);
+    const write = { kind: 'append', key: KEY, value: '2' } as const;
+    const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
+    // A retry now would make c1 the most recent client again.
+    for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay('c1', server);
+    const others = Array.from({ length: CLIENTS }, (_, at) =>
+      cluster.request(`c${at + 2}`, put(NEIGHBOUR, '1')),
+    );
+    for (const other of others) await answerTo(cluster, other);
+    cluster.heal();
+    await answerTo(cluster, asked);
+    const why = `c1 appended 2, and the answer was lost. c2 overwrote the key, and ${CLIENTS} clients wrote to the shard. Then c1 repeated its append`;
+    if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+  },
+});
+
+export const emptyAnswerMoves = labTest<ShardedStore>({
+  id: 'C30',
+  title: 'an empty answer moves with its shard',
+  reading: { work: 'lee-2015', section: 'retry rendezvous' },
+  guide: 'First make C4 pass. Send a stored answer with the shard even if it is the empty text.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2'], 2);
+    const write = { kind: 'put', key: KEY, value: '' } as const;
+    const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
+    await moveTo(cluster, 'g2');
+    cluster.heal();
+    await answerTo(cluster, asked);
+    const why =
+      'c1 put the empty text, and the answer was lost. c2 overwrote the key. The shard moved to g2, where c1 repeated its put';
+    if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+  },
+});
+
 export const answersTravelOn = labTest<ShardedStore>({
   id: 'C26',
   title: 'a put and an append are not performed again after their shard has moved twice',
