@@ -415,6 +415,25 @@ describe('a stall', () => {
     );
   });
 
+  test('blames the client, too, if its server replies only after asking another node', async () => {
+    class Deaf extends Client {
+      override onMessage(): void {}
+    }
+    class Indirect extends Server {
+      override onMessage(from: string, message: Counter['message']): void {
+        if (from === 's2') super.onMessage('c1', message);
+        else this.send(this.id === 's1' ? 's2' : 's1', message);
+      }
+    }
+    const subject = subjectOf({ client: Deaf, server: Indirect });
+    const { conclusion } = await stallOf(subject, async (counters) => {
+      const cluster = counters.cluster({ nodes: { ...nodes, s2: 'server' } });
+      const add = cluster.request('c1', { kind: 'add' });
+      await cluster.runUntil(() => add.answered, { withinMs: 500, what: 'it is added' });
+    });
+    expect(conclusion).toMatch(/^c1 has got \w+ from s1 .* and has done nothing with it/);
+  });
+
   test('does not blame ignored replies while the client also asks another node', async () => {
     class AsksTwo extends Client {
       override onMessage(): void {}

@@ -28,6 +28,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
   if (last === undefined || isSignOfLife(asked, last, trace) || isGossip(asked, last, trace))
     return undefined;
   const copies = silentCopiesOf(last, heard);
+  if (hasRepliedLater(copies.slice(1), trace)) return undefined;
   const name = nameOf(last.message);
   const [firstCopy = last] = copies;
   const before = trace.events.filter(
@@ -72,6 +73,33 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
 function isReply({ node, cause }: Delivery, trace: Trace): boolean {
   const sent = trace.eventAt(cause[0]);
   return sent?.kind === 'message' && sent.from === node;
+}
+
+/** Whether the receiver of some copies has replied to one of them after it asked other nodes, such as its log. */
+function hasRepliedLater(copies: readonly Delivery[], trace: Trace): boolean {
+  const [first] = copies;
+  if (first === undefined) return false;
+  return trace.events.some((event) => {
+    if (event.n <= first.n || event.node !== first.node) return false;
+    if (!event.effects.some((effect) => effect.do === 'send' && effect.to === first.from)) {
+      return false;
+    }
+    const request = messageBehind(event, first.from, trace);
+    return request !== undefined && copies.includes(request);
+  });
+}
+
+/** The most messages between a request and the event that replies to it. */
+const MOST_HOPS = 6;
+
+/** The message of `sender` to an event's node that led to the event through messages alone. It may be the event itself. */
+function messageBehind(event: TraceEvent, sender: string, trace: Trace): Delivery | undefined {
+  let step: TraceEvent | undefined = event;
+  for (let hops = 0; hops <= MOST_HOPS && step?.kind === 'message'; hops++) {
+    if (step.from === sender) return step.node === event.node ? step : undefined;
+    step = trace.eventAt(step.cause[0]);
+  }
+  return undefined;
 }
 
 /** The last delivery of a message that had come often in a row without a reply. */
@@ -148,12 +176,13 @@ export function unheard(asked: Asked, own: readonly TraceEvent[], trace: Trace):
     at: first,
     events: [asked, ...[trace.eventAt(first.cause[0])].filter((event) => event !== undefined)],
     conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${requestIn(asked, trace)} is still open`,
-    advice: `Follow #${first.n} through onMessage of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${requestIn(asked, trace)}, and is that still so after it has sent again?`,
+    advice: `Follow #${first.n} through the code of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${requestIn(asked, trace)}, and is that still so after it has sent again?`,
   };
 }
 
-/** Whether a message was sent when a message of the asked node arrived. */
+/** Whether a message was sent because a message of the asked node arrived. */
 function isReplyTo({ node, n }: Asked, { cause }: Delivery, trace: Trace): boolean {
   const sent = trace.eventAt(cause[0]);
-  return sent?.kind === 'message' && sent.from === node && sent.cause[0] >= n;
+  const request = sent && messageBehind(sent, node, trace);
+  return request !== undefined && request.cause[0] >= n;
 }
