@@ -22,8 +22,9 @@ const KINDS = [
   '/reference/simulator/node.html',
 ];
 
-/** The pages of the reference are made by the same code; every other page is of a kind of its own. */
+/** The pages of the reference are made by the same code, and decisions have one form. Every other page is of a kind of its own. */
 function kindOf({ address }: BuiltPage): string {
+  if (/^\/decisions\/\d/.test(address)) return 'a decision';
   const [, folder, name] = /^\/reference\/([\w-]+)\/([\w-]+)?/.exec(address) ?? [];
   if (folder === undefined) return address;
   const of = folder === 'command-line' ? 'the commands' : 'a package';

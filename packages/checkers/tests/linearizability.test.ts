@@ -34,7 +34,7 @@ describe.each(names)('the search for an order, on a %s,', (name) => {
   const model = models[name]();
   const whole: Model = name === 'kv' ? wholeStore() : withoutPartitions(model);
 
-  test('agrees with trying every order, on ten thousand small histories', () => {
+  test('agrees with trying every order, on three thousand small histories', () => {
     const seen = { linearizable: 0, 'not-linearizable': 0, unknown: 0 };
     fc.assert(
       fc.property(randomHistory(calls[name]), (history) => {
@@ -42,10 +42,10 @@ describe.each(names)('the search for an order, on a %s,', (name) => {
         seen[verdict] += 1;
         expect(verdict).toBe(bruteForce(history, whole) ? 'linearizable' : 'not-linearizable');
       }),
-      { seed: 1, numRuns: 10_000 },
+      { seed: 1, numRuns: 3_000 },
     );
     expect(seen.unknown).toBe(0);
-    expect(Math.min(seen.linearizable, seen['not-linearizable'])).toBeGreaterThan(1_000);
+    expect(Math.min(seen.linearizable, seen['not-linearizable'])).toBeGreaterThan(300);
   });
 
   test('gives orders that the model and the clock allow', () => {

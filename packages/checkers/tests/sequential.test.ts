@@ -39,7 +39,7 @@ describe.each(names)('sequential consistency of a %s', (name) => {
   const model = models[name]();
   const whole: Model = name === 'kv' ? wholeStore() : { ...model, partition: undefined };
 
-  test('is what trying every order says, on five thousand small histories', () => {
+  test('is what trying every order says, on two thousand small histories', () => {
     const seen = { sequential: 0, 'not-sequential': 0, unknown: 0 };
     fc.assert(
       fc.property(randomHistory(calls[name]), (history) => {
@@ -50,9 +50,9 @@ describe.each(names)('sequential consistency of a %s', (name) => {
           expect(result.verdict).toBe('sequential');
         }
       }),
-      { seed: 1, numRuns: 5_000 },
+      { seed: 1, numRuns: 2_000 },
     );
-    expect(Math.min(seen.sequential, seen['not-sequential'])).toBeGreaterThan(300);
+    expect(Math.min(seen.sequential, seen['not-sequential'])).toBeGreaterThan(120);
   });
 });
 

@@ -52,7 +52,7 @@ class Restless extends Node<number> {
 
 /** The trace of 20,000 events of nodes that count their timers. */
 function counted(nodes: number): string {
-  class Counter extends Node {
+  class Counter extends Node<never> {
     count = 0;
 
     override onStart(): void {
