@@ -4,7 +4,7 @@ import { clusterProperty, type LabTest, type Need, scene } from '@netsplit/harne
 import type { ShardedStore } from '../contract.ts';
 import { type Configuration, LOG } from '../given.ts';
 import { mastersAgree } from './rules.ts';
-import { ask, ANSWER_WITHIN_MS, leave, type Store } from './store.ts';
+import { ask, LOSSY_WITHIN_MS, leave, type Store } from './store.ts';
 import { toldRequest } from './told.ts';
 import { changes, faultsOf } from './weather.ts';
 
@@ -57,7 +57,7 @@ const alwaysTheSame = clusterProperty<ShardedStore>({
   invariants: [mastersAgree],
   liveness: {
     goal: ({ operations }) => operations.every(({ answered, abandoned }) => answered || abandoned),
-    withinMs: ANSWER_WITHIN_MS,
+    withinMs: LOSSY_WITHIN_MS,
     what: 'every request is answered, unless its master has crashed',
   },
   check: async (cluster) => {

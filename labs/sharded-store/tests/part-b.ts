@@ -9,7 +9,7 @@ import { mastersAgree, oneGroupServes } from './rules.ts';
 import { firstUnanswered } from './stall.ts';
 import {
   answerTo,
-  ANSWER_WITHIN_MS,
+  LOSSY_WITHIN_MS,
   append,
   ask,
   done,
@@ -186,7 +186,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
   },
   liveness: {
     goal: ({ operations }) => operations.every(({ answered }) => answered),
-    withinMs: 2 * ANSWER_WITHIN_MS,
+    withinMs: LOSSY_WITHIN_MS,
     what: 'every client has its answers',
     cause: firstUnanswered,
   },

@@ -7,7 +7,7 @@ import { expectLinearizable } from './history.ts';
 import { theLeaderFailed } from './part-a-properties.ts';
 import { invariants } from './part-b.ts';
 import { firstUnanswered } from './stall.ts';
-import { ANSWER_WITHIN_MS, join, leave, move } from './store.ts';
+import { LOSSY_WITHIN_MS, join, leave, move } from './store.ts';
 import { commands, faultsOf } from './weather.ts';
 
 /** Changes of the configuration. Each case takes one of these lists, by its seed. */
@@ -66,7 +66,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
   },
   liveness: {
     goal: ({ operations }) => operations.every(({ answered }) => answered),
-    withinMs: 2 * ANSWER_WITHIN_MS,
+    withinMs: LOSSY_WITHIN_MS,
     what: 'every client has its answers',
     cause: firstUnanswered,
   },

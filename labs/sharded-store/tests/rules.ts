@@ -51,11 +51,19 @@ export const oneGroupServes = invariant<ShardedStore>(
     const served = new Map<number, { readonly group: string; readonly number: number }>();
     /** Shard → the last configuration in which a group gave it up. A server that lags or restarts repeats older outputs. */
     const stopped = new Map<number, number>();
+    /** Shard → the last `stops` of its group that names the configuration in which it began to serve. */
+    const misnumbered = new Map<number, string>();
     return (act) => {
       if (act.kind !== 'output') return;
       if (act.output === 'stops') {
         const { shard, number } = act.data;
         const now = served.get(shard);
+        if (now?.group === groupOf(act.node) && now.number === number) {
+          misnumbered.set(
+            shard,
+            `: the 'stops' of ${act.node} at #${act.event} names configuration ${number}, and not the one that takes the shard away`,
+          );
+        }
         if (now?.group === groupOf(act.node) && now.number < number) {
           served.delete(shard);
           stopped.set(shard, number);
@@ -70,7 +78,7 @@ export const oneGroupServes = invariant<ShardedStore>(
         if (number > (now?.number ?? 0)) served.set(shard, { group, number });
       } else if (number > now.number) {
         report(
-          `${group} serves shard ${shard} from configuration ${number} on, and ${now.group} has not stopped`,
+          `${group} serves shard ${shard} from configuration ${number} on, and ${now.group} has not stopped${misnumbered.get(shard) ?? ''}`,
         );
       }
     };

@@ -1,6 +1,6 @@
 // Makes clusters, asks shard masters for changes and clients for commands, and waits for their answers.
 
-import type { Cluster, ClusterSpec, Operation, Subject } from '@netsplit/harness';
+import type { Cluster, ClusterSpec, Operation, StallCause, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Done, MasterRequest, ShardedStore } from '../contract.ts';
 import {
@@ -22,6 +22,9 @@ export const ANSWER_WITHIN_MS = 3000;
 
 /** The longest time until all shards are where the configuration has them. */
 export const MOVED_WITHIN_MS = 3000;
+
+/** After the last fault of a property, the network still loses messages, and a client may wait long between its retries. */
+export const LOSSY_WITHIN_MS = 20_000;
 
 /** Keys with the shards 0 to 9, by their shard. */
 export const KEYS: readonly string[] = Array.from({ length: SHARDS }, (_, shard) => {
@@ -190,7 +193,16 @@ export async function settled(cluster: Store, configuration: Configuration): Pro
     seen = cluster.acts.length;
     return shards.every((group, shard) => served.get(shard)?.group === group);
   };
+  const cause = (): StallCause<ShardedStore> => {
+    const shard = shards.findIndex((group, at) => served.get(at)?.group !== group);
+    const at = cluster
+      .outputs('stops')
+      .find(({ data }) => data.shard === shard && data.number === number);
+    const missing = `No server of ${shards[shard]} has output 'serves' for shard ${shard}`;
+    return { at, sentence: at ? `${missing}, which ${at.node} has stopped serving` : missing };
+  };
   await cluster.runUntil(isSettled, {
+    cause,
     withinMs: MOVED_WITHIN_MS,
     what: `each group has output 'serves' for the shards that configuration ${number} gives it`,
   });
