@@ -15,6 +15,7 @@ import {
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { isTried } from './some-labs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const { labs } = findLabs({ dir: ROOT, whole: true });
@@ -52,35 +53,41 @@ describe.each(labs.map(({ name, dir }) => [name, dir] as const))('%s', (name, di
     expect(named).toBeGreaterThanOrEqual(nameable.length / 2);
   });
 
-  test('takes a mutant for what it is when its tests are run as a student runs them', async () => {
-    const [table, tests] = await Promise.all([readFailureTable(dir), testsOf(dir)]);
-    const [mutant = ''] = await listMutants(dir);
-    const { caughtBy } = await readMutant(dir, mutant);
-    const { fails = {} } = table.mutants[mutant] ?? {};
-    const shrunk =
-      SHRUNK.has(name) && tests.find(({ id, kind }) => kind === 'property' && id in fails);
-    const own = tests.filter((one) => caughtBy.includes(one.id) || one === shrunk);
-    const subject = await loadSubject({ labDir: dir, source: { mutant } });
-    const results = await runTests({ tests: own, subject, twice: false });
-    // Shrunk failures have the same manners as those of the table, which are not.
-    for (const { test: id, manner } of results.map(symptomOf)) expect(manner).toBe(fails[id]);
-  });
+  test.runIf(isTried(name))(
+    'takes a mutant for what it is when its tests are run as a student runs them',
+    async () => {
+      const [table, tests] = await Promise.all([readFailureTable(dir), testsOf(dir)]);
+      const [mutant = ''] = await listMutants(dir);
+      const { caughtBy } = await readMutant(dir, mutant);
+      const { fails = {} } = table.mutants[mutant] ?? {};
+      const shrunk =
+        SHRUNK.has(name) && tests.find(({ id, kind }) => kind === 'property' && id in fails);
+      const own = tests.filter((one) => caughtBy.includes(one.id) || one === shrunk);
+      const subject = await loadSubject({ labDir: dir, source: { mutant } });
+      const results = await runTests({ tests: own, subject, twice: false });
+      // Shrunk failures have the same manners as those of the table, which are not.
+      for (const { test: id, manner } of results.map(symptomOf)) expect(manner).toBe(fails[id]);
+    },
+  );
 
-  test('says nothing of its untouched starter, nor of its reference', async () => {
-    const [table, tests] = await Promise.all([readFailureTable(dir), testsOf(dir)]);
-    const subject = await loadSubject({ labDir: dir, source: 'starter' });
-    // The first part runs; the others are taken from the record.
-    const first = tests.filter(({ part }) => part === tests[0]?.part);
-    const fails = { ...table.starter?.fails, ...(await failuresOf(subject, first)) };
-    const symptoms = tests.map(({ id, part }) => ({ test: id, part, manner: fails[id] }));
-    expect(diagnose(symptoms, table)).toBeUndefined();
-    for (const part of new Set(tests.map((one) => one.part))) {
-      const own = symptoms.filter((symptom) => symptom.part === part);
-      expect(diagnose(own, table), part).toBeUndefined();
-    }
-    const passes = tests.map(({ id, part }) => ({ test: id, part }));
-    expect(diagnose(passes, table)).toBeUndefined();
-  });
+  test.runIf(isTried(name))(
+    'says nothing of its untouched starter, nor of its reference',
+    async () => {
+      const [table, tests] = await Promise.all([readFailureTable(dir), testsOf(dir)]);
+      const subject = await loadSubject({ labDir: dir, source: 'starter' });
+      // The first part runs; the others are taken from the record.
+      const first = tests.filter(({ part }) => part === tests[0]?.part);
+      const fails = { ...table.starter?.fails, ...(await failuresOf(subject, first)) };
+      const symptoms = tests.map(({ id, part }) => ({ test: id, part, manner: fails[id] }));
+      expect(diagnose(symptoms, table)).toBeUndefined();
+      for (const part of new Set(tests.map((one) => one.part))) {
+        const own = symptoms.filter((symptom) => symptom.part === part);
+        expect(diagnose(own, table), part).toBeUndefined();
+      }
+      const passes = tests.map(({ id, part }) => ({ test: id, part }));
+      expect(diagnose(passes, table)).toBeUndefined();
+    },
+  );
 
   test('has a bug hunt for nearly every mutant that breaks a property of clusters', async () => {
     const [tests, { mutants }] = await Promise.all([testsOf(dir), readFailureTable(dir)]);

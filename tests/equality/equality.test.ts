@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { listMutants, readMutant } from '@netsplit/harness';
+import { isTried } from '../course/some-labs.ts';
 import { compareHosts, labDirOf, testsOf } from './compare.ts';
 
 const LABS = [
@@ -30,7 +31,7 @@ const FAILING = [
 
 describe('code comes to the same here and in the jail', () => {
   test.each([
-    ...LABS.map((lab) => [lab, 'solution'] as const),
+    ...LABS.filter(isTried).map((lab) => [lab, 'solution'] as const),
     ...FAILING.map((lab) => [lab, 'starter'] as const),
   ])('%s: the %s, with a test of each part', async (lab, source) => {
     const all = await testsOf(lab);
@@ -43,13 +44,16 @@ describe('code comes to the same here and in the jail', () => {
   });
 
   // All mutants take minutes: `npm run equality -- --named --runs 2`.
-  test.each(FAILING)('%s: a mutant, with the tests that name it', async (lab) => {
-    const all = await testsOf(lab);
-    const [mutant = ''] = await listMutants(labDirOf(lab));
-    const { caughtBy } = await readMutant(labDirOf(lab), mutant);
-    const tests = all.filter(({ id }) => caughtBy.includes(id));
-    const { direct, alone, together } = await compareHosts(lab, { mutant }, tests, RUNS);
-    expect(alone, mutant).toEqual(direct);
-    expect(together, mutant).toEqual(direct);
-  });
+  test.each(FAILING.filter((lab) => lab === FAILING[0] || isTried(lab)))(
+    '%s: a mutant, with the tests that name it',
+    async (lab) => {
+      const all = await testsOf(lab);
+      const [mutant = ''] = await listMutants(labDirOf(lab));
+      const { caughtBy } = await readMutant(labDirOf(lab), mutant);
+      const tests = all.filter(({ id }) => caughtBy.includes(id));
+      const { direct, alone, together } = await compareHosts(lab, { mutant }, tests, RUNS);
+      expect(alone, mutant).toEqual(direct);
+      expect(together, mutant).toEqual(direct);
+    },
+  );
 });

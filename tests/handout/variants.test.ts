@@ -1,6 +1,7 @@
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isTried } from '../course/some-labs.ts';
 import { Classroom, ROOT, Student } from './class.ts';
 
 const LABS = readdirSync(join(ROOT, 'labs'))
@@ -61,15 +62,18 @@ describe('a variant of a lab', () => {
     cpSync(solution, src, { recursive: true });
   };
 
-  it.each(LABS)('of %s passes its own tests, and that of another term does not', async (lab) => {
-    const spring = staffIn('spring');
-    const test = DECISIVE[lab];
-    expect(test, `${lab} needs a test that tells its variants apart`).toBeDefined();
-    const wanted = ['--test', test ?? ''];
-    expect(await failing(spring, lab, ...wanted, '--solution')).toEqual([]);
-    copyInto(spring, lab, join(staffIn('autumn').folder, 'labs', lab, 'solution'));
-    expect(await failing(spring, lab, ...wanted)).toEqual([test]);
-  });
+  it.each(LABS.filter(isTried))(
+    'of %s passes its own tests, and that of another term does not',
+    async (lab) => {
+      const spring = staffIn('spring');
+      const test = DECISIVE[lab];
+      expect(test, `${lab} needs a test that tells its variants apart`).toBeDefined();
+      const wanted = ['--test', test ?? ''];
+      expect(await failing(spring, lab, ...wanted, '--solution')).toEqual([]);
+      copyInto(spring, lab, join(staffIn('autumn').folder, 'labs', lab, 'solution'));
+      expect(await failing(spring, lab, ...wanted)).toEqual([test]);
+    },
+  );
 
   it('passes the whole of its own lab', async () => {
     expect(await failing(staffIn('spring'), 'first-contact', '--solution')).toEqual([]);

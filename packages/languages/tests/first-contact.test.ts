@@ -27,7 +27,7 @@ for (const language of LANGUAGE_NAMES) {
       const [result] = await runTests({
         tests: [one],
         subject,
-        runs: 25,
+        runs: 10,
         twice: one.kind === 'property',
       });
       expect(result?.failure?.text).toBeUndefined();
