@@ -1,7 +1,7 @@
 // OM(3) has paths of four names. They can agree in their ends, or in all names, and still be different paths.
 
 import { type LabTest, labTest } from '@netsplit/harness';
-import { drawAt, type NodeId } from '@netsplit/simulator';
+import type { NodeId } from '@netsplit/simulator';
 import type { Generals } from '../contract.ts';
 import { COMMANDER, oralDepth, type Order } from '../given.ts';
 import { armyRules, expectAllObey, fight, type Move } from './army.ts';
@@ -15,8 +15,12 @@ const TESTED = 'g2';
 
 /** The messages to {@link TESTED} in a run of OM(3) in which the liars draw each order that they send. */
 function inbox(liars: readonly NodeId[], seed: number): readonly Move[] {
-  let draws = 0;
-  const lie = (): Order => (drawAt(seed, 0, draws++) % 2 === 0 ? 'attack' : 'retreat');
+  let drawn = seed;
+  const lie = (): Order => {
+    // Park and Miller's generator: the runs below depend on its exact numbers.
+    drawn = (drawn * 48_271) % 2_147_483_647;
+    return drawn % 2 === 0 ? 'attack' : 'retreat';
+  };
   const passOn = (path: readonly NodeId[], heard: Order): Move[] =>
     GENERALS.filter((to) => !path.includes(to)).flatMap((to) => {
       const order = liars.includes(path.at(-1) ?? '') ? lie() : heard;
@@ -28,8 +32,8 @@ function inbox(liars: readonly NodeId[], seed: number): readonly Move[] {
 
 /** Close decisions, which change if two paths share one entry. `due` is what OM(3) gives each loyal lieutenant. */
 const RUNS: readonly { liars: readonly NodeId[]; seed: number; due: Order }[] = [
-  { liars: ['g1', 'g5', 'g7'], seed: 12, due: 'retreat' },
-  { liars: ['g1', 'g9', 'g10'], seed: 40, due: 'attack' },
+  { liars: ['g1', 'g5', 'g7'], seed: 45, due: 'retreat' },
+  { liars: ['g1', 'g9', 'g10'], seed: 2, due: 'attack' },
 ];
 
 const guide =
