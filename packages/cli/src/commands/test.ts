@@ -99,7 +99,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .addOption(binProgram)
     .addOption(patience)
     .option('--twice', 'also run each test, or a first case, twice and compare (always in CI)')
-    .option('-a, --all', 'show every failure in full, not only the clearest')
+    .option('-a, --all', 'show every failure in full, and go on after endless loops')
     .option('--no-diagnosis', 'do not say which classic mistake a failure looks like')
     .addHelpText(
       'after',
@@ -204,13 +204,15 @@ async function runOnce(
     const jobs = options.jobs ?? (options.patience === undefined ? jobsHere() : 1);
     const onEarlyFailure = (result: TestResult): void => lines.sayEarly(result);
     const session = { lab, tests, subject, source, checks, ...how, keep, jobs, onEarlyFailure };
-    for await (const result of runSession(session, desk, terminal)) {
+    const stopsAtHangs = options.all !== true && !terminal.json;
+    for await (const result of runSession({ ...session, stopsAtHangs }, desk, terminal)) {
       results.push(result);
       lines.say(result);
       if (options.verbose === true) sayDrawn(result, terminal);
     }
+    const notRun = tests.length - results.length;
     const sessions = await runSavedSessions(lab, all, subject, desk, {
-      isChosen: chosen.hasSession,
+      isChosen: notRun > 0 ? () => false : chosen.hasSession,
       repeat,
     });
     const failed = results.filter(({ status }) => status === 'failed');
@@ -225,6 +227,10 @@ async function runOnce(
     if (problems !== undefined) sayTypeProblems(problems, lab, desk, terminal);
     const diagnosis = options.diagnosis ? await diagnosisOf(lab, results, context) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
+    if (notRun > 0) {
+      const stopped = `Not run: ${notRun} of ${tests.length} tests, because each endless loop takes seconds. --all runs them anyway.`;
+      terminal.say(terminal.colours.yellow(`\n${stopped}`));
+    }
     const { codeHash } = subject;
     if (results.length > 0)
       sayWhatNow(

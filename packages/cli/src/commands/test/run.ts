@@ -42,7 +42,11 @@ export interface TestSession {
   readonly onEarlyFailure?: (result: TestResult) => void;
   /** How many tests may run at once; default: one after another. */
   readonly jobs?: number;
+  /** Leaves out the remaining tests once {@link MOST_HANGS} have met code that never returned: each takes seconds. */
+  readonly stopsAtHangs?: boolean;
 }
+
+const MOST_HANGS = 3;
 
 /** Runs tests. Yields the results in the order of the tests, each as soon as all before it are there. */
 export async function* runSession(
@@ -88,6 +92,7 @@ export async function* runSession(
   };
   const waiting = new Map<LabTest, TestResult>();
   let yielded = 0;
+  let hangs = 0;
   for await (const [piece, carried] of shareOut(work)) {
     terminal.clearStatus();
     ended += 1;
@@ -103,7 +108,12 @@ export async function* runSession(
       yield due;
     }
     if (result.status === 'failed' && tests.indexOf(test) >= yielded) onEarlyFailure?.(result);
+    const violation = result.failure?.violation;
+    if (violation?.kind === 'code' && violation.isHang === true) hangs += 1;
+    if (session.stopsAtHangs === true && hangs === MOST_HANGS) break;
   }
+  // After a stop, these results have waited for tests that will not run.
+  yield* tests.slice(yielded).flatMap((test) => waiting.get(test) ?? []);
 }
 
 /** Examples take milliseconds, the others seconds: most mistakes are known before the first property has run. */

@@ -1,0 +1,41 @@
+// Each test that meets an endless loop takes seconds, and a lab has up to two hundred.
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+const IDS = ['A1', 'A2', 'A3', 'A4', 'A5'];
+
+/** Five tests that fail like an endless loop, without taking its time. */
+function labThatHangs(): LoneLab {
+  const lab = new LoneLab();
+  lab.write(
+    'tests/index.ts',
+    `import { LabFailure, labTest } from '@netsplit/harness';
+
+const reading = { work: 'waldo-1994', section: '4.3' };
+const violation = { kind: 'code', handler: 'onRequest', sentence: 'c1 never returned', isHang: true };
+
+export const tests = ${JSON.stringify(IDS)}.map((id) => {
+  const test = labTest({ id, part: 'A', title: 'a word comes back', reading, run: () => {} });
+  return { ...test, run: () => Promise.reject(new LabFailure({ test, violation })) };
+});
+`,
+  );
+  const manifest = JSON.parse(lab.read('lab.json')) as { parts: unknown[] };
+  const tests = IDS.map((id) => ({ id, points: 1 }));
+  lab.write('lab.json', JSON.stringify({ ...manifest, parts: manifest.parts.slice(0, 1), tests }));
+  return lab;
+}
+
+test('test stops after three tests whose code never returned, and says so', async () => {
+  const { stdout, exitCode } = await typed(labThatHangs(), 'test', '--jobs', '1');
+  expect(stdout.match(/✗ A\d/g)).toEqual(['✗ A1', '✗ A2', '✗ A3']);
+  expect(stdout).toContain('Not run: 2 of 5 tests');
+  expect(exitCode).toBe(1);
+});
+
+test('--all and --json run every test', async () => {
+  const lab = labThatHangs();
+  expect((await typed(lab, 'test', '--jobs', '1', '--all')).stdout).toContain('✗ A5');
+  expect(await asked(lab, 'test', '--jobs', '1')).toMatchObject({ failed: 5 });
+});
