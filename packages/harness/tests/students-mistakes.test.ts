@@ -39,7 +39,8 @@ describe('a mistake in a node', () => {
         this.setTimer('tick', 5);
       }
     }
-    const { violation } = await failureOf(Hangs);
+    const { violation, events } = await failureOf(Hangs);
+    expect(events.at(-1)?.sentence).toMatch(/^n1's timer tick fired/);
     expect(violation).toMatchObject({
       kind: 'code',
       node: 'n1',

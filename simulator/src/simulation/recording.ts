@@ -125,6 +125,12 @@ export class Recording {
     this.#writer.close();
   }
 
+  /** The run ended because the present event's handler was stopped. Its effects depend on real time, and are left out. */
+  endInHandler(kernel: KernelApi, reason: string): void {
+    this.#line.effects = undefined;
+    this.end(kernel, reason, 'it did not return');
+  }
+
   #add(name: string, value: unknown): void {
     (this.#line.rare ??= {})[name] = value;
   }

@@ -102,7 +102,8 @@ export class RunLoop {
   close(reason: string): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#recording?.end(this.#kernel, reason);
+    if (this.#kernel.current === undefined) this.#recording?.end(this.#kernel, reason);
+    else this.#recording?.endInHandler(this.#kernel, reason);
     for (const { hosted, isShared } of this.#kernel.nodes) if (!isShared) hosted?.release?.();
   }
 
