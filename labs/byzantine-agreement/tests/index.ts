@@ -11,6 +11,7 @@ import { partCRoutes } from './part-c-routes.ts';
 import { unusualRequests } from './part-c-values.ts';
 import { partDCheckpoints } from './part-d-checkpoints.ts';
 import { earlyRival } from './part-d-early.ts';
+import { discardedLog } from './part-d-garbage.ts';
 import { partDLarge } from './part-d-large.ts';
 import { partDLaterViews } from './part-d-later-views.ts';
 import { partDOverlaps } from './part-d-overlaps.ts';
@@ -45,6 +46,7 @@ export const tests: readonly LabTest[] = [
   fullTime,
   ...partDLarge,
   waitingRequests,
+  discardedLog,
   ...partE,
   relay,
   ...partELimits,

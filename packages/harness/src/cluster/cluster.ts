@@ -131,8 +131,8 @@ export interface Cluster<P extends Protocol = Protocol> {
   responses(filter?: (act: RespondedAct<P>) => boolean): readonly RespondedAct<P>[];
 
   /**
-   * The fields of a node; undefined while it is down. A test may steer a scene by them (find the leader), but never decide a
-   * verdict: a solution is free to name its fields.
+   * The fields of a node; undefined while it is down. A test may steer a scene by them (find the leader), or look at all of
+   * them together (their size). No verdict may depend on a particular field: a solution is free to name its fields.
    */
   inspect(node: NodeId): Readonly<Record<string, unknown>> | undefined;
 
