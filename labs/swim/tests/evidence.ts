@@ -139,3 +139,19 @@ export function openSuspicion(cluster: Group): StallCause<Swim> | undefined {
       'Each suspicion needs a running timer. Cancel it only for news that overrides the suspicion, not for outdated news.',
   };
 }
+
+/** A crashed member that a live one still takes for alive after a refutation: a suspicion of an earlier incarnation overrides nothing. */
+export function unsuspectedCrash(cluster: Group): StallCause<Swim> | undefined {
+  const down = cluster.nodes.filter((node) => !cluster.isUp(node));
+  const at = live(cluster)
+    .flatMap((node) => down.map((victim) => lastBelief(cluster, node, victim)))
+    .find((act) => act?.data.state === 'alive' && act.data.incarnation > 0);
+  if (at === undefined) return undefined;
+  const { member, incarnation } = at.data;
+  return {
+    sentence: `${member} is down, and ${at.node} has believed since #${at.event} that it is alive with incarnation ${incarnation}`,
+    at,
+    advice:
+      'When a probe fails, suspect the incarnation that you know of its target. A suspicion of an earlier incarnation overrides nothing.',
+  };
+}

@@ -1,5 +1,6 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
+import { leftAlone } from './part-a-alone.ts';
 import { errands } from './part-a-errands.ts';
 import { proxies } from './part-a-proxies.ts';
 import { partB } from './part-b.ts';
@@ -27,6 +28,7 @@ export const tests: readonly LabTest[] = [
   ...partA,
   errands,
   proxies,
+  leftAlone,
   ...partB,
   passingOn,
   everyUpdate,

@@ -59,6 +59,6 @@ async function overtakeOldNews(subject: Subject<Swim>): Promise<void> {
     bare === undefined,
     `m1 had passed on ${MOST_UPDATES} updates at least 10 times each when it heard that m3 failed (#${heard.event}). It has passed that on less often, and its ${bare?.message.kind} to ${bare?.to} does not carry it`,
     bare,
-    'Sort the updates by their counts as numbers, the lowest first. As text, 10 comes before 2.',
+    'Sort the updates by their counts, the lowest first. Check the direction of your comparison, and that it compares numbers: as text, 10 comes before 2.',
   );
 }

@@ -81,6 +81,8 @@ async function countSuspects(subject: Subject<Swim>): Promise<void> {
     carriers.length >= times,
     `m1 suspects one of eight members. It passed on news of m3 (#${heard.event}) ${carriers.length} times: in a group of 8 it should be ${times} times`,
     carriers.at(-1) ?? heard,
-    'The n of spreadRounds(n) counts you, the living and the suspected.',
+    carriers.length === 0
+      ? 'Pass on each update that overrides your belief, also one that says alive.'
+      : 'The n of spreadRounds(n) counts you, the living and the suspected.',
   );
 }
