@@ -27,7 +27,7 @@ export const tests = ${JSON.stringify(IDS)}.map((id) => {
   return lab;
 }
 
-test('test stops after three tests whose code never returned, and says so', async () => {
+test('a run stops after three tests whose code never returned, and says so', async () => {
   const { stdout, exitCode } = await typed(labThatHangs(), 'test', '--jobs', '1');
   expect(stdout.match(/✗ A\d/g)).toEqual(['✗ A1', '✗ A2', '✗ A3']);
   expect(stdout).toContain('Not run: 2 of 5 tests');
