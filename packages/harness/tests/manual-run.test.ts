@@ -12,6 +12,7 @@ import {
   scene,
   subjectOf,
 } from '../src/index.ts';
+import { guard } from '../src/subject/index.ts';
 import { addedOnce, adding, atMostOnce } from './at-most-once.ts';
 import { Client, counter, ForgetfulServer, OneShotClient, type Counter } from './counter.ts';
 
@@ -128,6 +129,21 @@ describe('a run by hand', () => {
     run.choose({ do: 'fault', fault: { kind: 'partition', atMs: 1000, groups } });
     run.choose({ do: 'run', forMs: 201 });
     expect(run.laws[0]?.notAsked).toBe('B2 cuts nobody off for longer than 200 ms');
+  });
+
+  test('records the event whose handler did not return', () => {
+    class Hangs extends Client {
+      override onRequest(): void {
+        for (;;) this.now();
+      }
+    }
+    const guarded = subjectOf({ ...counter, client: Hangs }, { guard: (run) => guard(run, 1000) });
+    const text = new TraceText();
+    const writer = new TraceWriter(text);
+    asked(guarded, writer);
+    writer.flush();
+    const last = readTrace(text.toString()).trace?.events.at(-1);
+    expect(last).toMatchObject({ kind: 'request', error: 'it did not return' });
   });
 
   test('goes on if a law throws an error', () => {

@@ -131,6 +131,9 @@ export class ManualRun {
     } catch (thrown) {
       if (!(thrown instanceof Violated)) throw asMisfit(thrown, number);
       this.#end = thrown.violation;
+      // A handler that throws ends its trace by itself. One that was stopped could not.
+      if (this.#end.kind === 'code' && this.#end.isHang === true)
+        this.cluster.close('a node failed');
     } finally {
       this.#choosing = undefined;
     }
