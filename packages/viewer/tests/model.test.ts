@@ -40,6 +40,10 @@ describe('the model of a run', () => {
       0,
     );
     expect(modelOf(new TraceLines(['n1']).text).opening).toBe(NONE);
+    const failed = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'sync' })
+      .event({ node: 'n1', kind: 'timer', timer: 'tick', error: 'it did not return' });
+    expect(modelOf(failed.text).opening).toBe(1);
   });
 
   it('knows which timers are set after an event', () => {

@@ -80,10 +80,12 @@ export class RunModel {
     return (this.#firstStarts.get(node) ?? 0) <= n;
   }
 
-  /** The position to open a run at: its first violation, or its first event. */
+  /** The position to open a run at: its first violation, the event whose handler failed, or its first event. */
   get opening(): number {
     const [violation] = this.violations;
-    return violation ?? (this.count === 0 ? NONE : 0);
+    if (violation !== undefined) return violation;
+    if (this.trace.events.at(-1)?.error !== undefined) return this.count - 1;
+    return this.count === 0 ? NONE : 0;
   }
 
   /** The positions of the events that violated a property, in order. */
