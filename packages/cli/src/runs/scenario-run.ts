@@ -1,6 +1,5 @@
 import { type Lab, nearest } from '@netsplit/course';
 import type { Scenario, ScenarioOptions, ScenarioReport, Subject } from '@netsplit/harness';
-import { repeatIfPaused } from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { loadScenarios } from '../workspace/lab-code.ts';
 import { UsageError } from '../errors.ts';
@@ -33,11 +32,12 @@ export async function scenarioOf(lab: Lab, id: string | undefined): Promise<Scen
 }
 
 /** Runs a scenario on a subject, and records it. */
-export function recordScenario(
+export async function recordScenario(
   scenario: Scenario,
   subject: Subject,
   changes: ScenarioChanges,
 ): Promise<RecordedScenario> {
+  const { repeatIfPaused } = await import('@netsplit/harness');
   return repeatIfPaused(() => recordOnce(scenario, subject, changes));
 }
 
