@@ -14,7 +14,7 @@ export function shouldRelaunch() {
     process.versions.node.startsWith('20.') &&
     // Windows cannot pass Ctrl-C on to a process.
     process.platform !== 'win32' &&
-    // The second process has an option already. A debugger or profiler has to stay with this process.
+    // A process with options stays: it is the second process itself, or a debugger or profiler is attached to it.
     process.execArgv.length === 0 &&
     !process.env['NODE_OPTIONS']
   );
@@ -29,7 +29,7 @@ export function relaunch() {
   for (const signal of SIGNALS) process.on(signal, passOn);
   child.on('exit', (code, signal) => {
     for (const one of SIGNALS) process.off(one, passOn);
-    // Node ignores some signals, such as SIGPIPE.
+    // The exit code also counts after a signal that this process ignores, such as SIGPIPE.
     process.exitCode = code ?? 1;
     if (signal !== null) process.kill(process.pid, signal);
   });
