@@ -33,11 +33,11 @@ writeCourse(ROOT, join(DIST, 'course'));
 function compile(): void {
   const typescript = createRequire(import.meta.url).resolve('typescript/package.json');
   const project = join(import.meta.dirname, 'tsconfig.json');
-  execFileSync(
-    process.execPath,
-    [join(dirname(typescript), 'bin/tsc'), '--project', project, '--pretty', 'false'],
-    { stdio: 'inherit' },
-  );
+  // `npm run check` checks the types. Each further thread would compute the same types again.
+  const options = ['--project', project, '--noCheck', '--singleThreaded', '--pretty', 'false'];
+  execFileSync(process.execPath, [join(dirname(typescript), 'bin/tsc'), ...options], {
+    stdio: 'inherit',
+  });
 }
 
 /**
