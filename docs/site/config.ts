@@ -7,6 +7,7 @@ import { labPages } from './markdown/lab-pages.ts';
 import { headingId, linksWithin } from './markdown/links.ts';
 import { plainText } from './markdown/plain.ts';
 import { linkedTerms } from './markdown/terms.ts';
+import { withoutColours } from './markdown/search.ts';
 import { navigation, sidebar } from './pages/navigation.ts';
 import { NO_PAGES, pageOf } from './pages/page-path.ts';
 import { MADE, ROOT } from './paths.ts';
@@ -66,7 +67,7 @@ export const config = defineConfig({
     nav: navigation(labs),
     sidebar: sidebar(labs),
     outline: { level: [2, 3] },
-    search: { provider: 'local', options: { detailedView: true } },
+    search: { provider: 'local', options: { detailedView: true, _render: withoutColours } },
     docFooter: { prev: 'Before this', next: 'After this' },
     footer: { message: 'MIT licence. Every run on these pages was made by the simulator.' },
   },

@@ -61,6 +61,7 @@ export function termsIn(text: string, terms: readonly Term[]): TermUse[] {
   for (const { term, form, pattern } of forms) {
     for (const { index } of text.matchAll(pattern)) {
       const to = index + form.length;
+      if (!isWholeWord(text, index, to)) continue;
       if (uses.every((use) => use.to <= index || use.from >= to)) {
         uses.push({ term, from: index, to });
       }
@@ -89,8 +90,15 @@ function patternsOf(term: Term): readonly Pattern[] {
 }
 
 function patternFor(form: string): RegExp {
-  const flags = /\p{Lu}.*\p{Lu}/u.test(form) ? 'gu' : 'giu';
-  return new RegExp(`(?<![\\p{L}\\p{N}-])${escaped(form)}(?![\\p{L}\\p{N}]|-\\p{L})`, flags);
+  return new RegExp(escaped(form), /\p{Lu}.*\p{Lu}/u.test(form) ? 'g' : 'gi');
+}
+
+/** Not a part of each pattern: an expression with all letters of Unicode takes milliseconds to compile. */
+function isWholeWord(text: string, from: number, to: number): boolean {
+  return (
+    !/[\p{L}\p{N}-]$/u.test(text.slice(Math.max(0, from - 2), from)) &&
+    !/^([\p{L}\p{N}]|-\p{L})/u.test(text.slice(to, to + 3))
+  );
 }
 
 const formsOf = ({ term, also }: Term): string[] => [term, ...also];
