@@ -313,6 +313,20 @@ describe('netsplit verify', () => {
     expect(exitCode).toBe(1);
   });
 
+  test('--sample runs some tests on the second solution, and says so', async () => {
+    const lab = new NearLab();
+    lab.write('another-solution/index.ts', lab.read('solution/index.ts'));
+    const ids = ['A3', 'A4', 'A5', 'A6', 'A7'];
+    const more = `tests.push(...${JSON.stringify(ids)}.map((id) => ({ ...tests[0], id })));`;
+    lab.write('tests/index.ts', `${lab.read('tests/index.ts')}\n${more}`);
+    const manifest = JSON.parse(lab.read('lab.json')) as { tests: object[] };
+    manifest.tests.push(...ids.map((id) => ({ ...manifest.tests[0], id })));
+    lab.write('lab.json', JSON.stringify(manifest));
+    const { stdout } = await lab.netsplit(['verify', '.', '--sample', '1', '--jobs', '1']);
+    expect(stdout).toContain('the reference passes 7 of 7 tests\n');
+    expect(stdout).toContain('the second solution passes 5 of 5 tests, drawn from all 7');
+  });
+
   test('gives the reference more cases than a student gets', async () => {
     const lab = new NearLab();
     const late = `run: async (subject, { runs }) => {

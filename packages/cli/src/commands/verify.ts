@@ -61,7 +61,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--sample <n>',
-      'run only this many of the mutants whose record is fresh, unless --seeds is above 1; with --survivors: make only this many mistakes, and store the result only with --record',
+      'run only this many of the mutants whose record is fresh, unless --seeds is above 1, and five times as many tests on the second solution; with --survivors: make only this many mistakes, and store the result only with --record',
       wholeNumber('--sample', 1),
     )
     .option(
@@ -137,7 +137,9 @@ function say(verification: Verification, word: string, terminal: Terminal): void
   terminal.say(bold(lab));
   const tests = reference.passed + reference.failed;
   const solution = (name: string, result: SolutionResult): void => {
-    line(result.failed === 0, `${name} passes ${result.passed} of ${tests} tests`);
+    const run = result.passed + result.failed;
+    const sample = run < tests ? `, drawn from all ${tests}` : '';
+    line(result.failed === 0, `${name} passes ${result.passed} of ${run} tests${sample}`);
     if (result.problem !== undefined) terminal.say(indent(result.problem));
     for (const { failure } of result.failures) terminal.say(indent(failure?.text ?? ''));
   };

@@ -1,10 +1,21 @@
 import type { Lab } from '@netsplit/course';
+import type { LabTest } from '@netsplit/harness';
 import { drawn } from './drawn.ts';
 
-/** How many mutants with a fresh record run again, and the seed that draws them. */
-export interface MutantSample {
+/** The size of a sample of a lab's checks, and the seed that draws it. */
+export interface Sample {
+  /** How many mutants with a fresh record run again. */
   readonly count: number;
   readonly seed: number;
+}
+
+/** A test takes less time than a mutant, which has to be loaded first. */
+const TESTS_FOR_A_MUTANT = 5;
+
+/** The tests that run on the second solution. */
+export function sampleOfTests(tests: readonly LabTest[], sample?: Sample): readonly LabTest[] {
+  if (sample === undefined) return tests;
+  return drawn(tests, sample.count * TESTS_FOR_A_MUTANT, ({ id }) => `${sample.seed} ${id}`);
 }
 
 /**
@@ -16,7 +27,7 @@ export async function mutantsToRun(
   lab: Lab,
   mutants: readonly string[],
   stale: readonly string[],
-  { count, seed }: MutantSample,
+  { count, seed }: Sample,
 ): Promise<readonly string[]> {
   const { readFailureTable, readMutant } = await import('@netsplit/harness');
   const table = await readFailureTable(lab.dir);

@@ -7,7 +7,7 @@ import { fromSent } from '../../threads/sent-result.ts';
 import { type SharedWork, shareOut } from '../../threads/share-out.ts';
 import type { VerifyData } from '../../threads/verify-step.ts';
 import { disagreements } from './agreement.ts';
-import { type MutantSample, mutantsToRun } from './mutant-sample.ts';
+import { mutantsToRun, type Sample, sampleOfTests } from './sample.ts';
 import { changedSinceSurvivors } from './survivors.ts';
 import {
   type MissedMutant,
@@ -59,8 +59,8 @@ export interface VerifyOptions {
   readonly seeds: number;
   /** The cases of each property that the reference has to pass. */
   readonly runs: number;
-  /** Default: all mutants run. */
-  readonly sample?: MutantSample;
+  /** Default: all mutants run, and all tests run on the second solution. */
+  readonly sample?: Sample;
   readonly catalogue: Catalogue;
   readonly onStep: (what: string) => void;
   /** How many checks may run at once; 1 by default. */
@@ -107,9 +107,10 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
   const toRun =
     sample === undefined || seeds > 1 ? mutants : await mutantsToRun(lab, mutants, stale, sample);
   const hasAnother = existsSync(join(lab.dir, 'another-solution'));
-  const solutions: RightCode[] = hasAnother ? ['solution', 'another-solution'] : ['solution'];
+  const ofAnother = hasAnother ? sampleOfTests(tests, sample) : [];
   const steps: readonly VerifyStep[] = [
-    ...solutions.flatMap((of) => tests.map(({ id }) => ({ of, test: id }))),
+    ...tests.map(({ id }) => ({ of: 'solution', test: id }) as const),
+    ...ofAnother.map(({ id }) => ({ of: 'another-solution', test: id }) as const),
     { of: 'starter' },
     ...toRun.map((mutant) => ({ of: 'mutant', mutant }) as const),
   ];
@@ -132,7 +133,7 @@ async function verifyLab(lab: Lab, options: VerifyOptions): Promise<Verification
   return {
     lab: lab.name,
     reference: resultOf('solution', findings, tests),
-    ...(hasAnother && { anotherSolution: resultOf('another-solution', findings, tests) }),
+    ...(hasAnother && { anotherSolution: resultOf('another-solution', findings, ofAnother) }),
     starter: starterOf(findings, tests),
     mutants: {
       ...mutantsOf(findings, mutants.length),
