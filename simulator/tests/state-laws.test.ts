@@ -164,7 +164,8 @@ describe('equality, hash and diff', () => {
           before = after;
         }
       }),
-      many,
+      // Each case has up to eight changes.
+      { ...many, numRuns: 1000 },
     );
   });
 

@@ -58,7 +58,7 @@ export async function measurePages(
   onSize: (events: number) => void = () => {},
 ): Promise<readonly PageMeasurement[]> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-viewer-'));
-  const window = await openWindow();
+  const window = await openWindow({ isMeasured: true });
   try {
     const measurements: PageMeasurement[] = [];
     for (const events of sizes) {

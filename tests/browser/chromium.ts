@@ -16,6 +16,8 @@ export interface WindowOptions {
   readonly colorScheme?: 'light' | 'dark';
   /** Whether the page shows its tour, as it does once. */
   readonly isFirstVisit?: boolean;
+  /** Gives each page a process, as a user's browser does. Without, the tests take a third less processor time. */
+  readonly isMeasured?: boolean;
 }
 
 export async function openWindow(options: WindowOptions = {}): Promise<Window> {
@@ -34,6 +36,7 @@ export async function openWindow(options: WindowOptions = {}): Promise<Window> {
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
+      ...(options.isMeasured === true ? [] : ['--single-process', '--no-zygote']),
     ],
   });
   if (options.isFirstVisit !== true) {

@@ -19,6 +19,8 @@ import { isTried } from './some-labs.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const { labs } = findLabs({ dir: ROOT, whole: true });
+/** CI has then looked at the records already. */
+const ARE_LABS_VERIFIED = process.env['NETSPLIT_LABS_VERIFIED'] !== undefined;
 /** Labs in which a failing property is shrunk as well. That takes up to half a minute, and the code is the same for all labs. */
 const SHRUNK = new Set(['first-contact', 'lamport-clocks', 'primary-backup']);
 
@@ -29,7 +31,7 @@ async function testsOf(labDir: string): Promise<readonly LabTest[]> {
 }
 
 describe.each(labs.map(({ name, dir }) => [name, dir] as const))('%s', (name, dir) => {
-  test('has a fresh record of the tests that its mutants fail', async () => {
+  test.skipIf(ARE_LABS_VERIFIED)('has a fresh record of its mutants’ failures', async () => {
     expect(await staleMutants(dir), `run: npx netsplit verify ${name} --record`).toEqual([]);
   });
 

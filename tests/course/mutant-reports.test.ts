@@ -2,11 +2,19 @@ import { type LabTest, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-async function resultOf(lab: string, mutant: string, id: string) {
+const checks = new Map();
+const AS_DRAWN = { shrink: false };
+
+/** @param shrink false where the report of the drawn case shows enough, and shrinking takes seconds */
+async function resultOf(lab: string, mutant: string, id: string, { shrink = true } = {}) {
   const labDir = join(import.meta.dirname, '../../labs', lab);
   const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
-  const subject = await loadSubject({ labDir, source: mutant === 'starter' ? mutant : { mutant } });
-  const [result] = await runTests({ tests: tests.filter((test) => test.id === id), subject });
+  const source = mutant === 'starter' ? mutant : { mutant };
+  const subject = await loadSubject({ labDir, source, checks });
+  const chosen = tests
+    .filter((test) => test.id === id)
+    .map((test): LabTest => ({ ...test, run: (on, how) => test.run(on, { ...how, shrink }) }));
+  const [result] = await runTests({ tests: chosen, subject });
   return result;
 }
 
@@ -143,19 +151,20 @@ describe('a report says what the test really did', () => {
   });
 
   it('with a cut that the test adds to the drawn faults', async () => {
-    const text = (await resultOf('raft', 'reads-without-a-quorum', 'F2.6'))?.failure?.text;
+    const text = (await resultOf('raft', 'reads-without-a-quorum', 'F2.6', AS_DRAWN))?.failure
+      ?.text;
     expect(text).toMatch(/· at [\d.]+ ms .*s\d with c1/);
     expect(text).toMatch(/· at [\d.]+ ms s\d is asked .*read\(key x/);
   });
 
   it('with all servers that got a request', async () => {
-    const text = (await resultOf('raft', 'heartbeat-truncates', 'B12'))?.failure?.text;
+    const text = (await resultOf('raft', 'heartbeat-truncates', 'B12', AS_DRAWN))?.failure?.text;
     expect(text).toMatch(/· at \d+ ms s1, s2 and s3 are asked propose/);
   });
 
   it('with the requests that a property adds to its case', async () => {
-    const text = (await resultOf('raft', 'a-snapshot-is-of-the-present-term', 'F.10'))?.failure
-      ?.text;
+    const text = (await resultOf('raft', 'a-snapshot-is-of-the-present-term', 'F.10', AS_DRAWN))
+      ?.failure?.text;
     expect(text).toMatch(/the test also asked:\n +· take-snapshot: s\d at \d+ ms, /);
   });
 

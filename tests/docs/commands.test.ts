@@ -5,6 +5,7 @@ import { commands, definitionOf } from '@netsplit/cli';
 import { findLabs, type Lab } from '@netsplit/course';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Newcomer } from '../course/newcomer.ts';
+import { isTried } from '../course/some-labs.ts';
 import { type CommandLine, commandLines } from './command-lines.ts';
 import { allShown, shownIn } from './markdown.ts';
 
@@ -48,9 +49,15 @@ function whyNotRun({ typed }: CommandLine): string | undefined {
   return NOT_RUN.find(([pattern]) => pattern.test(typed))?.[1];
 }
 
+/** Each handout begins with the same command. Later commands read the failures of first-contact and raft. */
+function isOfAnotherLab({ typed }: CommandLine): boolean {
+  const [, lab] = /^npx netsplit test (?!first-contact|raft)([\w-]+) A$/.exec(typed) ?? [];
+  return lab !== undefined && !isTried(lab);
+}
+
 const toRun = new Map(
   ofNetsplit
-    .filter((one) => one.isWhole && whyNotRun(one) === undefined)
+    .filter((one) => one.isWhole && whyNotRun(one) === undefined && !isOfAnotherLab(one))
     .map((one) => [one.typed, one]),
 );
 

@@ -21,7 +21,7 @@ describe('a lab of one’s own, outside of the course', () => {
   afterAll(() => room.leave());
 
   it('passes verify at once, and has nothing left of the template’s name', async () => {
-    const { stdout, exitCode } = await type('verify', 'mine', '--json');
+    const { stdout, exitCode } = await type('verify', 'mine', '--runs', '100', '--json');
     const { labs } = JSON.parse(stdout) as { labs: { lab: string; failures: object }[] };
     expect(labs).toMatchObject([
       { lab: 'leader-lease', reference: { passed: 4 }, failures: { stale: [] } },
@@ -44,7 +44,7 @@ describe('a lab of one’s own, outside of the course', () => {
 
   it('fails verify when its reference is broken', async () => {
     edit('solution/index.ts', (text) => text.replace('if (!numbers.has(message.number)) {', '{'));
-    const { stdout, exitCode } = await type('verify', 'mine');
+    const { stdout, exitCode } = await type('verify', 'mine', '--runs', '100');
     expect(stdout).toContain('✗ the reference passes 2 of 4 tests');
     expect(stdout).toContain('a text takes effect once');
     expect(exitCode).toBe(1);

@@ -33,9 +33,10 @@ describe('a variant of a lab', () => {
   const staffOf = new Map<string, Student>();
   beforeAll(async () => {
     writeFileSync(room.path('secret'), 'a secret that is long enough');
+    const labs = LABS.filter((lab) => lab === 'first-contact' || isTried(lab));
     for (const term of ['spring', 'autumn']) {
       const options = ['--variant', term, '--secret-file', room.path('secret'), '--with-solutions'];
-      const made = await room.instructor('handout', ...LABS, '--out', room.path(term), ...options);
+      const made = await room.instructor('handout', ...labs, '--out', room.path(term), ...options);
       if (made.exitCode !== 0) throw new Error(made.stderr);
       const staff = new Student(room.path(term));
       staff.install();

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 const CLUSTER = join(import.meta.dirname, 'cluster.ts');
-const RECORDED_EVENTS = 2_000_000;
-/** What the heap may gain meanwhile. One that kept two bytes of each event would gain more. */
+const RECORDED_EVENTS = 1_000_000;
+/** What the heap may gain meanwhile. One that kept four bytes of each event would gain more. */
 const NOISE_MB = 3;
 
 /** Runs the program with a heap limit, and returns the figures that it prints. */

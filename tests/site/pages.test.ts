@@ -4,6 +4,7 @@ import { openWindow, type Window } from '../browser/chromium.ts';
 import { findChromium } from '../browser/find-chromium.ts';
 import { findings } from '../browser/findings.ts';
 import { look, type Look } from '../browser/look.ts';
+import { isTried } from '../course/some-labs.ts';
 import { BUILT } from './build.ts';
 import { type BuiltPage, pagesIn } from './pages.ts';
 
@@ -29,6 +30,11 @@ function kindOf({ address }: BuiltPage): string {
   if (folder === undefined) return address;
   const of = folder === 'command-line' ? 'the commands' : 'a package';
   return name === undefined ? `the list of ${of}` : `a page of ${of}`;
+}
+
+function isLookedAt({ address }: BuiltPage): boolean {
+  const [, lab] = /^\/labs\/([\w-]+)\//.exec(address) ?? [];
+  return lab === undefined || isTried(lab);
 }
 
 /** The longest page of each kind: it has the most to go wrong. */
@@ -74,7 +80,7 @@ describe.skipIf(!canBrowse)('on a phone', () => {
 
   afterAll(() => phone.close());
 
-  it.each(longestOfEachKind(pagesIn(BUILT)))(
+  it.each(longestOfEachKind(pagesIn(BUILT).filter(isLookedAt)))(
     '%s complains of nothing, asks nobody else for anything, and does not scroll sideways',
     async (address) => {
       const { page, troubles, asked } = shown;

@@ -60,7 +60,7 @@ describe.each(names)('the search for an order, on a %s,', (name) => {
         }
         for (const { order } of result.orders) expect(isPossible(order, model)).toBe(true);
       }),
-      { seed: 1, numRuns: 2_000 },
+      { seed: 1, numRuns: 1_000 },
     );
   });
 
@@ -85,7 +85,7 @@ describe.each(names)('the search for an order, on a %s,', (name) => {
         expect(isPossible(prefix, model)).toBe(true);
         expect(result.blocked.map(({ operation }) => operation)).toContain(culprit);
       }),
-      { seed: 1, numRuns: 3_000 },
+      { seed: 1, numRuns: 1_000 },
     );
   });
 

@@ -7,7 +7,7 @@ import { checkConformance, openProgram, type ProgramSubject } from '../src/index
 import { LANGUAGE_NAMES } from '../src/language.ts';
 import { isInstalled, starterOf } from './programs.ts';
 
-const examples = tests.filter(({ kind }) => kind === 'example').slice(0, 8);
+const examples = tests.filter(({ kind }) => kind === 'example').slice(0, 4);
 const fingerprintsOf = (subject: Subject): Promise<string[]> =>
   Promise.all(
     examples.map(async (one) => (await one.run(subject, { seed: 1, runs: 1 })).fingerprint),

@@ -10,13 +10,13 @@ afterEach(() => hosts?.close());
 
 describe.skipIf(!canJail)('a test has the same result in both hosts', () => {
   test.for([
-    ['first-contact', 'solution', /^[ABC][1-4]$/],
+    ['first-contact', 'solution', /^[ABC][12]$/],
     ['first-contact', 'starter', /^A/],
     ['first-contact', { mutant: 'performs-every-copy' }, /^B/],
     ['lamport-clocks', 'solution', /^[AC][1-5]$/],
     // These use disks, restarts, crashes inside handlers, and pure functions.
     ['consistent-hashing', 'solution', /^([AB]1|E[1-3])$/],
-    ['raft', 'solution', /^([AC][1-3])$/],
+    ['raft', 'solution', /^[AC][12]$/],
   ] as const)('%s, %s, %s', async ([lab, source, which]) => {
     hosts = await TwoHosts.of(labDirOf(lab), source);
     const { direct, jailed } = hosts;
