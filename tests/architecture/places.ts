@@ -595,7 +595,14 @@ export const PLACES: readonly Place[] = [
   },
   {
     where: 'tests/site/**',
-    may: ['tests/site/**', 'tests/browser/**', 'docs/site/serve.ts', ...COURSE, ...TESTING],
+    may: [
+      'tests/site/**',
+      'tests/browser/**',
+      'tests/course/some-labs.ts',
+      'docs/site/serve.ts',
+      ...COURSE,
+      ...TESTING,
+    ],
     packages: 'any',
     why: 'the site is looked at as it is built, given by the server that shows it to people',
   },
