@@ -332,6 +332,12 @@ describe('netsplit verify', () => {
     expect(await asked(lab, ...VERIFY)).toMatchObject({ labs: [{ failures: { stale: [] } }] });
   });
 
+  test('asks for the table anew after a change of given code that no test imports', async () => {
+    const lab = await huntingGround();
+    lab.write('given.ts', 'export const RETRY_MS = 10;\n');
+    expect((await typed(lab, ...VERIFY)).stdout).toContain('failures.json is out of date');
+  });
+
   test('does not ask for the table anew after a comment', async () => {
     const lab = await huntingGround();
     lab.write('tests/examples.ts', `// a word\n${lab.read('tests/examples.ts')}`);

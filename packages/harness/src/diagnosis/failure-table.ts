@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Quarry } from '../hunt/par.ts';
 import type { CheckCache } from '../subject/files.ts';
-import { hashOfTests, type TestVersion, withoutComments } from './test-version.ts';
+import { hashOfGiven, hashOfTests, type TestVersion, withoutComments } from './test-version.ts';
 import { listMutants, sourceOf, SubjectError, type SubjectSource } from '../subject/index.ts';
 
 /**
@@ -13,6 +13,8 @@ import { listMutants, sourceOf, SubjectError, type SubjectSource } from '../subj
  */
 export interface FailureTable {
   readonly netsplitFailures: 1;
+  /** A hash of the lab's `given.ts` when the table was made. Older versions of Netsplit wrote none. */
+  readonly given?: string;
   /** The starter's failures. */
   readonly starter?: Failures;
   /** Mutant → its failures. */
@@ -50,6 +52,12 @@ export async function readFailureTable(labDir: string): Promise<FailureTable> {
   return table;
 }
 
+/** Reads a lab's table, without its records if they were made with another `given.ts`. */
+export async function tableOfPresentGiven(labDir: string): Promise<FailureTable> {
+  const [table, given] = await Promise.all([readFailureTable(labDir), hashOfGiven(labDir)]);
+  return { ...((table.given ?? given) === given ? table : NONE), given };
+}
+
 export async function writeFailureTable(labDir: string, table: FailureTable): Promise<void> {
   await writeFile(join(labDir, FILE), `${JSON.stringify(table, undefined, 2)}\n`);
 }
@@ -64,7 +72,7 @@ export const STARTER = 'the starter';
 export async function staleMutants(labDir: string): Promise<readonly string[]> {
   const [names, table, tests] = await Promise.all([
     listMutants(labDir),
-    readFailureTable(labDir),
+    tableOfPresentGiven(labDir),
     hashOfTests(labDir),
   ]);
   if (names.length === 0) return Object.keys(table.mutants);

@@ -16,9 +16,9 @@ import {
   hashWith,
   isOf,
   type MutantFailures,
-  readFailureTable,
   staleMutants,
   STARTER,
+  tableOfPresentGiven,
   writeFailureTable,
 } from './failure-table.ts';
 import { mannerOf } from './manner.ts';
@@ -59,7 +59,7 @@ export async function recordFailures(options: {
   const labDir = resolve(options.labDir);
   const [names, table, stale, hashed] = await Promise.all([
     listMutants(labDir),
-    readFailureTable(labDir),
+    tableOfPresentGiven(labDir),
     staleMutants(labDir),
     hashOfTests(labDir),
   ]);
@@ -90,6 +90,7 @@ export async function recordFailures(options: {
   const keep = (): Promise<void> =>
     writeFailureTable(labDir, {
       netsplitFailures: 1,
+      given: table.given,
       starter: found.get(STARTER),
       mutants: Object.fromEntries(
         names.flatMap((name) => {

@@ -1,5 +1,6 @@
 import { build, transform } from 'esbuild';
 import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { allowSources } from '../subject/lab-file.ts';
@@ -9,10 +10,19 @@ import type { LabTest } from '../testing/lab-test.ts';
 export type TestVersion = Readonly<Record<string, readonly string[]>>;
 
 const INDEX = 'tests/index.ts';
+const GIVEN = 'given.ts';
 
 /** Hashes a lab's tests and everything that they import from the lab, without comments. */
 export async function hashOfTests(labDir: string): Promise<string> {
   const { texts } = await bundled(labDir, [INDEX]);
+  return hash(texts);
+}
+
+/** Hashes all that the lab gives to its students' code. The tests may import only a part of it. */
+export async function hashOfGiven(labDir: string): Promise<string> {
+  const { texts } = existsSync(join(labDir, GIVEN))
+    ? await bundled(labDir, [GIVEN])
+    : { texts: [] };
   return hash(texts);
 }
 
