@@ -12,6 +12,7 @@ import {
   type Subject,
 } from '../src/index.ts';
 import { recordFailure } from '../src/report/record.ts';
+import { guard } from '../src/subject/index.ts';
 
 type Message = { readonly kind: 'add'; readonly id: string } | { readonly kind: 'added' };
 
@@ -117,6 +118,21 @@ describe('an exhaustive test', () => {
     const { explored } = await testOf().run(right, { seed: 1, runs: 1 });
     expect(explored?.states).toBeGreaterThan(50);
     expect(explored?.complete).toBe(true);
+  });
+
+  test('blames an endless loop on the code, not on the rule of the test', async () => {
+    class Loops extends Counter {
+      protected override isNew(id: string): boolean {
+        while (this.done.has(id));
+        return true;
+      }
+    }
+    const roles = { client: Client, server: Loops };
+    const subject = subjectOf(roles, { guard: (run) => guard(run, 1000) });
+    const [result] = await runTests({ tests: [testOf()], subject });
+    expect(result?.failure?.violation).toMatchObject({ kind: 'code', isHang: true });
+    expect(result?.failure?.text).toContain('look for a loop');
+    expect(result?.failure?.text).not.toContain('at most once');
   });
 
   test('says so if it stopped before all states were seen', async () => {

@@ -3,6 +3,10 @@ import { Misuse } from './given-node.ts';
 import { HandlerTimeout, type Hosting } from './hosting.ts';
 import type { Violation } from './violation.ts';
 
+/** The cure for a handler that does not return. */
+export const LOOK_FOR_A_LOOP =
+  'a handler runs to its end at one moment of virtual time: look for a loop whose condition never becomes false. To wait, set a timer and return';
+
 /**
  * Turns an error from a running cluster into a failure of the code under test. Undefined if the error comes from the test
  * itself.
@@ -39,7 +43,7 @@ export function codeViolation(
     return {
       kind: 'code',
       sentence: `${node} never returned from ${handler}`,
-      cure: 'a handler runs to its end at one moment of virtual time: look for a loop whose condition never becomes false. To wait, set a timer and return',
+      cure: LOOK_FOR_A_LOOP,
       isHang: true,
       ...hosting.define?.(handler, roleOf(node)),
       node,

@@ -73,6 +73,11 @@ export type Violation = Moment & { readonly sentence: string } & (
       }
   );
 
+/** Whether the code under test did not return, and was stopped. */
+export function isHang(violation: Violation | undefined): boolean {
+  return violation?.kind === 'code' && violation.isHang === true;
+}
+
 /** The broken rule, in the paper's words; undefined if the code failed before a rule applied. */
 export function ruleOf(
   violation: Violation,

@@ -15,7 +15,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Invariant } from '../cluster/cluster.ts';
 import { invariantObserver } from '../cluster/invariant.ts';
-import { Violated, type Violation } from '../contract/violation.ts';
+import { isHang, Violated, type Violation } from '../contract/violation.ts';
 import { type Harm, harmsIn } from '../hunt/harm.ts';
 import { type FactsSoFar, kindOf, type Law, longestCutMs, whyNotApplicable } from './laws.ts';
 import type { ManualSpec, Outline } from './outline.ts';
@@ -132,8 +132,7 @@ export class ManualRun {
       if (!(thrown instanceof Violated)) throw asMisfit(thrown, number);
       this.#end = thrown.violation;
       // A handler that throws ends its trace by itself. One that was stopped could not.
-      if (this.#end.kind === 'code' && this.#end.isHang === true)
-        this.cluster.close('a node failed');
+      if (isHang(this.#end)) this.cluster.close('a node failed');
     } finally {
       this.#choosing = undefined;
     }

@@ -1,5 +1,6 @@
 import { SpaceFailure } from '@netsplit/explorer';
 import type { Protocol } from '../contract/contract.ts';
+import { LOOK_FOR_A_LOOP } from '../contract/code-violation.ts';
 import { HandlerTimeout } from '../contract/hosting.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import { partOf, type TestDescription } from '../testing/test-description.ts';
@@ -128,9 +129,13 @@ function explored<Result>(explore: () => Result): Result {
     return explore();
   } catch (error) {
     if (error instanceof HandlerTimeout) {
-      const sentence =
-        'in one of the runs a handler did not return: it loops, or waits for what does not come';
-      throw new Violated({ kind: 'expectation', sentence });
+      throw new Violated({
+        kind: 'code',
+        sentence: 'in one of the runs of the search, a handler never returned',
+        handler: 'handler',
+        cure: LOOK_FOR_A_LOOP,
+        isHang: true,
+      });
     }
     if (!(error instanceof SpaceFailure)) throw error;
     const cure = error.hint === undefined ? '' : ` ${error.hint}`;

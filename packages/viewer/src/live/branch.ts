@@ -1,5 +1,6 @@
 import {
   type Game,
+  isHang,
   type Law,
   type LawStatus,
   ManualRun,
@@ -98,8 +99,7 @@ export class Branch {
 
   /** Whether a handler did not return. Detecting that takes two seconds. */
   get isHung(): boolean {
-    const { end } = this.run;
-    return end?.kind === 'code' && end.isHang === true;
+    return isHang(this.run.end);
   }
 
   /** Whether the code has ended the run. */

@@ -70,7 +70,7 @@ export async function* runSession(
     how,
     catalogue,
   };
-  const { runTests } = await import('@netsplit/harness');
+  const { isHang, runTests } = await import('@netsplit/harness');
   const { shareOut } = await import('../../threads/share-out.ts');
   const { fromSent, toSent } = await import('../../threads/sent-result.ts');
   let ended = 0;
@@ -108,8 +108,7 @@ export async function* runSession(
       yield due;
     }
     if (result.status === 'failed' && tests.indexOf(test) >= yielded) onEarlyFailure?.(result);
-    const violation = result.failure?.violation;
-    if (violation?.kind === 'code' && violation.isHang === true) hangs += 1;
+    if (isHang(result.failure?.violation)) hangs += 1;
     if (session.stopsAtHangs === true && hangs === MOST_HANGS) break;
   }
   // After a stop, these results have waited for tests that will not run.
