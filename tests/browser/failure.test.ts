@@ -18,7 +18,7 @@ const trace = {
     .text.replace('was not heard', long('was not heard by anybody,', 7))
     .replace(
       '"advice":"Beat again."',
-      `"conclusion":"${long('A beat was lost on its way.', 7)}","advice":"${long('Beat again, and wait for the answer.', 6)}"`,
+      `"conclusion":"${long('A beat was lost on its way.', 7)}","advice":"${long('Beat again, and wait for the answer.', 5)} Call \`send\`."`,
     ),
 };
 const title = `On "Beats" </script>${MARKUP} (1984)`;
@@ -60,6 +60,7 @@ test.each([
   await page.setViewportSize({ width, height });
   await page.goto(viewer.url);
   await expect.poll(() => page.locator('.violated .finding').count(), PATIENT).toBe(2);
+  expect(await page.locator('.violated .finding code').allInnerTexts()).toEqual(['send']);
   await expect.poll(() => hiddenIn(page), { timeout: 5000 }).toEqual([]);
 
   const diagram = page.locator('.diagram').first();

@@ -31,7 +31,12 @@ export function LaneNames({ pane }: { readonly pane: Pane }) {
           : { top: `${across}px` };
         const classes = ['lane-name', node === current ? 'current' : '', isDown ? 'down' : ''];
         return (
-          <div key={node} class={classes.join(' ')} style={style} title={node}>
+          <div
+            key={node}
+            class={classes.join(' ')}
+            style={style}
+            title={[node, role].join(' ').trim()}
+          >
             <b>{node}</b>
             {isRoomy && <span>{isDown ? 'down' : (role ?? '')}</span>}
           </div>

@@ -30,13 +30,18 @@ export function ViolationBox({ violation }: { readonly violation: TraceViolation
         )}
         {advice !== undefined && (
           <span class="finding">
-            <i>What to do</i> {advice}
+            <i>What to do</i> {withCode(advice)}
           </span>
         )}
         {reading !== undefined && <small>{readingWords(reading, workTitles())}</small>}
       </p>
     </div>
   );
+}
+
+/** Advice marks the names of code with backticks, as Markdown does. */
+function withCode(text: string) {
+  return text.split(/`([^`]+)`/).map((part, at) => (at % 2 === 0 ? part : <code>{part}</code>));
 }
 
 /** The room below the box, in pixels. */
