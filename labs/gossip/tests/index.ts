@@ -1,5 +1,6 @@
 import type { LabTest } from '@netsplit/harness';
 import { awakenings } from './awakenings.ts';
+import { busyNeighbours } from './busy-neighbours.ts';
 import { catchingUp } from './catching-up.ts';
 import { certificates } from './certificates.ts';
 import { contacts } from './contacts.ts';
@@ -16,6 +17,7 @@ import { partC } from './part-c.ts';
 import { partCProperties } from './part-c-properties.ts';
 import { partD } from './part-d.ts';
 import { repairUnderLoad } from './repair-under-load.ts';
+import { sharedEntries } from './shared-entries.ts';
 import { smallMasses } from './small-masses.ts';
 import { waitingTransfers } from './waiting-transfers.ts';
 
@@ -30,11 +32,13 @@ export const tests: readonly LabTest[] = [
   theCallerDecides,
   ...certificates,
   ...manyKeys,
+  sharedEntries,
   ...partC,
   ...partCProperties,
   ...repairUnderLoad,
   ...catchingUp,
   ...laterTrees,
+  busyNeighbours,
   ...partD,
   ...waitingTransfers,
   ...longDelays,
