@@ -28,6 +28,7 @@ import { partG } from './part-g.ts';
 import { rowRaces } from './row-races.ts';
 import { serviceMemory } from './service-memory.ts';
 import { slowProposal } from './slow-proposal.ts';
+import { nobodyIsUncertain } from './uncertain.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -39,6 +40,7 @@ export const tests: readonly LabTest[] = [
   lastSurvivor,
   lateHelp,
   fiveParticipants,
+  nobodyIsUncertain,
   ...partC,
   oldVersions,
   ...longSchedules,
