@@ -23,29 +23,36 @@ const ARE_LABS_VERIFIED = process.env['NETSPLIT_LABS_VERIFIED'] !== undefined;
 const REFERENCES = ARE_LABS_VERIFIED ? ['tests/lab.test.ts'] : [];
 
 /** Tests that replace a module with `vi.mock`. Each file needs a process of its own. */
-const MOCKED = '**/*.mocked.test.ts';
+const MOCKED = '*.mocked.test.ts';
 
-/** A workspace's tests, under its package's name, so that `vitest --project @netsplit/x` runs them. */
-function workspace(folder: string): TestProjectInlineConfiguration[] {
-  const manifest = join(ROOT, folder, 'package.json');
-  if (!existsSync(manifest) || !existsSync(join(ROOT, folder, 'tests'))) return [];
-  const { name } = JSON.parse(readFileSync(manifest, 'utf8')) as { name: string };
-  return [
-    {
-      test: {
-        ...SHARED,
-        name,
-        dir: join(ROOT, folder),
-        include: ['tests/**/*.test.ts'],
-        exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES],
-        // The files of a workspace share a process: loading hundreds of modules takes longer than most files run.
-        isolate: false,
-        // Properties run thousands of clusters, perhaps on a machine that is busy with something else.
-        testTimeout: 120_000,
-        hookTimeout: 120_000,
-      },
+/** The tests of some workspaces. Their files share processes: loading and optimizing hundreds of modules takes longer than most files run. */
+function testsOf(name: string, folders: readonly string[]): TestProjectInlineConfiguration {
+  return {
+    test: {
+      ...SHARED,
+      name,
+      include: folders.map((folder) => `${folder}/tests/**/*.test.ts`),
+      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES].map((pattern) => `**/${pattern}`),
+      isolate: false,
+      // Properties run thousands of clusters, perhaps on a machine that is busy with something else.
+      testTimeout: 120_000,
+      hookTimeout: 120_000,
     },
-  ];
+  };
+}
+
+/** One project for all workspaces, unless the command asks for one of them: `vitest --project @netsplit/x`. */
+function workspaces(): TestProjectInlineConfiguration[] {
+  const folders = ['simulator', 'docs', ...foldersIn('packages'), ...foldersIn('labs')].filter(
+    (folder) => existsSync(join(ROOT, folder, 'package.json')),
+  );
+  if (!process.argv.some((word) => /^(--project=)?@netsplit\//.test(word))) {
+    return [testsOf('workspaces', folders)];
+  }
+  return folders.map((folder) => {
+    const manifest = readFileSync(join(ROOT, folder, 'package.json'), 'utf8');
+    return testsOf((JSON.parse(manifest) as { name: string }).name, [folder]);
+  });
 }
 
 /** Each lab's tests on right code of another structure. */
@@ -61,14 +68,18 @@ function otherSolutions(): TestProjectInlineConfiguration {
   };
 }
 
-/** A folder of `tests/`, apart from the others: it has a pace of its own. */
-function suite(folder: string, testTimeout: number, name = folder): TestProjectInlineConfiguration {
+/** Some folders of `tests/`, whose files share processes. */
+function suite(
+  name: string,
+  testTimeout: number,
+  folders: readonly string[] = [name],
+): TestProjectInlineConfiguration {
   return {
     test: {
       ...SHARED,
       name,
       dir: join(ROOT, 'tests'),
-      include: [`${folder}/**/*.test.ts`],
+      include: folders.map((folder) => `${folder}/**/*.test.ts`),
       isolate: false,
       testTimeout,
       // A hook may run all commands of a file.
@@ -81,7 +92,7 @@ function suite(folder: string, testTimeout: number, name = folder): TestProjectI
 
 /** Chromium on a busy machine has lost a key press: a test that fails runs once more, and the summary says so. */
 function browser(): TestProjectInlineConfiguration {
-  const { test } = suite('browser', 60_000, 'end-to-end:browser');
+  const { test } = suite('end-to-end:browser', 60_000, ['browser']);
   return { test: { ...test, retry: 1 } };
 }
 
@@ -94,7 +105,7 @@ function architecture(): TestProjectInlineConfiguration {
 
 /** The site is built once, before its tests. They use the browser, and get a second try like its own. */
 function site(): TestProjectInlineConfiguration {
-  const { test } = suite('site', 240_000, 'end-to-end:site');
+  const { test } = suite('end-to-end:site', 240_000, ['site']);
   return { test: { ...test, retry: 1, globalSetup: [join(ROOT, 'tests/site/build.ts')] } };
 }
 
@@ -117,37 +128,30 @@ const canJail =
   process.env['NETSPLIT_JAIL_REQUIRED'] !== undefined;
 if (!canJail) console.log('No bubblewrap here: the tests of the grader’s jail are left out.\n');
 
+const JAILED = canJail ? ['equality', 'grading', 'hostile'] : [];
+
 // The projects named `end-to-end:…` are what `npm test` leaves to `npm run test:end-to-end`.
 export default defineConfig({
   test: {
     // Many tests wait for a process or a browser, so one more worker keeps the processors busy.
     maxWorkers: availableParallelism() + 1,
     projects: [
-      ...['simulator', 'docs', ...foldersIn('packages'), ...foldersIn('labs')].flatMap(workspace),
+      ...workspaces(),
       {
         test: {
           ...SHARED,
           name: 'mocked',
-          include: [`packages/*/tests/${MOCKED}`],
+          include: [`packages/*/tests/**/${MOCKED}`],
           testTimeout: 120_000,
         },
       },
       architecture(),
       suite('determinism', 60_000),
       ...(ARE_LABS_VERIFIED ? [] : [otherSolutions()]),
-      suite('course', 120_000, 'end-to-end:course'),
-      suite('handout', 300_000, 'end-to-end:handout'),
-      suite('docs', 120_000, 'end-to-end:docs'),
-      suite('scale', 300_000, 'end-to-end:scale'),
-      suite('package', 600_000, 'end-to-end:package'),
+      // Projects run in the order of their names. This one is the longest file, and must not come last.
+      suite('end-to-end:archive', 600_000, ['package']),
+      suite('end-to-end:commands', 300_000, ['course', 'docs', 'handout', 'scale', ...JAILED]),
       site(),
-      ...(canJail
-        ? [
-            suite('hostile', 120_000, 'end-to-end:hostile'),
-            suite('grading', 600_000, 'end-to-end:grading'),
-            suite('equality', 300_000, 'end-to-end:equality'),
-          ]
-        : []),
       ...(canBrowse ? [browser()] : []),
     ],
   },

@@ -45,10 +45,16 @@ async function huntingGround(): Promise<LoneLab> {
     property: 'All come back.',
   });
   lab.write('lab.json', JSON.stringify(manifest));
-  const { exitCode } = await typed(lab, ...VERIFY, '--record');
-  expect(exitCode).toBe(0);
+  if (recorded === undefined) {
+    expect((await typed(lab, ...VERIFY, '--record')).exitCode).toBe(0);
+    recorded = lab.read('mutants/failures.json');
+  }
+  lab.write('mutants/failures.json', recorded);
   return lab;
 }
+
+/** The table of a hunting ground. It is the same for all tests. */
+let recorded: string | undefined;
 
 const HUNTS = '.netsplit/hunts/echo';
 
