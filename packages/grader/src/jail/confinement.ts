@@ -1,6 +1,7 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { accessSync, constants, readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { librariesOfNode } from './libraries.ts';
 import type { JailLimits } from './limits.ts';
 
 /** A command that runs one program in the jail. */
@@ -23,7 +24,7 @@ let jails = 0;
  * or other processes. The program's text comes from descriptor 5; the program can use 3 and 4.
  */
 export function confine(limits: JailLimits): Confinement {
-  const libraries = librariesOf(process.execPath).flatMap((file) => ['--ro-bind', file, file]);
+  const libraries = librariesOfNode().flatMap(({ file, inJail }) => ['--ro-bind', file, inJail]);
   return jailCommand(limits, [
     '--ro-bind',
     process.execPath,
@@ -115,16 +116,6 @@ export function canForbidNamespaces(version: BubblewrapVersion | undefined): boo
 
 export function isAtLeast(version: BubblewrapVersion, least: BubblewrapVersion): boolean {
   return version[0] > least[0] || (version[0] === least[0] && version[1] >= least[1]);
-}
-
-let libraries: readonly string[] | undefined;
-
-/** The shared libraries that a program needs. */
-function librariesOf(program: string): readonly string[] {
-  libraries ??= execFileSync('ldd', [program], { encoding: 'utf8' })
-    .split('\n')
-    .flatMap((line) => /(?:=> )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
-  return libraries;
 }
 
 /** Threads of this user: unless we are root, the process limit counts them all. */
