@@ -1,7 +1,9 @@
-import type { MarkdownRenderer } from 'vitepress';
+import type { DefaultTheme } from 'vitepress';
+
+type Render = NonNullable<DefaultTheme.LocalSearchOptions['_render']>;
 
 /** Renders a page for the search index. The index keeps only words, and colouring code takes most of a page's time. */
-export function withoutColours(source: string, env: object, md: MarkdownRenderer): string {
+export const withoutColours: Render = (source, env, md) => {
   const { highlight } = md.options;
   md.set({ highlight: null });
   try {
@@ -9,4 +11,4 @@ export function withoutColours(source: string, env: object, md: MarkdownRenderer
   } finally {
     md.set({ highlight });
   }
-}
+};
