@@ -48,7 +48,7 @@ const MISTAKES: readonly (readonly [mistake: string, code: Code, says: RegExp])[
   ],
   [
     'a handler that never returns',
-    { statement: 'for (;;); ' },
+    { statement: `for (;;); ${HERE}` },
     /onRequest[\s\S]*never|never[\s\S]*onRequest|return/,
   ],
   ['a promise awaited', { member: `async soon() { await undefined; } ${HERE}` }, /timer/i],

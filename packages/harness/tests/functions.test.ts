@@ -102,7 +102,29 @@ describe('a function that does not do what it should', () => {
 
   test('is stopped if it never returns', async () => {
     const text = await failureOf(threeNumbers, 'export function total(): void { for (;;) {} }');
-    expect(text).toContain('total never returned\n  at src/index.ts:1:8');
+    expect(text).toContain('total never returned\n  at src/index.ts:1:33');
+  });
+
+  test('names the endless loop, and no loop around it, inside it or before it', async () => {
+    const code = `export function total(): void {
+  for (let before = 0; before < 100_000; before++);
+  around: for (const size of [0, 3]) {
+    if (size === 0) continue around;
+    drain([1, 2, 3]);
+  }
+}
+function drain(left: number[]): void {
+  while (left.length > 0) {
+    for (const inside of left) void inside;
+  }
+}`;
+    expect(await failureOf(threeNumbers, code)).toContain('returned\n  at src/index.ts:9:3');
+  });
+
+  test('names the function if its time goes into no loop', async () => {
+    const code = `export function total(): void { for (const n of [99]) grow(n); }
+const grow = (n: number): number => (n < 2 ? 1 : grow(n - 1) + grow(n - 2));`;
+    expect(await failureOf(threeNumbers, code)).toContain('returned\n  at src/index.ts:1:8');
   });
 
   test('is reported if it returns something other than a JSON value', async () => {

@@ -34,7 +34,19 @@ export interface Hosting {
   /** Explains an error that the student's code threw. */
   explain(thrown: unknown): Explanation;
   /** Finds the line where the code of a role defines a member, for errors whose stack does not have it. */
-  define?(member: string, role: string): Pick<Explanation, 'place' | 'excerpt'> | undefined;
+  define?(member: string, role: string): CodePlace | undefined;
+  /** Hosts the same code once more, more slowly, in order to find an endless loop. */
+  readonly countLoops?: () => Promise<LoopCount<Hosting>>;
+}
+
+/** A line of the code under test. */
+export type CodePlace = Pick<Explanation, 'place' | 'excerpt'>;
+
+/** Code whose loops count their turns. */
+export interface LoopCount<Code> {
+  readonly counting: Code;
+  /** After a handler was stopped: the loop that it did not leave. */
+  endlessLoop(): CodePlace | undefined;
 }
 
 /** An error of the code under test, explained to its author. */

@@ -4,7 +4,8 @@ import { type BundledSubject, hostingOf, TIMEOUT_MS } from '../subject/load.ts';
 import { scaledTimeout } from '../subject/scaled-timeout.ts';
 import { subjectFor } from '../subject/subject-for.ts';
 import type { Subject } from '../subject/subject.ts';
-import { type ParsedScript, partsOf, type ScriptNode } from '../reach/script.ts';
+import { withLoopCode } from '../reach/loops.ts';
+import type { ParsedScript } from '../reach/script.ts';
 
 /** All evaluations of a bundle share this object. */
 interface LoopWatch {
@@ -12,7 +13,6 @@ interface LoopWatch {
   check: () => void;
 }
 
-const LOOP = /^(?:For|ForIn|ForOf|While|DoWhile)Statement$/;
 /** Reads the clock once in 4,096 turns. */
 const TURN = '{ if (($loops.turns = ($loops.turns + 1) & 4095) === 0) $loops.check(); ';
 
@@ -25,7 +25,8 @@ export async function withWatchedLoops(
   script: ParsedScript,
   realm: Realm,
 ): Promise<Subject> {
-  const code = realm.load(rewritten(script), bundled.bundle.filename);
+  const text = withLoopCode(script, '{ turns: 0, check() {} }', () => ({ body: [TURN, '}'] }));
+  const code = realm.load(text, bundled.bundle.filename);
   const hosting = await hostingOf(bundled, code);
   const { loops } = code.evaluate() as Evaluated & { loops: LoopWatch };
   let lastMs = Infinity;
@@ -42,26 +43,4 @@ export async function withWatchedLoops(
     }
   };
   return subjectFor({ ...hosting, guard });
-}
-
-function rewritten({ text, root }: ParsedScript): string {
-  const pieces: string[] = [];
-  let copied = 0;
-  const insert = (at: number, piece: string): void => {
-    pieces.push(text.slice(copied, at), piece);
-    copied = at;
-  };
-  const visit = (node: ScriptNode): void => {
-    if (!/\b(?:for|while)\b/.test(text.slice(node.start, node.end))) return;
-    for (const part of partsOf(node)) {
-      const isBody = part === node['body'] && LOOP.test(node.type);
-      if (isBody) insert(part.start, TURN);
-      visit(part);
-      if (isBody) insert(part.end, '}');
-    }
-  };
-  visit(root);
-  insert(text.length, '\n');
-  const evaluate = `(console) => ({ ...(${pieces.join('')})(console), loops: $loops })`;
-  return `(($loops) => ${evaluate})({ turns: 0, check() {} })`;
 }

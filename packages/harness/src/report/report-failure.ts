@@ -9,7 +9,8 @@ import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
 import { type Story, storyOf } from './narrative.ts';
 import { playedCase } from './played-case.ts';
-import { recordFailure, saveTrace, withFindings } from './record.ts';
+import { saveTrace, withFindings } from './record.ts';
+import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import { ruleOf } from '../contract/violation.ts';
 
@@ -40,9 +41,9 @@ export async function reportFailure(
   options: ReportOptions,
 ): Promise<FailureReport> {
   const { counterexample, input, walk } = failure;
-  const recorded = await recordFailure(test, subject, failure, options);
+  const { recorded, violation: found } = await runAgain(test, subject, failure, options);
   const steering = [...(recorded?.steering ?? [])];
-  const violation = withoutRequests(failure.violation, new Set(steering));
+  const violation = withoutRequests(found, new Set(steering));
   const story =
     recorded === undefined
       ? NO_STORY

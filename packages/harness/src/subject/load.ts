@@ -2,13 +2,14 @@ import { url as inspectorUrl } from 'node:inspector';
 import { join, resolve } from 'node:path';
 import type { ValueCodec } from '@netsplit/simulator';
 import type { Contract } from '../contract/contract.ts';
-import type { Explanation, Hosting } from '../contract/hosting.ts';
+import type { CodePlace, Explanation, Hosting, LoopCount } from '../contract/hosting.ts';
 import { unknownRole } from './subject-for.ts';
 import { type Bundle, bundleSubject, realmScript } from './bundle.ts';
 import type { SourceFile } from './check.ts';
 import { type LoadedCode, Realm } from './context.ts';
 import { type CheckCache, collectFiles, type SubjectFiles } from './files.ts';
 import { definitionOf } from './definition.ts';
+import { withCountedLoops } from './endless-loop.ts';
 import { guard } from './guard.ts';
 import { applyMutant, readMutant } from './mutant.ts';
 import { repeatIfPaused } from './pauses.ts';
@@ -80,7 +81,9 @@ export interface BundledSubject extends Pick<
   /** Explains the error to the student. */
   explain(thrown: unknown): Explanation;
   /** Finds the line where the code of a role defines a member, for errors whose stack does not have it. */
-  define(member: string, role: string): Pick<Explanation, 'place' | 'excerpt'> | undefined;
+  define(member: string, role: string): CodePlace | undefined;
+  /** The student's line at an offset in the bundle. */
+  placeAt(offset: number): CodePlace | undefined;
   /** Checks the exports of the evaluated bundle, and returns the missing ones. @throws {SubjectError} */
   expectExports(facts: ExportFacts): Promise<MissingExports>;
   /** The problem to report if the bundle cannot be evaluated. */
@@ -117,6 +120,7 @@ async function bundleFrom(
     mapError: (thrown) => stack.map(thrown),
     explain: (thrown) => stack.explain(thrown),
     define: (member, role) => definitionOf(member, role, contract, sources),
+    placeAt: (offset) => stack.placeAt(offset),
     expectExports: (facts) => expectExports(facts, files, contract),
     failedToLoad: (thrown) => failedToLoad(thrown, stack),
   };
@@ -133,7 +137,26 @@ async function load(options: LoadOptions, cache: CheckCache): Promise<LoadedSubj
   if (checks !== undefined) realms.set(checks, realm);
   const code = realm.load(bundled.bundle.code, bundled.bundle.filename);
   const hosting = await hostingOf(bundled, code, options.timeoutMs);
-  return { ...hosting, reload: () => load(options, cache) };
+  return {
+    ...hosting,
+    countLoops: () => countLoops(bundled, realm, options.timeoutMs),
+    reload: () => load(options, cache),
+  };
+}
+
+async function countLoops(
+  bundled: BundledSubject,
+  realm: Realm,
+  timeoutMs: number | undefined,
+): Promise<LoopCount<Hosting>> {
+  const counted = withCountedLoops(bundled.bundle, realm);
+  return {
+    counting: await hostingOf(bundled, counted.code, timeoutMs),
+    endlessLoop: () => {
+      const offset = counted.endlessLoop();
+      return offset === undefined ? undefined : bundled.placeAt(offset);
+    },
+  };
 }
 
 /** Hosts the nodes and functions of a bundle that is loaded in its realm. @throws {SubjectError} */

@@ -2,7 +2,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { types } from 'node:util';
-import type { Explanation } from '../contract/hosting.ts';
+import type { CodePlace, Explanation } from '../contract/hosting.ts';
 import type { Bundle } from './bundle.ts';
 import type { SourceFile } from './check.ts';
 import { guard } from './guard.ts';
@@ -75,6 +75,16 @@ export class StackMapper {
     const [top] = frames;
     const where = top === undefined ? {} : { place: placeText(top), excerpt: top.codeFrame };
     return { message, ...where, ...(cure === undefined ? {} : { cure }) };
+  }
+
+  /** The student's line at an offset in the bundle; undefined if the code there is not the student's. */
+  placeAt(offset: number): CodePlace | undefined {
+    const lines = this.#bundle.code.slice(0, offset).split('\n');
+    const found = this.#origin(lines.length, (lines.at(-1)?.length ?? 0) + 1);
+    if (found === undefined) return undefined;
+    const { file, line, column } = found;
+    const place = placeText({ file: file.name, line, column });
+    return { place, excerpt: codeFrame(file.text, line, column, 2) };
   }
 
   #frames(stack: string): readonly Frame[] {

@@ -18,12 +18,19 @@ const SEARCHED_AT_ONCE_MS = 300;
 
 /** The code under test as tests see it: a maker of clusters. */
 export function subjectFor(hosting: Hosting): Subject {
+  const { countLoops } = hosting;
   return {
     name: hosting.name,
     codeHash: hosting.codeHash,
     lab: hosting.contract.lab,
     isRemote: hosting.isRemote,
     cluster: (spec, place) => new HostedCluster(spec, hosting, place),
+    countLoops:
+      countLoops &&
+      (async () => {
+        const count = await countLoops();
+        return { ...count, counting: subjectFor(count.counting) };
+      }),
     functions: () => new CalledFunctions(hosting),
     search: ({ nodes, ...cluster }, options, start = clusterSearch) => {
       const search = start(
