@@ -16,7 +16,9 @@ export function adviceFor(
 ): string | undefined {
   const { violation } = failure;
   if (violation.advice !== undefined) return violation.advice;
-  if (violation.kind === 'code' && violation.cure === undefined) return errorAdvice(kind, guide);
+  if (violation.kind === 'code' && violation.cure === undefined) {
+    return errorAdvice(story, kind, guide);
+  }
   if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
   return story.advice ?? adviceByKind(failure, kind, subject, how);
@@ -27,7 +29,8 @@ const ERROR_FIRST =
   'Mend this error first: it stopped the test before the test could judge the rest.';
 
 /** An example's guide says what the code has to do. Other guides say why a rule breaks, and an error has broken none. */
-function errorAdvice(kind: TestKind, guide: LabTest['guide']): string {
+function errorAdvice({ advice }: Story, kind: TestKind, guide: LabTest['guide']): string {
+  if (advice !== undefined) return `${ERROR_FIRST} ${advice}`;
   if (kind !== 'example' || typeof guide !== 'string') return ERROR_FIRST;
   return `${ERROR_FIRST} ${GENERAL}${guide}`;
 }

@@ -65,7 +65,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
     at: last,
     events: [asked, firstCopy],
     conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them`,
-    advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}: what does ${last.node} believe, and since when?`,
+    advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}. Try each condition on that way with the values of #${last.n}: a case may be missing, or a comparison may drop the ${name}.`,
   };
 }
 

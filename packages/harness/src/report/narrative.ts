@@ -1,7 +1,6 @@
 import {
   causality,
   isOfTransport,
-  nameOf,
   readTrace,
   sentence,
   type RequestId,
@@ -12,12 +11,13 @@ import type { Violation } from '../contract/violation.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { conclusionOf } from './conclusion.ts';
 import { endlessLoopIn } from './endless-loop.ts';
+import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
 import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
 import { isBeside, isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
-import { earlierCopyOf, forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
+import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
 import { lostWriteWords } from './lost-writes.ts';
 import { networkOf, scriptOf } from './script.ts';
 import { lastChangesOf, lossesOf, speaksOfTimers } from './spoken.ts';
@@ -139,17 +139,18 @@ function storyOfRunaway(trace: Trace, violation: Violation): Story {
   return { ...story, events: told(events, trace).events, conclusion, advice, at: events.at(-1)?.n };
 }
 
-/** Code that throws at a second copy of a message has often removed something at the first. */
 function storyOfError(trace: Trace, violation: Violation): Story {
   const story = storyOfEvent(trace, violation);
   const end = trace.eventAt(violation.event ?? 0);
-  const first = end && earlierCopyOf(end, trace);
-  if (first?.kind !== 'message' || (first.state ?? []).length === 0) return story;
-  const others = story.events.filter(({ n }) => n !== first.n);
+  const cause = end && errorCauseAt(end, trace);
+  if (cause === undefined) return story;
+  const { events, conclusion, advice } = cause;
+  const others = story.events.filter(({ n }) => !events.some((event) => event.n === n));
   return {
-    conclusion: `${first.node} had got the same ${nameOf(first.message)} from ${first.from} before, at #${first.n}`,
+    conclusion,
+    advice,
     ...story,
-    events: [...others, ...told([first], trace).events].toSorted((one, other) => one.n - other.n),
+    events: [...others, ...told(events, trace).events].toSorted((one, other) => one.n - other.n),
   };
 }
 

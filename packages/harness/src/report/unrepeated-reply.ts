@@ -6,7 +6,7 @@ import { listed } from './listed.ts';
 import { forgottenBetween } from './provenance.ts';
 import { type Delivery, hasReplied, replyOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
-import { isSame } from './values.ts';
+import { fieldsOf, isSame } from './values.ts';
 
 /** Advice names at most this many events that changed a node. */
 const MOST_CHANGES = 3;
@@ -111,8 +111,4 @@ function repliesToAnother(event: Delivery, trace: Trace): boolean {
       shared.every(([name, value]) => isSame(fields.get(name), value));
     return !fits(own) && others.some(fits);
   });
-}
-
-function fieldsOf(message: unknown): ReadonlyMap<string, unknown> {
-  return new Map(typeof message === 'object' ? Object.entries(message ?? {}) : []);
 }

@@ -51,3 +51,8 @@ export function isSame(one: unknown, other: unknown): boolean {
     )
   );
 }
+
+/** The fields of a message, by name. A message that is no object has none. */
+export function fieldsOf(message: unknown): ReadonlyMap<string, unknown> {
+  return new Map(typeof message === 'object' ? Object.entries(message ?? {}) : []);
+}

@@ -1,0 +1,71 @@
+// Explains an error in a handler by an earlier event, where the run shows one.
+
+import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { earlierCopyOf, firstAttemptOf, forgottenBetween } from './provenance.ts';
+import { fieldsOf, isSame } from './values.ts';
+
+/** The earlier events that explain an error, the explanation, and what to do. */
+export interface ErrorCause {
+  readonly events: readonly TraceEvent[];
+  readonly conclusion: string;
+  readonly advice: string;
+}
+
+/** Explains why the handler of the event `end` threw. Undefined if no earlier event explains it. */
+export function errorCauseAt(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  return secondCopy(end, trace) ?? leftTimer(end, trace) ?? changedRetry(end, trace);
+}
+
+/** Code that throws at a second copy of a message has often removed something at the first. */
+function secondCopy(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  const first = earlierCopyOf(end, trace);
+  if (first?.kind !== 'message' || (first.state ?? []).length === 0) return undefined;
+  return {
+    events: [first],
+    conclusion: `${first.node} had got the same ${nameOf(first.message)} from ${first.from} before, at #${first.n}`,
+    advice: `A message may come twice. If the line needs something that #${first.n} has removed or changed, let onMessage check for that first.`,
+  };
+}
+
+/** A timer is named for an entry of the node's state, and fires after the node has removed that entry. */
+function leftTimer(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  if (end.kind !== 'timer') return undefined;
+  const set = trace.eventAt(firstAttemptOf(end, trace) ?? 0);
+  if (set?.kind !== 'request' && set?.kind !== 'message') return undefined;
+  const words = new Set(end.timer.match(/\w+/g));
+  const state = set.state?.filter(([[, ...steps]]) =>
+    JSON.stringify(steps.slice(-1))
+      .match(/\w+/g)
+      ?.some((word) => words.has(word)),
+  );
+  const forgot = forgottenBetween({ ...set, state }, end, trace);
+  if (forgot === undefined) return undefined;
+  return {
+    events: [forgot.event],
+    conclusion: `At #${forgot.event.n} ${end.node} removed ${forgot.what}, and its timer '${end.timer}' went on running`,
+    advice: `If the line needs ${forgot.what}, cancel the timer where you remove that: this.cancelTimer('${end.timer}'). The name has to be this string. Or let onTimer return if the entry is gone.`,
+  };
+}
+
+/** The first attempt had the client's request in a field, and the retry has something else there. */
+function changedRetry(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  if (end.kind !== 'message') return undefined;
+  const retry = trace.eventAt(end.cause[0]);
+  const asked = trace.eventAt(firstAttemptOf(end, trace) ?? 0);
+  if (retry?.kind !== 'timer' || asked?.kind !== 'request') return undefined;
+  const name = nameOf(end.message);
+  const first = asked.effects.find((effect) => effect.do === 'send')?.message;
+  if (first === undefined || nameOf(first) !== name) return undefined;
+  const [field] = [...fieldsOf(first)].find(([, value]) => isSame(value, asked.request)) ?? [];
+  if (field === undefined) return undefined;
+  // One timer may send the requests of several calls again.
+  const sent = fieldsOf(end.message).get(field);
+  if (trace.events.some((event) => event.kind === 'request' && isSame(event.request, sent))) {
+    return undefined;
+  }
+  return {
+    events: [asked, retry],
+    conclusion: `${asked.node}'s first ${name} (#${asked.n}) had the request in its field '${field}'. Its retry (#${retry.n}) has another value there`,
+    advice: `Look at what onTimer of ${asked.node} sends. A retry carries the same request as the first attempt.`,
+  };
+}
