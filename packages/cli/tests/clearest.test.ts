@@ -17,3 +17,23 @@ test.each([
 ])('with the advice "%s" in the shorter failure B10, %s is shown in full', (advice, shown) => {
   expect(clearestOf([failed('B8', 40, 'See B10.'), failed('B10', 5, advice)])?.id).toBe(shown);
 });
+
+const stalled = (id: string, event: number, sentence: string) =>
+  ({
+    id,
+    part: 'B',
+    status: 'failed',
+    failure: { violation: { kind: 'stalled', event, sentence } },
+  }) as TestResult;
+
+test.each([
+  [900, 'no answer', 'B1'],
+  [900, 'no leader', 'B7'],
+  [20, 'no answer', 'B7'],
+])(
+  'if B1 stalls with "no answer", and B7 after %i events with "%s", %s is shown',
+  (event, sentence, shown) => {
+    const results = [stalled('B1', 1000, 'no answer'), stalled('B7', event, sentence)];
+    expect(clearestOf(results)?.id).toBe(shown);
+  },
+);

@@ -13,7 +13,9 @@ const SHORT = 10;
 export function clearestOf(results: readonly TestResult[]): TestResult | undefined {
   const failed = results
     .filter(({ status }) => status === 'failed')
-    .filter((one, at, all) => !refersTo(one, all.slice(0, at)));
+    .filter(
+      (one, at, all) => !refersTo(one, all.slice(0, at)) && !stallsLike(one, all.slice(0, at)),
+    );
   const [first] = failed;
   const begun = new Set(
     results.filter(({ status }) => status === 'passed').map(({ part }) => part),
@@ -28,6 +30,16 @@ export function clearestOf(results: readonly TestResult[]): TestResult | undefin
 function refersTo({ failure }: TestResult, tests: readonly TestResult[]): boolean {
   const words = new Set(failure?.advice?.match(/\w+(\.\d+)?/g));
   return tests.some(({ id }) => words.has(id));
+}
+
+/** Whether a long run stalls with the same sentence as one of these tests. Its length counts retries, and says nothing about its story. */
+function stallsLike(result: TestResult, tests: readonly TestResult[]): boolean {
+  const violation = result.failure?.violation;
+  if (violation?.kind !== 'stalled' || lengthOf(result) <= READABLE) return false;
+  return tests.some(
+    ({ part, failure }) =>
+      part === result.part && failure?.violation.sentence === violation.sentence,
+  );
 }
 
 /** Returns a list with the shortest failure, or an empty one. */
