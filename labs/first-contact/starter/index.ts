@@ -41,6 +41,7 @@ export class Client extends Node<Message, Request, Response> {
     // Part A, step 1: find the request that this reply answers, by its number, and answer it:
     //   this.respond(id, message.response);
     // Part A, step 3: a request is answered once. What of a second reply to it? And what of its timer?
+    //   this.cancelTimer(String(message.number));
   }
 
   override onTimer(_timer: TimerName): void {

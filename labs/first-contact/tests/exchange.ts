@@ -4,7 +4,7 @@ import type { Act, Cluster, ClusterSpec, Operation, Subject } from '@netsplit/ha
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
-import { droppedAmongMany, forgotTooEarly } from './stalls.ts';
+import { droppedAmongMany, forgotTooEarly, keptNothing } from './stalls.ts';
 
 export type Exchange = Cluster<FirstContact>;
 export type Asked = Operation<FirstContact>;
@@ -28,7 +28,10 @@ export const MANY_EVENTS = 1_000_000;
  */
 export const EVENTS_OF_RETRIES = 250_000;
 
-type Conditions = Pick<ClusterSpec<FirstContact>, 'network' | 'faults' | 'maxEvents'>;
+type Conditions = Pick<
+  ClusterSpec<FirstContact>,
+  'network' | 'faults' | 'maxEvents' | 'invariants'
+>;
 
 /** A server and its clients `c1`, `c2` and so on. Messages take 5 ms unless `network` says otherwise. */
 export function exchange(
@@ -68,7 +71,7 @@ export async function answered(
   await cluster.runUntil(() => operations.every((operation) => operation.answered), {
     withinMs: ANSWER_WITHIN_MS,
     what,
-    cause: () => forgotTooEarly(cluster),
+    cause: () => forgotTooEarly(cluster) ?? keptNothing(cluster),
   });
 }
 
@@ -94,6 +97,13 @@ export async function ask(
   return operation;
 }
 
+/** The requests that a client has got up to a moment. */
+export function invoked(cluster: Exchange, client: NodeId, atMs: number): readonly Asked[] {
+  return cluster.operations.filter(
+    ({ node, invokedAtMs }) => node === client && invokedAtMs <= atMs,
+  );
+}
+
 /** The page in the answer to a printed line. Undefined for other answers. */
 export function pageOf({ response }: Asked): number | undefined {
   return response?.kind === 'printed' ? response.page : undefined;
@@ -112,9 +122,9 @@ export function shown({ response }: Asked): string {
     case 'echoed':
       return `'${response.text}'`;
     case 'printed':
-      return `page ${response.page}`;
+      return `page ${JSON.stringify(response.page)}`;
     case 'count':
-      return `the value ${response.value}`;
+      return `the value ${JSON.stringify(response.value)}`;
     default:
       return JSON.stringify(response);
   }

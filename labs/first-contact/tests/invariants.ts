@@ -3,7 +3,7 @@
 import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../contract.ts';
-import { type Exchange, pageOf, told, valueOf, type Asked } from './exchange.ts';
+import { type Exchange, invoked, pageOf, told, valueOf, type Asked } from './exchange.ts';
 
 /** Part B. A line is printed no more often than its client asked for it. A client may ask for the same line twice. */
 export const aLineIsPrintedOnce = invariant<FirstContact>(
@@ -28,7 +28,7 @@ export const aLineIsPrintedOnce = invariant<FirstContact>(
         act,
         isSameEvent
           ? 'One event performed the request twice. If requests wait for their turn, a copy must not wait beside the original: keep them under their numbers.'
-          : undefined,
+          : adviceOnOldCopy(cluster, asked),
       );
     };
   },
@@ -38,6 +38,18 @@ export const aLineIsPrintedOnce = invariant<FirstContact>(
       'with a new number, an answer that was forgotten too early, or a number that was forgotten with its answer.',
   },
 );
+
+/** Advice for a server that counts its answers, and prints a line again after its client has had the answer. */
+function adviceOnOldCopy(cluster: Exchange, asked: readonly Asked[]): string | undefined {
+  const [first] = asked;
+  if (first === undefined || cluster.outputs('remembers').length === 0) return undefined;
+  if (asked.some(({ answered }) => !answered)) return undefined;
+  return (
+    `${first.node} had its answer already, so this message is an old copy. The server has to know that after it has deleted the ` +
+    'answer, too: keep for each client the number below which all is answered, never lower it, and drop a request below it. ' +
+    'If your code does that, check that a retry keeps its number.'
+  );
+}
 
 export const anAnswerNamesItsPage = invariant<FirstContact>(
   'an answer tells of the effect of its own request',
@@ -89,7 +101,7 @@ export const anAnswerNamesItsPage = invariant<FirstContact>(
 /** Part C. The value in each output `added` is the last value of the counter plus the amount. */
 export const anAdditionAdds = invariant<FirstContact>(
   'an addition raises its counter by its amount',
-  (report) => {
+  (report, cluster) => {
     const values = new Map<string, number>();
     return (act) => {
       if (act.kind !== 'output' || act.output !== 'added') return;
@@ -97,7 +109,16 @@ export const anAdditionAdds = invariant<FirstContact>(
       const before = values.get(counter) ?? 0;
       values.set(counter, value);
       if (value === before + amount) return;
-      report(`${client} added ${amount} to ${counter}, which went from ${before} to ${value}`);
+      const isShared = cluster
+        .outputs('added')
+        .some(({ data }) => data.counter === counter && data.client !== client);
+      report(
+        `${client} added ${amount} to ${counter}, which went from ${before} to ${JSON.stringify(value)}`,
+        act,
+        isShared
+          ? undefined
+          : "In output('added', …), value is the counter after the addition. Take the value of that counter (0 at first), add the amount, keep the sum, and output the sum.",
+      );
     };
   },
   {
@@ -237,12 +258,6 @@ function isCertain(cluster: Exchange, addition: Asked, answer: Asked): boolean {
 function counterOf(operation: Asked | undefined): string | undefined {
   const request = operation?.request;
   return request?.kind === 'add' || request?.kind === 'read' ? request.counter : undefined;
-}
-
-function invoked(cluster: Exchange, client: NodeId, atMs: number): readonly Asked[] {
-  return cluster.operations.filter(
-    ({ node, invokedAtMs }) => node === client && invokedAtMs <= atMs,
-  );
 }
 
 function listed(pages: readonly number[]): string {

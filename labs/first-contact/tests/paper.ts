@@ -23,14 +23,26 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       `'${request.line}' of ${node} was printed ${pages.length} times, on pages ` +
         `${pages.map(({ data }) => data.page).join(', ')}: one request, one effect`,
       second,
+      adviceOnTwoReplies(cluster, first?.event, second?.event),
     );
     cluster.expect(
       pageOf(operation) === page,
-      `'${request.line}' of ${node} is on page ${page} and was answered ${shown(operation)}`,
+      `'${request.line}' of ${node} is on page ${JSON.stringify(page)} and was answered ${shown(operation)}`,
       operation,
-      "The answer to a line names its page: the same number as in output('printed', { client, line, page }). Remember it with the request, and give a copy the same answer.",
+      "The answer to a line names its page: the same number as in output('printed', { client, line, page }), and a number in both, not a text. Remember it with the request, and give a copy the same answer.",
     );
   }
+}
+
+/** Advice for a server that replies to a copy from memory, and then performs it too. */
+function adviceOnTwoReplies(
+  cluster: Exchange,
+  first?: number,
+  second?: number,
+): string | undefined {
+  const sentIn = (n?: number): number => cluster.sent(({ event }) => event === n).length;
+  if (second === undefined || sentIn(first) !== 1 || sentIn(second) !== 2) return undefined;
+  return `${SERVER} sent two messages at #${second}. If the first is the remembered answer, return after you send it: the code goes on and prints again.`;
 }
 
 /** Advice for a server whose output is missing or names no client. The advice of the tests is about copies. */

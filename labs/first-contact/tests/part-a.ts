@@ -61,6 +61,8 @@ const aRequestIsAnswered = labTest<FirstContact>({
         tookMs <= ROUND_TRIP_MS,
         `nothing was lost, and ${operation.id} was answered after ${tookMs} ms: ${SERVER} does not answer the first message ` +
           'about a request',
+        asked[operation === hello ? 0 : 1],
+        'Look at what the server sent in the last event above, and to whom. The first reply goes to the node that asked, like every later one: this.send(from, …).',
       );
     }
     await expectEmptyEcho(subject);

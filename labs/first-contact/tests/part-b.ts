@@ -8,6 +8,7 @@ import { answered, ask, EVENTUALLY_MS, exchange, pageOf, shown } from './exchang
 import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
+import { expectClientsKeptApart, expectNineBeforeTen } from './forgetting.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './stalls.ts';
@@ -108,6 +109,7 @@ const clientsAreNotConfused = labTest<FirstContact>({
     );
     await answered(cluster, 'both lines of both clients are answered', ...lines);
     expectPrintedOnce(cluster, ...lines);
+    await expectClientsKeptApart(subject);
   },
 });
 
@@ -166,6 +168,7 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     cluster.heal();
     await answered(cluster, 'a line is answered when the replies come through again', late);
     expectPrintedOnce(cluster, late);
+    await expectNineBeforeTen(subject);
     await expectHundredsKept(subject);
     await expectSilentClientKept(subject);
   },
@@ -221,7 +224,8 @@ const anOldCopyIsNotANewRequest = labTest<FirstContact>({
   reading: { work: 'lee-2015', section: 'Garbage collection' },
   guide:
     'If the server forgets a number altogether, an old copy of that request looks new. What can it ' +
-    'keep, one number for each client, that tells the old from the new?',
+    'keep, one number for each client, that tells the old from the new? If you keep it already, never lower it: ' +
+    'an old copy carries an old number.',
   run: async (subject) => {
     // The first message takes three seconds. By then a retry was answered, and the server has forgotten the answer.
     const cluster = exchange(subject, { faults: [slowness('c1', SERVER, 3000, 12)] });
@@ -492,6 +496,8 @@ function everyRun(clients: readonly string[]): Exploration<FirstContact> {
       {
         kind: 'sometimes',
         name: 'the line is printed, and its client is told the page',
+        advice:
+          'First make B1 pass: this test judges only a server that prints a line and answers it.',
         holds: ({ histories }) => (histories['c1'] ?? []).some(({ kind }) => kind === 'end'),
       },
     ],

@@ -7,6 +7,7 @@ import { SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
+import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './fields.ts';
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
 import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
@@ -30,7 +31,8 @@ const countersCount = labTest<FirstContact>({
     'Teach the server to add and read (see Add and Read in contract.ts). An addition is made first ' +
     'and answered second: what is answered is done.',
   run: async (subject) => {
-    const cluster = exchange(subject, { clients: 2 });
+    const invariants = [anOutputRepeatsItsRequest, anAdditionAdds, anAnswerNamesItsCounter];
+    const cluster = exchange(subject, { clients: 2, invariants });
     expectValue(cluster, await ask(cluster, 'c1', add('apples', 3)), 3);
     expectValue(cluster, await ask(cluster, 'c2', add('pears', 4)), 4);
     expectValue(cluster, await ask(cluster, 'c2', add('apples', 2)), 5);
@@ -343,6 +345,8 @@ const theStoreIsNeverBroken = clusterProperty<FirstContact>({
     ],
   }),
   invariants: [
+    anOutputRepeatsItsRequest,
+    anAnswerNamesItsCounter,
     anAdditionAdds,
     anAdditionIsMadeOnce,
     additionsKeepTheirOrder,

@@ -39,6 +39,30 @@ export function forgotTooEarly(cluster: Cluster<FirstContact>): Cause {
   return undefined;
 }
 
+/** Finds that a line is on paper and has no answer, while the server has said in each output that it keeps none. */
+export function keptNothing(cluster: Cluster<FirstContact>): Cause {
+  const effect = cluster
+    .outputs('printed')
+    .find(({ data }) =>
+      cluster.operations.some(
+        ({ node, request, answered }) =>
+          !answered &&
+          node === data.client &&
+          request.kind === 'print' &&
+          request.line === data.line,
+      ),
+    );
+  const told = cluster.outputs('remembers');
+  if (effect === undefined || told.some(({ data }) => data.answers !== 0)) return undefined;
+  if (!told.some(({ event }) => event >= effect.event)) return undefined;
+  return {
+    sentence: `${SERVER} printed '${effect.data.line}' at #${effect.event}, and says that it keeps 0 answers`,
+    at: effect,
+    advice:
+      'A reply may be lost. Store the answer in the event in which the server prints, and send it again for each copy of the request.',
+  };
+}
+
 /** Finds a line that the server never printed, though all requests before it are answered. */
 export function droppedAmongMany(cluster: Cluster<FirstContact>): Cause {
   const before = cluster.operations.findIndex(({ answered }) => !answered);
