@@ -18,6 +18,12 @@ test.each([
   expect(clearestOf([failed('B8', 40, 'See B10.'), failed('B10', 5, advice)])?.id).toBe(shown);
 });
 
+test('a search that met a property in no run has no short story', () => {
+  const violation = { kind: 'expectation', event: 2, neverMet: 'the client is told' };
+  const unmet = { ...failed('B10', 2, ''), failure: { violation } } as TestResult;
+  expect(clearestOf([failed('B1', 40, ''), unmet])?.id).toBe('B1');
+});
+
 const stalled = (id: string, event: number, sentence: string) =>
   ({
     id,

@@ -213,6 +213,8 @@ describe('an exhaustive test', () => {
       const deaf = subjectOf({ client: Client, server: Deaf });
       const { violation } = await failureOf(testOf(explore, told), deaf);
       expect(violation.sentence).toBe('this happened in no run: the client is told');
+      const [result] = await runTests({ tests: [testOf(explore, told)], subject: deaf });
+      expect(result?.failure?.text).not.toContain('at most once');
     });
   });
 

@@ -18,7 +18,11 @@ export type Violation = Moment & { readonly sentence: string } & (
         readonly kind: 'invariant';
         readonly rule: string;
       }
-    | /** An expectation of the test did not hold. */ { readonly kind: 'expectation' }
+    | /** An expectation of the test did not hold. */ {
+        readonly kind: 'expectation';
+        /** A search met this `sometimes` property in no run. So no run broke a rule. */
+        readonly neverMet?: string;
+      }
     | /** A goal was not reached in time. */ {
         readonly kind: 'stalled';
         /** The goal that was not reached: `every request is answered`. */
@@ -78,7 +82,7 @@ export function isHang(violation: Violation | undefined): boolean {
   return violation?.kind === 'code' && violation.isHang === true;
 }
 
-/** The broken rule, in the paper's words; undefined if the code failed before a rule applied. */
+/** The broken rule, in the paper's words; undefined if no rule was broken. */
 export function ruleOf(
   violation: Violation,
   test: { readonly title: string; readonly violates?: string },
@@ -87,7 +91,7 @@ export function ruleOf(
     case 'invariant':
       return violation.rule;
     case 'expectation':
-      return test.violates ?? test.title;
+      return violation.neverMet === undefined ? (test.violates ?? test.title) : undefined;
     case 'stalled':
       return violation.goal;
     default:

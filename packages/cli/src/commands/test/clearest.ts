@@ -62,6 +62,8 @@ function lengthOf({ failure }: TestResult): number {
     case 'vacuous':
     case 'test-error':
       return Infinity;
+    case 'expectation':
+      return violation.neverMet === undefined ? (violation.event ?? Infinity) : Infinity;
     default:
       return violation.event ?? Infinity;
   }
