@@ -62,12 +62,8 @@ export class StackMapper {
     const { name = 'Error', message: fullMessage = '', stack = '' } = textsOf(thrown);
     const text = fullMessage.slice(0, MAX_MESSAGE);
     const message = UNNAMED.has(name) ? text || name : `${name}: ${text}`;
-    const isOverflow = name === 'RangeError' && text.includes('call stack');
-    return {
-      message,
-      frames: this.#frames(stack),
-      ...(isOverflow ? { cure: OVERFLOW } : {}),
-    };
+    const cure = cureFor(name, text);
+    return { message, frames: this.#frames(stack), ...(cure === undefined ? {} : { cure }) };
   }
 
   explain(thrown: unknown): Explanation {
@@ -123,7 +119,15 @@ export class StackMapper {
 /** `    at Server.onMessage (file:///lab/src.bundle.js:12:5)`, with or without the name. */
 const FRAME = /^\s+at (?:(.*) \()?(.*):(\d+):(\d+)\)?$/;
 
-const OVERFLOW = 'a function calls itself, or goes round in a circle of calls, and never ends';
+function cureFor(name: string, message: string): string | undefined {
+  if (name === 'RangeError' && message.includes('call stack')) {
+    return 'a function calls itself, or goes round in a circle of calls, and never ends';
+  }
+  if (name === 'TypeError' && /^this\.\w+ is not a function/.test(message)) {
+    return 'check the name. Besides your own methods, a node has send, broadcast, respond, output, setTimer, cancelTimer, now and note';
+  }
+  return undefined;
+}
 
 type Texts = { [Key in 'message' | 'name' | 'stack']?: string };
 

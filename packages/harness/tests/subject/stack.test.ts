@@ -42,6 +42,11 @@ test('an explanation is one message with its place', async () => {
   });
 });
 
+test('a call of a method that a node lacks lists the methods that it has', async () => {
+  const subject = await loadHandler("(this as any).clearTimer('1');");
+  expect(subject.explain(thrownBy(subject)).cure).toContain('cancelTimer');
+});
+
 test('reports a refusal of the hardened realm at the student’s line', async () => {
   const subject = await loadHandler('const m = Math;\n m.random();');
   expect(subject.explain(thrownBy(subject))).toMatchObject({
