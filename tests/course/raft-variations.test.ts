@@ -135,12 +135,22 @@ const keepsEntries = (count: number): readonly Edit[] => [
 
 describe('if a log keeps entries that its snapshot covers', () => {
   // In these tests, servers take snapshots by themselves.
-  test.each(['D1', 'D17', 'D28', 'F.14'])('%s accepts a hundred of them', async (id) => {
+  test.each(['D1', 'D17', 'D28', 'D31', 'F.14'])('%s accepts a hundred of them', async (id) => {
     expect(await verdictsWith(keepsEntries(100), id)).toEqual(PASSED);
   });
 
   test('D28 rejects a log that keeps all', async () => {
     const verdicts = await verdictsWith(keepsEntries(Infinity), 'D28');
     expect(verdicts).toEqual(failedWith(/caught up without output/));
+  });
+
+  test('D31 rejects a snapshot that has the term of the start of the log', async () => {
+    const term: Edit = [
+      'compaction.ts',
+      'lastIncludedTerm: log.snapshotTerm',
+      'lastIncludedTerm: wholeLog(step.state).snapshotTerm',
+    ];
+    const verdicts = await verdictsWith([...keepsEntries(100), term], 'D31');
+    expect(verdicts).toEqual(failedWith(/with lastIncludedTerm/));
   });
 });

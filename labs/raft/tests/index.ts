@@ -36,6 +36,7 @@ import { partF } from './part-f.ts';
 import { partF2 } from './part-f2.ts';
 import { pendingConfigurations } from './pending-configurations.ts';
 import { promiseEffects } from './promise-effects.ts';
+import { proposalAnswers } from './proposal-answers.ts';
 import { standsAfterCheckQuorum } from './quorum-loss.ts';
 import { aReadDuringAChange } from './read-during-change.ts';
 import { readMajorities } from './read-majorities.ts';
@@ -44,13 +45,15 @@ import { refusalsCount } from './refusing-follower.ts';
 import { aRemovedFollowerConfirmsNothing, removedMembers } from './removed-members.ts';
 import { replacedEntries } from './replaced-entries.ts';
 import { restartedLogs } from './restarted-logs.ts';
+import { restartedSnapshots } from './restarted-snapshots.ts';
+import { matchIndexBeginsAtZero } from './second-reign.ts';
 import { slowSnapshots, snapshotRepliesCount } from './slow-snapshots.ts';
 import { snapshotArrivals } from './snapshot-arrivals.ts';
 import { snapshotBounds } from './snapshot-bounds.ts';
 import { aSnapshotBeforeOldEntries } from './snapshot-reply.ts';
 import { snapshotSenders } from './snapshot-senders.ts';
 import { termNumbers } from './term-numbers.ts';
-import { aBoundedLog } from './trailing-entries.ts';
+import { aBoundedLog, aCommitPassesTheLimit } from './trailing-entries.ts';
 import { transferElections } from './transfer-elections.ts';
 import { transferLimits } from './transfer-limits.ts';
 import { twoCrashes } from './two-crashes.ts';
@@ -70,6 +73,8 @@ export const tests: readonly LabTest[] = [
   theFirstMissingIndex,
   anOpenOutcome,
   ...commitLimits,
+  ...proposalAnswers,
+  matchIndexBeginsAtZero,
   ...partC,
   ...everyRun.C,
   aTermWithoutAVote,
@@ -87,6 +92,8 @@ export const tests: readonly LabTest[] = [
   ...restartedLogs.D,
   ...snapshotSenders,
   aBoundedLog,
+  ...restartedSnapshots,
+  aCommitPassesTheLimit,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,
