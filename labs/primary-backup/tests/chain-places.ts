@@ -88,7 +88,7 @@ const oldWritesAreDropped = labTest<PrimaryBackup>({
   title: 'a former head that returns to the middle passes none of its old writes on',
   reading: { work, section: '3.2, Extending a Chain' },
   guide:
-    'Empty the list Sent when you copy the state for a new place. The new head gives the numbers of those writes to other writes.',
+    'Empty the list Sent when you copy the state for a new place. The new head gives the numbers of those writes to other writes. And give the state to a new server only when you have it for your present place.',
   run: async (subject) => {
     const cluster = await chainOf(subject, { servers: 2, idle: 1, clients: 2, invariants });
     await done(cluster, 'c1', put('x', 'a'));
