@@ -134,6 +134,12 @@ export async function agreeOn(
       cause: () => stuckFollower(cluster, by) ?? missedCommit(cluster, command),
     });
     if (isDone()) return leader;
+    if (cluster.nowMs >= untilMs) {
+      // The last leader has stepped down and refuses at once, and no other server was elected.
+      const cause = () => noElection(cluster, among) ?? stuckFollower(cluster, by);
+      await cluster.runUntil(isDone, { withinMs, what, cause });
+      return leader;
+    }
     // Without this wait, a server that refuses at once would be asked again and again in the same millisecond.
     await cluster.runFor(10);
   }

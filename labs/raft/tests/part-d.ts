@@ -31,6 +31,7 @@ import {
   aSnapshotWasLost,
 } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
+import { keptEntries } from './snapshot-causes.ts';
 import { crashesInASnapshot } from './snapshot-crashes.ts';
 import { snapshotInvariants } from './snapshot-rules.ts';
 
@@ -143,6 +144,8 @@ const oneLongGone = labTest<Raft>({
     cluster.heal();
     await agreeOn(cluster, append('x', 'b'));
     const installed = cluster.outputs('snapshot-installed').find(({ node }) => node === gone);
+    const kept = installed === undefined ? keptEntries(cluster, leader, gone) : undefined;
+    if (kept !== undefined) cluster.expect(false, kept.sentence, kept.at, kept.advice);
     cluster.expect(
       installed !== undefined,
       `${gone} missed entries that the others had to discard, and caught up without output('snapshot-installed', { index })`,
