@@ -25,6 +25,8 @@ import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
 import { outdatedMembers } from './outdated-members.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
+import { aRefusalBringsATerm, aSnapshotReplyBringsATerm } from './later-terms.ts';
+import { aSnapshotHasAllKeys } from './many-keys.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -47,6 +49,7 @@ import { replacedEntries } from './replaced-entries.ts';
 import { restartedLogs } from './restarted-logs.ts';
 import { restartedSnapshots } from './restarted-snapshots.ts';
 import { matchIndexBeginsAtZero } from './second-reign.ts';
+import { theLastVoteCounts } from './second-vote.ts';
 import { slowSnapshots, snapshotRepliesCount } from './slow-snapshots.ts';
 import { snapshotArrivals } from './snapshot-arrivals.ts';
 import { snapshotBounds } from './snapshot-bounds.ts';
@@ -65,6 +68,7 @@ export const tests: readonly LabTest[] = [
   termNumbers,
   oldRequests,
   freshTimeouts,
+  aRefusalBringsATerm,
   ...partB,
   ...everyRun.B,
   aConflictDeletesTheRest,
@@ -82,6 +86,7 @@ export const tests: readonly LabTest[] = [
   ...restartedLogs.C,
   anOwnVoteSurvives,
   twoCrashes,
+  theLastVoteCounts,
   ...partD,
   ...snapshotArrivals,
   snapshotBounds,
@@ -94,6 +99,8 @@ export const tests: readonly LabTest[] = [
   aBoundedLog,
   ...restartedSnapshots,
   aCommitPassesTheLimit,
+  aSnapshotReplyBringsATerm,
+  aSnapshotHasAllKeys,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,
