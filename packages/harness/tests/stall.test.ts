@@ -585,12 +585,18 @@ describe('a stall', () => {
         if (this.waiting.length > 2) this.waiting = this.waiting.slice(2);
       }
     }
-    const { conclusion } = await stallOf(subjectOf({ server: Waiting }), async (servers) => {
-      const cluster = servers.cluster({ nodes: { s1: 'server', s2: 'server' } });
-      for (const word of ['a', 'b', 'c', 'd']) cluster.request('s1', word as never);
-      await cluster.runUntil(() => false, { withinMs: 1000, what: 'all words are taken' });
-    });
+    const { conclusion, advice } = await stallOf(
+      subjectOf({ server: Waiting }),
+      async (servers) => {
+        const cluster = servers.cluster({ nodes: { s1: 'server', s2: 'server' } });
+        for (const word of ['a', 'b', 'c', 'd']) cluster.request('s1', word as never);
+        await cluster.runUntil(() => false, { withinMs: 1000, what: 'all words are taken' });
+      },
+    );
     expect(conclusion).toMatch(/^s2 still has 2 items in waiting, unchanged since #\d+\./);
+    // The events do not show what s2 waits for, so the test's own advice follows.
+    expect(advice).toMatch(/^What does s2 wait for/);
+    expect(advice).toContain(GUIDE);
   });
 
   test('names a node that lives by timers and has none any more', async () => {

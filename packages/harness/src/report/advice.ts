@@ -36,10 +36,10 @@ function errorAdvice({ advice }: Story, kind: TestKind, guide: LabTest['guide'])
 }
 
 /** A test's guide is about its subject. A run may stall for any other reason, even before the test gets to its subject. */
-function stallAdvice({ advice, hasNotBegun }: Story, guide?: string): string | undefined {
+function stallAdvice({ advice, needsGuide }: Story, guide?: string): string | undefined {
   if (guide === undefined) return advice;
   const general = `${GENERAL}${guide}`;
-  if (hasNotBegun !== true) return advice ?? general;
+  if (needsGuide !== true) return advice ?? general;
   // Only the guide can say what the missing code has to do.
   return advice === undefined ? guide : `${advice} ${general}`;
 }

@@ -59,6 +59,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       events: [asked, last],
       conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and wrote to other nodes. ${since}`,
       advice: `What does ${last.node} wait for since #${passedOn.n}, before it can answer? Find out who should have told it, or why it does not see that it has all it needs.`,
+      needsGuide: true,
     };
   }
   return {

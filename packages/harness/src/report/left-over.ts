@@ -46,6 +46,7 @@ export function leftOver(trace: Trace): Stall | undefined {
     events: alike.map((one) => one.since),
     conclusion: `${what}, unchanged since #${since.n}. No message is under way and no timer is set, so nothing makes ${nodes.length === 1 ? node : 'them'} look there again`,
     advice: `What does ${node} wait for before it takes the first item out of ${label}? Either that has come, and ${node} did not look again, or another node has not sent it.`,
+    needsGuide: true,
   };
 }
 

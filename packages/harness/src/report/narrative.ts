@@ -45,8 +45,8 @@ export interface Story {
   readonly conclusion?: string;
   /** Advice, if the events allow a better one than the test's. */
   readonly advice?: string;
-  /** The code did nothing at all. */
-  readonly hasNotBegun?: true;
+  /** The events do not show what the code has to do: it did nothing at all, or a node waits for an unknown reason. */
+  readonly needsGuide?: true;
   /** The event to look at first, if it is not the violation's own. */
   readonly at?: number;
 }
@@ -295,13 +295,13 @@ function storyOfStall(
   const asked = awaited.find(({ id }) => id === violation.waitsFor) ?? awaited[0];
   const stall = explained ?? unexplainedStall(asked, trace);
   if (stall === undefined) return told(trace.events.slice(-CHAIN), trace);
-  const { at, events, conclusion, advice, hasNotBegun } = stall;
+  const { at, events, conclusion, advice, needsGuide } = stall;
   const cause = trace.eventAt(at.cause[0]);
   const shown = withSurroundings([at, ...events, cause], trace);
   const story = { ...told(shown, trace, conclusion), at: at.n };
   // The test's own sentence may name a cause that no event shows.
   const isNamed = explained === undefined && findingOf(violation) !== violation.sentence;
-  return isNamed ? story : { ...story, conclusion, advice, hasNotBegun };
+  return isNamed ? story : { ...story, conclusion, advice, needsGuide };
 }
 
 /** Other events that the violation's sentence names: `#16`, the answer to `r1`, or the latest output or answer of another node. */

@@ -8,6 +8,6 @@ export interface Stall {
   readonly conclusion: string;
   /** Default: the advice of the test. */
   readonly advice?: string;
-  /** The code did nothing at all. */
-  readonly hasNotBegun?: true;
+  /** The events do not show what the code has to do: it did nothing at all, or a node waits for an unknown reason. */
+  readonly needsGuide?: true;
 }

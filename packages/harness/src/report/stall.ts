@@ -71,7 +71,7 @@ function neverBegun(trace: Trace): Stall | undefined {
     events: [],
     conclusion: `${listed(nodes)} did nothing after ${their} start: ${they} sent no message and set no timer`,
     advice: 'Let onStart set a timer or send a message. Otherwise no other handler is ever called.',
-    hasNotBegun: true,
+    needsGuide: true,
   };
 }
 

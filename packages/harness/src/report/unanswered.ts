@@ -70,7 +70,7 @@ function untouched(asked: Asked, trace: Trace): Stall | undefined {
     at: asked,
     events: [],
     conclusion: `${asked.node} did nothing with ${requestIn(asked, trace)}: it changed no field, sent no message and set no timer`,
-    hasNotBegun: true,
+    needsGuide: true,
   };
 }
 
