@@ -304,3 +304,12 @@ describe('C6', { timeout: TIMEOUT_MS }, () => {
     expect(failure?.violation.sentence).toMatch(/m\d heard at #\d+ that it is suspected/);
   });
 });
+
+test.each([
+  ['number, member', /forwarded the ack under the number \d+, and the ping-req had \d+/],
+  ['number: errand.number, member: this.name()', /forwarded the ack with the member m\d, not m\d/],
+])('A3 blames a proxy that forwards an ack with { %s }', async (fields, sentence) => {
+  const edit: Edit = ['prober.ts', 'number: errand.number, member', fields];
+  const [failure] = await failuresWith([edit], 'A3');
+  expect(failure?.violation.sentence).toMatch(sentence);
+});

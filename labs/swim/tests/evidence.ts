@@ -3,7 +3,7 @@
 import type { SentAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../contract.ts';
-import { nodeOf, PERIOD_MS, type State } from '../given.ts';
+import { type Message, nodeOf, PERIOD_MS, type State } from '../given.ts';
 import { live, probesOf, type Group, type GroupAct, type Report } from './group.ts';
 
 /** The output with the present belief of `node` about the node `other`. */
@@ -55,7 +55,7 @@ export function indirectProbe(cluster: Group, report: Report): StallCause<Swim> 
   const request = since.find(({ from, message }) => from === asker && message.kind === 'ping-req');
   if (request === undefined) return { sentence: 'No proxy had got its ping-req', at: report };
   const proxy = request.node;
-  const ack = (sender: NodeId, receiver: NodeId): GroupAct | undefined =>
+  const ack = (sender: NodeId, receiver: NodeId) =>
     since.find(
       ({ from, node, event, message }) =>
         from === sender && node === receiver && event > request.event && message.kind === 'ack',
@@ -74,11 +74,24 @@ export function indirectProbe(cluster: Group, report: Report): StallCause<Swim> 
     sentence:
       forwarded === undefined
         ? `${asked}, which got the ack (#${answer.event}) and did not forward it`
-        : `${asked}, and did not count the forwarded ack (#${forwarded.event})`,
+        : `${asked}, ${forwardingOf(request.message, forwarded.message)} (#${forwarded.event})`,
     at: report,
     advice:
       'A proxy forwards the ack with the number of the ping-req, and with the target as `member`. The asker counts it like a direct ack.',
   };
+}
+
+/** Says whether the proxy has forwarded a wrong ack, or the asker has ignored a right one. */
+function forwardingOf(request: Message, ack: Message): string {
+  if (request.kind === 'ping-req' && ack.kind === 'ack') {
+    if (ack.number !== request.number) {
+      return `which forwarded the ack under the number ${ack.number}, and the ping-req had ${request.number}`;
+    }
+    if (nodeOf(ack.member) !== request.target) {
+      return `which forwarded the ack with the member ${ack.member}, not ${request.target}`;
+    }
+  }
+  return 'and did not count the forwarded ack';
 }
 
 /** Explains why the sides of a partition have not merged since it healed. */
