@@ -19,7 +19,7 @@ test.each([
 });
 
 test('a search that met a property in no run has no short story', () => {
-  const violation = { kind: 'expectation', event: 2, neverMet: 'the client is told' };
+  const violation = { kind: 'expectation', event: 2, isNeverMet: true };
   const unmet = { ...failed('B10', 2, ''), failure: { violation } } as TestResult;
   expect(clearestOf([failed('B1', 40, ''), unmet])?.id).toBe('B1');
 });

@@ -104,7 +104,9 @@ function messageOf(violation: Violation, rule: string): string {
     case 'invariant':
       return `this rule was broken: ${violation.rule}`;
     case 'expectation':
-      return `this did not hold: ${rule}`;
+      return violation.isNeverMet === true
+        ? 'no run of the search reached the goal of this test'
+        : `this did not hold: ${rule}`;
     case 'stalled':
       return `this did not come about in time: ${violation.goal}`;
     case 'code': {

@@ -20,8 +20,8 @@ export type Violation = Moment & { readonly sentence: string } & (
       }
     | /** An expectation of the test did not hold. */ {
         readonly kind: 'expectation';
-        /** A search met this `sometimes` property in no run. So no run broke a rule. */
-        readonly neverMet?: string;
+        /** A search met a `sometimes` property in no run. So no run broke a rule. */
+        readonly isNeverMet?: boolean;
       }
     | /** A goal was not reached in time. */ {
         readonly kind: 'stalled';
@@ -91,7 +91,7 @@ export function ruleOf(
     case 'invariant':
       return violation.rule;
     case 'expectation':
-      return violation.neverMet === undefined ? (test.violates ?? test.title) : undefined;
+      return violation.isNeverMet === true ? undefined : (test.violates ?? test.title);
     case 'stalled':
       return violation.goal;
     default:

@@ -41,7 +41,7 @@ export async function playBroken<P extends Protocol>(
   const rule = hasSeveral ? broken.name : violates;
   const sentence = `${sentenceOf(broken)}${otherStateNote(cluster, steps.at(-1)?.state)}`;
   throw broken.kind === 'sometimes'
-    ? new Violated({ kind: 'expectation', neverMet: broken.name, sentence, ...at }, 0)
+    ? new Violated({ kind: 'expectation', isNeverMet: true, sentence, ...at }, 0)
     : new Violated({ kind: 'invariant', rule, sentence, ...at }, 0);
 }
 

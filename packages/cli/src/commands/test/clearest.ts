@@ -63,7 +63,7 @@ function lengthOf({ failure }: TestResult): number {
     case 'test-error':
       return Infinity;
     case 'expectation':
-      return violation.neverMet === undefined ? (violation.event ?? Infinity) : Infinity;
+      return violation.isNeverMet === true ? Infinity : (violation.event ?? Infinity);
     default:
       return violation.event ?? Infinity;
   }
