@@ -16,7 +16,7 @@ export interface WindowOptions {
   readonly colorScheme?: 'light' | 'dark';
   /** Whether the page shows its tour, as it does once. */
   readonly isFirstVisit?: boolean;
-  /** Gives each page a process, as a user's browser does. Without, the tests take a third less processor time. */
+  /** Gives each page a process, as a user's browser does. In one process, the tests take about a quarter less processor time. */
   readonly isMeasured?: boolean;
 }
 

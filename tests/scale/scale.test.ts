@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 
 const CLUSTER = join(import.meta.dirname, 'cluster.ts');
 const RECORDED_EVENTS = 1_000_000;
-/** What the heap may gain meanwhile. One that kept four bytes of each event would gain more. */
+/** The allowed growth of the heap. A recorder that kept four bytes of each event would exceed it. */
 const NOISE_MB = 3;
 
 /** Runs the program with a heap limit, and returns the figures that it prints. */

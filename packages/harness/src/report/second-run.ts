@@ -5,10 +5,10 @@ import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
 import { type RecordedFailure, recordFailure } from './record.ts';
 
-/** What a second run of a failed test has shown. */
+/** The result of running a failed test again. */
 export interface SecondRun {
   readonly recorded: RecordedFailure | undefined;
-  /** That of the failure. If a loop never ended, its place is that loop. */
+  /** The failure's violation. If a loop never ended, its place is that loop. */
   readonly violation: Violation;
 }
 

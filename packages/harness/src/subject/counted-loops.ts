@@ -13,7 +13,7 @@ interface LoopTimes {
   readonly turned: ReadonlyMap<number, number>;
 }
 
-/** A loop that has run for less only surrounds the place where the time went. */
+/** A running loop with fewer turns is not the endless one: the time went into a call inside it. */
 const FEWEST_TURNS = 1000;
 
 /** A bundle whose loops count their turns. */
@@ -23,7 +23,7 @@ export interface CountedCode {
   endlessLoop(): number | undefined;
 }
 
-/** @param bundle one that is known to evaluate without hanging */
+/** Loads a bundle with counting loops. It evaluates the bundle without a guard, so the bundle must have been loaded before. */
 export function withCountedLoops(bundle: Bundle, realm: Realm): CountedCode {
   const shared = '{ turns: 0, began: new Map(), turned: new Map() }';
   const text = withLoopCode(parseScript(bundle.code), shared, ({ start }) => ({
