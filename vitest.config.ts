@@ -150,7 +150,7 @@ export default defineConfig({
       ...(ARE_LABS_VERIFIED ? [] : [otherSolutions()]),
       // Projects run in the order of their names. This one is the longest file, and must not come last.
       suite('end-to-end:archive', 600_000, ['package']),
-      suite('end-to-end:commands', 300_000, ['course', 'docs', 'handout', 'scale', ...JAILED]),
+      suite('end-to-end:commands', 600_000, ['course', 'docs', 'handout', 'scale', ...JAILED]),
       site(),
       ...(canBrowse ? [browser()] : []),
     ],

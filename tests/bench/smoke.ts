@@ -15,8 +15,8 @@ const OPTIONS: Readonly<Record<string, string>> = {
   'bench:gossip': '--members 100',
   'bench:growth': '',
 };
-/** These end their process, or handle its signals. */
-const IN_OWN_PROCESS = new Set(['bench:proposals', 'bench:real']);
+/** These may end their process, or handle its signals. */
+const IN_OWN_PROCESS = new Set(['bench:proposals', 'bench:real', 'bench:viewer']);
 
 interface Ended {
   readonly hasFailed: boolean;
