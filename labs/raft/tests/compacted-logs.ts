@@ -3,9 +3,10 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS } from '../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
 import { agreeOn, ask, latestLeader, leaderOf, propose } from './cluster-scenes.ts';
 import { put } from './commands.ts';
+import { loseTheLeader, restart } from './leaderless.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { stopClock, untilItStands } from './stopped-clocks.ts';
 import { askTwice } from './timer-scenes.ts';
@@ -124,12 +125,7 @@ const aSnapshotLeavesTheVote = labTest<Raft>({
       const leader = await agreeOn(cluster, put('x', round));
       const [voter = ''] = except(cluster, leader);
       const [first = '', second = ''] = except(cluster, voter);
-      // No server leads any more. All have waited for the least election timeout, so they may vote for another leader.
-      scatter(cluster);
-      restart(cluster, first, second);
-      await cluster.runFor(ELECTION_TIMEOUT_MIN_MS + 15);
-      await loseWhatIsUnderWay(cluster);
-      cluster.heal();
+      await loseTheLeader(cluster, first, second);
       const compact = async (): Promise<void> => {
         await takeSnapshots(cluster, [voter]);
         if (round % 2 === 0) restart(cluster, voter);
@@ -140,20 +136,8 @@ const aSnapshotLeavesTheVote = labTest<Raft>({
   },
 });
 
-/** Waits until messages under way are lost in a cut network. All clocks stand still meanwhile. */
-async function loseWhatIsUnderWay(cluster: RaftCluster): Promise<void> {
-  for (const node of cluster.nodes) stopClock(cluster, node);
-  await cluster.runFor(10);
-  for (const node of cluster.nodes) cluster.resume(node);
-}
-
 async function takeSnapshots(cluster: RaftCluster, servers: readonly NodeId[]): Promise<void> {
   for (const server of servers) await ask(cluster, server, { kind: 'take-snapshot' });
-}
-
-function restart(cluster: RaftCluster, ...servers: readonly NodeId[]): void {
-  for (const server of servers) cluster.crash(server);
-  for (const server of servers) cluster.restart(server);
 }
 
 export const compactedLogs: readonly LabTest[] = [
