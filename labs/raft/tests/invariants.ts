@@ -91,7 +91,7 @@ export const oneVoteATerm = invariant<Raft>(
   },
   {
     advice:
-      'Set votedFor with every vote, also with the vote for yourself, and refuse every other candidate of that term. Forget the vote only when the term changes. If the server restarted in between, the vote was not on its disk when it was sent.',
+      'Set votedFor with every vote, also with the vote for yourself, and refuse every other candidate of that term. Forget the vote only when the term changes. If the server restarted in between, the vote was not on its disk when it was sent, or onStart did not restore the last vote on the disk.',
   },
 );
 
