@@ -31,6 +31,11 @@ export interface Hosting {
    * one after another.
    */
   readonly turn?: ((settle: () => void) => Promise<void>) | undefined;
+  /**
+   * Runs a test whose nodes share one evaluation of the code, which is faster. If the code has then changed something at the top of its
+   * files, the test runs again with an evaluation for each node. Absent if the code runs elsewhere.
+   */
+  readonly sharing?: (<Result>(run: () => Promise<Result>) => Promise<Result>) | undefined;
   /** Explains an error that the student's code threw. */
   explain(thrown: unknown): Explanation;
   /** Finds the line where the code of a role defines a member, for errors whose stack does not have it. */

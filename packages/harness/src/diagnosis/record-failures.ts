@@ -7,6 +7,7 @@ import { quarryOf } from '../hunt/par.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import { loadSubject } from '../subject/load-subject.ts';
+import { runShared } from '../testing/run-shared.ts';
 import { DEFAULT_RUNS, DEFAULT_SEED } from '../testing/run-tests.ts';
 import { listMutants, readMutant, type SubjectSource } from '../subject/index.ts';
 import {
@@ -218,7 +219,7 @@ export async function failuresOf(
   const fails: Record<string, string> = {};
   for (const test of tests) {
     try {
-      await test.run(subject, { seed, runs: DEFAULT_RUNS, shrink: false });
+      await runShared(test, subject, { seed, runs: DEFAULT_RUNS, shrink: false });
     } catch (thrown) {
       if (!(thrown instanceof LabFailure)) throw thrown;
       fails[test.id] = mannerOf(thrown.violation, test.kind);

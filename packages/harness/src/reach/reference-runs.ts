@@ -66,7 +66,9 @@ async function loadProbed(labDir: string): Promise<ProbedReference> {
   const script = parseScript(bundled.bundle.code);
   const code = new Realm(await realmScript()).load(withProbes(script), bundled.bundle.filename);
   const { reached } = code.evaluate() as Evaluated & Pick<ProbedReference, 'reached'>;
-  return { script, reached, subject: subjectFor(await hostingOf(bundled, code)) };
+  // The probes at the top of a file must run for each test.
+  const hosting = { ...(await hostingOf(bundled, code)), sharing: undefined };
+  return { script, reached, subject: subjectFor(hosting) };
 }
 
 /** Undefined if the reference fails the test. */

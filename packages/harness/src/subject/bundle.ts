@@ -1,6 +1,6 @@
 import { build, type BuildFailure, type BuildOptions, type Message, type Plugin } from 'esbuild';
 import { createRequire } from 'node:module';
-import { dirname, extname, join, resolve } from 'node:path';
+import { dirname, extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { syntaxProblem } from './check.ts';
 import type { SubjectFiles } from './files.ts';
@@ -29,6 +29,13 @@ import { hostNode, present } from '@netsplit/simulator/host';
 import { Node } from '@netsplit/simulator/node';
 $evaluated = { hostNode, present, Node, classes: [${members(classNames)}], functions: [${members(functionNames)}] };
 `;
+}
+
+/** Adds a value to what the evaluation of a bundle returns. All lines of the lab's files keep their places. */
+export function withValue(code: string, name: string, expression: string): string {
+  const start = '$evaluated = {';
+  const at = code.lastIndexOf(start) + start.length;
+  return `${code.slice(0, at)} ${name}: ${expression},${code.slice(at)}`;
 }
 
 /** Fixed options of the compiler: a tsconfig.json beside the code must have no effect. */
@@ -151,6 +158,12 @@ async function bundleRealm(): Promise<string> {
     alias: { '@netsplit/simulator': valueModule() },
   });
   return outputFiles[0]?.text ?? '';
+}
+
+/** Whether a file is one of the simulator, by its name in a bundle. */
+export function isOfSimulator(file: string, { filename }: Bundle): boolean {
+  const sources = resolve(dirname(valueModule()), '..');
+  return resolve(dirname(fileURLToPath(filename)), file).startsWith(sources + sep);
 }
 
 function valueModule(): string {

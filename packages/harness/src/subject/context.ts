@@ -19,10 +19,13 @@ export interface Evaluated {
   readonly present: () => NodeContext | undefined;
 }
 
+/** Takes a line that the code printed. */
+type Log = (text: string) => void;
+
 /** The exports of `realm/index.ts`, seen from outside the realm. */
 interface Inside {
   createValueCodec(compile: (source: string) => unknown): ValueCodec;
-  consoleFor(log: (text: string) => void): unknown;
+  consoleFor(log: Log): unknown;
   adopt(context: NodeContext): NodeContext;
   harden(stackTraceLimit: number): void;
 }
@@ -64,25 +67,45 @@ export class Realm {
   /** Compiles a bundle once. The result can evaluate it again and again. */
   load(code: string, filename: string): LoadedCode {
     const evaluate = this.compile(code, filename) as (console: unknown) => Evaluated;
-    return new LoadedCode(this, this.#inside, evaluate);
+    const inside = this.#inside;
+    return new LoadedCode(this, inside, code, (log) => evaluate(inside.consoleFor(log)));
   }
 }
 
 /** A bundle in its realm. It is evaluated for each node, so each node has its own module variables. */
 export class LoadedCode {
   readonly realm: Realm;
+  /** The script. */
+  readonly text: string;
   readonly #inside: Inside;
-  readonly #evaluate: (console: unknown) => Evaluated;
+  readonly #evaluate: (log: Log) => Evaluated;
 
-  constructor(realm: Realm, inside: Inside, evaluate: (console: unknown) => Evaluated) {
+  constructor(realm: Realm, inside: Inside, text: string, evaluate: (log: Log) => Evaluated) {
     this.realm = realm;
+    this.text = text;
     this.#inside = inside;
     this.#evaluate = evaluate;
   }
 
   /** @throws what the student's code throws while it is loaded */
-  evaluate(log: (text: string) => void = () => {}): Evaluated {
-    return this.#evaluate(this.#inside.consoleFor(log));
+  evaluate(log: Log = () => {}): Evaluated {
+    return this.#evaluate(log);
+  }
+
+  /** Evaluates the bundle, and returns code that uses this one evaluation for all nodes and calls. */
+  evaluatedOnce(): { readonly code: LoadedCode; readonly evaluated: Evaluated } {
+    // Outside a handler, output belongs to the latest node or call.
+    let latest: Log = () => {};
+    const evaluated: Evaluated = this.evaluate((text) => {
+      const context = evaluated.present();
+      if (context === undefined) latest(text);
+      else context.log(text);
+    });
+    const code = new LoadedCode(this.realm, this.#inside, this.text, (log) => {
+      latest = log;
+      return evaluated;
+    });
+    return { code, evaluated };
   }
 
   /**

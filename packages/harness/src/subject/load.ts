@@ -14,6 +14,7 @@ import { guard } from './guard.ts';
 import { applyMutant, readMutant } from './mutant.ts';
 import { repeatIfPaused } from './pauses.ts';
 import { scaledTimeout } from './scaled-timeout.ts';
+import { SharedCode } from './shared-code.ts';
 import { SubjectError } from './problem.ts';
 import { type ExportFacts, factsOf } from './facts.ts';
 import { classNamesOf, expectExports, type MissingExports, throwIfMissing } from './roles.ts';
@@ -168,6 +169,7 @@ export async function hostingOf(
   const { classNames, contract } = bundled;
   const { functions = [] } = contract;
   const missing = await tryOut(code, bundled);
+  const shared = new SharedCode(code, bundled.bundle);
   return {
     ...bundled,
     valueCodec: code.realm.valueCodec,
@@ -176,12 +178,13 @@ export async function hostingOf(
       if (className === undefined)
         throw new RangeError(unknownRole(role, Object.keys(contract.roles)));
       throwIfMissing(className, missing);
-      return code.factory(classNames.indexOf(className));
+      return shared.current.factory(classNames.indexOf(className));
     },
     call: (name, args) => {
       throwIfMissing(name, missing);
-      return code.call(functions.indexOf(name), args);
+      return shared.current.call(functions.indexOf(name), args);
     },
+    sharing: (run) => shared.sharing(run),
     guard: (run, limitMs = scaledTimeout(timeoutMs)) => guard(run, limitMs),
   };
 }

@@ -24,6 +24,7 @@ export function subjectFor(hosting: Hosting): Subject {
     codeHash: hosting.codeHash,
     lab: hosting.contract.lab,
     isRemote: hosting.isRemote,
+    sharing: hosting.sharing,
     cluster: (spec, place) => new HostedCluster(spec, hosting, place),
     countLoops:
       countLoops &&

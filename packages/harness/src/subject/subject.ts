@@ -1,4 +1,4 @@
-import type { LoopCount } from '../contract/hosting.ts';
+import type { Hosting, LoopCount } from '../contract/hosting.ts';
 import type { ClusterSearch, ExploredCluster, SearchOptions } from '@netsplit/explorer';
 import type { Picture } from '@netsplit/simulator';
 import type { ClusterPlace } from '../cluster/cluster-place.ts';
@@ -33,6 +33,8 @@ export interface Subject<P extends Protocol = Protocol> {
   cluster(spec: ClusterSpec<P>, place?: ClusterPlace): Cluster<P>;
   /** Loads the same code once more, in order to find an endless loop. Absent if the code runs elsewhere. */
   readonly countLoops?: (() => Promise<LoopCount<Subject<P>>>) | undefined;
+  /** Runs a test faster, and perhaps twice. Absent if the code runs elsewhere. */
+  readonly sharing?: Hosting['sharing'];
   /** The pure functions that the lab's contract names. */
   functions(): CalledFunctions<P>;
   /**

@@ -2,6 +2,7 @@ import type { Violation } from '../contract/violation.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
+import { runShared } from './run-shared.ts';
 import { DEFAULT_RUNS, DEFAULT_SEED } from './run-tests.ts';
 import { testError } from './test-execution.ts';
 
@@ -21,7 +22,7 @@ export async function runWithEffort(
   const limit = isBrief && { maxStates: runs * STATES_PER_CASE, checksNeeds: false };
   try {
     const how = { seed: DEFAULT_SEED, runs, shrink: false, ...limit };
-    return { fingerprint: (await test.run(subject, how)).fingerprint };
+    return { fingerprint: (await runShared(test, subject, how)).fingerprint };
   } catch (thrown) {
     return thrown instanceof LabFailure
       ? { fingerprint: thrown.ran.fingerprint, violation: thrown.violation }

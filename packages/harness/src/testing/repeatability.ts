@@ -2,6 +2,7 @@ import { compareTraces, readTrace, TraceText, TraceWriter, type Trace } from '@n
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
+import { runShared } from './run-shared.ts';
 import type { RunReport } from './test-run.ts';
 
 /**
@@ -50,7 +51,7 @@ function failure(
 
 async function fingerprintOf(test: LabTest, subject: Subject, seed: number): Promise<string> {
   try {
-    return (await test.run(subject, { seed, runs: 1 })).fingerprint;
+    return (await runShared(test, subject, { seed, runs: 1 })).fingerprint;
   } catch (thrown) {
     // One case may not meet a property's needs, but its run can be compared.
     if (thrown instanceof LabFailure) return thrown.ran.fingerprint;

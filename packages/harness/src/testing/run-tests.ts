@@ -8,6 +8,7 @@ import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
 import { testError } from './test-execution.ts';
 import type { RunProgress, RunReport } from './test-run.ts';
+import { runShared } from './run-shared.ts';
 import { checkTwice } from './repeatability.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
 
@@ -128,7 +129,8 @@ async function runSeed(
   const { subject, runs = DEFAULT_RUNS } = run;
   const { faultSet, traceDir, cite, maxEvents, states, program, labWord } = run;
   try {
-    const report = await test.run(subject, { seed, runs, faultSet, maxEvents, states, onProgress });
+    const options = { seed, runs, faultSet, maxEvents, states, onProgress };
+    const report = await runShared(test, subject, options);
     const isLong = test.kind === 'example' && report.events > (run.twiceUpToEvents ?? Infinity);
     if (!isLong && (run.twice ?? isContinuousIntegration()))
       await checkTwice(test, subject, { seed, ran: report });
