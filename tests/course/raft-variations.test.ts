@@ -154,3 +154,39 @@ describe('if a log keeps entries that its snapshot covers', () => {
     expect(verdicts).toEqual(failedWith(/with lastIncludedTerm/));
   });
 });
+
+/** After a write, all that leaves the server waits for a timer of 2 ms, which syncs. */
+const SYNC_ON_A_TIMER: readonly Edit[] = [
+  ['server.ts', '  private write(', '  held: Effect[] | null = null;\n  private write('],
+  [
+    'server.ts',
+    'if (step.records.length > 0) this.disk.sync();',
+    `if (step.records.length > 0 && this.held === null) { this.held = []; this.setTimer('sync', 2); }`,
+  ],
+  [
+    'server.ts',
+    'of step.effects) this.perform(effect);',
+    `of step.effects) {
+       if (this.held === null || !/send|respond|output/.test(effect.kind)) this.perform(effect);
+       else this.held.push(JSON.parse(JSON.stringify(effect)));
+     }`,
+  ],
+  [
+    'server.ts',
+    'override onTimer(timer: TimerName): void {',
+    `override onTimer(timer: TimerName): void {
+       if (timer === 'sync') {
+         this.disk.sync();
+         for (const effect of this.held ?? []) this.perform(effect);
+         return void (this.held = null);
+       }`,
+  ],
+];
+
+// A8 sees old terms leave late. The other tests stop the clock of a server, and then wait for its answer.
+test.each(['A8', 'A10', 'A15', 'C3', 'C17', 'D11', 'D12', 'D22', 'E2.9'])(
+  '%s accepts a server that syncs on a timer',
+  async (id) => {
+    expect(await verdictsWith(SYNC_ON_A_TIMER, id)).toEqual(PASSED);
+  },
+);

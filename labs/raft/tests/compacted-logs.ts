@@ -101,6 +101,8 @@ async function expectNotElected(
 ): Promise<void> {
   await bothGiveUp(cluster);
   stopClock(cluster, voter);
+  // A RequestVote that the voter has just sent is lost.
+  await cluster.runFor(10);
   cluster.heal();
   cutOff(cluster, gone);
   await cluster.runFor(4 * ELECTION_TIMEOUT_MAX_MS);

@@ -51,7 +51,7 @@ import { restartedSnapshots } from './restarted-snapshots.ts';
 import { matchIndexBeginsAtZero } from './second-reign.ts';
 import { theLastVoteCounts } from './second-vote.ts';
 import { slowSnapshots, snapshotRepliesCount } from './slow-snapshots.ts';
-import { snapshotArrivals } from './snapshot-arrivals.ts';
+import { aCopyIsASignOfLife, snapshotArrivals } from './snapshot-arrivals.ts';
 import { snapshotBounds } from './snapshot-bounds.ts';
 import { aSnapshotBeforeOldEntries } from './snapshot-reply.ts';
 import { snapshotSenders } from './snapshot-senders.ts';
@@ -101,6 +101,7 @@ export const tests: readonly LabTest[] = [
   aCommitPassesTheLimit,
   aSnapshotReplyBringsATerm,
   aSnapshotHasAllKeys,
+  aCopyIsASignOfLife,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,

@@ -161,15 +161,22 @@ export const termsNeverGoBack = invariant<Raft>(
 
 /**
  * §5.1: "if one server's current term is smaller than the other's, then it updates its current term to the larger
- * value". RequestVote and pre-votes are left out: a server that hears its leader may ignore them. Only for servers
- * without a disk: with a disk, messages of the earlier term may still wait for a sync.
+ * value". RequestVote and pre-votes are left out: a server that hears its leader may ignore them. So are messages that have
+ * waited for a sync on a timer. Only for disks that sync at once: on a slow one, any message may wait.
  */
 const laterTermsAreTaken = invariant<Raft>(
   'a server that receives a later term takes it',
   (report) => {
     const heard = new Map<NodeId, { readonly term: number; readonly from: string }>();
+    const writes = new Map<NodeId, number>();
+    let lateSync: number | undefined;
     return (act) => {
       if (act.kind === 'crashed') heard.delete(act.node);
+      if (act.kind === 'wrote') writes.set(act.node, act.event);
+      if (act.kind === 'synced') {
+        if ((writes.get(act.node) ?? Infinity) < act.event) lateSync = act.event;
+        writes.delete(act.node);
+      }
       if (act.kind !== 'delivered' && act.kind !== 'sent') return;
       const { message } = act;
       if (!isOfServers(message) || isPreVote(message)) return;
@@ -178,7 +185,7 @@ const laterTermsAreTaken = invariant<Raft>(
         if (message.kind === 'RequestVote' || message.term <= (latest?.term ?? 0)) return;
         const from = `${message.kind} of ${act.from} (#${act.event})`;
         heard.set(act.node, { term: message.term, from });
-      } else if (latest !== undefined && message.term < latest.term) {
+      } else if (latest !== undefined && message.term < latest.term && act.event !== lateSync) {
         report(
           `${act.node} sent ${message.kind} in term ${message.term}, after the ${latest.from} had told it term ${latest.term}`,
         );

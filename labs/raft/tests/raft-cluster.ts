@@ -3,6 +3,7 @@
 import type { Act, Cluster, ClusterSpec, Operation, OutputAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
+import { stoppedClocksLetServersSync } from './late-sync.ts';
 
 export type RaftCluster = Cluster<Raft>;
 export type RaftAct = Act<Raft>;
@@ -26,7 +27,8 @@ export function raftCluster(
     ...named('n', newcomers, 'newcomer'),
     ...named('c', clients, 'client'),
   ]);
-  return subject.cluster({ ...spec, nodes, network: { delayMs: 5, ...network } });
+  const invariants = [...(spec.invariants ?? []), stoppedClocksLetServersSync];
+  return subject.cluster({ ...spec, nodes, invariants, network: { delayMs: 5, ...network } });
 }
 
 /** The servers of the first configuration. */

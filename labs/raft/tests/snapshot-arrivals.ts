@@ -160,4 +160,25 @@ const ofAnEarlierTerm = labTest<Raft>({
   },
 });
 
+export const aCopyIsASignOfLife = labTest<Raft>({
+  id: 'D34',
+  title: 'a snapshot that brings nothing new sets the election timer, too',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
+  guide:
+    'Set the election timer anew before you look at lastIncludedIndex. A late snapshot, too, shows that the leader is there.',
+  run: async (subject, { seed }) => {
+    for (let round = 1; round <= 4; round++) {
+      const invariants = [...contractInvariants, whoHearsOrVotesWaits];
+      const cluster = raftCluster(subject, { seed: seed + round, invariants });
+      const { leader, behind } = await leaveBehind(cluster);
+      const arrivesMs = await delaySnapshot(cluster, leader, behind);
+      await agreeOn(cluster, append('x', 'c'));
+      // The follower has caught up. Around the time of the late snapshot, it hears nothing else.
+      await cluster.runFor(Math.max(1, arrivesMs - 0.6 * ELECTION_TIMEOUT_MIN_MS - cluster.nowMs));
+      lose(cluster, { to: behind });
+      await cluster.runFor(2 * ELECTION_TIMEOUT_MIN_MS);
+    }
+  },
+});
+
 export const snapshotArrivals: readonly LabTest[] = [twice, alone, afterARestart, ofAnEarlierTerm];
