@@ -28,6 +28,15 @@ describe('a student’s progress', () => {
     expect((await typed(lab, 'test', '--seed', '3')).stdout).toContain('Solved on seed 3.');
   });
 
+  test('has each seed of --repeat, and forgets a failure that did not come again', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    await typed(lab, 'test', '--seed', '3', '--max-events', '1');
+    const { stdout } = await typed(lab, 'test', '--seed', '2', '--repeat', '3');
+    expect(stdout).toContain('Solved on seeds 2, 3 and 4.');
+    expect(stdout).not.toContain('fails on seed');
+  });
+
   test('is not touched by a run of the reference', async () => {
     const lab = new LoneLab();
     expect((await typed(lab, 'test', '--solution')).exitCode).toBe(0);

@@ -54,7 +54,11 @@ const progressSchema = z.looseObject({
   labs: z.record(z.string(), labProgressSchema).default({}),
 });
 
-export type TestVerdict = z.output<typeof verdictSchema> & { trace?: string };
+export type TestVerdict = z.output<typeof verdictSchema> & {
+  trace?: string;
+  /** Other seeds with which the test has just passed. */
+  passedSeeds?: readonly number[];
+};
 export type TestProgress = z.output<typeof testProgressSchema>;
 export type Catch = z.output<typeof catchSchema>;
 export type LabProgress = z.output<typeof labProgressSchema>;
@@ -126,10 +130,10 @@ export class ProgressFile {
     return this.update((progress) => {
       const before = progress.labs[lab] ?? { tests: {}, hints: {} };
       const tests = { ...before.tests };
-      for (const [id, verdict] of Object.entries(verdicts)) {
+      for (const [id, { passedSeeds = [], ...verdict }] of Object.entries(verdicts)) {
         const solvedAt =
           tests[id]?.solvedAt ?? (verdict.status === 'passed' ? verdict.at : undefined);
-        const seeds = seedsWith(verdict, tests[id]);
+        const seeds = seedsWith(verdict, passedSeeds, tests[id]);
         tests[id] = { ...verdict, ...(solvedAt !== undefined && { solvedAt }), seeds };
       }
       return { ...progress, lastLab: lab, labs: { ...progress.labs, [lab]: { ...before, tests } } };
@@ -174,10 +178,12 @@ const SEEDS_KEPT = 100;
 
 function seedsWith(
   { status, seed, runs, codeHash }: TestVerdict,
+  passedSeeds: readonly number[],
   before: TestProgress | undefined,
 ): TestProgress['seeds'] {
-  const known = before?.codeHash === codeHash ? Object.entries(before.seeds ?? {}) : [];
-  const others = known
+  const known = { ...(before?.codeHash === codeHash && before.seeds) };
+  for (const passed of passedSeeds) known[passed] = { status: 'passed', runs };
+  const others = Object.entries(known)
     .filter(([key]) => key !== String(seed))
     // Failed seeds are kept longer than passed ones.
     .sort(([, a], [, b]) => Number(a.status === 'failed') - Number(b.status === 'failed'))

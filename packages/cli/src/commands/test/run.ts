@@ -140,15 +140,18 @@ function progressLine(
 /** Stores a verdict right after its test, so that it is not lost when the command is stopped. */
 function keepVerdict(
   result: TestResult,
-  { lab, subject, seed }: TestSession,
+  { lab, subject, seed = 1 }: TestSession,
   desk: Desk,
   terminal: Terminal,
 ): void {
   const trace = result.failure?.traceFile;
+  const seeds = Array.from({ length: result.seeds ?? 1 }, (_, index) => seed + index);
+  const named = result.failedSeed ?? seed;
   const verdict: TestVerdict = {
     status: result.status,
-    seed: result.failedSeed ?? seed ?? 1,
-    runs: result.runs,
+    seed: named,
+    passedSeeds: seeds.filter((other) => other !== named),
+    runs: Math.round(result.runs / seeds.length),
     codeHash: subject.codeHash,
     at: new Date().toISOString(),
     ...(trace !== undefined && { trace: relative(homeOf(lab), trace) }),
