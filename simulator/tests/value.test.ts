@@ -98,7 +98,7 @@ describe('a value that is not JSON', () => {
   for (let n = 0; n < 101; n++) deep = [deep];
 
   test.each<[string, unknown, RegExp]>([
-    ['undefined', { a: { b: undefined } }, /^message\.a\.b is undefined: leave the field out/],
+    ['undefined', { a: { b: undefined } }, /^message\.a\.b is undefined: find out why/],
     ['NaN', [1, NaN], /^message\[1\] is NaN/],
     ['Infinity', -Infinity, /^message is -Infinity/],
     ['a bigint', { n: 1n }, /^message\.n is a bigint/],

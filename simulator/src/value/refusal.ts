@@ -34,7 +34,7 @@ function find(
     case 'undefined':
       return new ValueError(
         path,
-        'is undefined: leave the field out, or give it a value; null is one',
+        'is undefined: find out why it has no value. If it needs none, leave it out, or use null',
       );
     case 'bigint':
       return new ValueError(path, 'is a bigint: send a number, or a string of its digits');
