@@ -1,6 +1,6 @@
 import { HandlerTimeout } from '../contract/hosting.ts';
-import type { Evaluated, Realm } from '../subject/context.ts';
-import { type BundledSubject, hostingOf, TIMEOUT_MS } from '../subject/load.ts';
+import type { Evaluated, LoadedCode, Realm } from '../subject/context.ts';
+import { type BundledSubject, sharingHostingOf, TIMEOUT_MS } from '../subject/load.ts';
 import { scaledTimeout } from '../subject/scaled-timeout.ts';
 import { subjectFor } from '../subject/subject-for.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -26,13 +26,14 @@ export async function withWatchedLoops(
   realm: Realm,
 ): Promise<Subject> {
   const text = withLoopCode(script, '{ turns: 0, check() {} }', () => ({ body: [TURN, '}'] }));
-  const code = realm.load(text, bundled.bundle.filename);
-  const hosting = await hostingOf(bundled, code);
-  const { loops } = code.evaluate() as Evaluated & { loops: LoopWatch };
   let lastMs = Infinity;
-  loops.check = () => {
-    if (performance.now() > lastMs) throw new HandlerTimeout('did not return');
+  const watch = (evaluated: Evaluated): void => {
+    (evaluated as Evaluated & { loops: LoopWatch }).loops.check = () => {
+      if (performance.now() > lastMs) throw new HandlerTimeout('did not return');
+    };
   };
+  const load = (one: string): LoadedCode => realm.load(one, bundled.bundle.filename, watch);
+  const hosting = await sharingHostingOf(bundled, { text, load });
   const guard = <Result>(run: () => Result, limitMs = scaledTimeout(TIMEOUT_MS)): Result => {
     const before = lastMs;
     lastMs = performance.now() + limitMs;

@@ -66,9 +66,7 @@ async function loadProbed(labDir: string): Promise<ProbedReference> {
   const script = parseScript(bundled.bundle.code);
   const code = new Realm(await realmScript()).load(withProbes(script), bundled.bundle.filename);
   const { reached } = code.evaluate() as Evaluated & Pick<ProbedReference, 'reached'>;
-  // The probes at the top of a file must run for each test.
-  const hosting = { ...(await hostingOf(bundled, code)), sharing: undefined };
-  return { script, reached, subject: subjectFor(hosting) };
+  return { script, reached, subject: subjectFor(await hostingOf(bundled, code)) };
 }
 
 /** Undefined if the reference fails the test. */

@@ -64,25 +64,29 @@ export class Realm {
     return new Script(source, { filename }).runInContext(this.#context);
   }
 
-  /** Compiles a bundle once. The result can evaluate it again and again. */
-  load(code: string, filename: string): LoadedCode {
+  /** Compiles a bundle once. The result can evaluate it again and again, and gives each evaluation to `prepare`. */
+  load(code: string, filename: string, prepare?: (evaluated: Evaluated) => void): LoadedCode {
     const evaluate = this.compile(code, filename) as (console: unknown) => Evaluated;
     const inside = this.#inside;
-    return new LoadedCode(this, inside, code, (log) => evaluate(inside.consoleFor(log)));
+    return new LoadedCode(this, inside, (log) => {
+      const evaluated = evaluate(inside.consoleFor(log));
+      prepare?.(evaluated);
+      return evaluated;
+    });
   }
 }
+
+/** Code that can make nodes and call functions. */
+export type RunnableCode = Pick<LoadedCode, 'realm' | 'evaluate' | 'call' | 'factory'>;
 
 /** A bundle in its realm. It is evaluated for each node, so each node has its own module variables. */
 export class LoadedCode {
   readonly realm: Realm;
-  /** The script. */
-  readonly text: string;
   readonly #inside: Inside;
   readonly #evaluate: (log: Log) => Evaluated;
 
-  constructor(realm: Realm, inside: Inside, text: string, evaluate: (log: Log) => Evaluated) {
+  constructor(realm: Realm, inside: Inside, evaluate: (log: Log) => Evaluated) {
     this.realm = realm;
-    this.text = text;
     this.#inside = inside;
     this.#evaluate = evaluate;
   }
@@ -101,7 +105,7 @@ export class LoadedCode {
       if (context === undefined) latest(text);
       else context.log(text);
     });
-    const code = new LoadedCode(this.realm, this.#inside, this.text, (log) => {
+    const code = new LoadedCode(this.realm, this.#inside, (log) => {
       latest = log;
       return evaluated;
     });

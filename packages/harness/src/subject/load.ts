@@ -6,7 +6,7 @@ import type { CodePlace, Explanation, Hosting, LoopCount } from '../contract/hos
 import { unknownRole } from './subject-for.ts';
 import { type Bundle, bundleSubject, realmScript } from './bundle.ts';
 import type { SourceFile } from './check.ts';
-import { type LoadedCode, Realm } from './context.ts';
+import { Realm, type RunnableCode } from './context.ts';
 import { type CheckCache, collectFiles, type SubjectFiles } from './files.ts';
 import { withCountedLoops } from './counted-loops.ts';
 import { definitionOf } from './definition.ts';
@@ -14,7 +14,7 @@ import { guard } from './guard.ts';
 import { applyMutant, readMutant } from './mutant.ts';
 import { repeatIfPaused } from './pauses.ts';
 import { scaledTimeout } from './scaled-timeout.ts';
-import { SharedCode } from './shared-code.ts';
+import { type LoadableScript, SharedCode } from './shared-code.ts';
 import { SubjectError } from './problem.ts';
 import { type ExportFacts, factsOf } from './facts.ts';
 import { classNamesOf, expectExports, type MissingExports, throwIfMissing } from './roles.ts';
@@ -136,8 +136,9 @@ async function load(options: LoadOptions, cache: CheckCache): Promise<LoadedSubj
   const { checks } = options;
   const realm = (checks && realms.get(checks)) ?? new Realm(inside);
   if (checks !== undefined) realms.set(checks, realm);
-  const code = realm.load(bundled.bundle.code, bundled.bundle.filename);
-  const hosting = await hostingOf(bundled, code, options.timeoutMs);
+  const { code: text, filename } = bundled.bundle;
+  const script = { text, load: (one: string) => realm.load(one, filename) };
+  const hosting = await sharingHostingOf(bundled, script, options.timeoutMs);
   return {
     ...hosting,
     countLoops: () => countLoops(bundled, realm, options.timeoutMs),
@@ -160,16 +161,25 @@ async function countLoops(
   };
 }
 
+/** Like {@link hostingOf}, but the nodes of a test can share one evaluation. @throws {SubjectError} */
+export async function sharingHostingOf(
+  bundled: BundledSubject,
+  script: LoadableScript,
+  timeoutMs?: number,
+): Promise<Omit<LoadedSubject, 'reload'>> {
+  const code = new SharedCode(script, bundled.bundle);
+  return { ...(await hostingOf(bundled, code, timeoutMs)), sharing: (run) => code.sharing(run) };
+}
+
 /** Hosts the nodes and functions of a bundle that is loaded in its realm. @throws {SubjectError} */
 export async function hostingOf(
   bundled: BundledSubject,
-  code: LoadedCode,
+  code: RunnableCode,
   timeoutMs = TIMEOUT_MS,
 ): Promise<Omit<LoadedSubject, 'reload'>> {
   const { classNames, contract } = bundled;
   const { functions = [] } = contract;
   const missing = await tryOut(code, bundled);
-  const shared = new SharedCode(code, bundled.bundle);
   return {
     ...bundled,
     valueCodec: code.realm.valueCodec,
@@ -178,13 +188,12 @@ export async function hostingOf(
       if (className === undefined)
         throw new RangeError(unknownRole(role, Object.keys(contract.roles)));
       throwIfMissing(className, missing);
-      return shared.current.factory(classNames.indexOf(className));
+      return code.factory(classNames.indexOf(className));
     },
     call: (name, args) => {
       throwIfMissing(name, missing);
-      return shared.current.call(functions.indexOf(name), args);
+      return code.call(functions.indexOf(name), args);
     },
-    sharing: (run) => shared.sharing(run),
     guard: (run, limitMs = scaledTimeout(timeoutMs)) => guard(run, limitMs),
   };
 }
@@ -214,7 +223,7 @@ async function readSource(
 /** Time limit for evaluating the files, enough for a slow machine. */
 const EVALUATION_MS = 1000;
 
-async function tryOut(code: LoadedCode, bundled: BundledSubject): Promise<MissingExports> {
+async function tryOut(code: RunnableCode, bundled: BundledSubject): Promise<MissingExports> {
   let evaluated;
   try {
     evaluated = await repeatIfPaused(() =>

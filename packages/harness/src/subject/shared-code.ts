@@ -1,9 +1,16 @@
 // Each evaluation of a bundle has classes of its own, and V8 runs code slowly that meets thousands of classes. So the nodes of a
 // test share one evaluation, as long as the code cannot notice it.
 
+import type { NodeFactory } from '@netsplit/simulator/host';
 import { type Bundle, isOfSimulator, withValue } from './bundle.ts';
-import type { Evaluated, LoadedCode } from './context.ts';
+import type { Evaluated, LoadedCode, Realm, RunnableCode } from './context.ts';
 import { topLevelNames } from './top-level.ts';
+
+/** The text of a bundle, perhaps with added code, and the way to load such a text. */
+export interface LoadableScript {
+  readonly text: string;
+  load(text: string): LoadedCode;
+}
 
 /** One evaluation for many nodes. */
 interface Shared {
@@ -13,27 +20,36 @@ interface Shared {
 }
 
 /** Loaded code whose nodes share one evaluation during {@link SharedCode.sharing}. */
-export class SharedCode {
-  readonly #separate: LoadedCode;
+export class SharedCode implements RunnableCode {
+  readonly realm: Realm;
+  readonly #script: LoadableScript;
   readonly #bundle: Bundle;
+  readonly #separate: LoadedCode;
   #shared: Shared | 'not yet' | 'never' = 'not yet';
   #sharers = 0;
 
-  /** @param separate the bundle, or a version of it with added code. It must have been evaluated without an error. */
-  constructor(separate: LoadedCode, bundle: Bundle) {
-    this.#separate = separate;
+  constructor(script: LoadableScript, bundle: Bundle) {
+    this.#script = script;
     this.#bundle = bundle;
+    this.#separate = script.load(script.text);
+    this.realm = this.#separate.realm;
   }
 
-  /** The code that makes nodes and calls functions now. */
-  get current(): LoadedCode {
-    const shared = this.#shared;
-    return this.#sharers > 0 && typeof shared === 'object' ? shared.code : this.#separate;
+  evaluate(): Evaluated {
+    return this.#separate.evaluate();
+  }
+
+  call(index: number, args: readonly unknown[]): unknown {
+    return this.#current().call(index, args);
+  }
+
+  factory(index: number): NodeFactory {
+    return this.#current().factory(index);
   }
 
   /** See `Hosting.sharing`. */
   async sharing<Result>(run: () => Promise<Result>): Promise<Result> {
-    if (this.#shared === 'not yet') this.#shared = share(this.#separate, this.#bundle) ?? 'never';
+    if (this.#shared === 'not yet') this.#shared = share(this.#script, this.#bundle) ?? 'never';
     const shared = this.#shared;
     if (shared === 'never') return run();
     this.#sharers += 1;
@@ -44,14 +60,19 @@ export class SharedCode {
     this.#shared = 'never';
     return run();
   }
+
+  #current(): LoadedCode {
+    const shared = this.#shared;
+    return this.#sharers > 0 && typeof shared === 'object' ? shared.code : this.#separate;
+  }
 }
 
 /** Undefined if a change of the code's state could go unnoticed. */
-function share(separate: LoadedCode, bundle: Bundle): Shared | undefined {
+function share(script: LoadableScript, bundle: Bundle): Shared | undefined {
   const names = topLevelNames(bundle.code, (file) => isOfSimulator(file, bundle));
   if (names === undefined) return undefined;
-  const text = withValue(separate.text, 'topLevel', `() => [${names.join()}]`);
-  const { code, evaluated } = separate.realm.load(text, bundle.filename).evaluatedOnce();
+  const text = withValue(script.text, 'topLevel', `() => [${names.join()}]`);
+  const { code, evaluated } = script.load(text).evaluatedOnce();
   const { topLevel, Node } = evaluated as Evaluated & { topLevel: () => unknown[] };
   const { random, disk } = Node.prototype as { random: unknown; disk: unknown };
   const state = (): unknown[] => contentsOf([...topLevel(), Node, random, disk]);

@@ -4,9 +4,9 @@ import { labTest, runTests, subjectFor } from '../../src/index.ts';
 import { load, newNode, recordingContext, serverWith } from './lab-folder.ts';
 
 /** What three nodes put out at their start, in each of two tests. */
-async function outputsInTests(start, top, given = '') {
+async function outputsInTests(start: string, top: string, given: string) {
   const code = await load(serverWith(`onStart(): void { ${start} }`, top), { 'given.ts': given });
-  const outputs = {};
+  const outputs: Record<string, unknown[]> = {};
   const tests = ['A1', 'A2'].map((id) =>
     labTest({
       id,
@@ -16,7 +16,7 @@ async function outputsInTests(start, top, given = '') {
       run: async (subject) => {
         const cluster = subject.cluster({ nodes: { n1: 'server', n2: 'server', n3: 'server' } });
         await cluster.runFor(10);
-        outputs[id] = cluster.acts.filter(({ kind }) => kind === 'output').map(({ data }) => data);
+        outputs[id] = cluster.outputs().map(({ data }) => data);
       },
     }),
   );
@@ -25,7 +25,8 @@ async function outputsInTests(start, top, given = '') {
   return outputs;
 }
 
-const countOn = (place) => `const on = ${place} as any; this.output('n', on.n = (on.n ?? 0) + 1);`;
+const countOn = (place: string) =>
+  `const on = ${place} as any; this.output('n', on.n = (on.n ?? 0) + 1);`;
 
 test.each([
   ['a function', countOn('helper'), 'function helper() {}'],
@@ -56,8 +57,8 @@ test.each([
 
 test('nodes of code without such state have one class during a test, and only then', async () => {
   const code = await load(serverWith('', 'const LIMITS = Object.freeze([Math.max(1, 2)]);'));
-  const classes = async () => new Set([1, 2].map(() => newNode(code).fields.constructor)).size;
-  expect(await code.sharing(classes)).toBe(1);
+  const classes = async () => new Set([1, 2].map(() => newNode(code).fields['constructor'])).size;
+  expect(await code.sharing?.(classes)).toBe(1);
   expect(await classes()).toBe(2);
 });
 
@@ -65,7 +66,7 @@ test('each node prints to its own log', async () => {
   const members = "made = console.log('made'); onStart(): void { console.log('started'); }";
   const code = await load(serverWith(members));
   const contexts = [recordingContext(), recordingContext()];
-  await code.sharing(async () => {
+  await code.sharing?.(async () => {
     for (const node of contexts.map(code.factory('server'))) node.start();
   });
   for (const { logs } of contexts) expect(logs).toEqual(['made', 'started']);
