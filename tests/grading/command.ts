@@ -3,11 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Writable } from 'node:stream';
 import { setTimeout as pause } from 'node:timers/promises';
-import { vi } from 'vitest';
 import { Desk, runProgram, Terminal, troubleOf } from '@netsplit/cli';
 
 const NETSPLIT = resolve(import.meta.dirname, '../../packages/cli/bin/netsplit.mjs');
-const LAUNCHER = resolve(NETSPLIT, '../run-entry.mjs');
 /** In the environment of every process that a test starts, and of those that they start. */
 const MARK = `NETSPLIT_TEST_MARK=${process.pid}-${Date.now()}`;
 
@@ -98,8 +96,6 @@ export async function runHere(args: readonly string[], folder: string): Promise<
   const streams = { stdout: keptIn(said.stdout), stderr: keptIn(said.stderr), stdin: {}, env: {} };
   const terminal = new Terminal(streams, { json: args.includes('--json') });
   let code: number;
-  // As the command does it: the grading process then starts from the bundle, which is faster.
-  vi.stubEnv('NETSPLIT_LAUNCHER', LAUNCHER);
   try {
     const desk = new Desk(folder, terminal);
     code = await runProgram(args, { terminal, desk, env: process.env });
@@ -108,7 +104,6 @@ export async function runHere(args: readonly string[], folder: string): Promise<
     terminal.aside(trouble.message);
     code = trouble.exitCode;
   }
-  vi.unstubAllEnvs();
   await terminal.flush();
   return { code, signal: null, output, stdout: said.stdout.join(''), stderr: said.stderr.join('') };
 }

@@ -19,6 +19,7 @@ const ENTRIES = [
   'threads/run-test',
   'threads/verify-step',
   '../../grader/src/class/process/main',
+  '../../grader/src/grade/parser/main',
 ].filter((entry) => existsSync(new URL(sourceOf(entry))));
 
 /** The file URL of an entry's source: TypeScript in a clone, JavaScript in an installed package. */

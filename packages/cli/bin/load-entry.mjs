@@ -16,10 +16,11 @@ export async function loadEntry(source, around = (load) => load()) {
   module.enableCompileCache?.();
   const bundle = await commandBundle();
   const url = bundle?.entries[source];
-  if (url === undefined) await around(register);
+  if (bundle === undefined) await around(register);
   else {
     bundledLibraries = bundle.libraries;
-    offerLabLoader(bundle, around);
+    const { allowSources } = offerLabLoader(bundle, around);
+    if (url === undefined) await allowSources();
   }
   return around(() => import(url ?? source));
 }
@@ -43,7 +44,7 @@ function offerLabLoader(bundle, around) {
     else process.setSourceMapsEnabled(true);
     return copy ?? pathToFileURL(file).href;
   };
-  globalThis[Symbol.for('netsplit.labLoader')] = { allowSources, urlOf };
+  return (globalThis[Symbol.for('netsplit.labLoader')] = { allowSources, urlOf });
 }
 
 /** Registered last, and therefore asked first. */

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import { SubjectError } from '@netsplit/harness';
 import type { Submission } from '../intake/intake.ts';
+import { startOf } from '../own-program.ts';
 import { isPlainSource } from './plain-source.ts';
 
 const PROGRAM = fileURLToPath(new URL('./parser/main.ts', import.meta.url));
@@ -51,13 +51,11 @@ export function parseInProcess(
   labDir: string,
   limitMs = PARSE_MS,
 ): Promise<ParseResult> {
-  const loader = pathToFileURL(
-    createRequire(import.meta.url).resolve('@netsplit/harness/register'),
-  ).href;
+  const { options, script, args } = startOf(PROGRAM);
   return new Promise((resolve, reject) => {
     const child = spawn(
       process.execPath,
-      [`--max-old-space-size=${HEAP_MIB}`, '--import', loader, PROGRAM, stagedDir, labDir],
+      [`--max-old-space-size=${HEAP_MIB}`, ...options, script, ...args, stagedDir, labDir],
       // A process group, because the bundler starts a process of its own.
       { stdio: 'ignore', detached: true, env: { PATH: process.env['PATH'] } },
     );

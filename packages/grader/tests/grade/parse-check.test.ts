@@ -111,6 +111,8 @@ describe('parsing in a separate process', () => {
   test('ends when the parser returns, with or without errors', async () => {
     const solution = join(labDirOf('first-contact'), 'solution/index.ts');
     expect(await read(readFileSync(solution, 'utf8'), PATIENCE_MS)).toBe('read');
+    // A program that uses the grader as a library has no launcher.
+    vi.stubEnv('NETSPLIT_LAUNCHER', undefined);
     expect(await read('this is no TypeScript', PATIENCE_MS)).toBe('read');
   });
 

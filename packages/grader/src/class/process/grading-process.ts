@@ -1,8 +1,8 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { createRequire } from 'node:module';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import type { Story } from '../../grade/story.ts';
 import type { Verdict } from '../../grade/verdict.ts';
+import { startOf } from '../../own-program.ts';
 import type { GradingOrder, Order, Report, RoundOrder } from './messages.ts';
 
 /** The result of an order. */
@@ -18,7 +18,6 @@ export type Outcome =
   /** The process has ended. */
   | { readonly kind: 'crashed'; readonly detail: string };
 
-const require = createRequire(import.meta.url);
 const PROGRAM = fileURLToPath(new URL('./main.ts', import.meta.url));
 const MOST_CHARACTERS = 2000;
 
@@ -41,11 +40,9 @@ export class GradingProcess {
   }
 
   static async start(round: RoundOrder): Promise<GradingProcess | Outcome> {
-    const loader = pathToFileURL(require.resolve('@netsplit/harness/register')).href;
-    // The command has a launcher that finds the program in its bundle, which loads faster than the sources.
-    const launcher = process.env['NETSPLIT_LAUNCHER'];
-    const child = fork(launcher ?? PROGRAM, launcher === undefined ? [] : [PROGRAM], {
-      execArgv: launcher === undefined ? ['--import', loader] : [],
+    const { options, script, args } = startOf(PROGRAM);
+    const child = fork(script, args, {
+      execArgv: [...options],
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       serialization: 'json',
     });

@@ -9,7 +9,7 @@ const orphaned = `setInterval(() => {
 }, 500)`;
 new Worker(orphaned, { eval: true }).unref();
 
-const [labDir = '', realLabDir = ''] = process.argv.slice(2);
+const [labDir = '', realLabDir = ''] = process.argv.slice(-2);
 try {
   await bundleCode({ labDir, source: 'src', contract: await contractOf(realLabDir) });
 } catch (error) {
