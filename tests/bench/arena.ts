@@ -1,4 +1,5 @@
-// A process for one contender at one size: what the engine learned from another contender would change how it runs this.
+// A process for one contender at one size: what the engine learned from another contender would change how it runs this. Only a smoke
+// run has all in one process.
 
 import { contenderOf, type ContenderName } from './contenders/index.ts';
 import { deliveriesPerMs, type Contender } from './workload.ts';
@@ -8,8 +9,9 @@ export interface Entry {
   readonly nodes: number;
 }
 
-/** A message to the arena: how long to run, in real time. */
+/** A message to the arena: which entry to run, and for how long in real time. */
 export interface Round {
+  readonly entry: Entry;
   readonly wallMs: number;
 }
 
@@ -27,26 +29,25 @@ const CHUNK_DELIVERIES = 5_000;
  */
 const STEADY_AFTER_MS = 30;
 
-const entry = JSON.parse(process.argv[2] ?? '') as Entry;
-const make = contenderOf(entry.contender);
-const chunkMs = Math.max(1, Math.round(CHUNK_DELIVERIES / deliveriesPerMs(entry.nodes)));
+const contenders = new Map<string, Contender>();
 
-let contender: Contender | undefined;
-
-process.on('message', ({ wallMs }: Round) => {
-  if (contender === undefined) {
-    contender = make(entry.nodes);
-    contender.advance(STEADY_AFTER_MS);
-  }
-  process.send?.(run(contender, wallMs));
-  if (contender.close !== undefined) {
-    contender.close();
-    contender = undefined;
-  }
+process.on('message', (round: Round) => {
+  const key = JSON.stringify(round.entry);
+  const contender = contenders.get(key) ?? steady(round.entry);
+  process.send?.(run(contender, round));
+  if (contender.close === undefined) contenders.set(key, contender);
+  else contender.close();
 });
 process.on('disconnect', () => process.exit());
 
-function run(contender: Contender, wallMs: number): Score {
+function steady({ contender, nodes }: Entry): Contender {
+  const made = contenderOf(contender)(nodes);
+  made.advance(STEADY_AFTER_MS);
+  return made;
+}
+
+function run(contender: Contender, { entry, wallMs }: Round): Score {
+  const chunkMs = Math.max(1, Math.round(CHUNK_DELIVERIES / deliveriesPerMs(entry.nodes)));
   let deliveries = 0;
   let virtualMs = 0;
   const begun = process.hrtime.bigint();

@@ -2,6 +2,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import type { Entry, Round, Score } from './arena.ts';
+import { IS_SMOKE } from './size.ts';
 
 /** Deliveries a second: the median of all rounds, and each of them. */
 export interface Measurement extends Entry {
@@ -25,22 +26,24 @@ export async function measure(
   entries: readonly Entry[],
   { rounds, wallMs, onRound }: RoundOptions,
 ): Promise<Measurement[]> {
+  const start = (): ChildProcess => fork(ARENA, { execArgv: ['--import', 'tsx'] });
+  const shared = IS_SMOKE ? start() : undefined;
   const lanes = entries.map((entry) => ({
     entry,
-    process: fork(ARENA, [JSON.stringify(entry)], { execArgv: ['--import', 'tsx'] }),
+    process: shared ?? start(),
     scores: [] as number[],
   }));
   try {
     for (let round = 0; round <= rounds; round++) {
       onRound?.(round);
       for (const lane of lanes) {
-        const score = await play(lane.process, { wallMs });
+        const score = await play(lane.process, { entry: lane.entry, wallMs });
         expectSameWork(lane.entry, score);
         if (round > 0) lane.scores.push(score.deliveries / score.seconds);
       }
     }
   } finally {
-    for (const lane of lanes) lane.process.disconnect();
+    for (const lane of lanes) if (lane.process.connected) lane.process.disconnect();
   }
   return lanes.map(({ entry, scores }) => ({
     ...entry,
@@ -51,9 +54,11 @@ export async function measure(
 
 async function play(process: ChildProcess, round: Round): Promise<Score> {
   const ended = new AbortController();
-  process.once('exit', () => ended.abort());
+  const abort = (): void => ended.abort();
+  process.once('exit', abort);
   process.send(round);
   const [score] = (await once(process, 'message', { signal: ended.signal })) as [Score];
+  process.off('exit', abort);
   return score;
 }
 
