@@ -3,13 +3,15 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { findChromium } from './tests/browser/find-chromium.ts';
+import { isTried } from './tests/course/some-labs.ts';
 
 const ROOT = import.meta.dirname;
 
 /** The options of every project. */
 const SHARED = {
   // Tests compare the output of commands as text, without colours.
-  env: { NO_COLOR: '1' },
+  // The grader starts its processes from the bundle, as it does in the command.
+  env: { NO_COLOR: '1', NETSPLIT_LAUNCHER: join(ROOT, 'packages/cli/bin/run-entry.mjs') },
   // Projects share compiled modules only if they have the same root.
   root: ROOT,
   experimental: { fsModuleCache: true },
@@ -103,6 +105,14 @@ function architecture(): TestProjectInlineConfiguration {
   return { test: { ...test, exclude: isChecked ? ['architecture/arrows.test.ts'] : [] } };
 }
 
+/** Variations of a reference check its lab's tests, so they are left out for a lab that is not tried. */
+function commands(): TestProjectInlineConfiguration {
+  const folders = ['course', 'docs', 'handout', 'scale', ...JAILED];
+  const { test } = suite('end-to-end:commands', 600_000, folders);
+  const untried = readdirSync(join(ROOT, 'labs')).filter((lab) => !isTried(lab));
+  return { test: { ...test, exclude: untried.map((lab) => `course/${lab}-variations.test.ts`) } };
+}
+
 /** The site is built once, before its tests. They use the browser, and get a second try like its own. */
 function site(): TestProjectInlineConfiguration {
   const { test } = suite('end-to-end:site', 240_000, ['site']);
@@ -150,7 +160,7 @@ export default defineConfig({
       ...(ARE_LABS_VERIFIED ? [] : [otherSolutions()]),
       // Projects run in the order of their names. This one is the longest file, and must not come last.
       suite('end-to-end:archive', 600_000, ['package']),
-      suite('end-to-end:commands', 600_000, ['course', 'docs', 'handout', 'scale', ...JAILED]),
+      commands(),
       site(),
       ...(canBrowse ? [browser()] : []),
     ],

@@ -3,14 +3,30 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { Newcomer } from '../course/newcomer.ts';
 import { CONSUMER } from './consumer.ts';
 import { ours, Outsider } from './outsider.ts';
 
 const outsider = new Outsider();
 const PACKAGE = 'node_modules/netsplit';
 
-// npm clones what is committed, builds and packs it as `npm pack` does, and installs the archive.
-beforeAll(() => outsider.install(`git+${pathToFileURL(ours()).href}`));
+// For a git address, npm installs all tools of the repository, packs it, and installs the archive. That takes a minute longer.
+beforeAll(() =>
+  process.env['NETSPLIT_PACKING_UNCHANGED'] === undefined
+    ? outsider.install(`git+${pathToFileURL(ours()).href}`)
+    : installArchive(),
+);
+
+async function installArchive(): Promise<void> {
+  const newcomer = new Newcomer();
+  try {
+    const packed = await newcomer.npm('pack', '--silent');
+    if (packed.exitCode !== 0) throw new Error(packed.text);
+    await outsider.install(join(newcomer.folder, packed.stdout.trim()));
+  } finally {
+    newcomer.leave();
+  }
+}
 
 afterAll(() => outsider.leave());
 
