@@ -4,7 +4,9 @@ import type { ClusterSpec, OutputAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../given.ts';
+import { lineUpOf, toldLineUp } from './line-up.ts';
 import { NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
+import { whyNoChange } from './stall.ts';
 
 export type ChainAct = OutputAct<PrimaryBackup, 'chain'>;
 
@@ -50,9 +52,7 @@ export function latestChain(cluster: Service): ChainAct | undefined {
 
 /** A chain in a sentence: `chain 3 (s1 → s2)`. */
 export function toldChain(chain: ChainAct | undefined): string {
-  return chain === undefined
-    ? 'no chain'
-    : `chain ${chain.data.number} (${chain.data.servers.join(' → ')})`;
+  return chain === undefined ? 'no chain' : toldLineUp(lineUpOf(chain));
 }
 
 /** Runs the cluster until the latest chain has these servers, from head to tail. */
@@ -64,5 +64,6 @@ export async function reachChain(
   await cluster.runUntil(() => latestChain(cluster)?.data.servers.join() === servers.join(), {
     withinMs: NEXT_CHAIN_WITHIN_MS,
     what: `${MASTER} begins the chain ${servers.join(' → ')}: ${why}`,
+    cause: () => whyNoChange(cluster),
   });
 }

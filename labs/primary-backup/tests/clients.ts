@@ -2,6 +2,7 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { type Command, DEAD_AFTER_MS, PING_EVERY_MS } from '../given.ts';
+import { firstUnanswered, whyUnanswered } from './stall.ts';
 import { told } from './told.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
 
@@ -26,6 +27,7 @@ export async function answerTo(cluster: Service, asked: Asked, after = ''): Prom
   await cluster.runUntil(() => asked.answered, {
     withinMs: ANSWER_WITHIN_MS,
     what: `${asked.node} answers ${told(asked.request)}${after}`,
+    cause: () => whyUnanswered(cluster, asked),
   });
   return asked.response?.result ?? '';
 }
@@ -40,13 +42,14 @@ export function done(
   return answerTo(cluster, cluster.request(client, command), after);
 }
 
-/** Reads a key, and fails unless it holds `value`. */
+/** Reads a key, and fails unless it holds `value`. `adviceOn` may know better advice for a wrong result than the test's own. */
 export async function expectValue(
   cluster: Service,
   client: NodeId,
   key: string,
   value: string,
   why: string,
+  adviceOn?: (result: string) => string | undefined,
 ): Promise<void> {
   const asked = cluster.request(client, get(key));
   const result = await answerTo(cluster, asked, `: ${why}`);
@@ -54,6 +57,7 @@ export async function expectValue(
     result === value,
     `${client} reads '${result}' from ${key}. It holds '${value}': ${why}`,
     asked,
+    adviceOn?.(result),
   );
 }
 
@@ -80,6 +84,7 @@ export class Workers {
       await this.#cluster.runUntil(() => isTime() || this.#idle().length > 0, {
         withinMs: ms + ANSWER_WITHIN_MS,
         what: 'a client has its answer',
+        cause: () => firstUnanswered(this.#cluster),
       });
     }
   }
@@ -100,6 +105,7 @@ export class Workers {
       {
         withinMs: 10 * NEXT_VIEW_WITHIN_MS,
         what: 'every client has its answer',
+        cause: () => firstUnanswered(this.#cluster),
       },
     );
   }

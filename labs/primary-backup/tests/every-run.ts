@@ -39,7 +39,7 @@ export function outputsIn<Kind extends keyof Outputs>(
 }
 
 /** The result of a client's request. Undefined until the client has answered. */
-function answerOf({ histories }: State, client: NodeId): string | undefined {
+export function answerOf({ histories }: State, client: NodeId): string | undefined {
   const end = (histories[client] ?? []).find(({ kind }) => kind === 'end');
   return end?.kind === 'end' ? (end.result as Response).result : undefined;
 }

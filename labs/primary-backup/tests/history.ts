@@ -3,7 +3,7 @@
 import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
 import type { Service } from './service.ts';
 import { told } from './told.ts';
-import { whyWrong } from './wrong-answer.ts';
+import { lacksItsValue, whyWrong } from './wrong-answer.ts';
 
 const plain = kv();
 
@@ -21,6 +21,16 @@ const store: Model<Value, KvInput, Value> = {
 
 /** A hundred times as many as the hardest history of these tests needs. */
 const MAX_STEPS = 2_000_000;
+
+const MAX_STEPS_OF_A_GUESS = 20_000;
+
+/** So many characters of a long answer are shown. */
+const MOST_SHOWN = 60;
+
+function endOf(answer: unknown): string {
+  const value = String(answer);
+  return value.length > MOST_SHOWN ? `…${value.slice(-MOST_SHOWN)}` : value;
+}
 
 /** Expects that one server, performing one command after the other, could have given all answers so far. */
 export function expectLinearizable(cluster: Service): void {
@@ -53,13 +63,25 @@ export function expectLinearizable(cluster: Service): void {
     begin: begun.get(operation.id) ?? 0,
     end: ended.get(operation.id) ?? Infinity,
   }));
-  const culprit = timed.find(({ operation }) => operation.id === result.culprit.id);
+  // The checker may name a right answer that only contradicts one which is wrong by itself.
+  const culprit =
+    timed.find(lacksItsValue) ?? timed.find(({ operation }) => operation.id === result.culprit.id);
   if (culprit === undefined) throw new Error('the checker names a command that nobody asked for');
   const { node, request, invokedAtMs, answeredAtMs = 0, response } = culprit.operation;
-  const { sentence, advice } = whyWrong(cluster, culprit, timed);
+  // A second effect is an operation of its own, at some time while the put was open.
+  const fitsWithRepeatOf = (id: string): boolean => {
+    const repeats = history
+      .filter((operation) => operation.id === id)
+      .map((operation) => ({ ...operation, id: `${id}'`, process: `${id}'` }));
+    const options = { maxSteps: MAX_STEPS_OF_A_GUESS };
+    return (
+      checkLinearizability([...history, ...repeats], store, options).verdict === 'linearizable'
+    );
+  };
+  const { sentence, advice } = whyWrong(cluster, culprit, timed, fitsWithRepeatOf);
   cluster.expect(
     false,
-    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${response?.result ?? ''}' at ` +
+    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${endOf(response?.result ?? '')}' at ` +
       `${Math.round(answeredAtMs)} ms. ${sentence}`,
     culprit.operation,
     advice,

@@ -4,7 +4,14 @@ import { type Allows, stagedSearch } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, VIEW_SERVICE } from '../given.ts';
-import { asOneServer, failOverInTime, outputsIn, SERVERS, twoClients } from './every-run.ts';
+import {
+  answerOf,
+  asOneServer,
+  failOverInTime,
+  outputsIn,
+  SERVERS,
+  twoClients,
+} from './every-run.ts';
 
 type State = Parameters<Allows>[1];
 
@@ -37,6 +44,19 @@ function isAnswered(client: NodeId): (state: State) => boolean {
   return ({ histories }) => histories[client]?.at(-1)?.kind === 'end';
 }
 
+/** Adds to a lost write what the search saw of the copies. The events of a report may differ from those of the search. */
+function withCopyMissed(state: State): boolean | string {
+  const wrong = asOneServer.holds(state);
+  const isLost = answerOf(state, 'c1') === 'a' && answerOf(state, 'c2') === 'b';
+  if (typeof wrong !== 'string' || !isLost || viewsIn(state) !== VIEWS.length) return wrong;
+  const [, first, , second, last] = outputsIn(state, VIEW_SERVICE, 'view');
+  const hasCopy = outputsIn(state, 's2', 'copied').some(({ view }) => view === second?.number);
+  const copy = hasCopy
+    ? `after it had output 'copied' in view ${second?.number}: the state that it took may be that of view ${first?.number}`
+    : `without having output 'copied' in view ${second?.number}: ${VIEW_SERVICE} may have counted the report of view ${first?.number}`;
+  return `${wrong}. s2 became primary in view ${last?.number} ${copy}`;
+}
+
 export const lateViews = stagedSearch<PrimaryBackup>({
   id: 'B26',
   title:
@@ -53,7 +73,7 @@ export const lateViews = stagedSearch<PrimaryBackup>({
     draws: [0.5],
     states: 20_000,
     outputs: ['view', 'copied'],
-    properties: [asOneServer],
+    properties: [{ ...asOneServer, holds: withCopyMissed }],
   },
   stages: (stages) => {
     const reachView = (count: number, allows: Allows): void =>

@@ -19,6 +19,7 @@ import {
   aServerCameBack,
 } from './needs.ts';
 import { latestView, NEXT_VIEW_WITHIN_MS, service, settleAs } from './service.ts';
+import { firstUnanswered } from './stall.ts';
 import { aPromotedBackupHasTheState, viewRules } from './view-rules.ts';
 import { commandsTo, cutsOf } from './weather.ts';
 
@@ -51,6 +52,7 @@ const linearizable = clusterProperty<PrimaryBackup>({
     goal: ({ operations }) => operations.every(({ answered }) => answered),
     withinMs: 10 * NEXT_VIEW_WITHIN_MS,
     what: 'every client has its answers: no server has crashed, so nothing is lost',
+    cause: firstUnanswered,
   },
   check: expectLinearizable,
   needs: [aPrimaryWasCutOff, aBackupTookOver, aCommandWasUnansweredAtAFailOver],

@@ -128,6 +128,12 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
   },
 });
 
+/** Advice if a value has a letter twice, and the test appended each once. */
+function adviceOnRepeats(value: string): string | undefined {
+  if (new Set(value).size === value.length) return undefined;
+  return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command, as the primary does.';
+}
+
 const theBackupHasItFirst = labTest<PrimaryBackup>({
   id: 'B5',
   title: 'what a client was told is at the backup, whenever the primary crashes',
@@ -150,7 +156,7 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
     cluster.crash('s1');
     cluster.heal();
     await answerTo(cluster, asked, ' when s2 is primary');
-    await expectValue(cluster, 'c1', 'x', 'ab', 'c1 appended b to a, once');
+    await expectValue(cluster, 'c1', 'x', 'ab', 'c1 appended b to a, once', adviceOnRepeats);
 
     // The confirmations of s2 are slow, so s1 may send b again. A late confirmation of b must not count for c.
     const slow = await primaryAndBackup(subject, { clients: 1, invariants });
@@ -169,7 +175,14 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
     slow.crash('s1');
     slow.heal();
     await answerTo(slow, next, ' when s2 is primary');
-    await expectValue(slow, 'c1', 'x', 'abc', 'c1 appended b and c to a, each once');
+    await expectValue(
+      slow,
+      'c1',
+      'x',
+      'abc',
+      'c1 appended b and c to a, each once',
+      adviceOnRepeats,
+    );
   },
 });
 

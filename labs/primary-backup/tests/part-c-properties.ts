@@ -15,6 +15,7 @@ import { chainRules } from './chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS } from './chain.ts';
 import { append, get, Workers } from './clients.ts';
 import { expectLinearizable } from './history.ts';
+import { firstUnanswered } from './stall.ts';
 import { commandsTo, cutsOf } from './weather.ts';
 
 const invariants = chainRules;
@@ -81,6 +82,7 @@ const linearizable = clusterProperty<PrimaryBackup>({
     goal: ({ operations }) => operations.every(({ answered }) => answered),
     withinMs: 10 * NEXT_CHAIN_WITHIN_MS,
     what: 'every client has its answers: no server has crashed, so nothing is lost',
+    cause: firstUnanswered,
   },
   check: expectLinearizable,
   needs: [aTailWasCutOff, aChainLostItsTail, aChainLostItsHead],

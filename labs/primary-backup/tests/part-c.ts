@@ -217,7 +217,7 @@ const aNewTailCatchesUp = labTest<PrimaryBackup>({
   reading: { work, section: '3.2, Extending a Chain' },
   guide:
     "A server that gets a place in the chain asks the one before it for the whole state, and says output('joined', { chain }) when it has it. " +
-    'Until then it answers nobody. It takes the state once each time that it gets a place: a later copy may lack writes that have come since.',
+    'Until then it answers nobody. The copy replaces all that it had. It takes the state once each time that it gets a place: a later copy may lack writes that have come since.',
   run: async (subject) => {
     const cluster = await chainOf(subject, { servers: 2, idle: 1, clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));

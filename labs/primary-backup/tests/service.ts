@@ -4,6 +4,8 @@ import type { Cluster, ClusterSpec, Operation, OutputAct, Subject } from '@netsp
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
+import { lineUpOf, toldLineUp } from './line-up.ts';
+import { whyNoChange } from './stall.ts';
 
 export type Service = Cluster<PrimaryBackup>;
 export type Asked = Operation<PrimaryBackup>;
@@ -35,9 +37,7 @@ export function latestView(cluster: Service): ViewAct | undefined {
 
 /** A view in a sentence: `view 2 (primary s1, backup s2)`. */
 export function toldView(view: ViewAct | undefined): string {
-  if (view === undefined) return 'no view';
-  const { number, primary, backup } = view.data;
-  return `view ${number} (primary ${primary}, ${backup === null ? 'no backup' : `backup ${backup}`})`;
+  return view === undefined ? 'no view' : toldLineUp(lineUpOf(view));
 }
 
 /** Runs the cluster until the latest view has these members. If `backup` is `undefined`, the view may have any backup or none. */
@@ -57,6 +57,7 @@ export async function reachView(
     {
       withinMs: NEXT_VIEW_WITHIN_MS,
       what: `${VIEW_SERVICE} begins a view with primary ${primary}${second}: ${why}`,
+      cause: () => whyNoChange(cluster),
     },
   );
 }

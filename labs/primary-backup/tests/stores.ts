@@ -6,6 +6,7 @@ import { ANSWER_WITHIN_MS } from './clients.ts';
 import { both, type Pair, pairOfB, pairOfC } from './pair.ts';
 import { registers } from './part-d.ts';
 import type { Asked, Service } from './service.ts';
+import { whyUnanswered } from './stall.ts';
 import { told } from './told.ts';
 
 export interface AnyStore {
@@ -29,7 +30,7 @@ export const storeOfD: AnyStore = {
   begin: (subject, clients) => Promise.resolve(registers(subject, { clients })),
 };
 
-/** Runs the cluster until a command is answered. If it is not, the report gives `situation` and the advice of the test. */
+/** Runs the cluster until a command is answered. If it is not, the report gives `situation`, and where the command is stuck. */
 export async function expectAnswer(
   cluster: Service,
   asked: Asked,
@@ -38,6 +39,19 @@ export async function expectAnswer(
   await cluster.runUntil(() => asked.answered, {
     withinMs: ANSWER_WITHIN_MS,
     what: `${asked.node} answers ${told(asked.request)}`,
-    cause: () => ({ sentence: situation, at: asked }),
+    cause: () => {
+      const found = whyUnanswered(cluster, asked);
+      if (found !== undefined) return { ...found, sentence: `${situation}. ${found.sentence}` };
+      // The last attempt shows whom the client asks, and when it stopped.
+      const attempt = cluster
+        .sent(({ node, atMs }) => node === asked.node && atMs >= asked.invokedAtMs)
+        .at(-1);
+      if (attempt === undefined) return { sentence: situation, at: asked };
+      const silentMs = Math.round(cluster.nowMs - attempt.atMs);
+      return {
+        sentence: `${situation}. ${asked.node} sent its last message ${silentMs} ms ago`,
+        at: attempt,
+      };
+    },
   });
 }

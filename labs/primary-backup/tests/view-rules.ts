@@ -88,8 +88,10 @@ const whoHasTheStateServes = eachView(
 const NO_RESTART =
   'A ping that names view 0 or an old view does not show a restart: its server may have missed the answers, or the ping may be late.';
 const OLD_PING = `The server lost its part when its own ping came. ${NO_RESTART} Let each server draw a number in onStart and send it with each ping: another number shows a restart.`;
+const BY_ARRIVAL =
+  'Count the silence from the arrival of the last ping, however long that ping was under way.';
 const ONLY_SILENCE =
-  'Remember when each server was last heard. One that was silent for DEAD_AFTER_MS loses its part and gets no new one; one that pings in time keeps its part.';
+  'Remember when each server was last heard, by the clock of the view service. One that was silent for DEAD_AFTER_MS loses its part and gets no new one; one that pings in time keeps its part.';
 
 /** A server becomes primary or backup only if it was heard lately. It remains in the next view unless it was silent or has restarted. */
 const silenceDecides = eachView(
@@ -114,7 +116,13 @@ const silenceDecides = eachView(
       if (before === undefined || mayLoseItsPart(cluster, server, before, next)) continue;
       const silentMs = Math.round(longestSilence(cluster, server, before, next));
       const sentence = `${server} has no part in ${toldView(next)} any more, but has not restarted in view ${before.data.number}, and was never silent for more than ${silentMs} ms: ${DEAD_AFTER_MS} ms are a reason`;
-      const isOwnPing = heardFrom(cluster, server, next).at(-1)?.event === next.event;
+      const last = heardFrom(cluster, server, next).at(-1);
+      const sentAtMs = cluster.acts.find(({ event }) => event === last?.sentBy)?.atMs ?? next.atMs;
+      if (last !== undefined && next.atMs - sentAtMs >= DEAD_AFTER_MS) {
+        const ping = `Its last message arrived ${Math.round(next.atMs - last.atMs)} ms before (#${last.event}), and was sent ${Math.round(next.atMs - sentAtMs)} ms before`;
+        return { sentence: `${sentence}. ${ping}`, advice: `${BY_ARRIVAL} ${NO_RESTART}` };
+      }
+      const isOwnPing = last?.event === next.event;
       return { sentence, advice: isOwnPing ? OLD_PING : `${ONLY_SILENCE} ${NO_RESTART}` };
     }
     return undefined;
@@ -130,6 +138,9 @@ export const viewRules = [
   silenceDecides,
 ];
 
+const REPORT_COUNTS =
+  'Promote the backup only after a ping of the primary that names the present view and reports the copy.';
+
 /** Part B: a backup that becomes primary has said that it has the state. */
 export const aPromotedBackupHasTheState = eachView(
   "a backup becomes primary only if it has copied the primary's state",
@@ -140,7 +151,13 @@ export const aPromotedBackupHasTheState = eachView(
       .outputs('copied')
       .some(({ node, data }) => node === backup && data.view === number);
     if (hasCopied) return undefined;
-    return `${backup} becomes primary in view ${next.data.number}, and has not said that it copied the state in view ${number}`;
+    const sentence = `${backup} becomes primary in view ${next.data.number}, and has not said that it copied the state in view ${number}`;
+    const earlier = cluster.outputs('copied').findLast(({ data }) => data.view < number);
+    if (earlier === undefined) return sentence;
+    return {
+      sentence,
+      advice: `The last copy was that of ${earlier.node} in view ${earlier.data.view}, and counts for no later view. Primary and view service both forget it when a view begins, whoever is backup then. ${REPORT_COUNTS}`,
+    };
   },
   'Only the primary knows when its backup has the whole state, and tells the view service with its pings. Before that, the backup cannot become primary.',
 );
