@@ -1,4 +1,4 @@
-import { type LabTest, loadSubject, runTests } from '@netsplit/harness';
+import { type FailureReport, type LabTest, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
@@ -18,11 +18,17 @@ async function resultOf(lab: string, mutant: string, id: string, { shrink = true
   return result;
 }
 
+/** The events that the sentence of a failure names, and that its report does not show. */
+function unshownIn(failure: FailureReport | undefined): readonly string[] {
+  const named = failure?.violation.sentence.match(/#\d+/g) ?? [];
+  return named.filter((word) => !failure?.events.some(({ n }) => word === `#${n}`));
+}
+
 describe('the report of a mutant', () => {
   it.each([
     ['raft', 'a-majority-without-the-leader', 'B4', /answered r2: applied/, /three of five/],
     ['raft', 'old-members-still-vote', 'E2.2', /got AppendEntriesReply/, /present members/],
-    ['sharded-store', 'confirms-on-arrival', 'C8', /s\d got log/, /keep the data/],
+    ['sharded-store', 'confirms-on-arrival', 'C8', /s\d got has-it/, /keep the data/],
     ['gossip', 'a-copy-is-added', 'D3', /n3 got transfer.* from n1/, /had arrived before/],
     ['swim', 'welcomes-without-the-dead', 'D4', /m4 got welcome/, /failed or left/],
   ])(
@@ -99,6 +105,44 @@ describe('a report of the view service', () => {
     const failure = (await resultOf('primary-backup', mutant, 'A9'))?.failure;
     const [, n] = earlier.exec(failure?.violation.sentence ?? '') ?? [];
     expect(failure?.events.map((event) => event.n)).toContain(Number(n));
+  });
+});
+
+describe('a report of primary and backup', () => {
+  it.each([
+    ['a-dead-backup-stays', 'A3', /s2 crashed at #\d+, and v1 still keeps view 2/],
+    ['never-asks-again-who-is-primary', 'B2', /v1 began view 3 .* c1 has sent nothing to s2/],
+    ['waits-for-a-backup-that-is-gone', 'B33', /But s1 has sent nothing to c1 since/],
+    ['stops-asking-for-the-state', 'C37', /s2 has not output 'joined' .* sent nothing to s1/],
+    ['any-place-will-do', 'C33', /'joined' at #\d+ was for an earlier place/],
+    ['copies-without-the-results', 'B44', /^c1 .* does not end with the value/],
+  ])('names the cause, and shows the events that it names: %s %s', async (mutant, id, cause) => {
+    const failure = (await resultOf('primary-backup', mutant, id))?.failure;
+    expect(failure?.violation.sentence).toMatch(cause);
+    expect(unshownIn(failure)).toEqual([]);
+  });
+
+  it('names a tail that answered without the state of its new place', async () => {
+    const result = await resultOf('primary-backup', 'old-state-will-do', 'C11');
+    expect(result?.failure?.advice).toMatch(/s3 answered at #\d+, without having output 'joined'/);
+  });
+});
+
+describe('a report of the sharded store', () => {
+  it.each([
+    ['appends-once', 'A6', /m1 has r2 open, and has appended nothing since/],
+    ['keeps-to-its-configuration', 'C1', /c1 has sent nothing to g2\. It has not asked a master/],
+    ['skips-configurations', 'C5', /g1 has not output 'stops' .* sent nothing to a master/],
+    ['confirms-on-arrival', 'D5', /nothing comes back\. At #\d+, s\d appended an entry/],
+  ])('names the cause, and shows the events that it names: %s %s', async (mutant, id, cause) => {
+    const failure = (await resultOf('sharded-store', mutant, id))?.failure;
+    expect(failure?.violation.sentence).toMatch(cause);
+    expect(unshownIn(failure)).toEqual([]);
+  });
+
+  it('names a group that gave away a shard before it had it', async () => {
+    const result = await resultOf('sharded-store', 'does-not-wait-for-its-shards', 'C5');
+    expect(result?.failure?.advice).toMatch(/which its group had not got from g1 yet/);
   });
 });
 

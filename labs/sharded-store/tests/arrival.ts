@@ -1,8 +1,9 @@
 import { type Configuration, groupOf } from '../given.ts';
 import { SHARD } from './one-shard.ts';
+import { whyNotMoved } from './stall.ts';
 import { MOVED_WITHIN_MS, type Store } from './store.ts';
 
-/** Runs the cluster until the group that a configuration has moved `SHARD` to serves it. A failure says whether the old group has let the shard go. */
+/** Runs the cluster until the group that a configuration has moved `SHARD` to serves it. */
 export function arrival(
   cluster: Store,
   { number, shards }: Configuration,
@@ -27,16 +28,6 @@ export function arrival(
   return cluster.runUntil(hasArrived, {
     withinMs,
     what: `${group} has output 'serves' for shard ${SHARD} in configuration ${number}: ${story}`,
-    cause: () => {
-      const at = cluster
-        .outputs('stops')
-        .find(({ data }) => data.shard === SHARD && data.number === number);
-      return at === undefined
-        ? {
-            at: cluster.outputs('configuration').find(({ data }) => data.number === number),
-            sentence: `No server has output 'stops' for it in that configuration`,
-          }
-        : { at, sentence: `${at.node} has stopped serving it` };
-    },
+    cause: () => whyNotMoved(cluster, SHARD),
   });
 }

@@ -1,7 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
 import { KEY, SHARD, storeWithShard } from './one-shard.ts';
-import { shardInTransit } from './stall.ts';
+import { whyNotMoved } from './stall.ts';
 import { ask, expectValue, move, MOVED_WITHIN_MS, query, start, stop } from './store.ts';
 
 export const crossingMoves = labTest<ShardedStore>({
@@ -12,7 +12,6 @@ export const crossingMoves = labTest<ShardedStore>({
     'g2 cannot go on before it has what g1 gave away several configurations ago. Hand out every copy that you keep, however old it is, and also while you wait for a shard.',
   run: async (subject) => {
     const cluster = await storeWithShard(subject, ['g1', 'g2']);
-    const write = cluster.operations.at(-1);
     const { shards } = await ask(cluster, query());
     const others = [...shards.keys()].filter((shard) => shards[shard] === 'g1' && shard !== SHARD);
     const toSecond = [SHARD, ...others.slice(0, 2)];
@@ -28,7 +27,7 @@ export const crossingMoves = labTest<ShardedStore>({
       {
         withinMs: (toSecond.length + 1) * MOVED_WITHIN_MS,
         what: `g1 has output 'serves' for shard ${toFirst} in configuration ${last.number}: ${why}`,
-        cause: () => write && shardInTransit(cluster, write),
+        cause: () => whyNotMoved(cluster, toFirst),
       },
     );
     await expectValue(cluster, KEY, '1', why);

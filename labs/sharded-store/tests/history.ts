@@ -3,7 +3,7 @@
 import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
 import type { Operation } from '@netsplit/harness';
 import type { Done, ShardedStore } from '../contract.ts';
-import type { Command } from '../given.ts';
+import { type Command, shardOf } from '../given.ts';
 import type { Store } from './store.ts';
 import { told } from './told.ts';
 
@@ -60,5 +60,24 @@ export function expectLinearizable(cluster: Store): void {
     `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${response?.result ?? ''}' at ` +
       `${Math.round(answeredAtMs)} ms. No order of the commands gives that: ${before}, ${request.key} holds ${result.state}`,
     culprit,
+    answeredAfterStop(cluster, request.key, answeredAtMs),
   );
+}
+
+/** Advice if a command on a key was answered, up to a moment, by a server that had given its shard away. */
+function answeredAfterStop(cluster: Store, key: string, untilMs: number): string | undefined {
+  const changes = [...cluster.outputs('serves'), ...cluster.outputs('stops')]
+    .filter(({ data }) => data.shard === shardOf(key))
+    .toSorted((one, other) => one.event - other.event);
+  const commands = commandsOf(cluster).filter(({ request }) => request.key === key);
+  for (const { id, node, request, answeredAtMs = Infinity } of commands.toReversed()) {
+    if (answeredAtMs > untilMs) continue;
+    const [response] = cluster.responses((act) => act.id === id);
+    const [answer] = cluster.delivered(({ event }) => event === response?.event);
+    // One event may bring both a command and a configuration, in either order.
+    const last = changes.findLast((act) => act.node === answer?.from && act.event <= answer.sentBy);
+    if (answer === undefined || last?.output !== 'stops' || last.event === answer.sentBy) continue;
+    return `${answer.from} answered ${told(request)} of ${node} at #${answer.sentBy}, after it had stopped serving the shard at #${last.event}. A shard may leave while a command is on its way to the log: check in onEntry that the group still serves it.`;
+  }
+  return undefined;
 }

@@ -7,6 +7,7 @@ import { arrival } from './arrival.ts';
 import { cutGroups, KEY, SHARD, storeWithShard } from './one-shard.ts';
 import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from './outage.ts';
 import { invariants } from './part-b.ts';
+import { whyUnanswered } from './stall.ts';
 import {
   append,
   ask,
@@ -21,7 +22,11 @@ import {
 } from './store.ts';
 
 function answerAfter(cluster: Store, asked: Operation<ShardedStore>, what: string): Promise<void> {
-  return cluster.runUntil(() => asked.answered, { withinMs: AFTER_OUTAGE_MS, what });
+  return cluster.runUntil(() => asked.answered, {
+    withinMs: AFTER_OUTAGE_MS,
+    what,
+    cause: () => whyUnanswered(cluster, asked),
+  });
 }
 
 export const patientMaster = labTest<ShardedStore>({

@@ -4,6 +4,7 @@ import { clusterProperty, type LabTest, type Need, scene } from '@netsplit/harne
 import type { ShardedStore } from '../contract.ts';
 import { type Configuration, LOG } from '../given.ts';
 import { mastersAgree } from './rules.ts';
+import { firstUnanswered } from './stall.ts';
 import { ask, LOSSY_WITHIN_MS, leave, type Store } from './store.ts';
 import { toldRequest } from './told.ts';
 import { changes, faultsOf } from './weather.ts';
@@ -59,6 +60,7 @@ const alwaysTheSame = clusterProperty<ShardedStore>({
     goal: ({ operations }) => operations.every(({ answered, abandoned }) => answered || abandoned),
     withinMs: LOSSY_WITHIN_MS,
     what: 'every request is answered, unless its master has crashed',
+    cause: firstUnanswered,
   },
   check: async (cluster) => {
     expectForward(cluster);

@@ -74,7 +74,7 @@ const evenly = functionProperty<ShardedStore, Division>({
   title: 'assign gives every shard to a group that is there, and divides the shards evenly',
   reading: bigtable,
   guide:
-    'Export a function `assign(shards, groups)`. It returns ten names of groups. With three groups, that is 4, 3 and 3 shards.',
+    'The function `assign(shards, groups)` returns ten names of groups. With three groups, that is 4, 3 and 3 shards. If several shards are left over, each goes to another group.',
   violates: 'no group has two shards more than another one',
   cases: divisions,
   told: toldDivision,
@@ -183,7 +183,9 @@ const movesAndMistakes = labTest<ShardedStore>({
       after.number === 2 && after.shards[shard] === 'g2' && others.length === 0,
       `shard ${shard} was moved to g2. Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`,
       cluster.operations.at(-1),
-      'A move makes the next configuration, in which only this shard has another group. Do not call assign for it.',
+      after.number === before.number
+        ? 'The move changed nothing. A move to a group that has joined makes the next configuration, for any shard: 0 is falsy.'
+        : 'A move makes the next configuration, in which only this shard has another group. Do not call assign for it.',
     );
     const nonsense = [
       [join('g1'), 'g1 is there'],
@@ -266,6 +268,10 @@ const changedOnce = labTest<ShardedStore>({
     cluster.expect(
       last.number === next.number && last.shards[3] === 'g2',
       `shard 3 was moved to g1, and then to g2 in configuration ${next.number}. Now it is configuration ${last.number}, and ${last.shards[3]} has the shard`,
+      undefined,
+      next.shards[3] === 'g2'
+        ? undefined
+        : 'The second move to g2 changed nothing. It equals an earlier request, but is a new one: tell a copy by its id.',
     );
   },
 });

@@ -86,6 +86,9 @@ const aGroupLeaves = labTest<ShardedStore>({
   },
 });
 
+const APPENDED_TWICE =
+  'An append took effect twice. The client has to keep the number of its command, also after a refusal or a new configuration. The answers have to move with the shard.';
+
 const backAndForth = labTest<ShardedStore>({
   id: 'C3',
   title: 'a shard that is moved from group to group, again and again, keeps its data',
@@ -112,6 +115,8 @@ const backAndForth = labTest<ShardedStore>({
         KEY,
         value,
         `shard ${SHARD} has moved, and nobody else has written`,
+        'c1',
+        (result) => (result.length > value.length ? APPENDED_TWICE : undefined),
       );
     }
   },

@@ -1,6 +1,6 @@
 // Rules that hold after every event, checked on the outputs of shard masters and servers.
 
-import { invariant } from '@netsplit/harness';
+import { invariant, type OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
 import { type Configuration, groupOf, SHARDS } from '../given.ts';
@@ -53,11 +53,15 @@ export const oneGroupServes = invariant<ShardedStore>(
     const stopped = new Map<number, number>();
     /** Shard → the last `stops` of its group that names the configuration in which it began to serve. */
     const misnumbered = new Map<number, string>();
+    /** Shard → the last `stops` of a group while another one still served the shard. */
+    const premature = new Map<number, OutputAct<ShardedStore, 'stops'>>();
     return (act) => {
       if (act.kind !== 'output') return;
       if (act.output === 'stops') {
         const { shard, number } = act.data;
         const now = served.get(shard);
+        if (now !== undefined && now.group !== groupOf(act.node) && now.number < number)
+          premature.set(shard, act);
         if (now?.group === groupOf(act.node) && now.number === number) {
           misnumbered.set(
             shard,
@@ -77,8 +81,13 @@ export const oneGroupServes = invariant<ShardedStore>(
       if (now === undefined || now.group === group) {
         if (number > (now?.number ?? 0)) served.set(shard, { group, number });
       } else if (number > now.number) {
+        const early = premature.get(shard);
         report(
           `${group} serves shard ${shard} from configuration ${number} on, and ${now.group} has not stopped${misnumbered.get(shard) ?? ''}`,
+          act,
+          early?.data.number === number && !misnumbered.has(shard)
+            ? `At #${early.event}, ${early.node} output 'stops' for this shard, which its group had not got from ${now.group} yet. A group takes no configuration before it has all shards of the last one.`
+            : undefined,
         );
       }
     };

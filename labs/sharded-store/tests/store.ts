@@ -1,6 +1,6 @@
 // Makes clusters, asks shard masters for changes and clients for commands, and waits for their answers.
 
-import type { Cluster, ClusterSpec, Operation, StallCause, Subject } from '@netsplit/harness';
+import type { Cluster, ClusterSpec, Operation, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Done, MasterRequest, ShardedStore } from '../contract.ts';
 import {
@@ -12,7 +12,8 @@ import {
   SHARDS,
   shardOf,
 } from '../given.ts';
-import { shardInTransit } from './stall.ts';
+import { whyUnanswered } from './stall.ts';
+import { stuckMove } from './stuck-move.ts';
 import { told, toldRequest } from './told.ts';
 
 export type Store = Cluster<ShardedStore>;
@@ -66,7 +67,11 @@ export async function configurationFrom(
   after = '',
 ): Promise<Configuration> {
   const what = `${asked.node} answers ${toldRequest(asked.request as MasterRequest)}${after}`;
-  await cluster.runUntil(() => asked.answered, { withinMs: ANSWER_WITHIN_MS, what });
+  await cluster.runUntil(() => asked.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what,
+    cause: () => whyUnanswered(cluster, asked),
+  });
   return asked.response as Configuration;
 }
 
@@ -107,7 +112,7 @@ export async function answerTo(
   await cluster.runUntil(() => asked.answered, {
     withinMs: ANSWER_WITHIN_MS,
     what: `${asked.node} answers ${told(asked.request as Command)}${after}`,
-    cause: () => shardInTransit(cluster, asked),
+    cause: () => whyUnanswered(cluster, asked),
   });
   return (asked.response as Done).result;
 }
@@ -121,13 +126,14 @@ export function done(
   return answerTo(cluster, cluster.request(client, command), after);
 }
 
-/** Reads a key, and fails unless it holds `value`. */
+/** Reads a key, and fails unless it holds `value`. `adviceOn` may know better advice for a wrong result than the test's own. */
 export async function expectValue(
   cluster: Store,
   key: string,
   value: string,
   why: string,
   client = 'c1',
+  adviceOn?: (result: string) => string | undefined,
 ): Promise<void> {
   const previous = cluster.operations.findLast(({ node }) => node === client);
   const asked = cluster.request(client, get(key));
@@ -143,7 +149,7 @@ export async function expectValue(
     asked,
     isOfAnotherKey
       ? 'This is the result of the client’s previous command, for another key. Give each command a new number, and accept only an answer with that number.'
-      : undefined,
+      : adviceOn?.(result),
   );
 }
 
@@ -193,16 +199,12 @@ export async function settled(cluster: Store, configuration: Configuration): Pro
     seen = cluster.acts.length;
     return shards.every((group, shard) => served.get(shard)?.group === group);
   };
-  const cause = (): StallCause<ShardedStore> => {
-    const shard = shards.findIndex((group, at) => served.get(at)?.group !== group);
-    const at = cluster
-      .outputs('stops')
-      .find(({ data }) => data.shard === shard && data.number === number);
-    const missing = `No server of ${shards[shard]} has output 'serves' for shard ${shard}`;
-    return { at, sentence: at ? `${missing}, which ${at.node} has stopped serving` : missing };
-  };
   await cluster.runUntil(isSettled, {
-    cause,
+    cause: () =>
+      stuckMove(
+        cluster,
+        shards.findIndex((group, at) => served.get(at)?.group !== group),
+      ),
     withinMs: MOVED_WITHIN_MS,
     what: `each group has output 'serves' for the shards that configuration ${number} gives it`,
   });
