@@ -313,3 +313,12 @@ test.each([
   const [failure] = await failuresWith([edit], 'A3');
   expect(failure?.violation.sentence).toMatch(sentence);
 });
+
+// A run that meets no need draws 800 cases, which takes seconds. So this asks only for the advice.
+test('C6 points to the order of heard and known news if no member was ever suspected', () => {
+  const guide = tests.find(({ id }) => id === 'C6')?.guide;
+  const mark = 'a member suspected another';
+  const advice =
+    typeof guide === 'function' ? guide({ kind: 'vacuous', sentence: '', mark, runs: 800 }) : guide;
+  expect(advice).toMatch(/No member has output the state 'suspect'.*not the other way round/);
+});

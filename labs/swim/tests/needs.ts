@@ -37,6 +37,13 @@ export const aMemberLearntFromAnother: Mark = {
   },
 };
 
+export const aMemberWasSuspected: Mark = {
+  mark: 'a member suspected another',
+  when: (cluster, scene) =>
+    cluster.outputs('believes').some(({ data }) => data.state === 'suspect') ||
+    aSuspicionWasRefuted.when(cluster, scene),
+};
+
 export const aSuspicionWasRefuted: Mark = {
   mark: 'a member was suspected, and lived to refute it',
   when: (cluster) =>
