@@ -37,12 +37,24 @@ const nobodyIsAsked = clusterExploration({
   },
 });
 
-test.for([1, 2, 3, 4])(
-  'a report shows the random choice of the search, with seed %i',
-  async (seed, { onTestFinished }) => {
+/** It asks n2 only while its clock is young, and a search never moves the clock. */
+class Hasty extends Gambler {
+  override onRequest(): void {
+    this.send(this.now() < 100 ? 'n2' : 'n1', 'hello');
+  }
+}
+
+test.for([
+  { what: 'random choice', node: Gambler, seed: 1 },
+  { what: 'random choice', node: Gambler, seed: 2 },
+  { what: 'random choice', node: Gambler, seed: 3 },
+  { what: 'time', node: Hasty, seed: 1 },
+])(
+  'a report shows the $what of the search, with seed $seed',
+  async ({ node, seed }, { onTestFinished }) => {
     const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-draws-'));
     onTestFinished(() => rmSync(traceDir, { recursive: true }));
-    const subject = subjectOf({ node: Gambler });
+    const subject = subjectOf({ node });
     const tests = [nobodyIsAsked];
     const [result] = await runTests({ tests, subject, seed, traceDir });
     expect(result?.failure?.events.at(-1)?.sentence).toContain('n2');

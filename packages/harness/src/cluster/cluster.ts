@@ -16,6 +16,7 @@ import type {
   SentAct,
 } from '../contract/act.ts';
 import type { Protocol } from '../contract/contract.ts';
+import type { NodeInputs } from './node-inputs.ts';
 import type { Operation } from '../contract/operation.ts';
 import type { RecordedViolation } from '../contract/recorded-violation.ts';
 import type { DiskAfterCrash } from '../property/arbitrary/crashes.ts';
@@ -196,6 +197,8 @@ export interface ClusterSpec<P extends Protocol = Protocol> {
   readonly scheduler?: Scheduler;
   /** Nothing happens by itself: the test chooses each event with {@link Cluster.take}. */
   readonly isByHand?: boolean;
+  /** Replaces the nodes' clocks and random numbers, in order to repeat a run of a search. Timers keep the cluster's time. */
+  readonly inputs?: NodeInputs;
 }
 
 /**

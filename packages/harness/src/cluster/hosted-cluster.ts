@@ -25,6 +25,7 @@ import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
 import { actDescribedBy } from './evidence.ts';
 import type { Protocol } from '../contract/contract.ts';
+import { withInputs } from './node-inputs.ts';
 import { factoryOf } from '../contract/given-node.ts';
 import type { Hosting } from '../contract/hosting.ts';
 import { invariantObserver } from './invariant.ts';
@@ -82,7 +83,11 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
       origin === undefined
         ? new Simulation({
             seed,
-            nodes: members.map(([id, role]) => ({ id, role, create: factoryOf(hosting, role) })),
+            nodes: members.map(([id, role]) => ({
+              id,
+              role,
+              create: withInputs(factoryOf(hosting, role), spec.inputs),
+            })),
             network,
             faults,
             maxEvents,

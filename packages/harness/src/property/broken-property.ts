@@ -5,6 +5,7 @@ import type { Subject } from '../subject/subject.ts';
 import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { playOut, withCopies } from './guided-run.ts';
+import { SearchedInputs } from './searched-inputs.ts';
 import { listed } from '../report/listed.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -12,6 +13,12 @@ import type { Origin } from '../report/record.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { UNMET_WORDS } from '../contract/unmet-words.ts';
 import { Violated } from '../contract/violation.ts';
+
+/**
+ * Stands for the seed of a run whose nodes read the time and the random numbers of the search. With a real seed they read those of the
+ * cluster, and may go another way; traces of earlier versions have one.
+ */
+export const AS_SEARCHED = 'as-searched';
 
 /**
  * Plays the run that breaks a property in a cluster, so that it can be reported, recorded and viewed, and ends it with the violation.
@@ -47,15 +54,17 @@ export async function playBroken<P extends Protocol>(
 
 async function play<P extends Protocol>(
   subject: Subject<P>,
-  { nodes, network, requests = [], tickMs, seed }: PlayedCluster<P>,
+  { nodes, network, requests = [], tickMs, draws, seed }: PlayedCluster<P>,
   { run }: BrokenProperty,
 ): Promise<Cluster<P>> {
   const scheduler = new ManualScheduler();
+  const inputs = seed === AS_SEARCHED ? new SearchedInputs(draws, tickMs) : undefined;
   const cluster = subject.cluster({
     nodes,
     network: { delayMs: 0, fifo: network === 'fifo' },
     scheduler,
     ...(seed !== undefined && { seed }),
+    ...(inputs !== undefined && { inputs }),
   });
   const steps = run?.steps ?? [];
   await playOut(
@@ -64,35 +73,9 @@ async function play<P extends Protocol>(
     network === 'set' ? withCopies(steps) : steps,
     requests,
     tickMs,
+    (action) => inputs?.begin(action),
   );
   return cluster;
-}
-
-const SEEDS_TRIED = 30;
-
-/**
- * A search gives the nodes fixed random numbers, and a cluster draws them from its seed. Returns a seed with which the nodes
- * come to the same state as in the search, or `first` if it finds none.
- */
-export async function seedThatShows(
-  subject: Subject,
-  played: PlayedCluster,
-  broken: BrokenProperty,
-  first: number,
-): Promise<number> {
-  const steps = broken.run?.steps ?? [];
-  if (!steps.some(({ action }) => action !== undefined && 'choices' in action)) return first;
-  for (let seed = first; seed < first + SEEDS_TRIED; seed++) {
-    try {
-      const cluster = await play(subject, { ...played, seed }, broken);
-      if (otherStateNote(cluster, steps.at(-1)?.state) === '') return seed;
-    } catch (thrown) {
-      // The code fails in this run, which the report should show.
-      if (thrown instanceof Violated) return seed;
-      throw thrown;
-    }
-  }
-  return first;
 }
 
 /**
@@ -105,14 +88,15 @@ export async function recordBroken(
   cluster: PlayedCluster,
   broken: BrokenProperty,
 ): Promise<string> {
-  const { nodes, requests, network, tickMs } = cluster;
+  const { nodes, requests, network, tickMs, draws } = cluster;
   const { kind, name, why, run } = broken;
   const played = {
     nodes,
     requests,
     network,
     tickMs,
-    seed: await seedThatShows(subject, cluster, broken, 1),
+    draws,
+    seed: AS_SEARCHED,
   };
   const origin: Origin = {
     kind: 'exploration',

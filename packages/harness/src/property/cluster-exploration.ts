@@ -7,7 +7,7 @@ import { partOf, type TestDescription } from '../testing/test-description.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { Subject } from '../subject/subject.ts';
-import { playBroken, seedThatShows } from './broken-property.ts';
+import { AS_SEARCHED, playBroken } from './broken-property.ts';
 import { checkedSearch } from './checked-search.ts';
 import type { BrokenProperty, Exploration } from './exploration.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -91,12 +91,8 @@ async function exploreAll<P extends Protocol>(
       seen = { ...seen, neverMet: broken.name };
       return;
     }
-    // Only a report needs the events.
-    const seed =
-      options.playedSeed ??
-      (options.shrink === false
-        ? options.seed
-        : await seedThatShows(anySubject, spec.explore, broken, options.seed));
+    // Without shrinking, the caller wants only the verdict, or a cluster that can go on by hand.
+    const seed = options.playedSeed ?? (options.shrink === false ? options.seed : AS_SEARCHED);
     await playBroken(subject, { ...spec.explore, seed }, broken as BrokenProperty, {
       violates: spec.violates,
       properties: spec.explore.properties,

@@ -30,5 +30,5 @@ export interface BrokenProperty {
 /** The part of an exploration that is needed to play one of its runs. */
 export type PlayedCluster<P extends Protocol = Protocol> = Pick<
   Exploration<P>,
-  'nodes' | 'requests' | 'network' | 'tickMs'
+  'nodes' | 'requests' | 'network' | 'tickMs' | 'draws'
 > & { readonly seed?: number | string };

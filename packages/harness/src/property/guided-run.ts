@@ -15,6 +15,7 @@ const STEP_MS = 10_000;
  * If the cluster replays a recording, the recording chooses the events. This then only repeats the times, requests and faults.
  *
  * @param tickMs given if the nodes compare times. A tick then takes this long, and any other step only until its event is due
+ * @param onStep called before each step
  */
 export async function playOut<P extends Protocol>(
   cluster: Cluster<P>,
@@ -22,6 +23,7 @@ export async function playOut<P extends Protocol>(
   steps: Steps,
   requests: readonly { readonly node: NodeId; readonly request: P['request'] }[],
   tickMs?: number,
+  onStep?: (action: ClusterAction) => void,
 ): Promise<void> {
   let eventsPlayed = 0;
   const choose = async (
@@ -58,6 +60,7 @@ export async function playOut<P extends Protocol>(
   }
   for (const { action } of steps) {
     if (action === undefined) continue;
+    onStep?.(action);
     const atMs = cluster.nowMs;
     if ('crashAfter' in action && action.crashAfter !== undefined) {
       await injectFault({

@@ -1,0 +1,20 @@
+import type { NodeContext, NodeFactory } from '@netsplit/simulator';
+
+/** The time and the random numbers that nodes read, in place of those of their cluster. */
+export interface NodeInputs {
+  now(): number;
+  /** An integer from 0 to 2^32 - 1. */
+  draw(): number;
+}
+
+/** Makes nodes that read these inputs. Their effects go to the cluster as usual. */
+export function withInputs(create: NodeFactory, inputs: NodeInputs | undefined): NodeFactory {
+  if (inputs === undefined) return create;
+  // Without `foresee`, a node in another process asks for each value.
+  const own = { now: () => inputs.now(), draw: () => inputs.draw(), foresee: undefined };
+  const get = (context: NodeContext, key: string | symbol): unknown => {
+    const value: unknown = Reflect.get(Object.hasOwn(own, key) ? own : context, key);
+    return typeof value === 'function' ? value.bind(context) : value;
+  };
+  return (context) => create(new Proxy(context, { get }));
+}
