@@ -1,30 +1,9 @@
-import { loadSubject, runTests, type FailureReport, type LabTest } from '@netsplit/harness';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
 
 // Each case edits the reference a little, and runs only the tests that look at the edited behaviour.
 
-type Edit = readonly [file: string, was: string, now: string];
-
-const labDir = join(import.meta.dirname, '../../labs/gossip');
-const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
-const checks = new Map();
 const TIMEOUT_MS = 120_000;
-
-async function failuresWith([file, was, now]: Edit, ids: string): Promise<FailureReport[]> {
-  const path = join(labDir, 'solution', file);
-  const text = readFileSync(path, 'utf8');
-  if (!text.includes(was)) throw new Error(`solution/${file} no longer contains: ${was}`);
-  const edited = new Map([[path, text.replace(was, now)]]);
-  const results = await runTests({
-    tests: tests.filter(({ id }) => ids.split(' ').includes(id)),
-    subject: await loadSubject({ labDir, source: 'solution', edited, checks }),
-    runs: 20,
-    twice: false,
-  });
-  return results.flatMap(({ failure }) => failure ?? []);
-}
 
 const TURN = 'this.turn += 1;';
 
@@ -38,6 +17,16 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edit: Edit])[] = [
 ];
 
 const REJECTED: readonly (readonly [name: string, ids: string, edit: Edit, says: RegExp])[] = [
+  [
+    'a site spreads a rumour 2 ms after the cycle begins',
+    'A1',
+    [
+      'rumour-site.ts',
+      "{ rumour });\n    this.setTimer('cycle', ",
+      "{ rumour });\n    this.setTimer('cycle', 2 + ",
+    ],
+    /s1 spread the rumour at 1002 ms/,
+  ],
   [
     'a stamp counts the changes of its key',
     'B1 B2 B7',
@@ -68,16 +57,13 @@ const REJECTED: readonly (readonly [name: string, ids: string, edit: Edit, says:
 
 describe('the tests accept a node', { timeout: TIMEOUT_MS }, () => {
   test.each(ALLOWED)('where %s', async (_name, ids, edit) => {
-    const failures = await failuresWith(edit, ids);
-    expect(failures.map(({ test: { id }, violation }) => `${id}: ${violation.sentence}`)).toEqual(
-      [],
-    );
+    expect(sentencesOf(await failuresWith('gossip', [edit], ids))).toEqual([]);
   });
 });
 
 describe('the failure names the broken rule', { timeout: TIMEOUT_MS }, () => {
   test.each(REJECTED)('where %s', async (_name, ids, edit, says) => {
-    const failures = await failuresWith(edit, ids);
+    const failures = await failuresWith('gossip', [edit], ids);
     expect(failures.map(({ test: { id } }) => id).join(' ')).toBe(ids);
     for (const { violation } of failures) expect(violation.sentence).toMatch(says);
   });

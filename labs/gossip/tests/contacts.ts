@@ -94,7 +94,7 @@ function expectAllAnswered(cluster: Sites, manner: Manner): void {
     const { node, from, message } = contact;
     const answer = cluster.need(
       cluster.sent(isFeedback).find(({ event }) => event === contact.event),
-      `${node} did not answer a contact of ${from} (${mannerText(manner)})`,
+      `${node} did not answer a contact of ${from} at once (${mannerText(manner)})`,
       contact,
     );
     cluster.expect(

@@ -7,7 +7,7 @@ type Mass = AggregatorOutputs['holds'];
 type Report = ReportOf<Aggregation>;
 
 const HALVES =
-  "A new transfer takes half of the sum and half of the weight, and the node keeps the other halves. A retry changes nothing, and mass that was sent is never taken back. Call output('holds', …) after each change.";
+  "A new transfer takes half of the sum and half of the weight, and the node keeps the other halves. Send it in the handler that halves. A retry changes nothing, and mass that was sent is never taken back. Call output('holds', …) after each change.";
 
 /** The mass that a node should have, computed from its messages. */
 interface Account {

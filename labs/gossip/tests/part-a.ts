@@ -42,9 +42,15 @@ const aRumourSpreads = labTest<Gossip>({
     await cluster.runFor(cycles(1));
     const pushes = cluster.sent(isRumour);
     cluster.expect(
-      pushes.length === 1 && pushes[0]?.atMs === CYCLE_MS,
+      pushes.length === 1,
       `when the first cycle begins, s1 spreads the rumour to one site: it sent ${pushes.length} messages by ${cluster.nowMs} ms`,
       pushes[0],
+    );
+    cluster.expect(
+      pushes[0]?.atMs === CYCLE_MS,
+      `the first cycle began at ${CYCLE_MS} ms, and s1 spread the rumour at ${pushes[0]?.atMs} ms`,
+      pushes[0],
+      'Set a timer of untilNextCycle(this.now()), and send the rumour at once when it fires.',
     );
     await cluster.runUntil(() => learnings(cluster).length >= 5, {
       withinMs: cycles(12),

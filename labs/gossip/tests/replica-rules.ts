@@ -188,7 +188,7 @@ const onlyWhatDiffers = invariant<AntiEntropy>(
       const cause = arrived?.event === act.event ? arrived.message : undefined;
       if (act.message.kind === 'digest') {
         if (cause?.kind === 'compare') return;
-        return report(`${act.node} sent ${act.to} a digest that no checksum had asked for`);
+        return report(`${act.node} sent ${act.to} a digest, and no checksum had just arrived`);
       }
       for (const { key, stamp } of act.message.entries) {
         if (cause?.kind === 'digest') {
@@ -209,7 +209,7 @@ const onlyWhatDiffers = invariant<AntiEntropy>(
   },
   {
     advice:
-      'Begin with a checksum. Answer one that differs with the versions that you have, and those with the entries that are newer here, and with the keys that are newer there.',
+      'Begin with a checksum. Answer one that differs with the versions that you have, and those with the entries that are newer here, and with the keys that are newer there. Send each answer at once, in onMessage.',
   },
 );
 
@@ -258,7 +258,8 @@ const wantedIsSent = invariant<AntiEntropy>(
     };
   },
   {
-    advice: 'Answer an update that wants keys with an update that has these entries.',
+    advice:
+      'Answer an update that wants keys with an update that has these entries. Send it at once, in onMessage.',
   },
 );
 
