@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../contract.ts';
-import { answered, expectKept, found, joinAll, stored, storeOf } from './store.ts';
+import { answered, expectKept, found, joinAll, listed, stored, storeOf } from './store.ts';
 
 const OVERWRITES = 25;
 
@@ -43,12 +43,13 @@ async function writeAfterComingBack(subject: Subject<ConsistentHashing>): Promis
   await answered(store, store.request('n2', { kind: 'leave' }));
   await joinAll(store, store.nodes, 2);
   await stored(store, 'n2', 'k1', 'two', { w: 2 });
-  await expectKept(
-    store,
-    store.nodes,
-    2,
-    new Map([['k1', ['one', 'two']]]),
-    'n2 wrote one, left, joined again, and wrote two without a context. Did both writes get the same name? Keep counting when you leave or join.',
+  // n1 stays a keeper and hands nothing over. So until part G, only a read brings the first value back to n2.
+  const { values } = await found(store, 'n1', 'k1', 2);
+  store.expect(
+    String(values) === 'one,two',
+    `n2 wrote one, left, joined again, and wrote two without a context. A read of both keepers found ${listed(values)}`,
+    store.operations.at(-1),
+    'Did both writes get the same name? Keep counting when you leave or join.',
   );
 }
 
