@@ -9,6 +9,7 @@ import {
 import type { Outputs, Transactions } from '../contract.ts';
 import { PATIENCE_MS, RETRY_MS } from '../given.ts';
 import { nodesOf, TWO_PHASE } from '../scenarios/clusters.ts';
+import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
 import {
   agreement,
   ATOMIC_COMMITMENT as reading,
@@ -25,7 +26,7 @@ import {
 } from './commit-rules.ts';
 import { answersOf, eventsOf, everyRun } from './every-run.ts';
 import { decisionsNameTransactions, whyUndecided } from './missing-decision.ts';
-import { answered, crashPoints, ends, isolate, spread } from './run.ts';
+import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 
 const spec = { nodes: TWO_PHASE, invariants };
@@ -58,6 +59,11 @@ function withCauses(search: LabTest): LabTest {
         options,
       ),
   };
+}
+
+function abortedAfterBackoff(cluster: Run, { response, invokedAtMs: fromMs }: Asked): boolean {
+  const untilMs = cluster.outputs('decided')[0]?.atMs ?? cluster.nowMs;
+  return response?.kind === 'aborted' && waitedAndRepeated(cluster, 'p2', { fromMs, untilMs });
 }
 
 export const partA: readonly LabTest[] = [
@@ -113,12 +119,18 @@ export const partA: readonly LabTest[] = [
         ['c1', 'p2'],
         ['p2', 'c1'],
       ] as const) {
-        const cluster = subject.cluster({
-          ...spec,
-          faults: [{ kind: 'cut', atMs: 0, links: [[...link]], forMs: SILENCE_MS }],
-        });
-        await ends(cluster, begin(cluster), 'committed', `p2 was silent for only ${SILENCE_MS} ms`);
-        await settle(cluster);
+        for (const forMs of [SILENCE_MS, SHORT_SILENCE_MS]) {
+          const cluster = subject.cluster({
+            ...spec,
+            faults: [{ kind: 'cut', atMs: 0, links: [[...link]], forMs }],
+          });
+          const asked = begin(cluster);
+          await answered(cluster, asked);
+          if (forMs === SILENCE_MS && abortedAfterBackoff(cluster, asked)) continue;
+          await ends(cluster, asked, 'committed', `p2 was silent for only ${forMs} ms`);
+          await settle(cluster);
+          break;
+        }
       }
       const cluster = subject.cluster(spec);
       isolate(cluster, 'p2');

@@ -10,6 +10,7 @@ import fc from 'fast-check';
 import type { Saga, Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { SAGA } from '../scenarios/clusters.ts';
+import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
 import { answersOf, everyRun } from './every-run.ts';
 import { answered, crashPoints, ends, type Run, spread, WITHIN_MS } from './run.ts';
 import { noneIsHalfDone, sagaOrder } from './saga-rules.ts';
@@ -19,6 +20,8 @@ const reading = { work: 'garcia-molina-salem-1987', section: '4 Backward Recover
 const spec = { nodes: SAGA, invariants: [sagaOrder] };
 const EFFECTS = ['performed', 'compensated'];
 const SERVICES = ['s1', 's2', 's3'];
+/** One step may take this long. Three take more than twice PATIENCE_MS. */
+const SILENCE_MS = 380;
 const liveness = {
   goal: noneIsHalfDone,
   withinMs: WITHIN_MS,
@@ -50,6 +53,13 @@ function hasPerformed(cluster: Run, steps: number): () => boolean {
   };
 }
 
+function turnedBackAfterBackoff(cluster: Run): boolean {
+  const step = cluster.outputs('performed').at(-1);
+  const [undone] = cluster.outputs('compensated');
+  if (step === undefined || undone === undefined) return false;
+  return waitedAndRepeated(cluster, step.node, { fromMs: step.atMs, untilMs: undone.atMs });
+}
+
 export const partE: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'E1',
@@ -68,16 +78,22 @@ export const partE: readonly LabTest[] = [
       );
       for (const one of asked) await ends(cluster, one, 'committed', 'all steps are possible');
       await settle(cluster);
-      const slow = subject.cluster(spec);
-      for (const [at, service] of SERVICES.entries())
-        slow.inject({ kind: 'cut', atMs: 0, links: [[service, 'c1']], forMs: 380 * (at + 1) });
-      await ends(
-        slow,
-        slow.request('c1', saga()),
-        'committed',
-        'no step was without a reply for PATIENCE_MS',
-        'Each step has PATIENCE_MS of its own. Begin the wait anew when you go on to the next step.',
-      );
+      for (const eachMs of [SILENCE_MS, SHORT_SILENCE_MS]) {
+        const slow = subject.cluster(spec);
+        for (const [at, service] of SERVICES.entries())
+          slow.inject({ kind: 'cut', atMs: 0, links: [[service, 'c1']], forMs: eachMs * (at + 1) });
+        const delayed = slow.request('c1', saga());
+        await answered(slow, delayed);
+        if (eachMs === SILENCE_MS && turnedBackAfterBackoff(slow)) continue;
+        await ends(
+          slow,
+          delayed,
+          'committed',
+          'no step was without a reply for PATIENCE_MS',
+          'Each step has PATIENCE_MS of its own. Begin the wait anew when you go on to the next step.',
+        );
+        break;
+      }
     },
   }),
   labTest<Transactions>({

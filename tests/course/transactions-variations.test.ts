@@ -1,0 +1,49 @@
+import { describe, expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+/** Both coordinators wait this long after a try. `tries` counts the earlier tries of the same message. */
+function retriesAfter(ms: string): Edit[] {
+  return [
+    [
+      'two-phase.ts',
+      'this.setTimer(transaction, RETRY_MS);',
+      `const tries = voting.tries ?? 0; voting.tries = tries + 1;
+       this.setTimer(transaction, Math.min(voting.deadlineMs - this.now(), ${ms}));`,
+    ],
+    ['saga.ts', '  running = ', '  tries = {}; running = '],
+    [
+      'saga.ts',
+      'this.setTimer(`retry ${saga}`, RETRY_MS);',
+      `const key = [saga, at, command].join(); const tries = this.tries[key] ?? 0; this.tries[key] = tries + 1;
+       this.setTimer('retry ' + saga, ${ms});`,
+    ],
+  ];
+}
+
+const BACKOFF = retriesAfter('RETRY_MS * 2 ** tries');
+const VOTES_ONCE: Edit = [
+  'two-phase.ts',
+  'private vote(transaction: string): void {',
+  "private vote(transaction: string): void { if (this.stateOf(transaction) === 'prepared') return;",
+];
+
+describe('A3 and E1', { timeout: 120_000 }, () => {
+  test('accept coordinators that double the time between their tries', async () => {
+    expect(sentencesOf(await failuresWith('transactions', BACKOFF, 'A3 E1'))).toEqual([]);
+  });
+
+  test('reject coordinators that try only four times', async () => {
+    const edits = retriesAfter('tries < 3 ? RETRY_MS : 2 * PATIENCE_MS');
+    expect(sentencesOf(await failuresWith('transactions', edits, 'A3 E1'))).toEqual([
+      expect.stringMatching(/silent for only 400 ms/),
+      expect.stringMatching(/no step was without a reply/),
+    ]);
+  });
+});
+
+test('A3 rejects a participant that votes only once, also with backoff', async () => {
+  const edits: Edit[] = [...BACKOFF, VOTES_ONCE];
+  expect(sentencesOf(await failuresWith('transactions', edits, 'A3'))).toEqual([
+    expect.stringMatching(/silent for only 190 ms/),
+  ]);
+}, 120_000);
