@@ -466,6 +466,9 @@ const inEveryRun = clusterExploration<FirstContact>({
     'does not matter in which order the retry, the copy and the cut come: this test tries every order.',
   violates: 'a request takes effect at most once',
   explore: everyRun(['c1']),
+  inTime: async (subject) => {
+    await ask(exchange(subject), 'c1', { kind: 'print', line: 'once' });
+  },
   sized: (nodes) =>
     nodes < 2
       ? undefined
