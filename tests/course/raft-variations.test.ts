@@ -13,7 +13,7 @@ const checks = new Map();
 const SEEDS = [1, 2, 3, 4, 5];
 
 /** For each seed, the sentence with which the edited reference fails a test, or `passed`. */
-async function verdictsWith(edits: readonly Edit[], id: string): Promise<string[]> {
+async function verdictsWith(edits: readonly Edit[], id: string, seeds = SEEDS): Promise<string[]> {
   const edited = new Map<string, string>();
   for (const [file, was, now] of edits) {
     const path = join(labDir, 'solution', file);
@@ -24,7 +24,7 @@ async function verdictsWith(edits: readonly Edit[], id: string): Promise<string[
   const subject = await loadSubject({ labDir, source: 'solution', edited, checks });
   const chosen = tests.filter((one) => one.id === id);
   const verdicts = [];
-  for (const seed of SEEDS) {
+  for (const seed of seeds) {
     const [result] = await runTests({ tests: chosen, subject, seed, twice: false });
     verdicts.push(result?.failure?.violation.sentence ?? String(result?.status));
   }
@@ -188,5 +188,35 @@ test.each(['A8', 'A10', 'A15', 'C3', 'C17', 'D11', 'D12', 'D22', 'E2.9'])(
   '%s accepts a server that syncs on a timer',
   async (id) => {
     expect(await verdictsWith(SYNC_ON_A_TIMER, id)).toEqual(PASSED);
+  },
+);
+
+/** As a student has it before part E1: a timeout begins an election, and nobody ignores a RequestVote. */
+const NO_PRE_VOTE: readonly Edit[] = [
+  ['election.ts', "state.times.asksFirst ? 'pre-vote' : 'election'", "'election'"],
+  ['election.ts', 'if (transfer) return false;', 'if (transfer !== null) return false;'],
+];
+
+describe('without PreVote', () => {
+  test('D12 accepts a voter that asks for votes just before the network heals', async () => {
+    expect(await verdictsWith(NO_PRE_VOTE, 'D12', [231])).toEqual(['passed']);
+  });
+
+  test('A9 accepts a candidate that hears a leader while its request waits for a sync', async () => {
+    const later: Edit = ['server.ts', "setTimer('sync', 2)", "setTimer('sync', 9)"];
+    expect(await verdictsWith([...NO_PRE_VOTE, ...SYNC_ON_A_TIMER, later], 'A9', [1])).toEqual([
+      'passed',
+    ]);
+  });
+});
+
+/** One of these heartbeats is under way when a scene restarts the follower that needs the snapshot. */
+const FAST_HEARTBEATS: Edit = ['replication.ts', 'step.state.times.heartbeatMs', '13'];
+
+test.each(['D14', 'D15', 'D16', 'D20', 'D34'])(
+  '%s accepts a leader that sends its snapshot without waiting for a refusal',
+  async (id) => {
+    const edits = [...ENTRIES_WITH_HEARTBEATS, NO_PIPELINE, FAST_HEARTBEATS];
+    expect(await verdictsWith(edits, id)).toEqual(PASSED);
   },
 );

@@ -8,7 +8,7 @@ import { agreeOn, ask, latestLeader, leaderOf, propose } from './cluster-scenes.
 import { put } from './commands.ts';
 import { loseTheLeader, restart } from './leaderless.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
-import { stopClock, untilItStands } from './stopped-clocks.ts';
+import { healWhenQuiet, stopClock, untilItStands } from './stopped-clocks.ts';
 import { askTwice } from './timer-scenes.ts';
 import { snapshotInvariants } from './snapshot-rules.ts';
 
@@ -72,7 +72,6 @@ const aSnapshotHasAnOldTerm = labTest<Raft>({
     await bothGiveUp(cluster);
     // The server with the old log receives a RequestVote, and so takes a later term. Its answer is lost.
     stopClock(cluster, old);
-    cluster.heal();
     cutOff(cluster, leader);
     await untilItStands(cluster, voter);
     cluster.cutOneWay(old, voter);
@@ -84,10 +83,11 @@ const aSnapshotHasAnOldTerm = labTest<Raft>({
   },
 });
 
-/** Cuts all links, and lets time pass until no server follows a leader any more. */
+/** Cuts all links, and lets time pass until no server follows a leader any more. Then the network heals. */
 async function bothGiveUp(cluster: RaftCluster): Promise<void> {
   scatter(cluster);
   await cluster.runFor(2 * ELECTION_TIMEOUT_MAX_MS);
+  await healWhenQuiet(cluster);
 }
 
 /**
@@ -101,9 +101,6 @@ async function expectNotElected(
 ): Promise<void> {
   await bothGiveUp(cluster);
   stopClock(cluster, voter);
-  // A RequestVote that the voter has just sent is lost.
-  await cluster.runFor(10);
-  cluster.heal();
   cutOff(cluster, gone);
   await cluster.runFor(4 * ELECTION_TIMEOUT_MAX_MS);
   cluster.expect(

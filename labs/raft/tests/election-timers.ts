@@ -6,6 +6,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, type Message } from '../given.ts';
+import { LateSyncs, SYNC_WITHIN_MS } from './late-sync.ts';
 import { type RaftAct, type RaftCluster, serversOf } from './raft-cluster.ts';
 
 /** Allows for a server that checks its clock at intervals. */
@@ -88,20 +89,27 @@ function watchWaiting(
 
 export const whoHearsOrVotesWaits = invariant<Raft>(
   'a server that has heard its leader, or voted, waits for an election timeout before it stands for election',
-  (report) =>
-    watchWaiting((act, of) => {
+  (report) => {
+    const syncs = new LateSyncs();
+    return watchWaiting((act, of) => {
+      syncs.see(act);
       if (act.kind !== 'sent' || act.message.kind !== 'RequestVote') return;
       const { term, transfer } = act.message;
       const { heard, asked } = of(act.node);
       // After a successful pre-vote, the election begins at once.
       if (heard === undefined || transfer || asked.has(term)) return;
       const agoMs = act.atMs - heard.atMs;
-      if (agoMs >= ELECTION_TIMEOUT_MIN_MS) return;
+      // A vote that waited for a sync left after the timer was set.
+      if (agoMs >= ELECTION_TIMEOUT_MIN_MS - (syncs.hasSeenOne ? SYNC_WITHIN_MS : 0)) return;
+      // The election may have begun before the server heard anything, and its request waited for a sync.
+      const decided = syncs.decidedFrom(act.event);
+      if (decided < act.event && decided <= heard.event) return;
       report(
         `${act.node} stands for election in term ${term}, ${Math.round(agoMs)} ms after it ${heard.what} (#${heard.event}): ` +
           `that sets its election timer anew, to ${ELECTION_TIMEOUT_MIN_MS} ms at least`,
       );
-    }),
+    });
+  },
   {
     advice:
       'Set the election timer anew, to a timeout drawn between ELECTION_TIMEOUT_MIN_MS and ELECTION_TIMEOUT_MAX_MS, whenever the leader of your term sends you something, and whenever you grant a vote.',

@@ -10,7 +10,7 @@ import { lose, nextSent } from './next-message.ts';
 import { except, raftCluster, scatter } from './raft-cluster.ts';
 import { keptEntries } from './snapshot-causes.ts';
 import { stuckFollower } from './stall-causes.ts';
-import { stopClock } from './stopped-clocks.ts';
+import { healWhenQuiet } from './stopped-clocks.ts';
 import { askTwice } from './timer-scenes.ts';
 
 export const aVoteOutlivesAnInstallation = labTest<Raft>({
@@ -33,12 +33,9 @@ export const aVoteOutlivesAnInstallation = labTest<Raft>({
         cluster.crash(server);
       }
       for (const server of cluster.nodes) cluster.restart(server);
-      // After this time, all may vote again. Then their clocks stop until the messages under way are lost.
+      // After this time, all may vote again.
       await cluster.runFor(ELECTION_TIMEOUT_MIN_MS + 15);
-      for (const server of cluster.nodes) stopClock(cluster, server);
-      await cluster.runFor(10);
-      for (const server of cluster.nodes) cluster.resume(server);
-      cluster.heal();
+      await healWhenQuiet(cluster);
       const install = async (): Promise<void> => {
         await nextSent(
           cluster,

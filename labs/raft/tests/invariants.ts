@@ -16,6 +16,7 @@ import { told } from './commands.ts';
 import { CountedCopies } from './counted-copies.ts';
 import { type RaftAct, serversOf } from './raft-cluster.ts';
 import { stateLosses } from './evidence.ts';
+import { LateSyncs } from './late-sync.ts';
 import { howItWasLost } from './lost-entry.ts';
 
 const LEADS_ITS_OWN_TERM =
@@ -168,15 +169,10 @@ const laterTermsAreTaken = invariant<Raft>(
   'a server that receives a later term takes it',
   (report) => {
     const heard = new Map<NodeId, { readonly term: number; readonly from: string }>();
-    const writes = new Map<NodeId, number>();
-    let lateSync: number | undefined;
+    const syncs = new LateSyncs();
     return (act) => {
+      syncs.see(act);
       if (act.kind === 'crashed') heard.delete(act.node);
-      if (act.kind === 'wrote') writes.set(act.node, act.event);
-      if (act.kind === 'synced') {
-        if ((writes.get(act.node) ?? Infinity) < act.event) lateSync = act.event;
-        writes.delete(act.node);
-      }
       if (act.kind !== 'delivered' && act.kind !== 'sent') return;
       const { message } = act;
       if (!isOfServers(message) || isPreVote(message)) return;
@@ -185,7 +181,8 @@ const laterTermsAreTaken = invariant<Raft>(
         if (message.kind === 'RequestVote' || message.term <= (latest?.term ?? 0)) return;
         const from = `${message.kind} of ${act.from} (#${act.event})`;
         heard.set(act.node, { term: message.term, from });
-      } else if (latest !== undefined && message.term < latest.term && act.event !== lateSync) {
+      } else if (latest !== undefined && message.term < latest.term) {
+        if (syncs.decidedFrom(act.event) < act.event) return;
         report(
           `${act.node} sent ${message.kind} in term ${message.term}, after the ${latest.from} had told it term ${latest.term}`,
         );

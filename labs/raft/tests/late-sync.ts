@@ -1,12 +1,35 @@
-// Scenes stop a server's clock to keep it from standing for election. A server that syncs on a timer, once for several
-// messages, would then never answer.
+// Allows for servers that sync on a timer, once for several messages. Their messages leave late. And scenes stop a
+// server's clock to keep it from standing for election: such a server would then never answer.
 
-import { type Cluster, invariant } from '@netsplit/harness';
+import { type Act, type Cluster, invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 
 /** The handout lets a sync wait for so long. */
-const SYNC_WITHIN_MS = 10;
+export const SYNC_WITHIN_MS = 10;
+
+/** Finds the events in which a server syncs what it wrote in an earlier event. */
+export class LateSyncs {
+  readonly #firstWrites = new Map<NodeId, number>();
+  #last: { readonly event: number; readonly write: number } | undefined;
+
+  see({ kind, node, event }: Act<Raft>): void {
+    const write = this.#firstWrites.get(node);
+    if (kind === 'wrote' && write === undefined) this.#firstWrites.set(node, event);
+    if (kind === 'synced' && write !== undefined && write < event) this.#last = { event, write };
+    if (kind === 'synced' || kind === 'crashed') this.#firstWrites.delete(node);
+  }
+
+  /** True once any server has synced late. */
+  get hasSeenOne(): boolean {
+    return this.#last !== undefined;
+  }
+
+  /** The earliest event in which a server may have decided on a message that it sends in the present event. */
+  decidedFrom(present: number): number {
+    return this.#last?.event === present ? this.#last.write : present;
+  }
+}
 
 /**
  * Forbids nothing. It moves the stopped clock of a server forward when the server has writes to sync. That begins once the code has

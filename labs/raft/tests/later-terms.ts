@@ -5,8 +5,9 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS, type Message } from '../given.ts';
 import { contractInvariants as invariants } from './append-rules.ts';
-import { agreeOn, ask, LEADER_WITHIN_MS, leaderOf, propose } from './cluster-scenes.ts';
+import { agreeOn, LEADER_WITHIN_MS, leaderOf, propose } from './cluster-scenes.ts';
 import { put } from './commands.ts';
+import { discardEntries } from './discarded-entries.ts';
 import { electionInvariants } from './invariants.ts';
 import { lose, nextSent } from './next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from './raft-cluster.ts';
@@ -92,7 +93,7 @@ export const aSnapshotReplyBringsATerm = labTest<Raft>({
     await cluster.runFor(1);
     cluster.crash(behind);
     const old = await agreeOn(cluster, put('x', 1), { by });
-    for (const server of by) await ask(cluster, server, { kind: 'take-snapshot' });
+    await discardEntries(cluster, by);
     // The snapshot is under way while the others elect a leader.
     const snapshot = { message: 'InstallSnapshot', from: old, nth: 1 } as const;
     const late = { verdict: 'delay', byMs: LEADER_WITHIN_MS } as const;

@@ -3,7 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { ELECTION_TIMEOUT_MIN_MS } from '../given.ts';
 import { type RaftCluster, scatter } from './raft-cluster.ts';
-import { stopClock } from './stopped-clocks.ts';
+import { healWhenQuiet } from './stopped-clocks.ts';
 
 export function restart(cluster: RaftCluster, ...servers: readonly NodeId[]): void {
   for (const server of servers) cluster.crash(server);
@@ -21,9 +21,5 @@ export async function loseTheLeader(
   scatter(cluster);
   restart(cluster, ...servers);
   await cluster.runFor(ELECTION_TIMEOUT_MIN_MS + 15);
-  // With all clocks stopped, no server sends anything, and the cuts take the messages that are under way.
-  for (const node of cluster.nodes) stopClock(cluster, node);
-  await cluster.runFor(10);
-  for (const node of cluster.nodes) cluster.resume(node);
-  cluster.heal();
+  await healWhenQuiet(cluster);
 }

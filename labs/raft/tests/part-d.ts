@@ -21,6 +21,7 @@ import { HEARTBEAT_MS, SNAPSHOT_AFTER_ENTRIES } from '../given.ts';
 import { agreeOn, allFollowOne, ask, askEverybody, leaderOf } from './cluster-scenes.ts';
 import { append, put } from './commands.ts';
 import { compactedLogs } from './compacted-logs.ts';
+import { discardEntries } from './discarded-entries.ts';
 import { mostOnDisk } from './disk-use.ts';
 import { aSnapshotInTheMiddle } from './late-snapshot.ts';
 import { safetyInvariants } from './invariants.ts';
@@ -140,8 +141,7 @@ const oneLongGone = labTest<Raft>({
     const rest = except(cluster, gone);
     const leader = await leaderOf(cluster, { among: rest });
     await proposeMany(cluster, leader, 20, 'meanwhile', rest);
-    for (const server of rest) await ask(cluster, server, { kind: 'take-snapshot' });
-    cluster.heal();
+    await discardEntries(cluster, rest);
     await agreeOn(cluster, append('x', 'b'));
     const installed = cluster.outputs('snapshot-installed').find(({ node }) => node === gone);
     const kept = installed === undefined ? keptEntries(cluster, leader, gone) : undefined;

@@ -5,8 +5,9 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../given.ts';
 import { contractInvariants } from './append-rules.ts';
-import { agreeOn, ask, leaderOf, propose } from './cluster-scenes.ts';
+import { agreeOn, leaderOf, propose } from './cluster-scenes.ts';
 import { append } from './commands.ts';
+import { discardEntries } from './discarded-entries.ts';
 import { holdLink, lose, nextSent } from './next-message.ts';
 import { except, raftCluster, type RaftCluster } from './raft-cluster.ts';
 import { noSnapshot } from './snapshot-causes.ts';
@@ -19,8 +20,7 @@ async function compactWithout(cluster: RaftCluster, server: NodeId): Promise<Nod
   const by = except(cluster, server);
   cluster.crash(server);
   const leader = await agreeOn(cluster, append('x', 'b'), { by });
-  for (const other of by) await ask(cluster, other, { kind: 'take-snapshot' });
-  await cluster.runFor(10);
+  await discardEntries(cluster, by);
   cluster.restart(server);
   return leader;
 }

@@ -7,6 +7,7 @@ import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS } from '../given.ts';
 import { contractInvariants } from './append-rules.ts';
 import { agreeOn, ask } from './cluster-scenes.ts';
 import { append } from './commands.ts';
+import { discardEntries } from './discarded-entries.ts';
 import { whoHearsOrVotesWaits } from './election-timers.ts';
 import { holdLink, lose, nextSent } from './next-message.ts';
 import { except, raftCluster, type RaftCluster } from './raft-cluster.ts';
@@ -21,9 +22,7 @@ async function leaveBehind(cluster: RaftCluster): Promise<{ leader: NodeId; behi
   const rest = except(cluster, behind);
   cluster.crash(behind);
   const leader = await agreeOn(cluster, append('x', 'b'), { by: rest });
-  for (const server of rest) await ask(cluster, server, { kind: 'take-snapshot' });
-  // Messages with the entry may still be under way.
-  await cluster.runFor(10);
+  await discardEntries(cluster, rest);
   cluster.restart(behind);
   return { leader, behind };
 }
@@ -63,8 +62,9 @@ const twice = labTest<Raft>({
     'Send the snapshot if nextIndex is snapshotIndex or lower. The follower sets commitIndex and lastApplied to its last index, so a copy brings nothing new.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
-    cluster.inject({ kind: 'rule', atMs: 0, message: 'InstallSnapshot', verdict: 'duplicate' });
     await leaveBehind(cluster);
+    const copies = { message: 'InstallSnapshot', verdict: 'duplicate' } as const;
+    cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...copies });
     await agreeOn(cluster, append('x', 'c'));
   },
 });

@@ -11,6 +11,17 @@ export function stopClock(cluster: RaftCluster, node: NodeId): void {
 }
 
 /**
+ * Heals a network in which all links are cut. A cut takes a message only when it arrives, so all clocks stand still until
+ * no message is under way.
+ */
+export async function healWhenQuiet(cluster: RaftCluster): Promise<void> {
+  for (const node of cluster.nodes) stopClock(cluster, node);
+  await cluster.runFor(10);
+  for (const node of cluster.nodes) cluster.resume(node);
+  cluster.heal();
+}
+
+/**
  * Lets time pass until a server begins an election. A pre-vote does not count.
  *
  * @param stopped the voters whose clocks stand still. A server may refuse votes for a while after its start, and with
