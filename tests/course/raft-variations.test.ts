@@ -220,3 +220,59 @@ test.each(['D14', 'D15', 'D16', 'D20', 'D34'])(
     expect(await verdictsWith(edits, id)).toEqual(PASSED);
   },
 );
+
+const MISTAKES: readonly [mistake: string, id: string, edits: readonly Edit[], cause: RegExp][] = [
+  [
+    'a leader that checks the term of its first uncommitted entry',
+    'B22',
+    [['commit.ts', 'termAt(state.log, index)', 'termAt(state.log, state.commitIndex + 1)']],
+    /Nor has it applied index \d+, the last entry that it had when it was elected/,
+  ],
+  [
+    'a leader that sorts indexes as text',
+    'B7',
+    [['commit.ts', 'sort((one, other) => other - one)', 'sort().reverse()']],
+    /no follower had acknowledged that index/,
+  ],
+  [
+    'a voter that wants a log at least as long, whatever its term',
+    'B7',
+    [
+      ...NO_PRE_VOTE,
+      [
+        'election.ts',
+        'return lastLogTerm > lastTerm(log);',
+        'if (lastLogTerm < lastTerm(log)) return false;',
+      ],
+    ],
+    /refused s\d in term \d+, in which it had not voted/,
+  ],
+  [
+    'a candidate that names the length of its log',
+    'D29',
+    [['election.ts', 'lastLogIndex: lastIndex(log)', 'lastLogIndex: log.entries.length']],
+    /asks for votes with lastLogIndex \d+, but it has applied index/,
+  ],
+  [
+    'a follower that skips a message that begins in its snapshot',
+    'D18',
+    [
+      [
+        'follower.ts',
+        '  appendNew(step, request);',
+        '  if (request.prevLogIndex >= state.log.snapshotIndex) appendNew(step, request);',
+      ],
+    ],
+    /That AppendEntries had prevLogIndex \d+, and the snapshot of s\d ended/,
+  ],
+  [
+    'a follower that keeps its store when it installs a snapshot',
+    'D26',
+    [['installation.ts', 'restore(state.machine, machine);', 'void restore;']],
+    /installed a snapshot up to index/,
+  ],
+];
+
+test.each(MISTAKES)('the report on %s names the cause', async (_mistake, id, edits, cause) => {
+  expect(await verdictsWith(edits, id, [1])).toEqual([expect.stringMatching(cause)]);
+});

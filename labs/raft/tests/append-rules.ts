@@ -41,7 +41,7 @@ const commitIndexNeverGoesBack = invariant<Raft>(
   },
   {
     advice:
-      'Only raise commitIndex. After a change of members, the index that a majority has may be lower than before.',
+      'Only raise commitIndex, and send it as leaderCommit: in a message with entries, do not limit it to the follower’s matchIndex. After a change of members, the index that a majority has may be lower than before.',
   },
 );
 

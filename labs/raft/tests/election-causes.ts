@@ -3,10 +3,13 @@
 
 import type { StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { Raft } from '../contract.ts';
+import type { Command, Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
 import { Chronicle } from './chronicle.ts';
+import { carries, told } from './commands.ts';
+import { stateLosses } from './evidence.ts';
 import type { RaftAct, RaftCluster } from './raft-cluster.ts';
+import { isBehind, placeOf } from './vote-rules.ts';
 
 type Cause = StallCause<Raft> | undefined;
 
@@ -18,7 +21,9 @@ export function noElection(cluster: RaftCluster, candidates: readonly NodeId[]):
   return (
     ignoredTerm(cluster) ??
     wrongLastTerm(cluster, candidates) ??
+    wrongLastIndex(cluster, candidates) ??
     equalTimeouts(cluster) ??
+    refusedGoodLog(cluster, candidates) ??
     refusedVotes(cluster, candidates)
   );
 }
@@ -75,6 +80,43 @@ export function ignoredTerm(cluster: RaftCluster): Cause {
   return undefined;
 }
 
+/** A former leader that has voted for a candidate without its last entry, the one with this command. */
+export function voteForAnOldLog(
+  cluster: RaftCluster,
+  voter: NodeId,
+  candidate: NodeId,
+  command: Command,
+): Cause {
+  const [sent] = cluster.sent(
+    ({ node, message }) =>
+      node === voter && message.kind === 'AppendEntries' && carries(message, command),
+  );
+  if (sent?.message.kind !== 'AppendEntries') return undefined;
+  const { term, prevLogIndex, entries } = sent.message;
+  const own = { lastLogIndex: prevLogIndex + entries.length, lastLogTerm: term };
+  const [vote] = cluster.sent(
+    ({ node, to, event, message }) =>
+      node === voter &&
+      to === candidate &&
+      event > sent.event &&
+      message.kind === 'RequestVoteReply' &&
+      message.voteGranted &&
+      !message.preVote,
+  );
+  const asked = cluster
+    .delivered(({ node, from }) => node === voter && from === candidate)
+    .findLast(
+      ({ event, message }) => event <= (vote?.event ?? 0) && message.kind === 'RequestVote',
+    );
+  if (asked?.message.kind !== 'RequestVote' || !isBehind(asked.message, own)) return undefined;
+  return {
+    sentence: `${voter} had appended ${told(command)} ${placeOf(own)} (#${sent.event}), and voted for ${candidate}, whose log ends ${placeOf(asked.message)}`,
+    at: vote,
+    advice:
+      'Before you grant a vote, compare the last entries of both logs, committed or not. The later term is more up-to-date; with equal terms, the longer log is. Refuse if yours is more up-to-date.',
+  };
+}
+
 /** The last refused vote of each candidate, if elections still fail at the end of the run. */
 function refusedVotes(cluster: RaftCluster, candidates: readonly NodeId[]): Cause {
   const timers = cluster.pending().filter(({ kind }) => kind === 'timer');
@@ -113,6 +155,63 @@ function wrongLastTerm(cluster: RaftCluster, candidates: readonly NodeId[]): Cau
       at: last,
       advice:
         'lastLogTerm is the term of the last entry, also after a restart. If that entry is in the snapshot, it is the snapshot’s lastIncludedTerm.',
+    };
+  }
+  return undefined;
+}
+
+/** A candidate that says that its log ends before an entry that it has applied. */
+function wrongLastIndex(cluster: RaftCluster, candidates: readonly NodeId[]): Cause {
+  const { applications } = Chronicle.of(cluster);
+  for (const server of candidates) {
+    const last = cluster
+      .sent(({ node, message }) => node === server && message.kind === 'RequestVote')
+      .at(-1);
+    if (last?.message.kind !== 'RequestVote') continue;
+    const { lastLogIndex } = last.message;
+    const applied = applications.findLast(
+      ({ node, event, data }) => node === server && event < last.event && data.index > lastLogIndex,
+    );
+    if (applied === undefined) continue;
+    const { crash, words } = stateLosses(cluster, server, applied.event, last.event);
+    return {
+      sentence: `${server} asks for votes with lastLogIndex ${lastLogIndex}, but it has applied index ${applied.data.index} (#${applied.event})${words}`,
+      at: last,
+      advice: `${crash === undefined ? '' : 'Write the log and the snapshot to the disk, and read them in onStart. '}lastLogIndex is lastIndex(log). After a snapshot, log.entries.length is too low. An applied entry leaves the log only with a snapshot.`,
+    };
+  }
+  return undefined;
+}
+
+/** A voter that still refuses a candidate of a later term whose log is at least as up-to-date as its own. */
+function refusedGoodLog(cluster: RaftCluster, candidates: readonly NodeId[]): Cause {
+  const recent = cluster.delivered(
+    ({ from, atMs }) =>
+      candidates.includes(from) && atMs > cluster.nowMs - 4 * ELECTION_TIMEOUT_MAX_MS,
+  );
+  for (const asked of recent.toReversed()) {
+    const { node: voter, from, event, message: request } = asked;
+    if (request.kind !== 'RequestVote' || request.preVote) continue;
+    const [reply] = cluster.sent((act) => act.event === event && act.to === from);
+    if (reply?.message.kind !== 'RequestVoteReply' || reply.message.voteGranted) continue;
+    // The voter's own last request shows its log and its term, if no leader and no other candidate has come since.
+    const before = cluster.acts.findLast(
+      (act) =>
+        act.node === voter &&
+        act.event < event &&
+        (act.kind === 'crashed' ||
+          (act.kind === 'sent' && act.message.kind !== 'RequestVoteReply') ||
+          (act.kind === 'delivered' && act.message.kind !== 'RequestVoteReply')),
+    );
+    if (before?.kind !== 'sent' || before.message.kind !== 'RequestVote') continue;
+    const own = before.message;
+    if (own.term >= request.term || reply.message.term > request.term || isBehind(request, own))
+      continue;
+    return {
+      sentence: `${voter} refused ${from} in term ${request.term}, in which it had not voted. The log of ${from} ends ${placeOf(request)}, and that of ${voter} ${placeOf(own)} (#${before.event})`,
+      at: reply,
+      advice:
+        'A later term frees your vote. Grant it if the log of the candidate is at least as up-to-date as yours: its last entry has a later term, however short the log is, or the same term and at least the same index.',
     };
   }
   return undefined;

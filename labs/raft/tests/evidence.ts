@@ -71,3 +71,27 @@ export function acknowledgedIn(act: RaftAct, term: number): number {
     ? act.message.matchIndex
     : -1;
 }
+
+/** What a run shows about the cause of a broken rule. */
+export interface Explanation {
+  /** A sentence to append to the report; may be empty. */
+  readonly words: string;
+  /** Absent if the general advice of the rule is the best one. */
+  readonly advice?: string;
+}
+
+/** The indexes at which leaders have sent an entry with this command and this term. */
+export function indexesOf(
+  cluster: RaftCluster,
+  { command, term }: { readonly command: Command; readonly term: number },
+): readonly number[] {
+  const indexes = cluster.sent().flatMap(({ message }) => {
+    if (message.kind !== 'AppendEntries') return [];
+    return message.entries.flatMap((entry, at) =>
+      entry.kind === 'command' && entry.term === term && told(entry.command) === told(command)
+        ? [message.prevLogIndex + 1 + at]
+        : [],
+    );
+  });
+  return [...new Set(indexes)];
+}

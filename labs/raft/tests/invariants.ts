@@ -14,10 +14,11 @@ import {
 } from '../given.ts';
 import { told } from './commands.ts';
 import { CountedCopies } from './counted-copies.ts';
-import { type RaftAct, serversOf } from './raft-cluster.ts';
+import { whyTheyDiffer } from './different-entries.ts';
+import { type Application, type RaftAct, serversOf } from './raft-cluster.ts';
 import { stateLosses } from './evidence.ts';
 import { LateSyncs } from './late-sync.ts';
-import { howItWasLost } from './lost-entry.ts';
+import { howItWasLost, wrongTermInOutput } from './lost-entry.ts';
 
 const LEADS_ITS_OWN_TERM =
   'A leader leads only in the term that it was elected in. When it learns of a later term, from any message, it becomes a follower and sends no more AppendEntries.';
@@ -276,12 +277,6 @@ export const logsMatch = invariant<Raft>(
 const TERM_OF_A_SNAPSHOT =
   'The entry is the same, and the term before it is not. A snapshot has the term of the last entry that it covers: neither currentTerm nor the last term of the log. After a snapshot, a follower keeps later entries only if its entry at that index has that term.';
 
-const LOG_ON_THE_DISK =
-  'The log that the server read from its disk is not the one that it had before the crash. Write every change of the log, also a deletion and an entry that replaces another one, and repeat the changes in the same order in onStart.';
-
-const SAME_STORE_BEFORE =
-  'The command is the same, and the store before it was not. Compare what both servers applied before this index: one of them has left out an entry, or applied one twice. A snapshot holds the store at lastApplied, and a server that restarts or installs one goes on from there. InstallSnapshot carries the store as it was when the snapshot was taken, not the present one.';
-
 /**
  * State Machine Safety, §5.4.3: "if a server has applied a log entry at a given index to its state machine, no other
  * server will ever apply a different log entry for the same index". The result is compared too, so a store from a
@@ -290,40 +285,20 @@ const SAME_STORE_BEFORE =
 export const sameCommandAtAnIndex = invariant<Raft>(
   'no two servers apply different entries at the same index',
   (report, cluster) => {
-    const applied = new Map<
-      number,
-      {
-        readonly text: string;
-        readonly command: string;
-        readonly server: NodeId;
-        readonly event: number;
-      }
-    >();
+    const applied = new Map<number, { readonly text: string; readonly first: Application }>();
     return (act) => {
       if (act.kind !== 'output' || act.output !== 'applied') return;
-      const { index, result } = act.data;
-      const command = told(act.data.command);
-      const text = `${command} with the result '${result}'`;
-      const { node: server, event } = act;
+      const { index, command, result } = act.data;
+      const text = `${told(command)} with the result '${result}'`;
       const other = applied.get(index);
-      if (other === undefined) applied.set(index, { text, command, server, event });
+      if (other === undefined) applied.set(index, { text, first: act });
       else if (other.text !== text) {
-        const own = cluster
-          .outputs('applied')
-          .find((one) => one.node === server && one.data.index === index && one.event < event);
-        const crash =
-          own === undefined || other.server === server
-            ? undefined
-            : stateLosses(cluster, server, own.event, event).crash;
-        const before =
-          crash === undefined
-            ? ''
-            : `. Before it crashed (#${crash.event}), ${server} had applied the same as ${other.server}`;
-        const fromDisk = crash && LOG_ON_THE_DISK;
+        const { first } = other;
+        const { words, advice } = whyTheyDiffer(cluster, first, act);
         report(
-          `${server} applied at index ${index}: ${text}; ${other.server} applied ${other.text} (#${other.event})${before}`,
+          `${act.node} applied at index ${index}: ${text}; ${first.node} applied ${other.text} (#${first.event})${words}`,
           undefined,
-          command === other.command ? SAME_STORE_BEFORE : fromDisk,
+          advice,
         );
       }
     };
@@ -406,9 +381,10 @@ export const leadersHaveWhatIsCommitted = invariant<Raft>(
           if (there === undefined || term < there.by) return;
           if (contentOf(entry) === there.text && entry.term === there.term) return;
           const { words, advice } =
-            there.counted === undefined
+            wrongTermInOutput(cluster, { ...there, index }, entry) ??
+            (there.counted === undefined
               ? howItWasLost(cluster, { ...there, index }, { leader: act.node, term })
-              : { words: countedWords(index, there), advice: COUNTS_ITS_OWN_TERM };
+              : { words: countedWords(index, there), advice: COUNTS_ITS_OWN_TERM });
           report(
             `${act.node} leads term ${term} with ${contentOf(entry)} at index ${index}, where ` +
               `${there.server} has applied ${there.text} of term ${there.term} (#${there.event})${words}`,

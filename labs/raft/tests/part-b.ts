@@ -23,7 +23,7 @@ import { aLeaderWasCutOff, aLeaderWasReplaced } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { aReplyOfAnEarlierTerm } from './stale-replies.ts';
 import { firstApplication } from './evidence.ts';
-import { ignoredTerm } from './election-causes.ts';
+import { ignoredTerm, voteForAnOldLog } from './election-causes.ts';
 import { votesGoToTheUpToDate } from './vote-rules.ts';
 
 const invariants = safetyInvariants;
@@ -209,12 +209,19 @@ const uncommittedEntriesGo = labTest<Raft>({
     await agreeOn(cluster, put('x', 6));
     await cluster.runFor(2 * ELECTION_TIMEOUT_MAX_MS);
     for (const [at, command] of lost.entries()) {
+      const replaced = `${told(command)} was only ever in the log of ${old}, another command took its place, and yet`;
+      const applied = firstApplication(cluster, command);
       cluster.expect(
-        waiting[at]?.response?.kind !== 'applied' &&
-          Chronicle.of(cluster).appliersOf(command).size === 0,
-        `${told(command)} was only ever in the log of ${old}, another command took its place, and yet it was applied`,
-        firstApplication(cluster, command) ?? waiting[at],
-        "Delete an entry that conflicts with the leader’s, and all after it. Answer 'applied' only if the entry applied at that index is the one that the request appended.",
+        applied === undefined,
+        `${replaced} ${applied?.node} applied it`,
+        applied,
+        'Delete an entry that conflicts with the leader’s, and all after it. Raise commitIndex only up to the last entry of an AppendEntries that you accept.',
+      );
+      cluster.expect(
+        waiting[at]?.response?.kind !== 'applied',
+        `${replaced} ${old} answered its request with 'applied'`,
+        waiting[at],
+        "When a leader steps down, it answers each waiting command with { kind: 'deposed' }, and forgets it. The entry that it later applies at that index may be another one.",
       );
     }
   },
@@ -337,7 +344,7 @@ const figure8 = labTest<Raft>({
     await cluster.runUntil(() => hasAcknowledged(cluster, helper, told(entry)), {
       withinMs: 20 * ELECTION_TIMEOUT_MAX_MS,
       what: `${first} or ${second} is elected, and ${helper} acknowledges ${told(entry)}`,
-      cause: () => ignoredTerm(cluster),
+      cause: () => voteForAnOldLog(cluster, first, helper, entry) ?? ignoredTerm(cluster),
     });
     // (d) The rival is elected before an entry of the new term is committed. It can win, because its last entry has a
     // later term than the first entry.

@@ -53,13 +53,19 @@ const theLogStaysSmall = labTest<Raft>({
     for (const server of serversOf(cluster)) {
       const first = mostOnDisk(cluster, server, 0, halfMs);
       const second = mostOnDisk(cluster, server, halfMs, cluster.nowMs);
+      const taken = cluster.outputs('snapshot-taken').filter(({ node }) => node === server);
+      const onlyLeader =
+        taken.length === 0 && cluster.outputs('snapshot-taken').some(({ node }) => node === leader);
       cluster.expect(
         first > 0 && second < 1.25 * first,
         `in the first ${half} commands ${server} had at most ${first} characters on its disk at once, in the next ${half} ` +
-          `${second}: the store holds no more than before, and the log should not either`,
+          `${second}: the store holds no more than before, and the log should not either` +
+          (onlyLeader ? `. The leader ${leader} has taken snapshots, and ${server} none` : ''),
         cluster.acts.findLast(({ kind, node }) => kind === 'wrote' && node === server),
+        onlyLeader
+          ? 'Every server takes its own snapshots, a follower too. Count the applied entries wherever you apply one.'
+          : undefined,
       );
-      const taken = cluster.outputs('snapshot-taken').filter(({ node }) => node === server);
       // Twice as many snapshots as necessary are allowed.
       const most = (2 * 2 * half) / SNAPSHOT_AFTER_ENTRIES;
       cluster.expect(

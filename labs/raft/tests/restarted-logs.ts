@@ -74,7 +74,9 @@ async function expectAfterRestart(
   cluster.expect(
     lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index),
     `${server} acknowledged an entry of term ${term} at index ${index} (#${event}), restarted, and now says that its log ends with an entry of term ${lastLogTerm} at index ${lastLogIndex}` +
-      (lastLogIndex > index ? ': entries that it had deleted are back' : ''),
+      (lastLogIndex > index
+        ? ': it has kept entries that conflict, or the restart has brought them back'
+        : ''),
     request,
   );
 }

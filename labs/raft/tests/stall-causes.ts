@@ -36,12 +36,44 @@ export function missedCommit(cluster: RaftCluster, command: Command): Cause {
   );
   const holders = members.filter((one) => one === leader || acks.some(({ from }) => from === one));
   if (holders.length < majority(members.length)) return undefined;
+  const sentence = `${leader} knows that ${holders.join(', ')} have the entry, a majority of ${members.join(', ')}, and has not applied it`;
+  const at = acks.findLast((act) => act === acks.find(({ from }) => from === act.from));
+  const old = unappliedOldEntry(cluster, reign);
+  if (old !== undefined) {
+    return {
+      sentence: `${sentence}. Nor has it applied index ${old.index}, the last entry that it had when it was elected, which is of term ${old.term}`,
+      at,
+      advice:
+        "After each successful reply, find the highest index N that a majority has, the leader among them. Check the term of the entry at N only: log[N].term === currentTerm. Entries of earlier terms before it are committed with it. Apply them all, and call output('applied', …).",
+    };
+  }
   return {
-    sentence: `${leader} knows that ${holders.join(', ')} have the entry, a majority of ${members.join(', ')}, and has not applied it`,
-    at: acks.findLast((act) => act === acks.find(({ from }) => from === act.from)),
+    sentence,
+    at,
     advice:
       "After each successful reply, count the present members that have the entry, the leader among them. With a majority, raise commitIndex, apply the entry, and call output('applied', …).",
   };
+}
+
+/** The last entry that a leader had at its election, if that is a command and the leader has not applied it. */
+function unappliedOldEntry(
+  cluster: RaftCluster,
+  { leader, election }: Reign,
+): { readonly index: number; readonly term: number } | undefined {
+  const request = cluster
+    .sent(({ node, event }) => node === leader && event <= election.event)
+    .findLast(({ message }) => message.kind === 'RequestVote');
+  if (request?.message.kind !== 'RequestVote') return undefined;
+  const { lastLogIndex: index, lastLogTerm: term } = request.message;
+  const isCommand = cluster.sent().some(({ message }) => {
+    if (message.kind !== 'AppendEntries') return false;
+    const entry = message.entries[index - message.prevLogIndex - 1];
+    return entry?.kind === 'command' && entry.term === term;
+  });
+  const isApplied = [...cluster.outputs('applied'), ...cluster.outputs('snapshot-installed')].some(
+    ({ node, data }) => node === leader && data.index >= index,
+  );
+  return isCommand && !isApplied ? { index, term } : undefined;
 }
 
 /** The reason why one of these followers does not get the entries of the present leader. */
@@ -145,7 +177,7 @@ function brokenPromise(
     return {
       sentence: promised + words,
       advice:
-        'After a snapshot, the log still matches at the snapshot’s last index, with the snapshot’s term, and at every index before it. On InstallSnapshot, keep later entries only if your entry at that index has lastIncludedTerm.',
+        'After a snapshot, the log still matches at the snapshot’s last index, and at every index before it. The term at that index is lastIncludedTerm, not the term of the message. On InstallSnapshot, keep later entries only if your entry at that index has lastIncludedTerm.',
     };
   }
   if (crash !== undefined) {
@@ -153,6 +185,20 @@ function brokenPromise(
       sentence: promised + words,
       advice: 'Write and sync entries before you acknowledge them, and read them in onStart.',
     };
+  }
+  const accepted = own.find((act) => act.kind === 'delivered' && act.event === ack.event);
+  const taken = cluster
+    .outputs('snapshot-taken')
+    .findLast(({ node, event }) => node === ack.node && event < ack.event);
+  if (accepted?.kind === 'delivered' && accepted.message.kind === 'AppendEntries' && taken) {
+    const { prevLogIndex } = accepted.message;
+    if (prevLogIndex < taken.data.index && taken.data.index < index) {
+      return {
+        sentence: `${promised}. That AppendEntries had prevLogIndex ${prevLogIndex}, and the snapshot of ${ack.node} ended at index ${taken.data.index} (#${taken.event})`,
+        advice:
+          'If an AppendEntries begins inside your snapshot, skip only the entries that the snapshot covers. Append the later ones before you acknowledge them.',
+      };
+    }
   }
   const late = own.find((act) => act.event > ack.event && (offeredIn(act, term) ?? index) < index);
   return {

@@ -6,7 +6,8 @@ import type { Raft } from '../contract.ts';
 import type { RequestVote } from '../given.ts';
 
 /** The end of a log, as a RequestVote named it. */
-type LogEnd = Pick<RequestVote, 'lastLogIndex' | 'lastLogTerm'> & { readonly event: number };
+type LogEnd = Pick<RequestVote, 'lastLogIndex' | 'lastLogTerm'>;
+type Named = LogEnd & { readonly event: number };
 
 /**
  * "The voter denies its vote if its own log is more up-to-date than that of the candidate." The rule knows a voter's log
@@ -16,8 +17,8 @@ type LogEnd = Pick<RequestVote, 'lastLogIndex' | 'lastLogTerm'> & { readonly eve
 export const votesGoToTheUpToDate = invariant<Raft>(
   'a server votes only for a candidate whose log is at least as up-to-date as its own',
   (report) => {
-    const logs = new Map<NodeId, LogEnd>();
-    let candidate: LogEnd | undefined;
+    const logs = new Map<NodeId, Named>();
+    let candidate: Named | undefined;
     return (act) => {
       if (act.kind === 'crashed') logs.delete(act.node);
       if (act.kind !== 'delivered' && act.kind !== 'sent') return;
@@ -42,12 +43,14 @@ export const votesGoToTheUpToDate = invariant<Raft>(
   },
 );
 
-function isBehind(one: LogEnd, other: LogEnd): boolean {
+/** Returns true if the first log is less up-to-date than the second. */
+export function isBehind(one: LogEnd, other: LogEnd): boolean {
   return one.lastLogTerm === other.lastLogTerm
     ? one.lastLogIndex < other.lastLogIndex
     : one.lastLogTerm < other.lastLogTerm;
 }
 
-function placeOf({ lastLogIndex, lastLogTerm }: LogEnd): string {
+/** The end of a log in words. */
+export function placeOf({ lastLogIndex, lastLogTerm }: LogEnd): string {
   return `at index ${lastLogIndex} with term ${lastLogTerm}`;
 }
