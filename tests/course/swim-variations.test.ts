@@ -322,3 +322,14 @@ test('C6 points to the order of heard and known news if no member was ever suspe
     typeof guide === 'function' ? guide({ kind: 'vacuous', sentence: '', mark, runs: 800 }) : guide;
   expect(advice).toMatch(/No member has output the state 'suspect'.*not the other way round/);
 });
+
+test('B4 passes the reference when nobody probes the crashed member for five periods', async () => {
+  const [result] = await runTests({
+    tests: tests.filter(({ id }) => id === 'B4'),
+    subject: await loadSubject({ labDir, source: 'solution', checks }),
+    seed: 169,
+    twice: false,
+  });
+  expect(result?.failure?.violation.sentence).toBeUndefined();
+  expect(result?.status).toBe('passed');
+});

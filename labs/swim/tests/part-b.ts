@@ -3,7 +3,7 @@ import type { Swim } from '../contract.ts';
 import { MOST_UPDATES, PERIOD_MS, spreadRounds } from '../given.ts';
 import { badWeather } from './bad-weather.ts';
 import { allCrashesAreKnown, group, isReport, JUST_BEFORE_MS, names } from './group.ts';
-import { periods, reportsOf, toldWithinMs } from './group.ts';
+import { periods, reportsOf, toldWithinMs, type Group, type Report } from './group.ts';
 import {
   freshNewsGoesFirst,
   noReportWithoutAReason,
@@ -129,6 +129,25 @@ const LOAD_PERIODS = 12;
 /** In a calm group a member sends two messages in a period: a ping and, on average, an ack. */
 const MOST_MESSAGES = 2.5;
 
+/** Half of the large group knows of a crash four or five periods after the first report, and very rarely six. */
+const HALF_WITHIN_PERIODS = 8;
+
+/** Counts from the first report of m2: with one seed of 150, nobody probes m2 in the first five periods after its crash. */
+async function expectHalfToHear(cluster: Group): Promise<void> {
+  const size = cluster.nodes.length;
+  const reports = (): readonly Report[] => reportsOf(cluster, 'm2');
+  const dueMs = (): number =>
+    (reports()[0]?.atMs ?? periods(LOAD_PERIODS)) + periods(HALF_WITHIN_PERIODS);
+  while (reports().length < size / 2 && cluster.nowMs < dueMs()) await cluster.runFor(PERIOD_MS);
+  cluster.need(reports()[0], 'm2 crashed, and nobody has reported it');
+  cluster.expect(
+    reports().length >= size / 2,
+    `in a group of ${size} not even half have heard of the crash of m2, ${HALF_WITHIN_PERIODS} periods after its first report`,
+    reports().at(-1),
+    'Pass on news that you hear as well as your own, in pings and in acks.',
+  );
+}
+
 const loadIsConstant = labTest<Swim>({
   id: 'B4',
   title: 'the load of a member does not grow with the group',
@@ -153,12 +172,7 @@ const loadIsConstant = labTest<Swim>({
         reportsOf(cluster, 'm2')[0],
         'Send one ping in a period, and answer each ping. News travels in these messages: send no extra messages for it.',
       );
-      cluster.expect(
-        reportsOf(cluster, 'm2').length >= size / 2,
-        `in a group of ${size} not even half have heard of the crash of m2 after ${LOAD_PERIODS - 2} periods`,
-        reportsOf(cluster, 'm2').at(-1),
-        'Pass on news that you hear as well as your own, in pings and in acks.',
-      );
+      await expectHalfToHear(cluster);
       loads.push({ messages, updates });
       const [small] = loads;
       // Each member has sent about 24 messages, so the mean of a dozen members is accurate to a few percent.
