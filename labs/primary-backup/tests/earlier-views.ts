@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { append, done, expectValue, get, put } from './clients.ts';
+import { leaveTimeToCopy } from './copy.ts';
 import { expectLinearizable } from './history.ts';
 import { invariants } from './part-b.ts';
 import {
@@ -119,6 +120,7 @@ const lateState = labTest<PrimaryBackup>({
       cluster.heal();
       await reachView(cluster, 's1', 's2', 's2 is heard again');
       await cluster.runFor(part === 'backup' ? LATE_MS : 6 * PING_EVERY_MS);
+      await leaveTimeToCopy(cluster);
       cluster.crash('s1');
       if (part === 'primary') await cluster.runFor(LATE_MS);
       await expectValue(

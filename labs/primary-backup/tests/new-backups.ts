@@ -15,7 +15,8 @@ const { reading } = pairOfB;
 async function beginWithoutCopy(cluster: Service): Promise<void> {
   cluster.heal();
   cluster.cutOneWay('s1', 's2');
-  await join(pairOfB, cluster, 's1', 's2');
+  await reachView(cluster, 's1', 's2', `${VIEW_SERVICE} hears s2 now`);
+  await cluster.runFor(6 * PING_EVERY_MS);
 }
 
 const crashBeforeTheCopy = labTest<PrimaryBackup>({

@@ -11,6 +11,7 @@ import {
 import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { append, get, Workers } from './clients.ts';
+import { leaveTimeToCopy } from './copy.ts';
 import { expectLinearizable } from './history.ts';
 import {
   aBackupTookOver,
@@ -108,6 +109,7 @@ const repeatedCrashes = labTest<PrimaryBackup>({
         count % 3 === 2 ? get('x') : append(client === 'c1' ? 'y' : 'x', `${client}.${count} `),
       );
       for (let round = 0; round < ROUNDS; round++) {
+        await leaveTimeToCopy(cluster);
         const { primary, backup } = cluster.need(latestView(cluster), 'there is a view').data;
         const idle = cluster.nodesOf('server').find((one) => one !== primary && one !== backup);
         // The primary, the backup and the idle server crash in turn. The seed chooses the first.
@@ -115,7 +117,7 @@ const repeatedCrashes = labTest<PrimaryBackup>({
         cluster.crash(gone);
         await workers.workAroundFaults(NEXT_VIEW_WITHIN_MS);
         cluster.restart(gone);
-        // By the end of this time, the latest view has a backup, and the backup has the state.
+        // By the end of this time, the latest view has a backup.
         await workers.workAroundFaults(NEXT_VIEW_WITHIN_MS + 10 * PING_EVERY_MS);
       }
       await workers.finish();

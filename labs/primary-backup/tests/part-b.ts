@@ -5,12 +5,12 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { answerTo, append, done, expectValue, get, put, Workers } from './clients.ts';
+import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
 import {
   cutOff,
   latestView,
   NEXT_VIEW_WITHIN_MS,
-  primaryAndBackup,
   reachView,
   service,
   type Service,
@@ -55,6 +55,7 @@ const theBackupHasItAll = labTest<PrimaryBackup>({
     cluster.heal();
     await reachView(cluster, 's1', 's2', 's2 pings as well now');
     await cluster.runFor(4 * PING_EVERY_MS);
+    await leaveTimeToCopy(cluster);
     await done(cluster, 'c1', put('y', 'since'));
     cluster.crash('s1');
     await expectValue(cluster, 'c1', 'x', 'before', 's1 had it before s2 was its backup');
@@ -77,6 +78,7 @@ const oneAfterTheOther = labTest<PrimaryBackup>({
     await done(cluster, 'c1', put('x', 'second x'), ', though the backup has crashed');
     await reachView(cluster, 's1', 's3', 's2 has crashed');
     await cluster.runFor(4 * PING_EVERY_MS);
+    await leaveTimeToCopy(cluster);
     await expectValue(cluster, 'c1', 'x', 'second x', 's1 still serves');
     cluster.crash('s1');
     await done(cluster, 'c1', put('y', 'second y'), ', though the primary has crashed');
@@ -143,7 +145,7 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
     'Let a confirmation say which command it is for.',
   run: async (subject) => {
     // The primary s1 reaches only c1 from now on, so it cannot forward the next command to its backup.
-    const cluster = await primaryAndBackup(subject, { clients: 1, invariants });
+    const cluster = await withReadyBackup(subject, { clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.partition(['s1', 'c1'], ['s2', VIEW_SERVICE]);
     const asked = cluster.request('c1', append('x', 'b'));
@@ -159,7 +161,7 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
     await expectValue(cluster, 'c1', 'x', 'ab', 'c1 appended b to a, once', adviceOnRepeats);
 
     // The confirmations of s2 are slow, so s1 may send b again. A late confirmation of b must not count for c.
-    const slow = await primaryAndBackup(subject, { clients: 1, invariants });
+    const slow = await withReadyBackup(subject, { clients: 1, invariants });
     await done(slow, 'c1', put('x', 'a'));
     const link = { kind: 'link', from: 's2', to: 's1', delayMs: 3 * PING_EVERY_MS } as const;
     slow.inject({ ...link, atMs: slow.nowMs, forMs: 20 * PING_EVERY_MS });
@@ -215,6 +217,7 @@ const onceAcrossAFailOver = labTest<PrimaryBackup>({
     cluster.restart('s3');
     await reachView(cluster, 's2', 's3', 's3 is back');
     await cluster.runFor(4 * PING_EVERY_MS);
+    await leaveTimeToCopy(cluster);
     cluster.crash('s2');
     cluster.heal();
     await answerTo(cluster, third, ', asked again of s3');
@@ -231,7 +234,7 @@ const theDeposedIsSilent = labTest<PrimaryBackup>({
   run: async (subject) => {
     // In the first run, the deposed primary s1 reaches only its client. In the second, it also reaches its former backup.
     for (const hasContact of [false, true]) {
-      const cluster = await primaryAndBackup(subject, { clients: 2, invariants });
+      const cluster = await withReadyBackup(subject, { clients: 2, invariants });
       await done(cluster, 'c1', put('x', 'old'));
       if (hasContact) {
         for (const [one, other] of [
@@ -270,7 +273,7 @@ const anEmptyServerIsNoBackup = labTest<PrimaryBackup>({
     'A restarted server knows no view and has no state. A view that was made for its earlier life is not its own, even if it has its name in it.',
   run: async (subject) => {
     for (const quick of ['s1', 's2']) {
-      const cluster = await primaryAndBackup(subject, { clients: 1, invariants });
+      const cluster = await withReadyBackup(subject, { clients: 1, invariants });
       await done(cluster, 'c1', put('x', 'a'));
       cluster.crash(quick);
       cluster.restart(quick);
@@ -295,7 +298,7 @@ const anEmptyServerIsNoBackup = labTest<PrimaryBackup>({
       );
     }
     // The backup restarts, and the primary crashes before the backup can copy anything.
-    const cluster = await primaryAndBackup(subject, { clients: 1, invariants });
+    const cluster = await withReadyBackup(subject, { clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.crash('s2');
     cluster.restart('s2');
@@ -317,7 +320,7 @@ const clientsKnowThePrimary = labTest<PrimaryBackup>({
   guide:
     'The view service is one machine for all clients of all servers. Remember the primary, and ask again only if it does not answer. Wait long enough for that: an answer takes two round trips, and more if the primary collects commands.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { clients: 1, invariants });
+    const cluster = await withReadyBackup(subject, { clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'first'));
     const fromMs = cluster.nowMs;
     const COMMANDS = 100;
@@ -340,7 +343,7 @@ const bothHaveTheSame = labTest<PrimaryBackup>({
     'The backup has to perform the commands in the order of the primary. Two messages may overtake each other, and one may be lost.',
   run: async (subject) => {
     for (const lossProbability of [0, 0.2]) {
-      const cluster = await primaryAndBackup(subject, {
+      const cluster = await withReadyBackup(subject, {
         clients: 3,
         invariants,
         network: { delayMs: { kind: 'uniform', minMs: 1, maxMs: 10 } },
@@ -387,7 +390,7 @@ const aBackupCopiesAnew = labTest<PrimaryBackup>({
   guide:
     'In each view the backup takes the state once: whatever it had before is old, and so is a message with the state that arrives after commands.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { clients: 1, invariants });
+    const cluster = await withReadyBackup(subject, { clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));
     cutOff(cluster, 's2');
     await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);

@@ -5,8 +5,9 @@ import type { PrimaryBackup } from '../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { chainOf, reachChain } from './chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, put, Workers } from './clients.ts';
+import { withReadyBackup } from './copy.ts';
 import { registers } from './part-d.ts';
-import { cutOff, primaryAndBackup, reachView, service, type Service } from './service.ts';
+import { cutOff, reachView, service, type Service } from './service.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: 'Primary/Backup Protocols' };
@@ -57,7 +58,7 @@ const ofPrimary = labTest<PrimaryBackup>({
   guide,
   run: async (subject) => {
     await expectNoFlood(service(subject, { servers: 1, clients: 1 }), VIEW_SERVICE);
-    const cluster = await primaryAndBackup(subject, { clients: 1 });
+    const cluster = await withReadyBackup(subject, { clients: 1 });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.crash('s1');
     await reachView(cluster, 's2', null, 's1 has crashed');
@@ -72,7 +73,7 @@ const manyClients = labTest<PrimaryBackup>({
   guide:
     'Keep a command that arrives while another one is under way, or the same client may lose each time. Keep it once: otherwise retries fill the queue faster than the backup confirms.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { clients: 16 });
+    const cluster = await withReadyBackup(subject, { clients: 16 });
     // c1 is so near that it alone can keep the primary busy.
     for (const [from, to] of [
       ['c1', 's1'],

@@ -4,10 +4,11 @@ import { labTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../given.ts';
 import { append, done, expectValue, get, put } from './clients.ts';
+import { withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
 import { both, pairOfB, pairOfC } from './pair.ts';
 import { invariants } from './part-b.ts';
-import { cutOff, NEXT_VIEW_WITHIN_MS, primaryAndBackup, reachView } from './service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS, reachView } from './service.ts';
 
 const noOtherBackup = labTest<PrimaryBackup>({
   id: 'B33',
@@ -31,7 +32,7 @@ const backupOfThePromoted = labTest<PrimaryBackup>({
   guide:
     'A promoted server had the state as backup. That says nothing about its own backup: each view begins with a backup that has nothing.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { servers: 3, clients: 1, invariants });
+    const cluster = await withReadyBackup(subject, { servers: 3, clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.cutOneWay('s2', 's3');
     cluster.crash('s1');

@@ -6,13 +6,13 @@ import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../given.ts'
 import { chainRules } from './chain-rules.ts';
 import { chainOf, reachChain } from './chain.ts';
 import { answerTo, append, done, get } from './clients.ts';
+import { withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
 import { invariants } from './part-b.ts';
 import {
   type Asked,
   cutOff,
   NEXT_VIEW_WITHIN_MS,
-  primaryAndBackup,
   reachView,
   service,
   type Service,
@@ -88,7 +88,7 @@ const formerPrimary = labTest<PrimaryBackup>({
   reading,
   guide: REPLACE_ALL,
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { clients: 2, invariants });
+    const cluster = await withReadyBackup(subject, { clients: 2, invariants });
     await done(cluster, 'c2', append('y', 'b'));
     await cluster.runFor(2 * PING_EVERY_MS);
     const write = writeToS1Alone(cluster);

@@ -1,0 +1,43 @@
+import { describe, expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+// Each case edits the reference a little, and runs only the tests that look at the edited behaviour.
+
+const RETRY_AFTER_HALF_A_SECOND: readonly Edit[] = [
+  [
+    'server.ts',
+    "onTimer(): void {\n    this.setTimer('ping', PING_EVERY_MS);\n    this.ping();\n    this.goOn();",
+    "onTimer(timer = 'ping'): void { if (timer === 'again') return this.goOn(); this.setTimer('ping', PING_EVERY_MS); this.ping();",
+  ],
+  ['server.ts', 'const first = this.waiting[0];', "this.setTimer('again', 500); $&"],
+];
+
+const PINGS_WAIT_FOR_THE_TIMER: readonly Edit[] = [
+  ['server.ts', 'this.waiting = [];\n    this.ping();', 'this.waiting = [];'],
+  ['server.ts', 'this.backupHasState = true;\n        this.ping();', 'this.backupHasState = true;'],
+];
+
+/** Views begin on the timer, and the view service tells only the primary. So the first copy arrives before its view. */
+const THE_PRIMARY_HEARS_FIRST: readonly Edit[] = [
+  ['view-service.ts', '      this.changeView();\n    }', '}'],
+  [
+    'view-service.ts',
+    'this.isAcknowledged = false;',
+    "$& this.send(primary.server, { kind: 'view', view: this.view });",
+  ],
+];
+
+describe('if a primary waits half a second before it sends the state again', () => {
+  test.each([
+    ['pings wait for their timer', 'B31 B46', PINGS_WAIT_FOR_THE_TIMER],
+    ['the primary hears of a view first', 'B21', THE_PRIMARY_HEARS_FIRST],
+    [
+      'both of these hold',
+      'B2 B5 B7 B8 B23 B34',
+      [...PINGS_WAIT_FOR_THE_TIMER, ...THE_PRIMARY_HEARS_FIRST],
+    ],
+  ])('and %s, %s pass', { timeout: 60_000 }, async (_how, ids, edits) => {
+    const all = [...RETRY_AFTER_HALF_A_SECOND, ...edits];
+    expect(sentencesOf(await failuresWith('primary-backup', all, ids))).toEqual([]);
+  });
+});
