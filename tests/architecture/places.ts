@@ -632,7 +632,12 @@ export const PLACES: readonly Place[] = [
   },
   {
     where: '*.config.ts',
-    may: ['node:**', 'vitest/config', 'tests/browser/find-chromium.ts'],
+    may: [
+      'node:**',
+      'vitest/config',
+      'tests/browser/find-chromium.ts',
+      'tests/course/some-labs.ts',
+    ],
     packages: 'any',
     why: 'a tool’s settings',
   },

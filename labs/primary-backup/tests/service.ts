@@ -1,14 +1,14 @@
 // Makes clusters of parts A and B, brings them into a view, and describes views in sentences.
 
-import type { Cluster, ClusterSpec, Operation, OutputAct, Subject } from '@netsplit/harness';
+import type { ClusterSpec, OutputAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { lineUpOf, toldLineUp } from './line-up.ts';
 import { whyNoChange } from './stall.ts';
+import type { Asked, Service } from './types.ts';
 
-export type Service = Cluster<PrimaryBackup>;
-export type Asked = Operation<PrimaryBackup>;
+export type { Asked, Service };
 export type ViewAct = OutputAct<PrimaryBackup, 'view'>;
 
 /** The longest time from a failure to the next view, with a margin: the server is silent, the view service notices it, and the primary learns of the view. */

@@ -1,7 +1,7 @@
 // Describes the messages between groups at the end of a wait. Of a message, it knows only whether it is an entry for the log.
 
-import type { Cluster, SentAct, StallCause } from '@netsplit/harness';
-import { nameOf, type NodeId } from '@netsplit/simulator';
+import { type Cluster, nameOf, type SentAct, type StallCause } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
 import { LOG, MASTERS, serversOf } from '../given.ts';
 

@@ -2,6 +2,7 @@ import type { NodeContext, NodeFactory } from '@netsplit/simulator';
 
 /** The time and the random numbers that nodes read, in place of those of their cluster. */
 export interface NodeInputs {
+  /** The time on the node's clock, in milliseconds. */
   now(): number;
   /** An integer from 0 to 2^32 - 1. */
   draw(): number;
