@@ -103,6 +103,9 @@ async function start(folder: string, onSync: EmbeddedOptions['onSync']): Promise
       // Remove old log files instead of reusing them: they would still contain deleted data.
       '-c',
       'wal_recycle=off',
+      // PostgreSQL clears its buffers at each start, which with the default of 128 MB takes half of the time. The system caches the files too.
+      '-c',
+      'shared_buffers=16MB',
     ],
   });
   await engine.waitReady;
