@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { findChromium } from './tests/browser/find-chromium.ts';
+import { hasChanged } from './tests/course/recent-changes.ts';
 import { isTried } from './tests/course/some-labs.ts';
 
 const ROOT = import.meta.dirname;
@@ -92,10 +93,18 @@ function suite(
   };
 }
 
+/** Slow test files in a folder of `tests/` are left out, unless their code, that folder or a dependency has changed. */
+function leftOut(folder: string, names: readonly string[], code: readonly string[]): string[] {
+  if (hasChanged(...code, `tests/${folder}/`, 'package-lock.json')) return [];
+  return names.map((name) => `${folder}/${name}.test.ts`);
+}
+
 /** Chromium on a busy machine has lost a key press: a test that fails runs once more, and the summary says so. */
 function browser(): TestProjectInlineConfiguration {
   const { test } = suite('end-to-end:browser', 60_000, ['browser']);
-  return { test: { ...test, retry: 1 } };
+  const slow = ['accessible', 'broken', 'compare', 'editors', 'explain', 'steady'];
+  const viewer = ['packages/viewer/', 'simulator/src/trace/'];
+  return { test: { ...test, retry: 1, exclude: leftOut('browser', slow, viewer) } };
 }
 
 /** The imports are also looked at by `npm run check`: not twice where both are run. */
@@ -110,7 +119,10 @@ function commands(): TestProjectInlineConfiguration {
   const folders = ['course', 'docs', 'handout', 'scale', ...JAILED];
   const { test } = suite('end-to-end:commands', 600_000, folders);
   const untried = readdirSync(join(ROOT, 'labs')).filter((lab) => !isTried(lab));
-  return { test: { ...test, exclude: untried.map((lab) => `course/${lab}-variations.test.ts`) } };
+  const variations = untried.map((lab) => `course/${lab}-variations.test.ts`);
+  const slow = ['interrupted', 'late-signal', 'seeds-tried', 'workers'];
+  const grader = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
+  return { test: { ...test, exclude: [...variations, ...leftOut('grading', slow, grader)] } };
 }
 
 /** The site is built once, before its tests. They use the browser, and get a second try like its own. */

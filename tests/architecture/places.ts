@@ -598,6 +598,7 @@ export const PLACES: readonly Place[] = [
     may: [
       'tests/site/**',
       'tests/browser/**',
+      'tests/course/recent-changes.ts',
       'tests/course/some-labs.ts',
       'docs/site/serve.ts',
       ...COURSE,
@@ -636,6 +637,7 @@ export const PLACES: readonly Place[] = [
       'node:**',
       'vitest/config',
       'tests/browser/find-chromium.ts',
+      'tests/course/recent-changes.ts',
       'tests/course/some-labs.ts',
     ],
     packages: 'any',

@@ -1,11 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasChanged } from '../course/recent-changes.ts';
 import type { Ended } from '../course/typing.ts';
 import { Classroom, ROOT, typedAt } from './class.ts';
 import { deedsOf, perform } from './guide.ts';
 
-const GUIDE = join(ROOT, 'docs/guides/contributor/own-lab.md');
+const GUIDE = 'docs/guides/contributor/own-lab.md';
 
 describe('a lab of one’s own, outside of the course', () => {
   const room = new Classroom();
@@ -56,10 +57,18 @@ describe('a lab of one’s own, outside of the course', () => {
   });
 });
 
-it('the guide to a lab of one’s own does what it says', async () => {
+/** The guide, the template of a lab, and the commands that the guide shows. */
+const SHOWN = [
+  GUIDE,
+  'packages/cli/templates/lab/',
+  'packages/cli/src/commands/new',
+  'packages/cli/src/commands/verify',
+];
+
+it.runIf(hasChanged(...SHOWN))('the guide to a lab of one’s own does what it says', async () => {
   const room = new Classroom();
   try {
-    const deeds = deedsOf(readFileSync(GUIDE, 'utf8'));
+    const deeds = deedsOf(readFileSync(join(ROOT, GUIDE), 'utf8'));
     expect(deeds.filter(({ kind }) => kind !== 'type')).toHaveLength(4);
     const codes: number[] = [];
     let last = '';

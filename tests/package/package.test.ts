@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Newcomer } from '../course/newcomer.ts';
+import { hasChanged } from '../course/recent-changes.ts';
 import { CONSUMER } from './consumer.ts';
 import { ours, Outsider } from './outsider.ts';
 
@@ -12,7 +13,7 @@ const PACKAGE = 'node_modules/netsplit';
 
 // For a git address, npm installs all tools of the repository, packs it, and installs the archive. That takes a minute longer.
 beforeAll(() =>
-  process.env['NETSPLIT_PACKING_UNCHANGED'] === undefined
+  hasChanged('package.json', 'package-lock.json', 'packages/netsplit/build/')
     ? outsider.install(`git+${pathToFileURL(ours()).href}`)
     : installArchive(),
 );

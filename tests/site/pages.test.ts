@@ -4,6 +4,7 @@ import { openWindow, type Window } from '../browser/chromium.ts';
 import { findChromium } from '../browser/find-chromium.ts';
 import { findings } from '../browser/findings.ts';
 import { look, type Look } from '../browser/look.ts';
+import { hasChanged } from '../course/recent-changes.ts';
 import { isTried } from '../course/some-labs.ts';
 import { BUILT } from './build.ts';
 import { type BuiltPage, pagesIn } from './pages.ts';
@@ -32,9 +33,14 @@ function kindOf({ address }: BuiltPage): string {
   return name === undefined ? `the list of ${of}` : `a page of ${of}`;
 }
 
-function isLookedAt({ address }: BuiltPage): boolean {
+/** The code and the data from which pages are made, beside their own text. */
+const SITE = ['docs/site/', 'docs/.vitepress/', 'package-lock.json'];
+
+/** A page is opened if its text or the site has changed. The first page always is. */
+function isLookedAt(address: string): boolean {
   const [, lab] = /^\/labs\/([\w-]+)\//.exec(address) ?? [];
-  return lab === undefined || isTried(lab);
+  if (lab !== undefined) return isTried(lab) || (KINDS.includes(address) && hasChanged(...SITE));
+  return address === '/' || hasChanged(...SITE, `docs${address.replace(/\.html.*/, '.md')}`);
 }
 
 /** The longest page of each kind: it has the most to go wrong. */
@@ -80,7 +86,7 @@ describe.skipIf(!canBrowse)('on a phone', () => {
 
   afterAll(() => phone.close());
 
-  it.each(longestOfEachKind(pagesIn(BUILT).filter(isLookedAt)))(
+  it.each(longestOfEachKind(pagesIn(BUILT).filter(({ address }) => isLookedAt(address))))(
     '%s complains of nothing, asks nobody else for anything, and does not scroll sideways',
     async (address) => {
       const { page, troubles, asked } = shown;
@@ -106,7 +112,7 @@ describe.skipIf(!canBrowse).each([
 
   afterAll(() => desk.close());
 
-  it.each(kinds)('%s keeps nobody out', async (address) => {
+  it.each(kinds.filter(isLookedAt))('%s keeps nobody out', async (address) => {
     const { page, troubles, asked } = await look(desk, site.url + address.slice(1));
     await page.locator('#app').waitFor();
     if (address === '/') await page.getByRole('button', { name: 'Pause' }).click();
