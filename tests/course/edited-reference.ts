@@ -1,6 +1,12 @@
 // Runs some tests of a lab on its reference with small edits.
 
-import { loadSubject, runTests, type FailureReport, type LabTest } from '@netsplit/harness';
+import {
+  loadSubject,
+  runTests,
+  type FailureReport,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -8,26 +14,42 @@ export type Edit = readonly [file: string, was: string, now: string];
 
 const checks = new Map();
 
+const folderOf = (lab: string): string => join(import.meta.dirname, '../../labs', lab);
+
+export async function testsOf(lab: string): Promise<readonly LabTest[]> {
+  const index = join(folderOf(lab), 'tests/index.ts');
+  return ((await import(index)) as { tests: readonly LabTest[] }).tests;
+}
+
+/** Loads a lab's reference. Each edit replaces the first place that has its text, or all of them. */
+export function editedReference(
+  lab: string,
+  edits: readonly Edit[],
+  how: 'replace' | 'replaceAll' = 'replace',
+): Promise<Subject> {
+  const labDir = folderOf(lab);
+  const edited = new Map<string, string>();
+  for (const [file, was, now] of edits) {
+    const path = join(labDir, 'solution', file);
+    const text = edited.get(path) ?? readFileSync(path, 'utf8');
+    if (!text.includes(was)) throw new Error(`solution/${file} no longer contains: ${was}`);
+    edited.set(path, text[how](was, now));
+  }
+  return loadSubject({ labDir, source: 'solution', edited, checks });
+}
+
 /** @param ids the tests to run, with a space between them */
 export async function failuresWith(
   lab: string,
   edits: readonly Edit[],
   ids: string,
 ): Promise<FailureReport[]> {
-  const labDir = join(import.meta.dirname, '../../labs', lab);
-  const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
-  const edited = new Map<string, string>();
-  for (const [file, was, now] of edits) {
-    const path = join(labDir, 'solution', file);
-    const text = edited.get(path) ?? readFileSync(path, 'utf8');
-    if (!text.includes(was)) throw new Error(`solution/${file} no longer contains: ${was}`);
-    edited.set(path, text.replace(was, now));
-  }
+  const tests = await testsOf(lab);
   const chosen = tests.filter(({ id }) => ids.split(' ').includes(id));
   if (chosen.length !== ids.split(' ').length) throw new Error(`${lab} lacks one of ${ids}`);
   const results = await runTests({
     tests: chosen,
-    subject: await loadSubject({ labDir, source: 'solution', edited, checks }),
+    subject: await editedReference(lab, edits),
     runs: 20,
     twice: false,
   });

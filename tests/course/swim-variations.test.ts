@@ -1,33 +1,11 @@
-import { loadSubject, runTests, type FailureReport, type LabTest } from '@netsplit/harness';
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { runTests } from '@netsplit/harness';
 import { describe, expect, test } from 'vitest';
+import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case edits the reference a little, and runs only the tests that look at the edited behaviour.
 
-type Edit = readonly [file: string, was: string, now: string];
-
-const labDir = join(import.meta.dirname, '../../labs/swim');
-const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
-const checks = new Map();
+const tests = await testsOf('swim');
 const TIMEOUT_MS = 120_000;
-
-async function failuresWith(edits: readonly Edit[], ids: string): Promise<FailureReport[]> {
-  const edited = new Map<string, string>();
-  for (const [file, was, now] of edits) {
-    const path = join(labDir, 'solution', file);
-    const text = edited.get(path) ?? readFileSync(path, 'utf8');
-    if (!text.includes(was)) throw new Error(`solution/${file} no longer contains: ${was}`);
-    edited.set(path, text.replace(was, now));
-  }
-  const results = await runTests({
-    tests: tests.filter(({ id }) => ids.split(' ').includes(id)),
-    subject: await loadSubject({ labDir, source: 'solution', edited, checks }),
-    runs: 20,
-    twice: false,
-  });
-  return results.flatMap(({ failure }) => failure ?? []);
-}
 
 /** A probe changes the health by this expression. */
 function probeCosts(points: string): Edit[] {
@@ -255,7 +233,7 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
 
 describe('the tests accept a member', { timeout: TIMEOUT_MS }, () => {
   test.each(ALLOWED)('where %s', async (_name, ids, edits) => {
-    const failures = await failuresWith(edits, ids);
+    const failures = await failuresWith('swim', edits, ids);
     expect(failures.map(({ test: { id }, violation }) => `${id}: ${violation.sentence}`)).toEqual(
       [],
     );
@@ -264,14 +242,14 @@ describe('the tests accept a member', { timeout: TIMEOUT_MS }, () => {
 
 describe('E7 rejects a member', { timeout: TIMEOUT_MS }, () => {
   test.each(WRONG_HEALTH)('where %s', async (_name, edits) => {
-    const [failure] = await failuresWith(edits, 'E7');
+    const [failure] = await failuresWith('swim', edits, 'E7');
     expect(failure?.violation.sentence).toMatch(/began a period .* so it should last/);
   });
 });
 
 describe('the tests say why they reject a member', { timeout: TIMEOUT_MS }, () => {
   test.each(HARMFUL)('where %s', async (_name, ids, edits, advice) => {
-    const failures = await failuresWith(edits, ids);
+    const failures = await failuresWith('swim', edits, ids);
     expect(failures.map(({ test: { id } }) => id).join(' ')).toBe(ids);
     for (const failure of failures) expect(failure.advice).toMatch(advice);
   });
@@ -279,7 +257,7 @@ describe('the tests say why they reject a member', { timeout: TIMEOUT_MS }, () =
 
 describe('the report of a broken round names the cause', { timeout: TIMEOUT_MS }, () => {
   test.each(LOST_TURNS)('where %s', async (_name, id, edit, advice) => {
-    const [failure] = await failuresWith([edit], id);
+    const [failure] = await failuresWith('swim', [edit], id);
     expect(failure?.violation.sentence).toMatch(/twice before it probed/);
     expect(failure?.advice).toMatch(advice);
   });
@@ -289,7 +267,7 @@ describe('C6', { timeout: TIMEOUT_MS }, () => {
   test('passes the reference when a refutation misses a member by chance', async () => {
     const [result] = await runTests({
       tests: tests.filter(({ id }) => id === 'C6'),
-      subject: await loadSubject({ labDir, source: 'solution', checks }),
+      subject: await editedReference('swim', []),
       seed: 2190,
       runs: 40,
       twice: false,
@@ -300,7 +278,7 @@ describe('C6', { timeout: TIMEOUT_MS }, () => {
 
   test('names the member that did not refute', async () => {
     const edit: Edit = ['believer.ts', 'this.incarnation = incarnation + 1;', ''];
-    const [failure] = await failuresWith([edit], 'C6');
+    const [failure] = await failuresWith('swim', [edit], 'C6');
     expect(failure?.violation.sentence).toMatch(/m\d heard at #\d+ that it is suspected/);
   });
 });
@@ -310,7 +288,7 @@ test.each([
   ['number: errand.number, member: this.name()', /forwarded the ack with the member m\d, not m\d/],
 ])('A3 blames a proxy that forwards an ack with { %s }', async (fields, sentence) => {
   const edit: Edit = ['prober.ts', 'number: errand.number, member', fields];
-  const [failure] = await failuresWith([edit], 'A3');
+  const [failure] = await failuresWith('swim', [edit], 'A3');
   expect(failure?.violation.sentence).toMatch(sentence);
 });
 
@@ -326,7 +304,7 @@ test('C6 points to the order of heard and known news if no member was ever suspe
 test('B4 passes the reference when nobody probes the crashed member for five periods', async () => {
   const [result] = await runTests({
     tests: tests.filter(({ id }) => id === 'B4'),
-    subject: await loadSubject({ labDir, source: 'solution', checks }),
+    subject: await editedReference('swim', []),
     seed: 169,
     twice: false,
   });
