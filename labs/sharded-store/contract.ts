@@ -30,13 +30,13 @@ export interface Functions {
 /** Part A. A request to a shard master. The answer is the configuration after the change, or the one that was asked for. A request that changes nothing makes no new configuration. */
 export type MasterRequest = Join | Leave | Move | Query;
 
-/** These groups shall serve shards, too. A group that has joined already is skipped. */
+/** These groups shall serve shards, too. The names are distinct. A group that has joined already is skipped. */
 export interface Join {
   readonly kind: 'join';
   readonly groups: readonly string[];
 }
 
-/** These groups shall serve no shards any more. A group that has not joined is skipped. Somebody has to have the data: if no group would be left, nothing changes. */
+/** These groups shall serve no shards any more. The names are distinct. A group that has not joined is skipped. Somebody has to have the data: if no group would be left, nothing changes. */
 export interface Leave {
   readonly kind: 'leave';
   readonly groups: readonly string[];

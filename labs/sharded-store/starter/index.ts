@@ -73,6 +73,7 @@ export class ShardServer extends Replica<ServerEntry, Message, never, never, Out
 
   override onTick(): void {
     // Part B, step 1: ask a master for the next configuration. When it comes, append it to the log.
+    // The masters are serversOf(MASTERS, this.peers).
   }
 
   override onMessageFrom(_from: NodeId, _message: Message): void {
