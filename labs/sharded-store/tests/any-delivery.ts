@@ -52,7 +52,7 @@ export const anyDelivery: readonly LabTest[] = SCENES.map(({ id, title, ...scene
     title,
     reading: { work: 'herlihy-wing-1990', section: '2.2' },
     guide:
-      'This test knows no time, only order. First make C4 to C7 and C17 pass. Then look which group gave the wrong answer, where it had the shard from, and whether an entry came out of its log a second time.',
+      'This test knows no time, only order. First make C4 to C7 and C17 pass. Then find the message from which the client took its result. If it answers an earlier command, make B11 pass. Otherwise look where its sender had the shard from, and whether an entry came out of its log a second time.',
     violates: 'each operation appears to take effect once',
     scene: { ...scene, nodes: NODES, log: LOG, wrong: wrongAnswer },
     inTime: (subject) => inTurn(subject, [...scene.changes, ...scene.commands]),

@@ -5,7 +5,8 @@ import type { MasterRequest, ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { expectLinearizable } from './history.ts';
 import { first, NODES, second } from './in-turn.ts';
-import { mastersAgree, oneGroupServes } from './rules.ts';
+import { invariants } from './part-b.ts';
+import { firstUnanswered } from './stall.ts';
 import { append, get, join, leave, move } from './store.ts';
 import { told, toldRequest } from './told.ts';
 
@@ -29,7 +30,7 @@ const SCENES: readonly Scene[] = [
     id: 'C24',
     title: 'with copies of any message and entry, a client finds its writes while all shards move',
     guide:
-      'First make C4 to C7 and C17 pass. A configuration or a shard may come out of the log again, long after its first time. Decide in onEntry whether an entry still counts.',
+      'First make C4 to C7, C17 and C37 to C39 pass, and D17 if your groups delete copies. Then follow the shard of the key through the run. If a configuration or a shard comes out of a log again, look at what it changes the second time.',
     changes: [join('g2'), leave('g1')],
     // The keys are in the first and in the last shard, so they are likely to move with different changes.
     commands: [append('d', '1'), append('c', '2'), get('d'), append('c', '3')].map(first),
@@ -39,7 +40,7 @@ const SCENES: readonly Scene[] = [
     id: 'C25',
     title: 'with any timeouts and copies, two clients append to two keys while a group joins',
     guide:
-      'First make B3, B8 and C4 pass. A command may come out of the log again, after other commands or a new configuration. Each shard has to keep its answers, whether it moves or stays.',
+      'First make B3, B8, B11, C4 and C37 to C39 pass, and D17 if your groups delete copies. Then follow the shard of the key through the run. If a command comes out of a log again, look whether the group still has its answer.',
     // `assign` may leave both shards where they are.
     changes: [join('g2'), move(shardOf('d'), 'g2')],
     commands: [
@@ -67,13 +68,14 @@ export const anyStep: readonly LabTest[] = SCENES.map(
           nodes: NODES,
           network: { delayMs: 5 },
           scheduler: walk,
-          invariants: [mastersAgree, oneGroupServes],
+          invariants,
         });
         const answered = (asked: Operation<ShardedStore>): Promise<void> => {
           const { node, request } = asked;
           return cluster.runUntil(() => asked.answered, {
             withinMs: WITHIN_MS,
             what: `${node} answers ${'key' in request ? told(request) : toldRequest(request)}`,
+            cause: () => firstUnanswered(cluster),
           });
         };
         await answered(cluster.request('m1', join('g1')));

@@ -58,7 +58,7 @@ export const everyTimer = clusterExploration<ShardedStore>({
   title: 'in every order of the timers, a get is right while all ten shards move',
   reading: { work: 'herlihy-wing-1990', section: '2.2' },
   guide:
-    'This test knows no time, only order. First make C4 to C7 pass. Then look which group gave the wrong answer, and where it had the shard from.',
+    'This test knows no time, only order. First make C4 to C7 pass. Then find the message from which the client took its result. If it answers an earlier command, make B11 pass. Otherwise look where its sender had the shard from.',
   violates: 'each operation appears to take effect once',
   explore: {
     nodes: NODES,

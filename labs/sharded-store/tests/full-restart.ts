@@ -1,6 +1,6 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
-import { mastersAgree, oneGroupServes } from './rules.ts';
+import { invariants } from './part-b.ts';
 import {
   append,
   ask,
@@ -28,7 +28,7 @@ export const fullRestart = labTest<ShardedStore>({
     const cluster = store(subject, {
       groups: 3,
       clients: 1,
-      invariants: [mastersAgree, oneGroupServes],
+      invariants,
     });
     // The code of d is 100, so it does not change the shard of a key.
     const values = new Map(

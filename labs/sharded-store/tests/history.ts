@@ -1,11 +1,10 @@
 // Makes a history for the checker, from the commands to clients and their answers.
 
 import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
-import type { Operation } from '@netsplit/harness';
-import type { Done, ShardedStore } from '../contract.ts';
-import { type Command, shardOf } from '../given.ts';
+import { shardOf } from '../given.ts';
 import type { Store } from './store.ts';
 import { told } from './told.ts';
+import { adviceOnResult, type Commanded } from './wrong-result.ts';
 
 const plain = kv();
 
@@ -20,9 +19,6 @@ const model: Model<Value, KvInput, Value> = {
 
 /** A hundred times as many as the hardest history of these tests needs. */
 const MAX_STEPS = 2_000_000;
-
-/** A command with its client. */
-type Commanded = Operation<ShardedStore> & { readonly request: Command; readonly response?: Done };
 
 /** The commands that clients were asked for, without the requests to shard masters. */
 export function commandsOf({ operations }: Store): readonly Commanded[] {
@@ -60,7 +56,7 @@ export function expectLinearizable(cluster: Store): void {
     `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${response?.result ?? ''}' at ` +
       `${Math.round(answeredAtMs)} ms. No order of the commands gives that: ${before}, ${request.key} holds ${result.state}`,
     culprit,
-    answeredAfterStop(cluster, request.key, answeredAtMs),
+    answeredAfterStop(cluster, request.key, answeredAtMs) ?? adviceOnResult(culprit, asked),
   );
 }
 

@@ -13,6 +13,7 @@ import { fullRestart } from './full-restart.ts';
 import { idleMoves } from './idle-moves.ts';
 import { idleRequests } from './idle-requests.ts';
 import { lateEntries, outdatedRefusal, steadyRequests } from './lagging-servers.ts';
+import { movingAnswers, twoLateCopies } from './last-answers.ts';
 import { lateAnswer } from './late-answer.ts';
 import { lateDeletion } from './late-deletion.ts';
 import { confirmations, lateCommand, lateShard } from './late-messages.ts';
@@ -24,6 +25,7 @@ import { lostEntries } from './lost-entries.ts';
 import { masterDetails } from './master-details.ts';
 import { mixedChanges } from './mixed-changes.ts';
 import { oldChange } from './old-change.ts';
+import { oldCopy } from './old-copy.ts';
 import { entryOfEarlierMove, overlappingConfirmations } from './overlapping-moves.ts';
 import { partA } from './part-a.ts';
 import { partAProperties } from './part-a-properties.ts';
@@ -31,6 +33,7 @@ import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partCProperties } from './part-c-properties.ts';
 import { partD } from './part-d.ts';
+import { partialConfirmation } from './partial-confirmation.ts';
 import { quietLog } from './quiet-log.ts';
 import {
   answersTravelOn,
@@ -63,6 +66,7 @@ export const tests: readonly LabTest[] = [
   unusualKeys,
   retryAmongMany,
   longQueue,
+  twoLateCopies,
   ...partC,
   ...partCProperties,
   ...longScenes,
@@ -85,6 +89,8 @@ export const tests: readonly LabTest[] = [
   ...idleMoves,
   lostEntries,
   patientGroups,
+  ...movingAnswers,
+  oldCopy,
   ...partD,
   ...confirmations,
   ...overlappingConfirmations,
@@ -93,4 +99,5 @@ export const tests: readonly LabTest[] = [
   lateDeletion,
   lostDeletion,
   patientDeletion,
+  partialConfirmation,
 ];

@@ -2,7 +2,7 @@
 
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
-import { groupOf, LOG, shardOf } from '../given.ts';
+import { LOG, shardOf } from '../given.ts';
 import { invariants } from './part-b.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -15,7 +15,6 @@ import {
   leave,
   put,
   settled,
-  type Store,
   store,
 } from './store.ts';
 
@@ -74,22 +73,6 @@ export const outdatedRefusal = labTest<ShardedStore>({
   },
 });
 
-function expectOnlyLostShardsStop(cluster: Store): void {
-  const shardsIn = new Map(
-    cluster.outputs('configuration').map(({ data }) => [data.number, data.shards]),
-  );
-  for (const act of cluster.outputs('stops')) {
-    const { shard, number } = act.data;
-    const group = groupOf(act.node);
-    cluster.expect(
-      shardsIn.get(number - 1)?.[shard] === group && shardsIn.get(number)?.[shard] !== group,
-      `${act.node} outputs 'stops' for shard ${shard}, but configuration ${number} does not take that shard from ${group}`,
-      act,
-      'Give a shard away only if your group has it in the present configuration, and another group has it in the next one. The output has the number of the next one.',
-    );
-  }
-}
-
 export const lateEntries = labTest<ShardedStore>({
   id: 'C17',
   title: 'a shard that comes out of the log a second time undoes no write',
@@ -113,7 +96,6 @@ export const lateEntries = labTest<ShardedStore>({
         '12',
         `the entries that ${slow} appended while shard ${shardOf('a')} moved reached the log only after c1 had appended 2`,
       );
-      expectOnlyLostShardsStop(cluster);
     }
   },
 });

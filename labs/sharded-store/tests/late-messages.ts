@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { expectLinearizable } from './history.ts';
+import { doneWithLateCopy } from './late-copy.ts';
 import { sizeOf } from './memory.ts';
 import { invariants } from './part-b.ts';
 import {
@@ -91,11 +92,7 @@ export const lateCommand = labTest<ShardedStore>({
     const cluster = store(subject, { groups: 1, clients: 2, invariants });
     await ask(cluster, join('g1'));
     await done(cluster, put(KEY, '1'));
-    delay(cluster, ['c1'], G1);
-    const late = cluster.request('c1', append(KEY, '2'));
-    await cluster.runFor(20);
-    cluster.heal();
-    await answerTo(cluster, late);
+    await doneWithLateCopy(cluster, append(KEY, '2'), LATE_MS);
     await done(cluster, append(KEY, '3'));
     await cluster.runFor(LATE_MS);
     await expectValue(

@@ -3,11 +3,20 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
-import { LOG, serversOf } from '../given.ts';
+import { serversOf } from '../given.ts';
 import { sizeOf } from './memory.ts';
-import { cutGroups, KEY, moveTo, NEIGHBOUR, SHARD, storeWithShard } from './one-shard.ts';
+import {
+  cutFromLog,
+  cutGroups,
+  KEY,
+  moveTo,
+  NEIGHBOUR,
+  SHARD,
+  storeWithShard,
+} from './one-shard.ts';
 import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from './outage.ts';
 import { ask, done, leave, move, MOVED_WITHIN_MS, put, type Store } from './store.ts';
+import { group, keepsToOne } from './traffic.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
@@ -32,10 +41,17 @@ async function expectDeleted(
     servers.find((server) => sizeOf(cluster.inspect(server)) >= limit);
   for (let ms = 0; ms < withinMs && keeper() !== undefined; ms += 100) await cluster.runFor(100);
   const server = keeper();
+  if (server === undefined) return;
+  const [old, next] = [group(cluster, 'g1'), group(cluster, 'g2')];
+  const stubborn = keepsToOne(cluster, old, next) ?? keepsToOne(cluster, next, old);
   cluster.expect(
-    server === undefined,
-    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}`,
-    cluster.outputs('stops').findLast(({ node, data }) => node === server && data.shard === SHARD),
+    false,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
+    stubborn?.at ??
+      cluster
+        .outputs('stops')
+        .findLast(({ node, data }) => node === server && data.shard === SHARD),
+    stubborn?.advice,
   );
 }
 
@@ -103,7 +119,7 @@ export const lostDeletion = labTest<ShardedStore>({
   run: async (subject) => {
     const cluster = await storeWithLongValue(subject);
     await moveTo(cluster, 'g2');
-    for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay(server, LOG);
+    cutFromLog(cluster, 'g1');
     await cluster.runFor(400);
     cluster.heal();
     await expectDeleted(cluster, ['s1', 's2'], {

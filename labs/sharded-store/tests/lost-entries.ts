@@ -1,14 +1,13 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
-import { LOG, serversOf } from '../given.ts';
 import { arrival } from './arrival.ts';
-import { cutGroups, SHARD, storeWithShard } from './one-shard.ts';
+import { cutFromLog, cutGroups, SHARD, storeWithShard } from './one-shard.ts';
 import { ask, move, type Store } from './store.ts';
 
 const CUT_MS = 300;
 
 async function loseEntries(cluster: Store, group: string): Promise<void> {
-  for (const server of serversOf(group, cluster.nodes)) cluster.cutOneWay(server, LOG);
+  cutFromLog(cluster, group);
   await cluster.runFor(CUT_MS);
   cluster.heal();
 }

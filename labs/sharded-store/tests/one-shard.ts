@@ -2,7 +2,7 @@
 
 import type { Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
-import { type Configuration, serversOf, shardOf } from '../given.ts';
+import { type Configuration, LOG, serversOf, shardOf } from '../given.ts';
 import { invariants } from './part-b.ts';
 import { ask, done, join, move, put, settled, type Store, store } from './store.ts';
 
@@ -35,4 +35,9 @@ export async function moveTo(cluster: Store, group: string, shard = SHARD): Prom
 export function cutGroups(cluster: Store, sender: string, receiver: string): void {
   for (const from of serversOf(sender, cluster.nodes))
     for (const to of serversOf(receiver, cluster.nodes)) cluster.cutOneWay(from, to);
+}
+
+/** Cuts the links from the servers of a group to the log: their entries are lost. */
+export function cutFromLog(cluster: Store, group: string): void {
+  for (const server of serversOf(group, cluster.nodes)) cluster.cutOneWay(server, LOG);
 }

@@ -5,7 +5,7 @@ import type { ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { commandsOf, expectLinearizable } from './history.ts';
 import { theLeaderFailed } from './part-a-properties.ts';
-import { mastersAgree, oneGroupServes } from './rules.ts';
+import { mastersAgree, oneGroupServes, outputsFitConfigurations } from './rules.ts';
 import { firstUnanswered } from './stall.ts';
 import {
   answerTo,
@@ -27,7 +27,7 @@ import {
 } from './store.ts';
 import { commands, faultsOf } from './weather.ts';
 
-export const invariants = [mastersAgree, oneGroupServes];
+export const invariants = [mastersAgree, outputsFitConfigurations, oneGroupServes];
 const machines = { work: 'schneider-1990', section: '1, State Machines; 3.1, Agreement' };
 const serving = { work: 'chang-2006', section: '5.3 Tablet Serving' };
 const once = { work: 'lee-2015', section: 'completion record durability' };

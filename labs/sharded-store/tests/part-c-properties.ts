@@ -45,7 +45,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
     'whatever is lost, cut and crashed while shards move: clients are answered as by one server',
   reading: { work: 'herlihy-wing-1990', section: '2.2' },
   guide:
-    'The answer that is named has no place in any order. Which group gave it, in which configuration, and had that group the data and the answers of the one before?',
+    'The answer that is named has no place in any order. Find the message from which the client took it. If it answers an earlier command, make B11 pass. Otherwise look whether its sender had the data and the answers of the group before.',
   violates:
     'each operation appears to take effect once, at some moment between its invocation and its response',
   scene: scene<ShardedStore>({

@@ -3,6 +3,7 @@
 import { labTest, type Operation } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
 import { type Append, type Put, serversOf, TICK_MS } from '../given.ts';
+import { doneWithLateCopy } from './late-copy.ts';
 import { KEY, moveTo, NEIGHBOUR, storeWithShard } from './one-shard.ts';
 import { answerTo, done, expectValue, get, put, type Store } from './store.ts';
 
@@ -50,12 +51,7 @@ export const repeatedPut = labTest<ShardedStore>({
       const why = `c1 put '${value}', and the answer was lost. c2 read that value and overwrote it. Then c1 repeated its put`;
       if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
     }
-    for (const to of serversOf('g1', cluster.nodes))
-      cluster.inject({ kind: 'link', from: 'c1', to, delayMs: LATE_MS, atMs: cluster.nowMs });
-    const late = cluster.request('c1', put(KEY, '3'));
-    await cluster.runFor(20);
-    cluster.heal();
-    await answerTo(cluster, late);
+    await doneWithLateCopy(cluster, put(KEY, '3'), LATE_MS);
     await done(cluster, put(KEY, '4'));
     await cluster.runFor(LATE_MS);
     await expectValue(

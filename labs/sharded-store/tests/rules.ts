@@ -3,7 +3,7 @@
 import { invariant, type OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
-import { type Configuration, groupOf, SHARDS } from '../given.ts';
+import { type Configuration, groupOf, NO_GROUPS, SHARDS } from '../given.ts';
 
 /** Masters that restart read the log from its beginning, so they output all configurations again. */
 export const mastersAgree = invariant<ShardedStore>(
@@ -95,6 +95,53 @@ export const oneGroupServes = invariant<ShardedStore>(
   {
     advice:
       'Let a group say that it stops when the configuration comes out of its log, and give the data away only after that. The next group serves the shard when the data come out of its own log.',
+  },
+);
+
+/** A server that lags or restarts repeats older outputs. They fit their own configurations, so this rule asks nothing of their order. */
+export const outputsFitConfigurations = invariant<ShardedStore>(
+  'each output of a server fits the configuration that it names',
+  (report) => {
+    const shardsIn = new Map([[0, NO_GROUPS.shards]]);
+    /** Server → its output with the highest number since its start. */
+    const furthest = new Map<NodeId, OutputAct<ShardedStore, 'serves' | 'stops'>>();
+    return (act) => {
+      if (act.kind === 'started') furthest.delete(act.node);
+      if (act.kind !== 'output') return;
+      if (act.output === 'configuration') {
+        shardsIn.set(act.data.number, act.data.shards);
+        return;
+      }
+      const { node, output, data } = act;
+      const { shard, number } = data;
+      const ahead = furthest.get(node);
+      if (number > (ahead?.data.number ?? 0)) furthest.set(node, act);
+      const shards = shardsIn.get(number);
+      if (shards === undefined) return;
+      const group = groupOf(node);
+      const isOwner = shards[shard] === group;
+      const wasOwner = shardsIn.get(number - 1)?.[shard] === group;
+      if (output === 'serves' ? isOwner : wasOwner && !isOwner) return;
+      const [misfit, duty] =
+        output === 'serves'
+          ? [
+              `does not give that shard to ${group}`,
+              'Serve a shard only if the present configuration gives it to your group. The output has the number of that configuration.',
+            ]
+          : [
+              `does not take that shard from ${group}`,
+              'Give a shard away only if your group has it in the present configuration, and another group has it in the next one. The output has the number of the next one.',
+            ];
+      const sentence = `${node} outputs '${output}' for shard ${shard} with number ${number}, but configuration ${number} ${misfit}`;
+      if (ahead === undefined || ahead.data.number <= number)
+        report(sentence, act, `${duty} Take the configurations one by one, and skip none.`);
+      else
+        report(
+          `${sentence}. ${node} had come to configuration ${ahead.data.number} at #${ahead.event}`,
+          act,
+          `If ${node} has gone back to configuration ${number}: an old entry may come out of the log again, so check in onEntry that a configuration is the next one. ${duty}`,
+        );
+    };
   },
 );
 

@@ -44,10 +44,10 @@ export function stuckMove(cluster: Store, shard: number): Finding | undefined {
   const stop = stopOf(cluster, move);
   const state =
     from === null
-      ? `Configuration ${number} gives shard ${move.shard} to ${to}, which has not output 'serves' for it`
+      ? `Configuration ${number} gives shard ${move.shard} to ${to}, which has not output 'serves' for it with that number`
       : stop === undefined
-        ? `Configuration ${number} moves shard ${move.shard} from ${from} to ${to}, and ${from} has not output 'stops' for it`
-        : `${stop.node} stopped serving shard ${move.shard} in configuration ${number} (#${stop.event}), and ${to} has not output 'serves' for it`;
+        ? `Configuration ${number} moves shard ${move.shard} from ${from} to ${to}, and ${from} has not output 'stops' for it with that number`
+        : `${stop.node} stopped serving shard ${move.shard} in configuration ${number} (#${stop.event}), and ${to} has not output 'serves' for it with that number`;
   const [next, old] = [group(cluster, to), group(cluster, from ?? to)];
   const step =
     forgetful(cluster, old) ??
@@ -191,8 +191,13 @@ function withoutData(cluster: Store, old: Party, next: Party, move: Move): Findi
   const keep = `${old.name} has to keep the data until they are in the log of ${next.name}, and to send them each time that it is asked.`;
   // An entry that follows from a message of the new group may be the one that deleted the data.
   const causes = new Set(arrivals(cluster, next, old).map(({ event }) => event));
-  const entry = entries(cluster, old).findLast(
-    ({ event }) => causes.has(event) && event > move.made.event,
+  const suspects = entries(cluster, old).filter(({ event }) => causes.has(event));
+  // Of the entries from before this move, the first that has reached the log during the move counts, too.
+  const stored = arrivals(cluster, old, alone(LOG)).find(
+    ({ event, sentBy }) => event > move.made.event && suspects.some((act) => act.event === sentBy),
+  );
+  const entry = suspects.findLast(
+    ({ event }) => event > move.made.event || event === stored?.sentBy,
   );
   if (entry === undefined)
     return {
@@ -200,10 +205,15 @@ function withoutData(cluster: Store, old: Party, next: Party, move: Move): Findi
       at: question,
       advice: keep,
     };
+  const late =
+    entry.event > move.made.event
+      ? undefined
+      : arrivals(cluster, alone(LOG), old).find(({ sentBy }) => sentBy === stored?.event);
+  const delay = late === undefined ? '' : `. It came out of the log only at #${late.event}`;
   return {
-    sentence: `${silence}. At #${entry.event}, ${entry.node} appended an entry on a message of ${next.name}`,
-    at: entry,
-    advice: `${keep} If the entry of #${entry.event} deleted them, look at which move was confirmed, and whether ${next.name} had that shard by then.`,
+    sentence: `${silence}. At #${entry.event}, ${entry.node} appended an entry on a message of ${next.name}${delay}`,
+    at: late ?? entry,
+    advice: `${keep} If the entry of #${entry.event} deleted them, look at which shard and which move were confirmed, and whether ${next.name} had that shard by then.`,
   };
 }
 
@@ -216,18 +226,23 @@ function withoutEntry(
 ): Finding {
   const hears = `${servers.name} still hears from ${heard?.from} (#${heard?.event})`;
   const wanted = what === 'data' ? 'the data of the shard' : 'the next configuration';
+  const deleted =
+    what === 'data'
+      ? ` ${heard?.from} may have deleted the data on the confirmation of another shard or move.`
+      : '';
+  const withheld = `find the condition under which ${heard?.from} sends nothing else, or has nothing to send.${deleted}`;
   const entry = entries(cluster, servers).at(-1);
   if (!isRecent(cluster, entry)) {
     return {
       sentence: `${hears}, but has appended nothing${toldSince(cluster, entry)}`,
       at: heard,
-      advice: `Look whether such a message has ${wanted}. If so, append it each time, until the entry comes out of the log. Otherwise find the condition under which ${heard?.from} sends nothing else, or has nothing to send.`,
+      advice: `Look whether such a message has ${wanted}. If so, append it each time, until the entry comes out of the log. Otherwise ${withheld}`,
     };
   }
   return {
     sentence: `${hears}, and still appends entries (#${entry?.event})`,
     at: lastOf(heard, entry),
-    advice: `Look whether an entry has ${wanted}. If so, find the condition in onEntry that drops it. Otherwise append it each time that it comes: an entry may be lost.`,
+    advice: `Look whether an entry has ${wanted}. If so, find the condition in onEntry that drops it. If only a message has, append it each time that it comes: an entry may be lost. If no message has, ${withheld}`,
   };
 }
 

@@ -59,7 +59,7 @@ export function toldSince(cluster: Store, last: Sent | undefined): string {
   return ` since #${last.event}${isLost(cluster, last) ? ', and that message was lost' : ''}`;
 }
 
-/** Finds a party that keeps to one server of a group, although it does not reach that server. */
+/** Finds a party that keeps to one server of a group, although it does not reach that server, or that server is cut off from the log. */
 export function keepsToOne(
   cluster: Store,
   from: Party,
@@ -73,13 +73,26 @@ export function keepsToOne(
     return undefined;
   const other = to.nodes.find((node) => node !== last.to && cluster.isUp(node));
   const hasArrived = arrivals(cluster, alone(last.node), to).some((act) => isRecent(cluster, act));
-  if (other === undefined || hasArrived) return undefined;
+  if (other === undefined) return undefined;
+  if (hasArrived && (!isCutFromLog(cluster, last.to) || isCutFromLog(cluster, other)))
+    return undefined;
+  const trouble = hasArrived ? 'is cut off from the log' : 'it does not reach';
   const whom = to.name === MASTERS ? 'the masters' : `the servers of ${to.name}`;
   return {
-    sentence: `${last.node} sends to ${last.to}, which it does not reach, and not to ${other}`,
+    sentence: `${last.node} sends to ${last.to}, which ${trouble}, and not to ${other}`,
     at: last,
-    advice: `One server is enough for the work of a group, and any one may be away. Ask ${whom} in turn, or all of them.`,
+    advice: `One server is enough for the work of a group, and any one may be away. Ask ${whom} in turn, or all of them. If other messages advance the same counter, each turn may come to the same server.`,
   };
+}
+
+/** Whether no message of a server has reached the log of late, or none of several that the log has sent to it. */
+function isCutFromLog(cluster: Store, node: NodeId): boolean {
+  const [server, log] = [alone(node), alone(LOG)];
+  if (!isRecent(cluster, arrivals(cluster, server, log).at(-1))) return true;
+  return (
+    isRecent(cluster, messages(cluster, log, server).at(-OFTEN)) &&
+    !isRecent(cluster, arrivals(cluster, log, server).at(-1))
+  );
 }
 
 /** With fewer messages, a node that asks in turn may not have come to the other server yet. */

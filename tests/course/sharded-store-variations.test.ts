@@ -1,0 +1,129 @@
+import { describe, expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+// Each case edits the reference a little, and runs only the tests that look at the edited behaviour.
+
+const SERVER = 'shard-server.ts';
+const SLOW = { timeout: 60_000 };
+
+/** A group has one table of answers. An answer that comes with a shard replaces `own` if the condition holds. */
+function oneTable(condition: string): readonly Edit[] {
+  return [
+    [SERVER, 'leaving: Leaving[] = [];', '$& answered = new Map<NodeId, Answered>();'],
+    [SERVER, 'shard?.answered.get(', 'this.answered.get('],
+    [SERVER, 'shard.answered.set(', 'this.answered.set('],
+    [SERVER, 'answered: [...answered]', 'answered: [...this.answered]'],
+    [
+      SERVER,
+      'answered: new Map(answered) });',
+      `$& for (const [client, answer] of answered) { const own = this.answered.get(client); if (${condition}) this.answered.set(client, answer); }`,
+    ],
+  ];
+}
+
+const WAITS_FOR_CONFIRMATIONS: readonly Edit[] = [
+  [SERVER, '|| this.awaited.size > 0', '$& || this.leaving.length > 0'],
+];
+
+test.each([
+  ['C37 C38', 'one table keeps the newer answers', oneTable('!own || own.number < answer.number')],
+  ['C39 D17', 'a group waits for its confirmations before it goes on', WAITS_FOR_CONFIRMATIONS],
+])('%s pass if %s', SLOW, async (ids, _how, edits) => {
+  expect(sentencesOf(await failuresWith('sharded-store', edits, ids))).toEqual([]);
+});
+
+interface Mistake {
+  readonly mistake: string;
+  readonly id: string;
+  readonly edits: readonly Edit[];
+  readonly sentence: RegExp;
+  readonly advice: RegExp;
+}
+
+const MISTAKES: readonly Mistake[] = [
+  {
+    mistake: 'a group keeps its own older answer',
+    id: 'C37',
+    edits: oneTable('!own'),
+    sentence: /came back to g1/,
+    advice: /higher number/,
+  },
+  {
+    mistake: 'a write is performed twice',
+    id: 'C14',
+    edits: oneTable('false'),
+    sentence: /No order of the commands/,
+    advice: /has 'c\d' more often than it was written/,
+  },
+  {
+    mistake: 'a group hands out its oldest copy of a shard',
+    id: 'C39',
+    edits: [
+      [
+        SERVER,
+        'find((one) => isSame(one, message))',
+        'find((one) => one.shard === message.shard && message.number <= this.configuration.number)',
+      ],
+    ],
+    sentence: /moved to g3, to g1 and to g2/,
+    advice: /by the shard and the number/,
+  },
+  {
+    mistake: 'a confirmation deletes all copies for the same group',
+    id: 'D17',
+    edits: [
+      [
+        SERVER,
+        '!isSame(one, entry)',
+        'one.to !== this.leaving.find((other) => isSame(other, entry))?.to',
+      ],
+    ],
+    sentence: /five shards from g1 to g2/,
+    advice: /both its shard and its configuration/,
+  },
+  {
+    mistake: 'a late confirmation deletes a newer copy',
+    id: 'D14',
+    edits: [[SERVER, '!isSame(one, entry)', 'one.shard !== entry.shard']],
+    sentence: /came out of the log only at #\d+/,
+    advice: /compare it in onEntry/,
+  },
+  {
+    mistake: 'an output has the number of the configuration before',
+    id: 'C33',
+    edits: [[SERVER, 'number: this.configuration.number }', 'number: 1 }']],
+    sentence: /'serves' for shard 7 with number 1, but configuration 1 does not give/,
+    advice: /number of that configuration/,
+  },
+  {
+    mistake: 'a server goes back to an old configuration',
+    id: 'C17',
+    edits: [[SERVER, 'next.number !== this.configuration.number + 1 || ', '']],
+    sentence: /does not take that shard from g\d\. s\d had come to configuration \d/,
+    advice: /check in onEntry that a configuration is the next one/,
+  },
+  {
+    mistake: 'a client keeps to a server that is cut off from the log',
+    id: 'C23',
+    edits: [['client.ts', 'this.attempts % servers.length', '0']],
+    sentence: /c1 sends to s3, which is cut off from the log, and not to s4/,
+    advice: /Ask the servers of g2 in turn/,
+  },
+  {
+    mistake: 'a group asks one server for its confirmations',
+    id: 'D12',
+    edits: [
+      [SERVER, 'this.ticks % servers', "(message.kind === 'have-you' ? 0 : this.ticks) % servers"],
+    ],
+    sentence: /s2 sends to s3, which it does not reach, and not to s4/,
+    advice: /Ask the servers of g2 in turn/,
+  },
+];
+
+describe('a report names the cause', () => {
+  test.each(MISTAKES)('if $mistake', SLOW, async ({ id, edits, sentence, advice }) => {
+    const [failure] = await failuresWith('sharded-store', edits, id);
+    expect(failure?.violation.sentence).toMatch(sentence);
+    expect(failure?.advice).toMatch(advice);
+  });
+});
