@@ -56,7 +56,7 @@ describe('the report of a mutant', () => {
     ['transactions', 'forgets-the-saga', 'E4', /^c1 restarted at #\d+ while r1 was open/],
     ['paxos', 'waits-equally-long', 'A1', /^p1 begins a new attempt every time before the last/],
     ['first-contact', 'retry-with-a-new-number', 'A2', /each later one has another number/],
-    ['sharded-store', 'takes-an-old-configuration', 'C24', /s3 has replied answer\(.*result null/],
+    ['sharded-store', 'the-whole-group-waits', 'D1', /s5 has replied answer\(.*result null/],
   ])('explains a stall: %s %s', async (lab, mutant, id, conclusion) => {
     expect((await resultOf(lab, mutant, id))?.failure?.conclusion).toMatch(conclusion);
   });
@@ -132,7 +132,7 @@ describe('a report of the sharded store', () => {
   it.each([
     ['appends-once', 'A6', /m1 has r2 open, and has appended nothing since/],
     ['keeps-to-its-configuration', 'C1', /c1 has sent nothing to g2\. It has not asked a master/],
-    ['skips-configurations', 'C5', /g1 has not output 'stops' .* sent nothing to a master/],
+    ['skips-configurations', 'C5', /configuration 6 does not take that shard from g1/],
     ['confirms-on-arrival', 'D5', /nothing comes back\. At #\d+, s\d appended an entry/],
   ])('names the cause, and shows the events that it names: %s %s', async (mutant, id, cause) => {
     const failure = (await resultOf('sharded-store', mutant, id))?.failure;
