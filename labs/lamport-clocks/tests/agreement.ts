@@ -5,6 +5,11 @@ import type { LamportClocks } from '../contract.ts';
 import type { Stamp } from '../given.ts';
 import { listed } from './clock-condition.ts';
 
+const BREAK_TIES =
+  'Where times are equal, let the names of the processes decide. Compare names with < and >: to subtract them gives NaN. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.';
+const RETURN_A_NUMBER =
+  'Not even the times are in one order. Pass compare to sort, and let it return a number, not true or false: negative if a comes first, positive if b does. Compare the times first, and the names only where times are equal.';
+
 /** Asks every process twice to sort these stamps, the second time from the reverse order. Expects the same answer each time. */
 export async function agreedOrder(
   cluster: Cluster<LamportClocks>,
@@ -30,12 +35,14 @@ export async function agreedOrder(
       sortedText(orderIn(answer)) === asked,
       `${node} was asked for the order of ${stamps.length} events, and answered with other ones: ${order}`,
     );
-    const ownFirst = listed(orderIn(answers.find((one) => one.node === node)));
+    const firstOrder = orderIn(answers.find((one) => one.node === node));
+    const ownFirst = listed(firstOrder);
+    const onlyTiesDiffer = orderIn(answer).every(({ time }, at) => time === firstOrder[at]?.time);
     cluster.expect(
       order === ownFirst,
       `the events have two orders: ${node} says ${ownFirst}, and when it is given them in reverse, it says ${order}`,
       answer,
-      'Where times are equal, let the names of the processes decide. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.',
+      onlyTiesDiffer ? BREAK_TIES : RETURN_A_NUMBER,
     );
   }
   const [first] = answers;

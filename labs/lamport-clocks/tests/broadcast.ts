@@ -6,6 +6,7 @@ import {
   type Cluster,
   type Invariant,
   type Protocol,
+  type StallCause,
 } from '@netsplit/harness';
 import {
   checkAgreement,
@@ -29,7 +30,7 @@ export interface Broadcasting extends Protocol {
 type Check = (run: BroadcastRun) => BroadcastVerdict;
 
 const NUMBERING =
-  "In output('delivered', { from, number, text }), `from` is the process that made the broadcast. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
+  "In output('delivered', { from, number, text }), `from` is the process that made the broadcast: keep it with each broadcast that waits. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
 
 const OUT_OF_TURN =
   'If the sender did broadcast that text, look at the order in which you deliver: its broadcasts come in the order in which it made them, and none is left out. Compare times as numbers: as texts, 10 comes before 2. Otherwise, look at the number.';
@@ -80,10 +81,14 @@ function nameOf(from: NodeId, number: number): string {
   return `no. ${number} of ${from}`;
 }
 
-/** An invariant that runs these checks after every delivery. */
+/**
+ * An invariant that runs these checks after every delivery.
+ * @param whyOutOfOrder finds the cause if one of `checks` fails
+ */
 export function broadcastInvariant<P extends Broadcasting>(
   rule: string,
-  ...checks: readonly Check[]
+  checks: readonly Check[],
+  whyOutOfOrder: (cluster: Cluster<P>) => StallCause<P> | undefined,
 ): Invariant<P> {
   return invariant<P>(rule, (report, cluster) => {
     const log = new Log();
@@ -95,7 +100,10 @@ export function broadcastInvariant<P extends Broadcasting>(
       const run = { processes: cluster.nodes, events: log.events };
       for (const check of [checkNoCreation, checkNoDuplication, ...checks]) {
         const verdict = check(run);
-        if (verdict.verdict === 'violated') report(verdict.why, act, OWN_ADVICE.get(check));
+        if (verdict.verdict !== 'violated') continue;
+        const cause = checks.includes(check) ? whyOutOfOrder(cluster) : undefined;
+        if (cause === undefined) report(verdict.why, act, OWN_ADVICE.get(check));
+        else report(`${verdict.why}. ${cause.sentence}`, act, cause.advice);
       }
     };
   });

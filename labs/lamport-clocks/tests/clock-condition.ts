@@ -1,6 +1,6 @@
 // Checks the time of every event, from the outputs and the messages.
 
-import { invariant, type Act, type OutputAct } from '@netsplit/harness';
+import { invariant, type Act, type DeliveredAct, type OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { LamportClocks } from '../contract.ts';
 import type { Stamp } from '../given.ts';
@@ -11,14 +11,14 @@ export type Stamped = OutputAct<LamportClocks, 'stamped'>;
 class History {
   readonly #byEvent = new Map<number, Stamped>();
   readonly #latest = new Map<NodeId, Stamped>();
-  #sending: number | undefined;
+  #receipt: DeliveredAct<LamportClocks> | undefined;
 
   /** The direct causes of the event that this act stamps. Undefined if the act stamps no event. */
   see(act: Act<LamportClocks>): readonly Stamped[] | undefined {
-    if (act.kind === 'delivered') this.#sending = act.sentBy;
+    if (act.kind === 'delivered') this.#receipt = act;
     if (act.kind !== 'output') return undefined;
     const sending =
-      act.data.event === 'receive' ? this.#byEvent.get(this.#sending ?? 0) : undefined;
+      this.#receipt?.event === act.event ? this.#byEvent.get(this.#receipt.sentBy) : undefined;
     const previous = this.#latest.get(act.node);
     this.#byEvent.set(act.event, act);
     this.#latest.set(act.node, act);
@@ -31,6 +31,9 @@ export function named({ event, node, data }: Stamped): string {
   const events = { act: 'the act', send: 'the sending', receive: 'the receipt' };
   return `${events[data.event]} at ${node} (#${event}, time ${data.time})`;
 }
+
+const STORE_THE_TIME =
+  'Store the time of every event in the clock, that of a receipt too: it is not enough to output it. An act or a sending then adds 1 to the clock, before it takes its time.';
 
 /**
  * Checks the Clock Condition by its two halves: C1, events of one process; C2, a sending and its receipt.
@@ -51,6 +54,8 @@ export const clockCondition = invariant<LamportClocks>(
           : 'IR2: a receipt is later than the sending, whose time the message carries';
       report(
         `${named(notEarlier)} happened before ${named(act)}, and its time is not smaller. Rule ${rule}`,
+        act,
+        act.data.event === 'receive' ? undefined : STORE_THE_TIME,
       );
     };
   },

@@ -1,8 +1,9 @@
 // Checks the promises of a reliable FIFO link, from the texts to send and the texts delivered.
 
-import { invariant, type Cluster, type StallCause } from '@netsplit/harness';
+import { invariant, type Cluster, type RequestedAct, type StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
+import { whatBecameOf } from './first-attempt.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
@@ -11,10 +12,17 @@ const TWO_SENDERS =
 
 /** The texts that `from` was asked to transmit to `to` so far, in order. */
 function asked(cluster: Cluster<FifoLinks>, from: NodeId, to: NodeId): readonly string[] {
-  return cluster.acts.flatMap((act) =>
-    act.kind === 'requested' && act.node === from && act.request.to === to
-      ? [act.request.text]
-      : [],
+  return requestsOn(cluster, from, to).map(({ request }) => request.text);
+}
+
+function requestsOn(
+  { acts }: Cluster<FifoLinks>,
+  from: NodeId,
+  to: NodeId,
+): readonly RequestedAct<FifoLinks>[] {
+  return acts.filter(
+    (act): act is RequestedAct<FifoLinks> =>
+      act.kind === 'requested' && act.node === from && act.request.to === to,
   );
 }
 
@@ -55,7 +63,7 @@ export const fifoOrder = invariant<FifoLinks>(
   },
   {
     advice:
-      'Number the texts of each link, and remember the number of the next one to deliver. One with an earlier number is a copy: drop it. One with a later number waits, or is sent again.',
+      'Number the texts of each link, and remember the number of the next one to deliver. One with an earlier number is a copy: drop it. One with a later number waits, or is sent again. A retry carries the number that its text had the first time.',
   },
 );
 
@@ -69,15 +77,15 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
   for (const { node: from, request } of cluster.operations) {
     const { to } = request;
     const delivered = deliveredTexts(cluster, from, to);
-    const due = asked(cluster, from, to)[delivered.length];
-    if (due === undefined) continue;
+    const requested = requestsOn(cluster, from, to)[delivered.length];
+    if (requested === undefined) continue;
+    const due = requested.request.text;
     const last = cluster.sent((act) => act.node === from && act.to === to).at(-1);
     if (last === undefined) return undefined;
     const heard = cluster.delivered((act) => act.node === from).at(-1);
     const arrived = cluster.delivered((act) => act.node === to && act.from === from).at(-1);
-    const sentence =
-      `${to} has not delivered '${due}', text no. ${delivered.length + 1} of ${from}. ` +
-      `${from} sent its last message to ${to} at ${Math.round(last.atMs)} ms (#${last.event})`;
+    const missing = `${to} has not delivered '${due}', text no. ${delivered.length + 1} of ${from}`;
+    const sentence = `${missing}. ${from} sent its last message to ${to} at ${Math.round(last.atMs)} ms (#${last.event})`;
     if (due === '') {
       const advice =
         'An empty text is a text, but `if (text)` takes it for none. Ask whether a number is there: with has(), or with `!== undefined`.';
@@ -86,11 +94,16 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const wasAnswered = heard !== undefined && heard.event > last.event;
     // A sender that doubles its pause after each attempt may have been silent for half of the run.
     const hasStopped = last.atMs < cluster.nowMs / 4;
-    const whenStopped = wasAnswered ? KEEP_THE_TEXT : KEEP_THE_TIMER;
-    const advice = hasStopped ? whenStopped : COMPARE_THE_NUMBERS;
+    const whenAnswered = heard?.from === to ? KEEP_THE_TEXT : ONE_TIMER_EACH;
+    const whenStopped = wasAnswered ? whenAnswered : KEEP_THE_TIMER;
+    const previous = cluster
+      .outputs('delivered')
+      .findLast(({ node, data }) => node === to && data.from === from);
+    const fate = whatBecameOf(cluster, requested, previous?.event ?? 0, hasStopped);
+    const advice = fate?.advice ?? (hasStopped ? whenStopped : COMPARE_THE_NUMBERS);
     return {
-      sentence,
-      at: wasAnswered ? heard : last,
+      sentence: fate === undefined ? sentence : `${missing}. ${fate.sentence}`,
+      at: fate?.at ?? (wasAnswered ? heard : last),
       advice: delivered.includes(due) ? `${advice} ${NOT_BY_THE_TEXT}` : advice,
     };
   }
@@ -99,12 +112,14 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
 
 const KEEP_THE_TEXT =
   'The sender got a message, and has sent nothing since. It may forget a text, or cancel its timer, only when that receiver has confirmed that number. The receiver confirms only what it has delivered or kept. A new text needs a new number, also when all earlier texts are confirmed.';
+const ONE_TIMER_EACH =
+  'The sender has stopped, though this receiver did not answer: only another endpoint did. Keep the waiting texts and a timer for each receiver apart. When a timer fires, send again what is not confirmed, and set it again.';
 const KEEP_THE_TIMER =
   'The sender has stopped, though no answer came. It must never give up. Give each receiver a timer of its own. When that fires, send again what is not confirmed, and set it again.';
 const COMPARE_THE_NUMBERS =
   'A sender must never give up. If it still sends, compare the numbers that it sends with the one that the receiver waits for. Each receiver has its own row of numbers. The sender keeps a text, and sends it again, until that receiver has confirmed that number. If the number that is due does arrive, look at the receiver: it has to find that text among those that it keeps. As texts, 10 sorts before 2.';
 const NOT_BY_THE_TEXT =
-  'And two requests may have the same text, as here: the receiver must tell a copy by its number alone.';
+  'An earlier request had the same text. That matters only if your code compares texts: tell a copy by its number alone.';
 
 /** The texts that a link has delivered so far, in order. */
 export function deliveredTexts(

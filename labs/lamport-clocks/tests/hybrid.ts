@@ -4,7 +4,6 @@ import type { Cluster, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
-import { ONE_STAMP_EACH } from './stamping.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 
@@ -18,25 +17,6 @@ export function stampText({ event, node, data }: HybridStamped): string {
   const events = { act: 'the act', send: 'the sending', receive: 'the receipt' };
   const { l, c, physical } = data;
   return `${events[data.event]} at ${node} (#${event}: l ${l}, c ${c}, ${physical} on its wall)`;
-}
-
-/** Expects exactly one time for each event. */
-export function expectEveryEventHasATime(cluster: Cluster<HybridClocks>): void {
-  const stamps = new Map<number, number>();
-  for (const { event } of cluster.outputs('stamped')) {
-    stamps.set(event, (stamps.get(event) ?? 0) + 1);
-  }
-  for (const act of cluster.acts) {
-    if (act.kind !== 'delivered' && act.kind !== 'requested') continue;
-    const count = stamps.get(act.event) ?? 0;
-    const deed = act.kind === 'delivered' ? 'received a message' : 'acted or sent';
-    cluster.expect(
-      count === 1,
-      `${act.node} ${deed} and gave ${count} times to it: output('stamped', …) once in each event`,
-      act,
-      ONE_STAMP_EACH,
-    );
-  }
 }
 
 /**
@@ -54,11 +34,13 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
       notEarlier === undefined,
       `${notEarlier && stampText(notEarlier)} happened before ${stampText(event)}, and its time is not smaller`,
       event,
+      notEarlier?.data.l === l ? ruleOfC(event) : ruleOfL(event),
     );
     cluster.expect(
       l >= physical,
       `${stampText(event)} is behind the clock on its wall, which it may never be`,
       event,
+      ruleOfL(event),
     );
     // A hybrid clock begins at (0, 0), as if an event had that time. A physical clock that is set back may show less than 0.
     const greatest = Math.max(0, physical, ...past.map((other) => other.data.physical));
@@ -66,12 +48,14 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
       l <= greatest,
       `${stampText(event)} is ahead of every wall that it can have heard of: the greatest reading in its past is ${greatest}`,
       event,
+      ruleOfL(event),
     );
     const alike = past.filter((other) => other.data.l === l).length + (l === 0 ? 1 : 0);
     cluster.expect(
       c <= alike,
       `${stampText(event)} has c = ${c}, and only ${alike} of the events in its past have this l: c counts those for which l stood still`,
       event,
+      ruleOfC(event),
     );
   }
 }
@@ -120,13 +104,17 @@ export function expectReadings(
 /** The rule for the half of a time that is wrong. Undefined if an event is missing, or one too many. */
 function adviceFor(told?: HybridStamped, right?: HybridTime): string | undefined {
   if (told === undefined || right === undefined) return undefined;
-  const { event, l } = told.data;
-  if (l !== right.l) {
-    return event === 'receive'
-      ? 'At a receipt, l is the greatest of three: l of the event before, l of the message, and Math.floor(this.now()).'
-      : 'At an act or a sending, l is the greater of two: l of the event before, and Math.floor(this.now()). It never ticks.';
-  }
-  return event === 'receive'
-    ? 'Compare the new l with l of the event before and l of the message. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.'
-    : 'If l stays as it was, c grows by 1. Only if the wall makes l greater is c 0.';
+  return told.data.l === right.l ? ruleOfC(told) : ruleOfL(told);
+}
+
+function ruleOfL({ data }: HybridStamped): string {
+  return data.event === 'receive'
+    ? 'At a receipt, l is the greatest of three: l of the event before, l of the message, and Math.floor(this.now()).'
+    : 'At an act or a sending, l is the greater of two: l of the event before, and Math.floor(this.now()). It never ticks.';
+}
+
+function ruleOfC({ data }: HybridStamped): string {
+  return data.event === 'receive'
+    ? 'Compare the new l with l of the event before and l of the message: so save the old l before you overwrite it. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.'
+    : 'If l stays as it was, c grows by 1, also if the wall shows exactly l. Only if the wall makes l greater is c 0.';
 }

@@ -1,8 +1,10 @@
 import type { LabTest } from '@netsplit/harness';
+import { messagesDoNotProlongAStay } from './busy-holder.ts';
 import { hybridLimits } from './hybrid-limits.ts';
 import { everyMessageMovesTheClock } from './indirect-requests.ts';
 import { linkBookkeeping } from './link-bookkeeping.ts';
 import { twelveProcessesAgree } from './many-processes.ts';
+import { businessGoesOn } from './open-bank.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -20,6 +22,7 @@ export const tests: readonly LabTest[] = [
   ...linkBookkeeping,
   ...partC,
   everyMessageMovesTheClock,
+  messagesDoNotProlongAStay,
   ...partD,
   ...waitingForCauses,
   ...partE,
@@ -28,4 +31,5 @@ export const tests: readonly LabTest[] = [
   ...hybridLimits,
   ...partG,
   aSnapshotMayHaveAnyName,
+  businessGoesOn,
 ];

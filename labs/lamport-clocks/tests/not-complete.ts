@@ -3,6 +3,7 @@
 import type { Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../contract.ts';
+import { linksBypassed } from './link-misuse.ts';
 import { handedOver, type Carried } from './payloads.ts';
 import { snapshotsOf } from './snapshot.ts';
 
@@ -10,6 +11,8 @@ type Cause = StallCause<Bank> | undefined;
 
 /** Finds the first step that is missing: the record of a branch, a marker, or the record of a channel. */
 export function whyNotComplete(cluster: Cluster<Bank>): Cause {
+  const bypassed = linksBypassed(cluster);
+  if (bypassed !== undefined) return bypassed;
   for (const snapshot of snapshotsOf(cluster)) {
     const cause = branchNotRecorded(cluster, snapshot) ?? channelNotRecorded(cluster, snapshot);
     if (cause !== undefined) return cause;

@@ -4,13 +4,36 @@ import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../contract.ts';
 import type { Broadcasting } from './broadcast.ts';
+import { linksBypassed } from './link-misuse.ts';
 import { handedOver, transmitted } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
+
+/** Finds a causal broadcast that its own sender has not delivered, in an earlier event than the latest. */
+export function ownNotDelivered({
+  acts,
+}: Cluster<CausalBroadcast>): StallCause<CausalBroadcast> | undefined {
+  const made = new Map<NodeId, number>();
+  for (const act of acts) {
+    if (act.kind !== 'requested' || act.event === acts.at(-1)?.event) continue;
+    const number = (made.get(act.node) ?? 0) + 1;
+    made.set(act.node, number);
+    if (number <= deliveries(acts, act.node, act.node)) continue;
+    return {
+      sentence: `${act.node} made its broadcast no. ${number} at #${act.event}, and has not delivered it itself`,
+      at: act,
+      advice:
+        "transmitToAll sends to the others only. Deliver your own broadcast in onRequest, with output('delivered', { from: this.id, number, text }).",
+    };
+  }
+  return undefined;
+}
 
 /** Finds a broadcast whose vector counts what is no cause of it, or one that waits although its causes are delivered. */
 export function whyHeldBack(
   cluster: Cluster<CausalBroadcast>,
 ): StallCause<CausalBroadcast> | undefined {
+  const plain = linksBypassed(cluster) ?? ownNotDelivered(cluster);
+  if (plain !== undefined) return plain;
   const { acts, nodes } = cluster;
   const held = nodes.flatMap((node) =>
     nodes.flatMap((from) => {
@@ -60,6 +83,8 @@ export function whyHeldBack(
 export function whyNotSettled(
   cluster: Cluster<TotalOrderBroadcast>,
 ): StallCause<TotalOrderBroadcast> | undefined {
+  const bypassed = linksBypassed(cluster);
+  if (bypassed !== undefined) return bypassed;
   const { acts, nodes } = cluster;
   const lacking = nodes.flatMap((from) => {
     const peer = nodes.find((other) => other !== from) ?? from;
@@ -104,14 +129,14 @@ export function whyNotSettled(
       sentence: `${lacks}. ${node} has heard something later from every other process but ${from}, whose last word is the broadcast itself`,
       at,
       advice:
-        'Do not wait for a later word of the sender: the link keeps the order, so nothing earlier of the sender is under way. Or let the sender acknowledge its own broadcast. And check for what is settled after every message.',
+        'Look whom the process waits for. It needs no later word of the sender: the link keeps the order, so nothing earlier of the sender is under way. It needs no word of itself: transmitToAll sends to the others only. Queue the broadcast under the time in its message, and check for what is settled after every message.',
     };
   }
   return {
     sentence: `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`,
     at,
     advice:
-      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled.",
+      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself.",
   };
 }
 

@@ -3,15 +3,16 @@
 import type { Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
+import { linksBypassed } from './link-misuse.ts';
 import { requestsOf } from './mutual-exclusion.ts';
-import { handedOver, transmitted } from './payloads.ts';
+import { handedOver, transmitted, type Carried } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
 
 type Cause = StallCause<Mutex> | undefined;
 
 /** Finds the first step that is missing: a leaving, an answer, a word of another process, or an entry. */
 export function whyNotServed(cluster: Cluster<Mutex>): Cause {
-  return notLeft(cluster) ?? notAnswered(cluster) ?? notEntered(cluster);
+  return linksBypassed(cluster) ?? notLeft(cluster) ?? notAnswered(cluster) ?? notEntered(cluster);
 }
 
 function notLeft(cluster: Cluster<Mutex>): Cause {
@@ -66,6 +67,10 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
         'Rule 2: acknowledge each request. Move the clock by IR2 first, so that the acknowledgement has a greater time than the request.',
     };
   }
+  const unreleased = notReleased(cluster);
+  if (unreleased !== undefined) {
+    return { ...unreleased, sentence: `${waits}. ${unreleased.sentence}` };
+  }
   const left = cluster.outputs('left').at(-1);
   const heard = words.flatMap(({ latest }) => (latest === undefined ? [] : [latest.act]));
   if (left?.node === node) {
@@ -73,16 +78,49 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
       sentence: `${waits}. No waiting request has a smaller time, and ${node} has heard something later from every other process. It left for its previous request at #${left.event}, and has not entered since`,
       at: left,
       advice:
-        'A process may have several requests in the queue. When you leave, take out only the one that was granted, and look at rule 5 again: the next request may be your own, and no message will come to remind you.',
+        'When you leave, note that you are no longer inside, and take only the request that was granted out of the queue. Keep what you have heard from the others: it counts for your next request too. Then look at rule 5 again: the next request may be your own, and no message will come to remind you.',
     };
   }
   const tie = firsts.length > 1 ? `, ${firsts.length} have this time` : '';
+  const mayEnter = `${waits}. No waiting request has a smaller time${tie}, and ${node} has heard something later from every other process`;
+  const at = heard.toSorted((a, b) => a.event - b.event).at(-1);
+  if (left === undefined) {
+    return {
+      sentence: `${mayEnter}. Nobody has entered so far`,
+      at,
+      advice:
+        'Put your own request into your queue too, and order equal times alike at every process. Look at rule 5 after every message. Wait for a word of each of this.peers, and not for one of yourself.',
+    };
+  }
+  const release = releasesIn(handedOver(cluster.acts, left.node, node)).at(-1);
   return {
-    sentence: `${waits}. No waiting request has a smaller time${tie}, and ${node} has heard something later from every other process`,
-    at: heard.toSorted((a, b) => a.event - b.event).at(-1),
+    sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
+    at,
     advice:
-      'Look at what is first in its queue. Rules 3 and 4: a process that leaves tells the others, and each takes out that one request. Equal times need the same order at every process. Look at rule 5 after every message, a release too.',
+      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside.',
   };
+}
+
+/** Finds a process that left without sending a release to another one. */
+function notReleased(cluster: Cluster<Mutex>): Cause {
+  for (const node of cluster.nodes) {
+    const leavings = cluster.outputs('left').filter((act) => act.node === node);
+    for (const peer of cluster.nodes) {
+      const left = leavings[releasesIn(transmitted(cluster.acts, node, peer)).length];
+      if (peer === node || left === undefined) continue;
+      return {
+        sentence: `${node} left at #${left.event}, and has sent ${peer} no release for that`,
+        at: left,
+        advice:
+          "Rule 3: when you leave, tell all others with transmitToAll({ kind: 'release', time }). Until then your request stays first in their queues.",
+      };
+    }
+  }
+  return undefined;
+}
+
+function releasesIn(carried: readonly Carried<Mutex>[]): readonly Carried<Mutex>[] {
+  return carried.filter(({ payload }) => payload.kind === 'release');
 }
 
 /** The first request of a process that is not granted, with the time that it told the others. */

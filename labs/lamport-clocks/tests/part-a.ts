@@ -9,7 +9,8 @@ import { agreedOrder } from './agreement.ts';
 import { drawFigure, FIGURE } from '../scenarios/figure.ts';
 import { aMessageCameFromBehind, aPartitionCutAMessageOff } from './needs.ts';
 import { aReceiptMovedAClockForward, twoEventsHadTheSameTime } from './needs.ts';
-import { expectEveryEventStamped, expectTimes } from './stamping.ts';
+import { expectEveryEventStamped } from './event-outputs.ts';
+import { expectTimes } from './stamping.ts';
 
 // Part A: Lamport clocks.
 
@@ -51,6 +52,7 @@ const aReceiptIsLaterThanTheSending = labTest<LamportClocks>({
     await cluster.runFor(100);
     expectTimes(cluster, 'p1', [1, 2, 3, 4, 5], 'it acted four times and sent');
     expectTimes(cluster, 'p2', [6], 'it received what p1 had sent at time 5');
+    expectEveryEventStamped(cluster);
   },
 });
 

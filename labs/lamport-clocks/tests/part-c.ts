@@ -4,6 +4,8 @@ import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/har
 import fc from 'fast-check';
 import type { Mutex, Use } from '../contract.ts';
 import { linkTimers } from '../given.ts';
+import { acknowledgementsEnd } from './endless-acknowledgements.ts';
+import { USE_THE_LINKS } from './link-misuse.ts';
 import {
   atMostOneInside,
   eachRequestHasItsTime,
@@ -13,6 +15,7 @@ import {
 } from './mutual-exclusion.ts';
 import { staysForAsLong, whoEntered } from './mutual-exclusion.ts';
 import { whyNotServed } from './not-served.ts';
+import { entersForItsRequest } from './request-times.ts';
 
 // Part C: mutual exclusion.
 
@@ -24,6 +27,8 @@ const REQUIREMENTS = [
   eachRequestHasItsTime,
   staysForAsLong,
   leavesForItsRequest,
+  entersForItsRequest,
+  acknowledgementsEnd<Mutex>('request'),
 ];
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 30_000;
@@ -37,7 +42,7 @@ const oneHearsFromAll = labTest<Mutex>({
   guide:
     "Rule 1: in Contender.onRequest, tell all others with transmitToAll({ kind: 'request', time }). Rule 2: " +
     'in onDelivery, acknowledge a request. Rule 5: when every other process has sent something later than ' +
-    "your request, say output('entered', { time }).",
+    `your request, say output('entered', { time }). ${USE_THE_LINKS}`,
   run: async (subject) => {
     const cluster = contenders(subject, {
       faults: [{ kind: 'partition', atMs: 0, groups: [['p1', 'p2'], ['p3']], forMs: 300 }],
@@ -48,7 +53,7 @@ const oneHearsFromAll = labTest<Mutex>({
       cluster.outputs('entered').length === 0,
       'p1 entered, and has not heard from p3, which is cut off: how can it know that p3 is not inside?',
       cluster.outputs('entered')[0],
-      'Rule 5: wait for a later message from every other process. A majority is not enough, and neither is the first place in your own queue.',
+      'Rule 5: wait for a later message from every other process: from each of this.peers, also from one that has sent nothing yet. A majority is not enough, and neither is the first place in your own queue.',
     );
     await cluster.runUntil(() => use.answered, {
       withinMs: 1000,
@@ -118,6 +123,7 @@ const anOlderWordDoesNotCount = labTest<Mutex>({
       await cluster.runUntil(() => alone.answered, {
         withinMs: 1000,
         what: `${node} is served, with nobody else there`,
+        cause: () => whyNotServed(cluster),
       });
       await cluster.runFor(100);
     }
@@ -180,6 +186,7 @@ const aPartitionStalls = labTest<Mutex>({
     await cluster.runUntil(() => cluster.outputs('entered').length === 1, {
       withinMs: 500,
       what: 'p1 enters',
+      cause: () => whyNotServed(cluster),
     });
     cluster.partition(['p1'], ['p2', 'p3']);
     for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 10 });

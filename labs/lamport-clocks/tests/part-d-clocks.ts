@@ -6,8 +6,9 @@ import type { LamportClocks, VectorClocks, VectorRequest } from '../contract.ts'
 import type { Vector } from '../given.ts';
 import { EXERCISE, EXERCISE_MS, EXERCISE_NETWORK } from '../scenarios/exercise.ts';
 import { EXERCISE_REQUESTS, EXERCISE_TABLE } from '../scenarios/exercise.ts';
+import { expectEveryEventStamped } from './event-outputs.ts';
 import { expectTimes } from './stamping.ts';
-import { askedRelation, expectEveryEventHasAVector, expectVectors } from './vectors.ts';
+import { askedRelation, expectVectors } from './vectors.ts';
 import { expectVectorsTellCausality, related, vectorText } from './vectors.ts';
 
 // Part D, first half: vector clocks.
@@ -26,7 +27,7 @@ const eachEventIsCounted = labTest<VectorClocks>({
   reading: VECTOR_TIME,
   guide:
     "In VectorProcess, for 'act' and for 'tell': add 1 to this.vector[this.id], as a new vector, and say " +
-    "output('stamped', { event, vector }). In onMessage, too: a receipt is an event.",
+    "output('stamped', { event, vector }). In onMessage, merge first, and count too: a receipt is an event. An entry that is not there is 0: read it as `vector[name] ?? 0`.",
   run: async (subject) => {
     const cluster = subject.cluster({ nodes: THREE, network: CALM });
     for (const request of [act('first'), tell('p2', 'second'), act('third')]) {
@@ -41,6 +42,7 @@ const eachEventIsCounted = labTest<VectorClocks>({
       [{ p1: 2, p2: 1 }],
       'it received what p1 had sent as its second event',
     );
+    expectEveryEventStamped(cluster, 'vectors');
   },
 });
 
@@ -147,6 +149,15 @@ const vectorsAreCompared = labTest<VectorClocks>({
         answers[at],
       );
     }
+    cluster.request('p1', act('after the questions'));
+    await cluster.runFor(1);
+    expectVectors(
+      cluster,
+      'p1',
+      [{ p1: 1 }],
+      'it was asked for relations, which is no event, and then acted',
+      "For 'relate', only respond: do not change the vector, and do not output 'stamped'. For 'act', see D1.",
+    );
   },
 });
 
@@ -191,8 +202,8 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   title: 'V(a) < V(b) exactly if a happened before b, whatever the network does',
   reading: VECTOR_TIME,
   guide:
-    'The two events that are named are related in one way by their vectors and in another by who sent what to ' +
-    'whom. Follow the messages between them, and find the vector that knows too much or too little.',
+    'The vector of an event counts, for each process, the events in its past. Follow the messages that lead to ' +
+    'the event that is named, and find the vector that knows too much or too little.',
   violates: 'V(a) < V(b) exactly if a happened before b',
   scene: scene({
     nodes: { vector: 4 },
@@ -210,7 +221,7 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   }),
   check: async (cluster) => {
     await cluster.runFor(1000);
-    expectEveryEventHasAVector(cluster);
+    expectEveryEventStamped(cluster, 'vectors');
     expectVectorsTellCausality(cluster);
     const some = cluster.outputs('stamped').slice(0, 8);
     const pairs = some.flatMap((one) => some.map((other) => [one, other] as const));

@@ -8,7 +8,8 @@ import type { Broadcast, CausalBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
-import { whyHeldBack } from './not-delivered.ts';
+import { USE_THE_LINKS } from './link-misuse.ts';
+import { ownNotDelivered, whyHeldBack } from './not-delivered.ts';
 import { vectorClocks } from './part-d-clocks.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
@@ -20,11 +21,11 @@ const EVENTUALLY_MS = 20_000;
 export const causalOrder: Invariant<CausalBroadcast> = {
   ...broadcastInvariant<CausalBroadcast>(
     'a broadcast is delivered after all that may have caused it',
-    checkFifoOrder,
-    checkCausalOrder,
+    [checkFifoOrder, checkCausalOrder],
+    ownNotDelivered,
   ),
   advice:
-    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. The vector counts broadcasts only: a receipt or a delivery does not raise your own entry.',
+    'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. Raise an entry only when you deliver a broadcast of that process: do not merge a vector when it arrives, and count no receipts.',
 };
 
 const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({
@@ -32,8 +33,8 @@ const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({
   title: 'an answer that is faster than its question waits for it',
   reading: CAUSAL_BROADCAST,
   guide:
-    'The vector of a broadcast counts what its sender had delivered before. A receiver that has delivered less ' +
-    'of another process holds it back, and looks again after each delivery.',
+    'The vector of a broadcast counts what its sender had delivered before, and the broadcast itself. A receiver that has delivered less ' +
+    `of another process holds it back, and looks again after each delivery. ${USE_THE_LINKS}`,
   run: async (subject) => {
     const cluster = subject.cluster({
       nodes: { p1: 'causal', p2: 'causal', p3: 'causal' },

@@ -7,6 +7,8 @@ import type { Broadcast, TotalOrderBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
+import { broadcastTimeTooSmall } from './broadcast-times.ts';
+import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './not-delivered.ts';
 
 // Part E: total order broadcast.
@@ -22,12 +24,14 @@ const A_MINUTE_MS = 60_000;
 const oneSequence: Invariant<TotalOrderBroadcast> = {
   ...broadcastInvariant<TotalOrderBroadcast>(
     'any two processes deliver the broadcasts that both have delivered in the same order',
-    checkTotalOrder,
-    checkCausalOrder,
+    [checkTotalOrder, checkCausalOrder],
+    broadcastTimeTooSmall,
   ),
   advice:
-    'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. The time in the message counts, not your clock at its receipt. A broadcast of your own waits for the same.',
+    'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. The time in the message counts, in the queue and in what you have heard, not your clock at its receipt. A broadcast of your own waits for the same.',
 };
+
+const RULES = [oneSequence, acknowledgementsEnd<TotalOrderBroadcast>('broadcast')];
 
 const everyoneDelivers = labTest<TotalOrderBroadcast>({
   id: 'E1',
@@ -191,7 +195,7 @@ const theSequenceIsOne = clusterProperty<TotalOrderBroadcast>({
       linkFaults({ lossProbability: [0.5, 1], delayMs: [50, 300], forMs: [10, 400] }),
     ],
   }),
-  invariants: [oneSequence],
+  invariants: RULES,
   liveness: {
     goal: (cluster) => undeliveredBroadcasts(cluster) === 0,
     withinMs: EVENTUALLY_MS,
@@ -256,7 +260,7 @@ export function processes(
   subject: Subject<TotalOrderBroadcast>,
   spec: Omit<ClusterSpec<TotalOrderBroadcast>, 'nodes' | 'invariants'>,
 ): Cluster<TotalOrderBroadcast> {
-  return subject.cluster({ nodes: THREE, network: CALM, invariants: [oneSequence], ...spec });
+  return subject.cluster({ nodes: THREE, network: CALM, invariants: RULES, ...spec });
 }
 
 function broadcast(text: string): Broadcast {

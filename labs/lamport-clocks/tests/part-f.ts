@@ -4,7 +4,8 @@ import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/har
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Act, HybridClocks, Tell } from '../contract.ts';
-import { expectEveryEventHasATime, expectHybridStamps, expectHybridTimes } from './hybrid.ts';
+import { expectEveryEventStamped } from './event-outputs.ts';
+import { expectHybridStamps, expectHybridTimes } from './hybrid.ts';
 import { expectReadings } from './hybrid.ts';
 
 // Part F: hybrid logical clocks.
@@ -63,6 +64,7 @@ const aReceiptIsLater = labTest<HybridClocks>({
       [time(1010, 3), time(1010, 4)],
       'its wall showed 15, then 20, and it received what p1 had sent at (1010, 2)',
     );
+    expectEveryEventStamped(cluster);
   },
 });
 
@@ -246,7 +248,7 @@ const timesKeepTheirPromises = clusterProperty<HybridClocks>({
   }),
   check: async (cluster) => {
     await cluster.runFor(500);
-    expectEveryEventHasATime(cluster);
+    expectEveryEventStamped(cluster);
     expectHybridTimes(cluster);
   },
   needs: [aWallWasWrong, aWallWentBack, aCounterCounted, aPartitionCutAMessageOff],

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Bank, Snapshot, Transfer } from '../contract.ts';
 import { linkTimers, OPENING_BALANCE } from '../given.ts';
+import { USE_THE_LINKS } from './link-misuse.ts';
 import { markerOn, whyNotComplete } from './not-complete.ts';
 import {
   expectConsistentCut,
@@ -31,8 +32,8 @@ const moneyMoves = labTest<Bank>({
   title: 'money goes from branch to branch, and a branch pays only what it has',
   reading: { work: WORK, section: '2. Model of a Distributed System' },
   guide:
-    "In Branch.onRequest, for a transfer that the balance covers: output('paid', { to, amount }) and transmit " +
-    "it. In onDelivery: output('received', { from, amount }).",
+    "In Branch.onRequest, for a transfer that the balance covers: output('paid', { to, amount }) and " +
+    `transmit the money: send() goes around the links. In onDelivery: output('received', { from, amount }). ${USE_THE_LINKS}`,
   run: async (subject) => {
     const cluster = bank(subject, {});
     cluster.request('p1', transfer('p2', 70));
@@ -279,7 +280,7 @@ export function bank(
   return subject.cluster({ nodes: THREE, network: CALM, invariants: RULES, ...spec });
 }
 
-async function theSnapshotIsComplete(
+export async function theSnapshotIsComplete(
   cluster: Cluster<Bank>,
   name: string,
   withinMs: number,
@@ -291,7 +292,7 @@ async function theSnapshotIsComplete(
   });
 }
 
-function transfer(to: NodeId, amount: number): Transfer {
+export function transfer(to: NodeId, amount: number): Transfer {
   return { kind: 'transfer', to, amount };
 }
 

@@ -147,7 +147,7 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
         `the snapshot ${snapshot} has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
           `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}`,
         channels.at(-1) ?? to,
-        "The state of a channel is the money that came in on it after this branch was recorded and before that channel's marker, in the order of arrival. Add each amount to every snapshot for which its channel is still open, and output each channel once.",
+        "The state of a channel is the money that came in on it after this branch was recorded and before that channel's marker, in the order of arrival. Money that this branch pays is no part of it. Give each channel of each snapshot a list of its own, not one shared array. Add an amount to its sender's list in every snapshot for which that channel is still open, and output each channel once.",
       );
       total += told.reduce((sum, amount) => sum + amount, 0);
     }

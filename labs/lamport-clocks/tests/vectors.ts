@@ -4,7 +4,6 @@ import type { Cluster, Operation, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
 import type { Relation, Vector } from '../given.ts';
-import { ONE_STAMP_EACH } from './stamping.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 
@@ -24,49 +23,23 @@ export function eventText(
   return `${events[data.event]} at ${node} (#${event}, ${vectorText(data.vector, cluster.nodes)})`;
 }
 
-/** Expects exactly one vector for each act, each sending and each receipt. */
-export function expectEveryEventHasAVector(cluster: Cluster<VectorClocks>): void {
-  const vectors = new Map<number, number>();
-  for (const { event } of cluster.outputs('stamped')) {
-    vectors.set(event, (vectors.get(event) ?? 0) + 1);
-  }
-  for (const act of cluster.acts) {
-    if (act.kind !== 'delivered' && act.kind !== 'requested') continue;
-    if (act.kind === 'requested' && act.request.kind === 'relate') continue;
-    const count = vectors.get(act.event) ?? 0;
-    const deed = act.kind === 'delivered' ? 'received a message' : 'acted or sent';
-    cluster.expect(
-      count === 1,
-      `${act.node} ${deed} and gave ${count} vectors to it: output('stamped', …) once in each event`,
-      act,
-      ONE_STAMP_EACH,
-    );
-  }
-}
-
 /**
- * Expects that the vector of each event counts, for each process, the events in its past, itself included. Also
- * expects that the vector of one event is smaller than that of another exactly if it happened before the other.
+ * Expects that the vector of each event counts, for each process, the events in its past, itself included. Then
+ * the vector of one event is smaller than that of another exactly if it happened before the other.
  */
 export function expectVectorsTellCausality(cluster: Cluster<VectorClocks>): void {
   const stamped = cluster.outputs('stamped');
   for (const event of stamped) {
     const past: Record<NodeId, number> = {};
     for (const other of stamped) {
-      const happenedBefore = cluster.happenedBefore(other.event, event.event);
-      if (happenedBefore || other === event) past[other.node] = (past[other.node] ?? 0) + 1;
-      const isSmaller = related(other.data.vector, event.data.vector) === 'before';
-      if (isSmaller === happenedBefore) continue;
-      const [one, two] = [other, event].map((each) => eventText(each, cluster));
-      const sentence = happenedBefore
-        ? `${one} happened before ${two}, and its vector is not smaller`
-        : `${one} did not happen before ${two}, and its vector is smaller`;
-      cluster.expect(false, sentence, event);
+      if (other !== event && !cluster.happenedBefore(other.event, event.event)) continue;
+      past[other.node] = (past[other.node] ?? 0) + 1;
     }
     cluster.expect(
       vectorText(past, cluster.nodes) === vectorText(event.data.vector, cluster.nodes),
-      `${eventText(event, cluster)} has in its past, itself included, ${vectorText(past, cluster.nodes)}`,
+      `${eventText(event, cluster)} should have the vector ${vectorText(past, cluster.nodes)}: so many events of each process are in its past, itself included`,
       event,
+      adviceFor(event, past),
     );
   }
 }
@@ -88,6 +61,7 @@ export function expectVectors(
   node: NodeId,
   vectors: readonly Vector[],
   because: string,
+  advice?: string,
 ): void {
   const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
   const text = (vector: Vector): string => vectorText(vector, cluster.nodes);
@@ -101,7 +75,20 @@ export function expectVectors(
     `the events of ${node} were given the vectors ${told}, and by the rules they have ` +
       `${vectors.map(text).join(' ')}: ${because}`,
     stamped[wrong],
+    advice ?? adviceFor(stamped[wrong], vectors[wrong]),
   );
+}
+
+/** The rule for the entry that is wrong. Undefined if an event is missing, or one too many. */
+function adviceFor(told?: VectorStamped, right?: Vector): string | undefined {
+  if (told === undefined || right === undefined) return undefined;
+  const { event, vector } = told.data;
+  if (related({ ...vector, [told.node]: 0 }, { ...right, [told.node]: 0 }) === 'equal') {
+    return "The process's own entry is wrong. Add 1 to it once in each act, sending and receipt, store the new vector, and then output it. A missing entry is 0.";
+  }
+  return event === 'receive'
+    ? "The entry of another process is wrong. The message carries the whole vector of its sending, after that event is counted. For every name in either vector, the receiver takes the greater number, not only for the sender's name. Merge first, then count the receipt, then output."
+    : "The entry of another process is wrong. An act or a sending changes only the process's own entry. Store the merged vector at each receipt.";
 }
 
 /** Asks a process how events with these vectors are related. */

@@ -1,0 +1,55 @@
+// Checks that each event of a process with a clock has one output, and that the output names the right kind of event.
+
+import type { Act, Cluster, OutputAct } from '@netsplit/harness';
+import type { HybridClocks, LamportClocks, VectorClocks } from '../contract.ts';
+
+type Clocks = LamportClocks | VectorClocks | HybridClocks;
+type EventKind = Clocks['outputs']['stamped']['event'];
+
+const ONE_STAMP_EACH =
+  "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time, and a message that was overtaken is received too: drop neither.";
+const KINDS_OF_EVENT =
+  "In output('stamped', …), `event` is 'act' for the request 'act', 'send' for the request 'tell', and 'receive' in onMessage.";
+const DEEDS = { act: 'acted', send: 'sent a message', receive: 'received a message' };
+
+/**
+ * Expects exactly one output for each act, each sending and each receipt.
+ * @param values what the clock gives to events, for the sentence
+ */
+export function expectEveryEventStamped<P extends Clocks>(
+  cluster: Cluster<P>,
+  values: 'times' | 'vectors' = 'times',
+): void {
+  const acts = cluster.acts as readonly Act<Clocks>[];
+  const outputs = new Map<number, string[]>();
+  const stamped = cluster.outputs('stamped') as readonly OutputAct<Clocks, 'stamped'>[];
+  for (const { event, data } of stamped) {
+    outputs.set(event, [...(outputs.get(event) ?? []), data.event]);
+  }
+  for (const act of acts) {
+    const kind = kindOfEvent(act);
+    if (kind === undefined) continue;
+    const told = outputs.get(act.event) ?? [];
+    const did = `${act.node} ${DEEDS[kind]}`;
+    cluster.expect(
+      told.length === 1,
+      `${did} and gave ${told.length} ${values} to it: output('stamped', …) once in each event`,
+      act.event,
+      ONE_STAMP_EACH,
+    );
+    cluster.expect(
+      told[0] === kind,
+      `${did}, and its output calls that event '${told[0]}' instead of '${kind}'`,
+      act.event,
+      KINDS_OF_EVENT,
+    );
+  }
+}
+
+/** The kind of event that an act begins. Undefined for a question, and for an act that begins no event. */
+function kindOfEvent(act: Act<Clocks>): EventKind | undefined {
+  if (act.kind === 'delivered') return 'receive';
+  if (act.kind !== 'requested') return undefined;
+  if (act.request.kind === 'act') return 'act';
+  return act.request.kind === 'tell' ? 'send' : undefined;
+}
