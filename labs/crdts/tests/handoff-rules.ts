@@ -1,9 +1,9 @@
 // The rules of part D, and the steps that its tests share.
 
-import { invariant } from '@netsplit/harness';
+import { invariant, type Operation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
-import { SETTLE_MS, tierOf } from '../given.ts';
+import { GOSSIP_MS, SETTLE_MS, tierOf } from '../given.ts';
 import { changesOfDisks } from './disk-changes.ts';
 import { type Objection, type Replicas, settle } from './replicas.ts';
 import { updatesAreLocal, wrongCount } from './rules.ts';
@@ -24,7 +24,7 @@ export const neverTooMuch = invariant<Crdts>(
   },
   {
     advice:
-      'A count was added twice. A token may fill only the slot with both of its clocks, once, and a state must be saved before it is sent. Add neither tokens nor the count of another gateway to the value: the hubs may have them by now.',
+      'A count was added twice. A token may fill only the slot with both of its clocks, once, and a state must be saved before it is sent. Add neither tokens nor the count of another gateway to the value: the hubs may have them by now. From another gateway, take only `below`, never its value.',
   },
 );
 
@@ -37,7 +37,13 @@ const neverBack = invariant<Crdts>(
       const [before, value] = [shown.get(act.node), Number(act.data?.value)];
       if (value < 0) report(`${act.node} shows ${value}, but a counter begins at 0`);
       if (before !== undefined && value < before.value)
-        report(`${act.node} showed ${before.value} in #${before.event}, and now shows ${value}`);
+        report(
+          `${act.node} showed ${before.value} in #${before.event}, and now shows ${value}`,
+          act,
+          tierOf(act.node) === 0
+            ? 'A hub keeps the maximum for each hub, because a late state has smaller numbers. Save these numbers before you show their sum.'
+            : undefined,
+        );
       shown.set(act.node, { value, event: act.event });
     };
   },
@@ -77,6 +83,65 @@ export async function expectHandedOff(cluster: Replicas): Promise<void> {
     };
   };
   await settle(cluster, judge, 5 * SETTLE_MS);
+}
+
+/**
+ * A lost count shows only in the total, long after its loss. So the report shows the events in which a late message, or the reply
+ * to one, changed a disk.
+ */
+export function lostByLateMessage(cluster: Replicas): Objection | undefined {
+  const objection = wrongCount(cluster);
+  if (objection === undefined) return undefined;
+  const times = new Map(cluster.acts.map(({ event, atMs }) => [event, atMs]));
+  const late = cluster.delivered(
+    ({ atMs, sentBy }) => atMs - (times.get(sentBy) ?? atMs) > GOSSIP_MS,
+  );
+  const changes = changesOfDisks(cluster);
+  const suspects = cluster.delivered(
+    (act) =>
+      changes.has(act.event) &&
+      late.some(({ event }) => event === act.event || event === act.sentBy),
+  );
+  if (suspects.length === 0) return objection;
+  const places = suspects.map(({ node, event }) => `${node} in #${event}`).join(', ');
+  return {
+    sentence: `${objection.sentence}. A late message, or the reply to one, changed ${places}`,
+    at: suspects.at(-1),
+  };
+}
+
+export async function expectRetired(
+  cluster: Replicas,
+  retirements: readonly Operation<Crdts>[],
+  withinMs = SETTLE_MS,
+): Promise<void> {
+  await cluster.runUntil(() => retirements.every(({ answered }) => answered), {
+    withinMs,
+    what: 'every phone retires',
+    cause: () => {
+      const open = retirements.find(({ answered }) => !answered);
+      if (open === undefined) return undefined;
+      const lag = wrongCount(cluster);
+      if (lag !== undefined)
+        return {
+          sentence: `${open.node} has not answered, and ${lag.sentence}`,
+          at: open,
+          advice: 'The handoff has not ended. First make D1 and D2 pass.',
+        };
+      const changes = changesOfDisks(cluster);
+      const isBusy = cluster.acts.some(
+        ({ node, event, atMs }) =>
+          node === open.node && changes.has(event) && atMs > cluster.nowMs - 5 * GOSSIP_MS,
+      );
+      return {
+        sentence: `${open.node} has not answered, although every node shows the whole count`,
+        at: open,
+        advice: isBusy
+          ? `The state of ${open.node} still changes, although it has nothing to hand off. Create a slot only for a sender that holds a count: each slot makes another token.`
+          : 'Answer retire as soon as the phone holds no count and no token: check that in onRequest, and after each message. If it still has a token: drop a token when its destination has used the slot, and compare their clocks as numbers.',
+      };
+    },
+  });
 }
 
 /** Runs until this many more messages from or to a node have arrived, or until `isOver`. A design may need fewer messages. */

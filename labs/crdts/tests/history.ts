@@ -11,6 +11,7 @@ import fc from 'fast-check';
 import type { Crdts } from '../contract.ts';
 import type { Call, Result, Writer } from '../given.ts';
 import { type Made, type Specification, told, type Update } from './specifications.ts';
+import { flawOf } from './wrong-values.ts';
 
 /** An update, or a merge of the state that was made `back` steps before the previous one. An old state is a late or repeated message. */
 export type Step = UpdateStep | { readonly replica: string; readonly back: number };
@@ -20,6 +21,8 @@ type UpdateStep = Writer & { readonly update: Update };
 /** A state, with the updates that it has seen. */
 export interface Version extends Result {
   readonly seen: ReadonlySet<Made>;
+  /** The update that made this state, unless a merge did. */
+  readonly last?: Update;
 }
 
 export const at = (replica: string, update: Update, nowMs = 0): UpdateStep => ({
@@ -61,14 +64,24 @@ export class History {
   update(versions: readonly Version[], step: UpdateStep): Version {
     const past = new Set(versions.flatMap(({ seen }) => [...seen]));
     const result = this.#call({ states: versions.map(({ state }) => state), next: { ...step } });
-    return { ...result, seen: new Set([...past, { update: step.update, past }]) };
+    return {
+      ...result,
+      seen: new Set([...past, { update: step.update, past }]),
+      last: step.update,
+    };
   }
 
-  expectRight({ value, seen }: Version, name: string): void {
-    const allowed = this.#type.allowed([...seen]).map(told);
+  expectRight({ value, seen, last }: Version, name: string): void {
+    const allowed = this.#type.allowed([...seen]);
+    if (allowed.map(told).includes(told(value))) return;
+    const why = flawOf(value, allowed[0], [...seen], last) ?? this.#type.rule;
+    const place =
+      last !== undefined && seen.size === 1
+        ? '. One update of the empty state is enough for this, so look at the update and at the method value'
+        : '';
     this.#functions.expect(
-      allowed.includes(told(value)),
-      `${name} has the value ${told(value)} instead of ${allowed.join(' or ')}: ${this.#type.rule}`,
+      false,
+      `${name} has the value ${told(value)} instead of ${allowed.map(told).join(' or ')}: ${why}${place}`,
     );
   }
 

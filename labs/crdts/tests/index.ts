@@ -1,9 +1,11 @@
 import type { LabTest } from '@netsplit/harness';
 import { copiesOfCountersAndRegisters, copiesOfSets } from './copies.ts';
+import { equalWrites } from './equal-writes.ts';
 import { stateAfterRestart, stateWithSameValue } from './hidden-news.ts';
 import { inheritedNames } from './inherited-names.ts';
 import { lateBound, lateDelta } from './late-messages.ts';
 import { countersApart, deltasApart, devicesApart, phoneApart } from './long-partitions.ts';
+import { oldContext, repeatedAdds } from './old-dots.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -13,12 +15,15 @@ import { unseenDelta } from './part-c-unseen.ts';
 import { partD } from './part-d.ts';
 import { manyHandoffs } from './part-d-clocks.ts';
 import { leftoversAtHubs } from './part-d-leftovers.ts';
+import { oldStates } from './part-d-old-states.ts';
 import { outagesOfHandoffs } from './part-d-outages.ts';
 import { partE } from './part-e.ts';
 import { longIds, longWait } from './part-e-many.ts';
 import { editsEverywhere } from './part-e-positions.ts';
+import { besideTombstones } from './part-e-tombstones.ts';
 import { partF } from './part-f.ts';
 import { outagesOfDevices } from './part-f-outages.ts';
+import { tentativeWrites } from './part-f-tentative.ts';
 import { waitingRequests } from './part-f-waiting.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './unusual-values.ts';
 
@@ -28,11 +33,13 @@ export const tests: readonly LabTest[] = [
   tenthWrite,
   countersApart,
   stateAfterRestart,
+  equalWrites,
   ...partB,
   copiesOfSets,
   unusualElements,
   stateWithSameValue,
   inheritedNames,
+  oldContext,
   ...partC,
   ...limitsOfDeltas,
   lateDelta,
@@ -40,18 +47,22 @@ export const tests: readonly LabTest[] = [
   unusualDeltas,
   acknowledgements,
   deltasApart,
+  repeatedAdds,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
   leftoversAtHubs,
   manyHandoffs,
   phoneApart,
+  ...oldStates,
   ...partE,
   editsEverywhere,
   longWait,
   longIds,
+  besideTombstones,
   ...partF,
   ...outagesOfDevices,
   waitingRequests,
   devicesApart,
+  ...tentativeWrites,
 ];

@@ -8,7 +8,7 @@ import { HANDOFF, INTERVALS } from './readings.ts';
 import { ask, cut, expectSettled, expectShown, replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
 import { setRules } from './set-replicas.ts';
-import { storedBy } from './sizes.ts';
+import { adviceOnSize, storedBy } from './sizes.ts';
 import { add, count, remove } from './specifications.ts';
 
 const LARGEST_NODE = 4000;
@@ -40,7 +40,11 @@ export const lateDelta = labTest<Crdts>({
         size <= LARGEST_NODE,
         `${node} keeps ${size} characters, although all replicas have shown only milk for seconds; ${LARGEST_NODE} are allowed`,
         cluster.delivered((act) => act.node === node).at(-1),
-        'Drop each delta that all peers have acknowledged, the latest one too.',
+        adviceOnSize(
+          cluster,
+          node,
+          'Drop each delta that all peers have acknowledged, the latest one too.',
+        ),
       );
     }
   },

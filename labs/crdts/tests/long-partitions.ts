@@ -1,12 +1,13 @@
 // Parts A, C, D and F: a partition outlasts the patience of a node that gives up or slows down.
 
 import { labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
-import { SETTLE_MS } from '../given.ts';
+import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
 import { CHAIN, invariants, runToMessage } from './handoff-rules.ts';
 import { labelOf } from './labels.ts';
 import { CONVERGENCE, HANDOFF, INTERVALS, LABELS } from './readings.ts';
-import { ask, expectSettled, replicas, settle } from './replicas.ts';
+import { ask, expectSettled, replicas, type Replicas, settle } from './replicas.ts';
 import { updatesAreLocal, wrongCount, wrongSet } from './rules.ts';
 import { setRules } from './set-replicas.ts';
 import { add, count } from './specifications.ts';
@@ -18,6 +19,16 @@ const MANY_ADDS = 40;
 const KEEP_SENDING =
   'A partition may last for any time, so never give up on a peer, and keep the pause between two rounds short.';
 
+/** Heals just after a lost message of the node, so that a whole pause passes before its next one. */
+async function healAfterRound(cluster: Replicas, node: NodeId): Promise<void> {
+  const [since, endMs] = [cluster.eventCount, cluster.nowMs + 2 * SETTLE_MS];
+  const hasSent = (): boolean =>
+    (cluster.acts.findLast((act) => act.kind === 'sent' && act.node === node)?.event ?? 0) > since;
+  while (!hasSent() && cluster.nowMs < endMs) await cluster.runFor(GOSSIP_MS / 2);
+  await cluster.runFor(GOSSIP_MS / 2);
+  cluster.heal();
+}
+
 export const countersApart = labTest<Crdts>({
   id: 'A14',
   title: 'counters agree soon after a long partition',
@@ -27,8 +38,9 @@ export const countersApart = labTest<Crdts>({
     const cluster = replicas(subject, { counter: 2 }, [updatesAreLocal]);
     cluster.partition(['c1'], ['c2']);
     await ask(cluster, 'c1', count(5));
-    await cluster.runFor(LONG_MS);
-    cluster.heal();
+    // By then, even a pause that grows by GOSSIP_MS in each round is longer than SETTLE_MS.
+    await cluster.runFor(2 * LONG_MS);
+    await healAfterRound(cluster, 'c1');
     await settle(cluster, wrongCount);
   },
 });
@@ -43,8 +55,12 @@ export const deltasApart = labTest<Crdts>({
     cluster.partition(['d1'], ['d2']);
     await ask(cluster, 'd1', add('milk'));
     await cluster.runFor(LONG_MS);
-    cluster.heal();
-    await expectSettled(cluster, ['milk'], `d1 added it, and was cut off for ${LONG_MS} ms`);
+    await healAfterRound(cluster, 'd1');
+    await expectSettled(
+      cluster,
+      ['milk'],
+      `d1 added it, and was cut off for more than ${LONG_MS} ms`,
+    );
     cluster.partition(['d1'], ['d2']);
     for (let item = 1; item <= MANY_ADDS; item++) await ask(cluster, 'd1', add(`item${item}`));
     cluster.heal();

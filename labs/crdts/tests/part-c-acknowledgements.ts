@@ -6,7 +6,7 @@ import { SETTLE_MS } from '../given.ts';
 import { INTERVALS } from './readings.ts';
 import { ask, expectSettled, replicas, type Replicas } from './replicas.ts';
 import { setRules } from './set-replicas.ts';
-import { storedBy } from './sizes.ts';
+import { adviceOnSize, storedBy } from './sizes.ts';
 import { add, remove } from './specifications.ts';
 
 const LARGEST_NODE = 4000;
@@ -27,7 +27,7 @@ async function expectEmptyBuffer(cluster: Replicas, story: string, advice: strin
     size <= LARGEST_NODE,
     `${story}. d1 keeps ${size} characters, although both replicas have shown only milk for seconds; ${LARGEST_NODE} are allowed`,
     cluster.delivered((act) => act.node === 'd1').at(-1),
-    advice,
+    adviceOnSize(cluster, 'd1', advice),
   );
 }
 

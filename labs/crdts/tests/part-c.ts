@@ -7,7 +7,7 @@ import { DELTAS, INTERVALS } from './readings.ts';
 import { ask, expectSettled, reboot, replicas, settle } from './replicas.ts';
 import { elementsOf, wrongSet } from './rules.ts';
 import { addWinsAcrossACut, setRules, setsConverge, setsInEveryRun } from './set-replicas.ts';
-import { jsonLength, storedBy } from './sizes.ts';
+import { adviceOnSize, jsonLength, storedBy } from './sizes.ts';
 import { add, DELTA_SET, remove, told, written } from './specifications.ts';
 
 /** These elements take 10,000 characters, far more than any design needs for its own data. */
@@ -89,7 +89,7 @@ export const partC: readonly LabTest[] = [
     title: 'deltas and contexts stay small and right when the set is large',
     reading: DELTAS,
     guide:
-      'The delta of an add has one element with its new dot. The delta of a remove has no element, only the removed dots in its context.',
+      'The delta of an add has one element with its new dot. The delta of a remove has no element, only the removed dots in its context. Merge compares dots as numbers, and closes a gap only when it has every dot of the gap.',
     run: async (subject) => {
       const functions = subject.functions();
       const updates = [
@@ -175,7 +175,7 @@ export const partC: readonly LabTest[] = [
     title: 'a small update sends small messages, and acknowledged deltas are dropped',
     reading: INTERVALS,
     guide:
-      'Send only deltas that the peer has not acknowledged. Acknowledge every delta, but buffer it only if it changed your state.',
+      'Send only deltas that the peer has not acknowledged. Acknowledge every delta, with the number that came with it, but buffer it only if it changed your state. Send the whole state only if the buffer lacks one of these deltas.',
     run: async (subject) => {
       const cluster = replicas(subject, { delta: 3 }, setRules);
       for (const element of LONG_ELEMENTS) await ask(cluster, 'd1', add(element));
@@ -206,7 +206,11 @@ export const partC: readonly LabTest[] = [
           size <= 2 * SMALL,
           `${node} keeps ${size} characters in its fields and on its disk for a set of one short element; ${2 * SMALL} are allowed`,
           undefined,
-          'Drop a delta from the buffer when every peer has acknowledged it.',
+          adviceOnSize(
+            cluster,
+            node,
+            'Drop a delta from the buffer when every peer has acknowledged it.',
+          ),
         );
       }
     },

@@ -2,8 +2,8 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
-import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
-import { CHAIN, invariants } from './handoff-rules.ts';
+import { GOSSIP_MS } from '../given.ts';
+import { CHAIN, expectRetired, invariants } from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
 import { ask, replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
@@ -28,10 +28,6 @@ export const manyHandoffs = labTest<Crdts>({
       await cluster.runFor(5 * GOSSIP_MS);
     }
     await settle(cluster, wrongCount);
-    const retirement = cluster.request('p1', { kind: 'retire' });
-    await cluster.runUntil(() => retirement.answered, {
-      withinMs: SETTLE_MS,
-      what: `p1 drops the last token of its ${HANDOFFS} handoffs, and retires`,
-    });
+    await expectRetired(cluster, [cluster.request('p1', { kind: 'retire' })]);
   },
 });

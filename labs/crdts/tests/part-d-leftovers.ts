@@ -3,7 +3,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
-import { invariants } from './handoff-rules.ts';
+import { expectRetired, invariants } from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
 import { ask, cut, replicas, type Replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
@@ -21,10 +21,7 @@ async function afterRetirements(subject: Subject<Crdts>, phone: number): Promise
   for (const node of phones) await ask(cluster, node, count(1));
   await settle(cluster, wrongCount, 5 * SETTLE_MS);
   const retirements = phones.map((node) => cluster.request(node, { kind: 'retire' }));
-  await cluster.runUntil(() => retirements.every(({ answered }) => answered), {
-    withinMs: SETTLE_MS,
-    what: 'every phone retires',
-  });
+  await expectRetired(cluster, retirements);
   for (const node of phones) cluster.crash(node);
   await cluster.runFor(SETTLE_MS);
   return cluster;

@@ -1,43 +1,25 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
-import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
+import { SETTLE_MS } from '../given.ts';
 import { convergence, everyRun } from './convergence.ts';
-import { changesOfDisks } from './disk-changes.ts';
 import { grownField } from './growth.ts';
-import { CHAIN, expectHandedOff, invariants, neverTooMuch, runToMessage } from './handoff-rules.ts';
+import {
+  CHAIN,
+  expectHandedOff,
+  expectRetired,
+  invariants,
+  lostByLateMessage,
+  neverTooMuch,
+  runToMessage,
+} from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
-import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } from './replicas.ts';
+import { ask, cut, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
 import { jsonLength, storedBy } from './sizes.ts';
 import { count, increments, told } from './specifications.ts';
 
 /** A handoff takes four messages. Tests disturb it after each of them, and after two more. */
 const MOMENTS = [1, 2, 3, 4, 5, 6];
-
-/**
- * A lost count shows only in the total, long after its loss. So the report shows the events in which a late message, or the reply
- * to one, changed a disk.
- */
-function lostByLateMessage(cluster: Replicas): Objection | undefined {
-  const objection = wrongCount(cluster);
-  if (objection === undefined) return undefined;
-  const times = new Map(cluster.acts.map(({ event, atMs }) => [event, atMs]));
-  const late = cluster.delivered(
-    ({ atMs, sentBy }) => atMs - (times.get(sentBy) ?? atMs) > GOSSIP_MS,
-  );
-  const changes = changesOfDisks(cluster);
-  const suspects = cluster.delivered(
-    (act) =>
-      changes.has(act.event) &&
-      late.some(({ event }) => event === act.event || event === act.sentBy),
-  );
-  if (suspects.length === 0) return objection;
-  const places = suspects.map(({ node, event }) => `${node} in #${event}`).join(', ');
-  return {
-    sentence: `${objection.sentence}. A late message, or the reply to one, changed ${places}`,
-    at: suspects.at(-1),
-  };
-}
 
 /** Each phone counts 1 over a link that delays and repeats, and retires. Returns the size of each hub and gateway afterwards. */
 export async function sizesAfter(
@@ -63,21 +45,7 @@ export async function sizesAfter(
   const retirements = cluster
     .nodesOf('phone')
     .map((phone) => cluster.request(phone, { kind: 'retire' }));
-  await cluster.runUntil(() => retirements.every(({ answered }) => answered), {
-    withinMs: SETTLE_MS,
-    what: 'every phone retires',
-    cause: () => {
-      const open = retirements.find(({ answered }) => !answered);
-      return (
-        open && {
-          sentence: `${open.node} has not answered, although every node shows the whole count`,
-          at: open,
-          advice:
-            'Answer retire as soon as the phone holds no count and no token: check that in onRequest, and after each message. If it still has a token: drop a token when its destination has used the slot.',
-        }
-      );
-    },
-  });
+  await expectRetired(cluster, retirements);
   for (const { node } of retirements) cluster.crash(node);
   await cluster.runFor(SETTLE_MS);
   return {
@@ -120,7 +88,7 @@ export const partD: readonly LabTest[] = [
     title: 'late messages neither repeat nor lose a handoff',
     reading: HANDOFF,
     guide:
-      'First make D1 pass. A late message can lose a count in three ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, or an old token uses up a new slot. Compare the clocks in each of these steps.',
+      'First make D1 pass. A late message can lose a count in four ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, an old token uses up a new slot, or an old state makes the destination drop or replace an open slot. Compare the clocks in each of these steps.',
     run: async (subject) => {
       for (const [from, to] of [
         ['p1', 'g1'],
@@ -189,10 +157,7 @@ export const partD: readonly LabTest[] = [
           groups: [['p1'], ['g1', 'h1']],
           forMs: 500,
         });
-        await cluster.runUntil(() => retirement.answered, {
-          withinMs: 500 + SETTLE_MS,
-          what: 'p1 retires',
-        });
+        await expectRetired(cluster, [retirement], 500 + SETTLE_MS);
         cluster.crash('p1');
         await settle(cluster, () => {
           const objection = wrongCount(cluster);
@@ -211,7 +176,7 @@ export const partD: readonly LabTest[] = [
     title: 'a handoff ends through the other gateway when a link fails for ever',
     reading: HANDOFF,
     guide:
-      'A token belongs to one gateway. Let the other gateway keep a copy of it, and let the gateways exchange their states.',
+      'A token belongs to one gateway. Let the other gateway keep a copy of it, and let the gateways exchange their states. A token fills its slot whichever node brings it.',
     run: async (subject) => {
       for (const gateway of ['g1', 'g2']) {
         // With two gateways, messages come in pairs. D10 cuts a single link after each message.
@@ -262,7 +227,7 @@ export const partD: readonly LabTest[] = [
     title: 'in every short run, a handoff counts at most once',
     reading: HANDOFF,
     guide:
-      'First make D1 pass. A copy of an old message can open a second slot, and the old token must not fit into it.',
+      'First make D1 pass. A copy of an old message can open a second slot, and the old token must not fit into it. So the destination clock never goes back, even in a restart.',
     violates: neverTooMuch.rule,
     roles: CHAIN,
     updates: [['p1', count(1)]],

@@ -112,7 +112,7 @@ export const partE: readonly LabTest[] = [
     title: 'three writers reach the same text after any order and repetition of changes',
     reading: FUGUE,
     guide:
-      'If a character is missing, first make E3 and E4 pass: a change still waits, or an id was used again after a restart. If the order is wrong, draw the tree of the session. The place of a character may depend only on that tree, never on the order in which changes arrived. A sibling comes before or after the whole subtree of another.',
+      'If a character is missing, first make E3, E4 and E14 pass: a change still waits or was skipped, or an id was used again after a restart. If the order is wrong, draw the tree of the session. The place of a character may depend only on that tree, never on the order in which changes arrived. A sibling comes before or after the whole subtree of another.',
     violates:
       'a text has the characters that were inserted and not removed, and two characters never change their order',
     cases: sessions(26),
@@ -132,7 +132,7 @@ export const partE: readonly LabTest[] = [
     title: 'words that are typed at the same place do not interleave, forwards or backwards',
     reading: INTERLEAVING,
     guide:
-      'A word must become one subtree. Make a new character the right child of the character before it if that has none, and else the left child of the next character, tombstones included.',
+      'First make E2 pass: siblings on both sides are ordered by id. A word must become one subtree. Make a new character the right child of the character before it if that has none, and else the left child of the next character, tombstones included.',
     violates: 'concurrent words stand one after the other',
     cases: fc.record({
       before: sessions(8),
@@ -239,7 +239,7 @@ export const partE: readonly LabTest[] = [
     title: 'a session of 1,000 keystrokes ends with the right text',
     reading: FUGUE,
     guide:
-      'A change names only the characters of its edit, by ids of a bounded length. If only a long text is wrong, check ids with several digits, and the splitting of blocks if you have them.',
+      'A change names only the characters of its edit, by ids of a bounded length. If the text is wrong, first make E14 pass. Then check ids with several digits, line breaks, and the splitting of blocks if you have them.',
     run: async (subject, { seed }) => {
       const functions = subject.functions();
       const { steps, text } = longSession(KEYSTROKES, seed);

@@ -24,7 +24,7 @@ async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
     early === undefined,
     `t2 answered the ${early?.request.kind} without the write that plans shop, although its label stands for that write`,
     early,
-    'Every kind of request waits for its label.',
+    'Every kind of request waits for its label. A device of which the log has no write counts as 0.',
   );
   cluster.heal();
   cluster.partition(['t1', 't2'], ['t3']);

@@ -202,12 +202,25 @@ export const partF: readonly LabTest[] = [
           early === undefined,
           't4 answered without the write that plans shop, although the label of the request is from a list with that write',
           early,
+          waiting.every(({ answered }) => answered)
+            ? 'The label of every answer, also of a read, stands for all writes of the log, whichever device made them. Compare it device by device: a device of which the log has no write counts as 0.'
+            : 'Another request with the same label still waits. Every kind of request waits for its label.',
         );
         cluster.heal();
         cluster.partition(['t1'], ['t2', 't3', 't4']);
         await cluster.runUntil(() => waiting.every(({ answered }) => answered), {
           withinMs: SETTLE_MS,
           what: 't4 answers when it has the writes of the label, even if they are tentative',
+          cause: () => {
+            const open = waiting.find(({ answered }) => !answered);
+            return waiting.some(({ answered }) => answered)
+              ? {
+                  sentence: 't4 has answered only one of two requests with the same label',
+                  at: open,
+                  advice: 'Keep every waiting request, and look at all of them when writes arrive.',
+                }
+              : undefined;
+          },
         });
         const tasks = toldTasks(answerOf(cluster, waiting[0]).tasks);
         const expected = request.kind === 'read' ? '[shop at 9]' : '[]';

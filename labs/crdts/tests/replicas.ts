@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
 import { told } from './specifications.ts';
+import { unheardBy } from './unheard.ts';
 
 export type Replicas = Cluster<Crdts>;
 export type Request = Crdts['request'];
@@ -13,6 +14,8 @@ export type Request = Crdts['request'];
 export interface Objection {
   readonly sentence: string;
   readonly at: Act<Crdts> | Operation<Crdts> | undefined;
+  /** Default: the guide of the test. */
+  readonly advice?: string | undefined;
 }
 
 /** Names nodes as random scenes do: `{ set: 2 }` gives s1 and s2. */
@@ -32,6 +35,7 @@ export function replicas(
   return subject.cluster({ nodes: named(roles), network: { delayMs: 5 }, invariants });
 }
 
+/** Expects an answer at once. So a label in the request must be from the same node. */
 export async function ask(
   cluster: Replicas,
   node: NodeId,
@@ -41,6 +45,15 @@ export async function ask(
   await cluster.runUntil(() => operation.answered, {
     withinMs: GOSSIP_MS,
     what: `${node} answers without waiting for another replica`,
+    cause: () =>
+      'after' in request
+        ? {
+            sentence: `The label of the request is from an earlier answer of ${node} itself`,
+            at: operation,
+            advice:
+              'Look at the label in onRequest, and answer at once if the log has all its writes. The log may have more writes than the label.',
+          }
+        : undefined,
   });
   return operation;
 }
@@ -72,12 +85,12 @@ export function shownBy(cluster: Replicas, node: NodeId): OutputAct<Crdts, 'show
  * A report ends at its evidence, so an old output would hide the later requests and faults. In that case, the report ends at the
  * last message that left the output as it was.
  */
-export function fail(cluster: Replicas, { sentence, at }: Objection): void {
+export function fail(cluster: Replicas, { sentence, at, advice }: Objection): void {
   const step = cluster.acts.findLast(
     ({ kind }) => kind === 'requested' || kind === 'fault-began' || kind === 'fault-ended',
   );
   if (at === undefined || !('output' in at) || step === undefined || step.event <= at.event) {
-    cluster.expect(false, sentence, at);
+    cluster.expect(false, sentence, at, advice);
     return;
   }
   const later = cluster.acts.filter(({ node, event }) => node === at.node && event > step.event);
@@ -90,7 +103,34 @@ export function fail(cluster: Replicas, { sentence, at }: Objection): void {
     false,
     `${sentence}. The output of ${at.node} has been the same since #${at.event}${silence}`,
     message ?? later.at(-1) ?? step,
+    advice,
   );
+}
+
+/** For a cluster whose running nodes have been connected for long enough. Says so if the node has not even heard of an update. */
+function failAfterGossip(cluster: Replicas, objection: Objection): void {
+  const unheard = objection.at && unheardBy(cluster, objection.at.node);
+  fail(
+    cluster,
+    unheard === undefined
+      ? objection
+      : { ...objection, ...unheard, sentence: `${objection.sentence}. ${unheard.sentence}` },
+  );
+}
+
+function otherValue(
+  cluster: Replicas,
+  nodes: readonly NodeId[],
+  value: unknown,
+  why: string,
+): Objection | undefined {
+  for (const node of nodes) {
+    const at = shownBy(cluster, node);
+    const shown = told(at?.data?.value);
+    if (shown !== told(value))
+      return { sentence: `${node} shows ${shown} instead of ${told(value)}: ${why}`, at };
+  }
+  return undefined;
 }
 
 export function expectShown(
@@ -99,26 +139,16 @@ export function expectShown(
   value: unknown,
   why: string,
 ): void {
-  for (const node of nodes) {
-    const act = shownBy(cluster, node);
-    const shown = told(act?.data?.value);
-    if (shown !== told(value))
-      fail(cluster, {
-        sentence: `${node} shows ${shown} instead of ${told(value)}: ${why}`,
-        at: act,
-      });
-  }
+  const objection = otherValue(cluster, nodes, value, why);
+  if (objection !== undefined) fail(cluster, objection);
 }
 
 /** Gives gossip all its time, and expects the value at each running node. */
 export async function expectSettled(cluster: Replicas, value: unknown, why: string): Promise<void> {
   await cluster.runFor(SETTLE_MS);
-  expectShown(
-    cluster,
-    cluster.nodes.filter((node) => cluster.isUp(node)),
-    value,
-    why,
-  );
+  const running = cluster.nodes.filter((node) => cluster.isUp(node));
+  const objection = otherValue(cluster, running, value, why);
+  if (objection !== undefined) failAfterGossip(cluster, objection);
 }
 
 /** Runs until the judge has had no objection twice in a row, or fails with its objection when the time is over. */
@@ -133,7 +163,7 @@ export async function settle(
     const objection = judge(cluster);
     quiet = objection === undefined ? quiet + 1 : 0;
     if (objection !== undefined && cluster.nowMs >= endMs) {
-      fail(cluster, {
+      failAfterGossip(cluster, {
         ...objection,
         sentence: `after ${withinMs} ms of gossip, ${objection.sentence}`,
       });

@@ -28,6 +28,9 @@ function updated(value: unknown, request: Request): unknown {
   }
 }
 
+const WRONG_UPDATE =
+  'The replica showed a new value in time, but not the one that this update gives. Check how the update changes the state, and that the replica showed its present value before. If the part has tests without nodes, make them pass first.';
+
 export const updatesAreLocal = invariant<Crdts>(
   'a replica performs an update at once, and shows the result before it answers',
   (report) => {
@@ -57,6 +60,8 @@ export const updatesAreLocal = invariant<Crdts>(
       } else if (told(value) !== told(expected)) {
         report(
           `${act.node} showed ${told(open.before)}, and answered ${told(open.request)} while it showed ${told(value)} instead of ${told(expected)}`,
+          act,
+          told(value) === told(open.before) ? undefined : WRONG_UPDATE,
         );
       }
     };
@@ -67,9 +72,31 @@ export const updatesAreLocal = invariant<Crdts>(
   },
 );
 
+/** Advice for a replica that lacks an element, from what has happened to the element there. */
+function adviceOnLack(cluster: Replicas, { node, event }: Act<Crdts>, element: string): string {
+  const own = cluster.acts.filter((act) => act.node === node && act.event <= event);
+  const had = own.findLast(
+    (act) =>
+      act.kind === 'output' &&
+      act.output === 'shows' &&
+      elementsOf(act.data?.value).includes(element),
+  );
+  if (had === undefined) {
+    const restart = cluster.acts.some(({ kind }) => kind === 'crashed')
+      ? ' After a restart, the saved number must count every delta of the saved state, and the whole state stands in for the lost buffer. Save a delta before you acknowledge it.'
+      : '';
+    return `${node} has never shown ${told(element)}. Every message must carry all that its receiver has not acknowledged, the updates of other replicas included: no delta travels alone.${restart} If a message did carry the element, a context claims a dot too many, or a dot was used twice.`;
+  }
+  const lost = `${node} showed ${told(element)} in #${had.event}`;
+  const next = own.find((act) => act.kind === 'output' && act.event > had.event);
+  return own.some((act) => act.kind === 'started' && act.event === next?.event)
+    ? `${lost}, and lost it in a restart. Write and sync every update before you answer or acknowledge it, a received one too.`
+    : `${lost}, and dropped it in #${next?.event}. A causal context claims a dot too many, or a dot was used twice.`;
+}
+
 export const causalConsistency = invariant<Crdts>(
   'a replica that shows an add also shows the adds that came before it',
-  (report) => {
+  (report, cluster) => {
     const shown = new Map<NodeId, readonly string[]>();
     /** For each element: the elements that were visible at each of its adds. */
     const causes = new Map<string, readonly string[]>();
@@ -101,15 +128,16 @@ export const causalConsistency = invariant<Crdts>(
         if (missing === undefined) continue;
         report(
           `${act.node} shows ${told(element)} without ${told(missing)}, although ${told(element)} was added at a replica that showed ${told(missing)}, which nobody removed`,
+          act,
+          adviceOnLack(cluster, act, missing),
         );
       }
     };
   },
-  {
-    advice:
-      'If the element never arrived: a message must carry all that its receiver has not acknowledged, the updates of other replicas included. If a restart lost it: save a delta before you acknowledge it. If a merge dropped it: a causal context claims a dot too many, or a dot was used twice.',
-  },
 );
+
+const TOTAL_GOES_BACK =
+  'The hubs show the right sum, so the handoffs have worked, and the total does not come back. A node sends its state in every round, even without a count, and the lower tier replies to each. The reply raises `below` and the value.';
 
 /** An update whose node crashed before the answer may count or not. */
 export function wrongCount(cluster: Replicas): Objection | undefined {
@@ -118,13 +146,18 @@ export function wrongCount(cluster: Replicas): Objection | undefined {
     if (request.kind !== 'count') continue;
     sums = [...new Set([...(answered ? [] : sums), ...sums.map((sum) => sum + request.by)])];
   }
-  for (const node of cluster.nodes.filter((one) => cluster.isUp(one))) {
+  const isRight = (node: NodeId): boolean =>
+    cluster.isUp(node) && sums.includes(shownBy(cluster, node)?.data?.value as number);
+  const hubs = cluster.nodesOf('hub');
+  const node = cluster.nodes.find((one) => cluster.isUp(one) && !isRight(one));
+  if (node !== undefined) {
     const at = shownBy(cluster, node);
-    if (sums.some((sum) => sum === at?.data?.value)) continue;
     const open = sums.length > 1 ? ', and the unanswered ones do not explain the difference' : '';
     return {
       sentence: `${node} shows ${told(at?.data?.value)}, but the answered updates add up to ${sums[0]}${open}`,
       at,
+      advice:
+        hubs.length > 0 && sums.length === 1 && hubs.every(isRight) ? TOTAL_GOES_BACK : undefined,
     };
   }
   return divergence(cluster);

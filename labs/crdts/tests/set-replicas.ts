@@ -7,6 +7,7 @@ import { expectPassedOn } from './passed-on.ts';
 import { ask, reboot, replicas, shownBy } from './replicas.ts';
 import { causalConsistency, updatesAreLocal, wrongSet } from './rules.ts';
 import { add, remove, setUpdates, told } from './specifications.ts';
+import { ACKNOWLEDGED_TOO_EARLY } from './unheard.ts';
 
 type Role = 'set' | 'delta';
 
@@ -37,6 +38,10 @@ function pairOf(role: Role): readonly [string, string] {
 export function addWinsAcrossACut(role: Role, description: TestDescription): LabTest {
   const [one, other] = pairOf(role);
   const typeTest = role === 'set' ? 'B3' : 'C1';
+  const ifNotSent =
+    role === 'set'
+      ? ''
+      : ` If no message carries the remove, it counts as acknowledged too early. ${ACKNOWLEDGED_TOO_EARLY}`;
   return labTest<Crdts>({
     ...description,
     run: async (subject) => {
@@ -57,7 +62,7 @@ export function addWinsAcrossACut(role: Role, description: TestDescription): Lab
         story: `${other} removed tea`,
         advice: (_node, shown) =>
           shown.includes('tea')
-            ? `A remove has no new dot, and is news all the same: send it, and merge it. The merge drops a dot that the other side has seen and no longer has (${typeTest}).`
+            ? `A remove has no new dot, and is news all the same: send it, and merge it. The merge drops a dot that the other side has seen and no longer has (${typeTest}).${ifNotSent}`
             : `The remove of tea must cancel only the dot of tea. Check which dots the message of ${other} has in its context, and which of them it still has (${typeTest}).`,
       });
       cluster.partition([one], [other]);

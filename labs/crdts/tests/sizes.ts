@@ -19,3 +19,11 @@ export function storedBy(cluster: Replicas, node: NodeId): number {
   }
   return jsonLength(cluster.inspect(node)) + jsonLength(Object.fromEntries(disk));
 }
+
+/** Advice for a delta replica that is too large. The buffer is to blame only if the fields have a good part of the size. */
+export function adviceOnSize(cluster: Replicas, node: NodeId, onBuffer: string): string {
+  const [fields, all] = [jsonLength(cluster.inspect(node)), storedBy(cluster, node)];
+  return fields > all / 4
+    ? onBuffer
+    : `The fields of ${node} have only ${fields} characters, and the rest is on its disk. Save the state after a received delta, too, and leave no old state or delta on the disk.`;
+}

@@ -59,17 +59,21 @@ export function expectRightSession(
       changes.push(change);
       got.add(change);
       if (text !== edited(before, edit))
-        fail(`${has} after its own edit, instead of "${edited(before, edit)}"`);
+        fail(
+          `${has} after its own edit, instead of "${edited(before, edit)}". Check which ids the edit removes, and which parent and side it chooses: tombstones count as children`,
+        );
     } else {
       story.push(`${toldStep(step, changes.length)} → "${text}"`);
       if (step.kind === 'restart' && text !== before)
-        fail(`${has} after its restart, instead of "${before}"`);
+        fail(
+          `${has} after its restart, instead of "${before}". The method apply must rebuild the text from the changes, those of ${step.replica} itself too`,
+        );
       for (const [number, change] of changes.entries()) {
         if (step.kind === 'sync' || (step.kind === 'deliver' && step.change === number))
           got.add(change);
       }
     }
-    const objection = wrongCharacters(text, got) ?? wrongOrder(text, earlier);
+    const objection = wrongCharacters(text, before, got) ?? wrongOrder(text, earlier);
     if (objection !== undefined) fail(`${has}, ${objection}`);
     earlier.add(text);
   }
@@ -78,7 +82,11 @@ export function expectRightSession(
     fail(`the word "${broken}" is interleaved with another one in "${texts.at(-1)}"`);
 }
 
-function wrongCharacters(text: string, got: ReadonlySet<Change>): string | undefined {
+function wrongCharacters(
+  text: string,
+  before: string,
+  got: ReadonlySet<Change>,
+): string | undefined {
   const characters = text.split('');
   const inserted = [...got].flatMap((change) => change.inserted.split(''));
   const extra = characters.find(
@@ -90,9 +98,12 @@ function wrongCharacters(text: string, got: ReadonlySet<Change>): string | undef
   const removed = [...got].map((change) => change.removed).join('');
   const wrong = inserted.find((one) => text.includes(one) === removed.includes(one));
   if (wrong === undefined) return undefined;
-  return text.includes(wrong)
-    ? `although it has got the change that removes "${wrong}"`
-    : `although it has got the change that inserts "${wrong}", and none that removes it`;
+  if (!text.includes(wrong))
+    return `although it has got the change that inserts "${wrong}", and none that removes it`;
+  const advice = before.includes(wrong)
+    ? ''
+    : '. A remove also holds against an insert that arrives later, or again';
+  return `although it has got the change that removes "${wrong}"${advice}`;
 }
 
 function wrongOrder(text: string, earlier: ReadonlySet<string>): string | undefined {

@@ -3,6 +3,7 @@
 import { invariant, type Invariant, type OutputAct } from '@netsplit/harness';
 import type { NodeId, RequestId } from '@netsplit/simulator';
 import type { Crdts, Outputs, Task, TodoUpdate, TodoWrite } from '../contract.ts';
+import { PRIMARY } from '../given.ts';
 import { fail, type Objection, type Replicas } from './replicas.ts';
 
 export type Listing = Outputs['lists'];
@@ -114,7 +115,7 @@ function logRule(
 
 const listFollowsLog = logRule(
   'the list is the result of the committed writes and then the tentative ones, each once',
-  'Ignore writes that you have, and take a write out of the tentative ones when it commits. Execute the whole log again when its order changes.',
+  'First make F1 pass: the list is that of todoList. Ignore writes that you have, and take a write out of the tentative ones when it commits. Execute the whole log again when its order changes.',
   (cluster) => (node, listing) => {
     const log = logOf(listing);
     for (const [index, id] of log.entries()) {
@@ -164,7 +165,7 @@ const oneCommitOrder = logRule(
 
 const causalOrder = logRule(
   'a write comes after all writes that its device had when it accepted it',
-  'Give a write a timestamp above all that the device has, whatever its clock says. Send a peer all writes that it lacks in one message, and commit them in the order of their timestamps.',
+  'Give a write a timestamp above all that the device has, also above received ones, whatever its clock says. Compare timestamps as numbers: as text, 10 sorts before 9. Send a peer all writes that it lacks in one message, and commit them in the order of their timestamps.',
   (cluster) => {
     const causes = new Map<RequestId, readonly RequestId[]>();
     return (node, listing, before) => {
@@ -220,7 +221,8 @@ const answersFollowLog = invariant<Crdts>(
     };
   },
   {
-    advice: 'Append the write, save the log, output `lists`, and then answer with the same tasks.',
+    advice:
+      'Append every update as a write, even if it has no effect. Then save the log, output `lists`, and answer with the same tasks.',
   },
 );
 
@@ -239,9 +241,22 @@ export function uncommitted(cluster: Replicas): Objection | undefined {
   for (const { node, at } of latest) {
     const open = writes.find((id) => at?.data.committed.includes(id) !== true);
     if (open === undefined) continue;
-    const state =
-      at?.data.tentative.includes(open) === true ? 'is still tentative at' : 'has not reached';
-    return { sentence: `${nameOf(cluster, open)} ${state} ${node}`, at };
+    const name = nameOf(cluster, open);
+    if (at?.data.tentative.includes(open) !== true)
+      return {
+        sentence: `${name} has not reached ${node}`,
+        at,
+        advice:
+          'In every round, offer each peer all writes that it lacks, whichever device made them. Output `lists` when one arrives.',
+      };
+    return {
+      sentence: `${name} is still tentative at ${node}`,
+      at,
+      advice:
+        node === PRIMARY
+          ? `${PRIMARY} commits each write as soon as it has it: its own in onRequest, and those of others in onMessage.`
+          : `${PRIMARY} has committed it. Every device passes commits on, also to a peer that has the write. Take and output new commits even from a message without a new write.`,
+    };
   }
   return undefined;
 }

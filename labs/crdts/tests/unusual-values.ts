@@ -20,13 +20,17 @@ import {
 
 const TWELVE = Array.from({ length: 12 }, (_, index) => `item${index + 1}`);
 
-/** The tag of item12 begins like an earlier tag, and item10 begins like item1. Each remove must tell them apart. */
+/** The tag of item12 begins like an earlier tag, and item10 begins like item1. Each remove must tell them apart, and 01 from 1. */
 const SET_UPDATES: readonly SetUpdate[] = [
   ...TWELVE.map(add),
   remove('item12'),
   remove('item1'),
   add(''),
   remove(''),
+  add('Item2'),
+  remove('Item2'),
+  add('1'),
+  remove('01'),
 ];
 
 function expectRightSet(functions: CalledFunctions<Crdts>, type: Specification): void {
