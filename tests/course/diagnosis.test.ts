@@ -46,10 +46,10 @@ describe.each(labs.map(({ name, dir }) => [name, dir] as const))('%s', (name, di
       expect(suspects.map((one) => one.mutant)).toContain(mutant);
       named += 1;
     }
-    // A name needs three tests that fail without stalling. A subtle mutant that only one test catches can never get one.
+    // A name needs five tests that fail without stalling. A subtle mutant that only one test catches can never get one.
     const nameable = mutants.filter(
       ([, { fails }]) =>
-        Object.values(fails).filter((manner) => !manner.startsWith('stalled')).length >= 3,
+        Object.values(fails).filter((manner) => !manner.startsWith('stalled')).length >= 5,
     );
     expect(named).toBeGreaterThan(0);
     expect(named).toBeGreaterThanOrEqual(nameable.length / 2);

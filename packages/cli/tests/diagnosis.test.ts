@@ -16,7 +16,7 @@ const words = (id, count) => labTest({
   },
 });
 
-/** The same mistake in three more scenes. */
+/** The same mistake in five more scenes. */
 const lost = (id, forMs) => labTest({
   id, part: 'B', title: 'a word that was lost for ' + forMs + ' ms comes back', reading: { work: 'waldo-1994', section: '4.3' },
   run: async (subject) => {
@@ -30,7 +30,7 @@ const lost = (id, forMs) => labTest({
   },
 });
 
-export const tests = [...two, words('B2', 2), lost('B3', 100), lost('B4', 200), lost('B5', 300)];
+export const tests = [...two, words('B2', 2), lost('B3', 100), lost('B4', 200), lost('B5', 300), lost('B6', 350), lost('B7', 400)];
 `;
 
 /** The lone lab with as many tests as a diagnosis needs, and its mistake in the student's code. */
@@ -39,7 +39,7 @@ async function mistaken(): Promise<LoneLab> {
   lab.write('tests/two.ts', lab.read('tests/index.ts'));
   lab.write('tests/index.ts', MORE);
   const manifest = JSON.parse(lab.read('lab.json')) as { tests: object[] };
-  for (const id of ['B2', 'B3', 'B4', 'B5']) {
+  for (const id of ['B2', 'B3', 'B4', 'B5', 'B6', 'B7']) {
     manifest.tests.push({
       id,
       part: 'B',
@@ -62,7 +62,7 @@ describe('netsplit test', () => {
     const lab = await mistaken();
     const { stdout } = await typed(lab, 'test');
     expect(stdout).toContain(
-      'This looks very much like a classic mistake (100 % alike: 4 of 4 failing tests the same)',
+      'This looks very much like a classic mistake (100 % alike: 6 of 6 failing tests the same)',
     );
     expect(stdout).toContain('· what was lost is not sent again');
     expect(stdout).toMatch(/read A Note on Distributed Computing \(1994\), 4\.3/);
@@ -74,7 +74,7 @@ describe('netsplit test', () => {
             mutant: 'never-asks-again',
             mistake: 'what was lost is not sent again',
             reading: { work: 'waldo-1994', section: '4.3' },
-            alike: ['B1', 'B3', 'B4', 'B5'],
+            alike: ['B1', 'B3', 'B4', 'B5', 'B6', 'B7'],
             otherwise: [],
             apart: [],
           },
@@ -98,7 +98,7 @@ describe('netsplit test', () => {
     expect(await asked(lab, 'test')).toMatchObject({ diagnosis: null, passed: 0 });
     const fresh = await mistaken();
     fresh.remove('mutants');
-    expect(await asked(fresh, 'test')).toMatchObject({ diagnosis: null, failed: 4 });
+    expect(await asked(fresh, 'test')).toMatchObject({ diagnosis: null, failed: 6 });
   });
 });
 

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { diagnose, type FailureTable, type Symptom } from '../src/index.ts';
 
-const IDS = ['A1', 'A2', 'A3', 'A4', 'A5', 'B1', 'B2', 'B3'];
+const A = ['A1', 'A2', 'A3', 'A4', 'A5'];
+const B = ['B1', 'B2', 'B3', 'B4', 'B5'];
+const IDS = [...A, 'A6', ...B];
 
 type Fails = Readonly<Record<string, string>>;
 
@@ -20,20 +22,20 @@ const all = (manner: string, ...ids: readonly string[]): Fails =>
   Object.fromEntries(ids.map((id) => [id, `${manner}: in ${id}`]));
 
 const known = table({
-  'never-retries': all('lost', 'A2', 'A3', 'A4', 'A5', 'B1'),
-  'performs-twice': all('twice', 'B1', 'B2', 'B3'),
+  'never-retries': all('lost', ...A, 'B1'),
+  'performs-twice': all('twice', ...B),
   'retries-early': all('too many', 'A4'),
 });
 
 describe('a diagnosis', () => {
   test('names the mistake whose tests fail, in the same way', () => {
-    expect(diagnose(symptoms(all('twice', 'B1', 'B2', 'B3')), known)).toEqual({
+    expect(diagnose(symptoms(all('twice', ...B)), known)).toEqual({
       likeness: 1,
       suspects: [
         {
           mutant: 'performs-twice',
           likeness: 1,
-          alike: ['B1', 'B2', 'B3'],
+          alike: B,
           otherwise: [],
           apart: [],
         },
@@ -42,35 +44,35 @@ describe('a diagnosis', () => {
   });
 
   test('counts a test that fails in another way as half alike', () => {
-    const fails = { ...all('lost', 'A2', 'A3', 'A4', 'A5'), B1: 'too late' };
+    const fails = { ...all('lost', ...A), B1: 'too late' };
     expect(diagnose(symptoms(fails), known)?.suspects).toMatchObject([
-      { mutant: 'never-retries', likeness: 0.9, otherwise: ['B1'], apart: [] },
+      { mutant: 'never-retries', likeness: 5.5 / 6, otherwise: ['B1'], apart: [] },
     ]);
   });
 
   test('needs the same failure in each test if no test passes', () => {
-    const part = IDS.slice(0, 5);
+    const part = [...A, 'A6'];
     const fails = all('lost', ...part);
     const lost = table({ lost: fails });
     expect(diagnose(symptoms(fails, part), lost)?.suspects).toHaveLength(1);
     expect(diagnose(symptoms({ ...fails, A5: 'too late' }, part), lost)).toBeUndefined();
   });
 
-  test('names no mistake for one failing test, nor for two', () => {
+  test('names no mistake for fewer than five failing tests', () => {
     expect(diagnose(symptoms({ A4: 'too many' }), known)).toBeUndefined();
-    const two = table({ two: all('x', 'A1', 'A2') });
-    expect(diagnose(symptoms(all('x', 'A1', 'A2')), two)).toBeUndefined();
+    const four = all('x', ...A.slice(0, 4));
+    expect(diagnose(symptoms(four), table({ four }))).toBeUndefined();
   });
 
   test('names no mistake if the tests only stall: many mistakes end like that', () => {
-    const fails = all('stalled: it is answered', 'A1', 'A2', 'A3', 'A4');
+    const fails = all('stalled: it is answered', ...A);
     const found = diagnose(symptoms(fails), table({ silent: fails }));
     expect(found).toMatchObject({ suspects: [], common: { kind: 'stalled' } });
   });
 
   test('names only the rule if all tests show one and the same wrong result', () => {
     const manner = 'invariant all decide the same: @ aborted, but @ had committed';
-    const fails = { A1: manner, A2: manner, A3: manner };
+    const fails = Object.fromEntries(A.map((id) => [id, manner]));
     expect(diagnose(symptoms(fails), table({ 'decides-alone': fails }))).toMatchObject({
       suspects: [],
       common: { kind: 'rule', rule: 'all decide the same' },
@@ -78,8 +80,8 @@ describe('a diagnosis', () => {
   });
 
   test('names no mistake if another one fails nearly the same tests', () => {
-    const fails = all('x', 'A1', 'A2', 'A3', 'A4');
-    const fewer = all('x', 'A1', 'A2', 'A3');
+    const fails = all('x', ...A);
+    const fewer = all('x', ...A.slice(0, 4));
     expect(diagnose(symptoms(fails), table({ one: fails }))?.suspects).toHaveLength(1);
     expect(diagnose(symptoms(fails), table({ one: fails, other: fewer }))).toBeUndefined();
   });
@@ -106,22 +108,21 @@ describe('a diagnosis', () => {
   });
 
   test('compares a part without a passing test only with mutants that fail all of it', () => {
-    const fails = all('twice', 'B1', 'B2', 'B3');
+    const fails = all('twice', ...B);
     expect(diagnose(symptoms({ ...fails, A1: 'twice' }), known)).toBeUndefined();
     expect(diagnose(symptoms(fails), known)?.suspects).toHaveLength(1);
   });
 
   test('leaves out parts that fail as the starter does', () => {
-    const idle = all('stalled', 'A1', 'A2', 'A3', 'A4', 'A5');
-    const twice = all('twice', 'B1', 'B2', 'B3');
-    const lazy = table({ lazy: { ...idle, ...twice } });
-    const starter = { of: '', fails: { ...idle, ...all('not printed', 'B1', 'B2', 'B3') } };
-    expect(diagnose(symptoms({ ...idle, ...twice }), lazy)?.likeness).toBe(1);
-    expect(diagnose(symptoms({ ...idle, ...twice }), { ...lazy, starter })).toBeUndefined();
+    const idle = all('not printed', ...A, 'A6');
+    const lazy = table({ lazy: idle });
+    const starter = { of: '', fails: { ...idle, ...all('not printed', ...B) } };
+    expect(diagnose(symptoms(idle), lazy)?.likeness).toBe(1);
+    expect(diagnose(symptoms(idle), { ...lazy, starter })).toBeUndefined();
   });
 
   test('names up to three mutants that tie, and none if there are more', () => {
-    const fails = all('x', 'A1', 'A2', 'A3');
+    const fails = all('x', ...A);
     const twins = { one: fails, two: fails, three: fails };
     const found = diagnose(symptoms(fails), table(twins));
     expect(found?.suspects.map(({ mutant }) => mutant)).toEqual(['one', 'two', 'three']);

@@ -3,12 +3,15 @@ import type { Verdict } from '../../src/grade/verdict.ts';
 import { type GradebookInput, type Gradebook, gradebookOf } from '../../src/gradebook/gradebook.ts';
 import { type RubricInput, rubricSchema } from '../../src/gradebook/rubric.ts';
 
+/** As many tests as a diagnosis needs. */
+export const VISIBLE = ['A1', 'A2', 'B1', 'B2', 'B3'];
+
 /** Two tests in part A, three in B, and a hidden one in C. */
 export const round: Round = {
   name: 'raft-autumn',
   lab: 'raft',
   tests: [
-    ...['A1', 'A2', 'B1', 'B2', 'B3'].map((id) => ({
+    ...VISIBLE.map((id) => ({
       id,
       part: id.charAt(0),
       title: `what ${id} asks`,

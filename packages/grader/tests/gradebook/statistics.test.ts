@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClassicMistakes } from '../../src/gradebook/mistakes.ts';
-import { book, handIn, round, verdicts } from './a-class.ts';
+import { book, handIn, round, verdicts, VISIBLE } from './a-class.ts';
 
 const students = ['a', 'b', 'c', 'd'];
 const handIns = students.map((student) => handIn(student));
@@ -61,7 +61,7 @@ describe('classic mistakes', () => {
       mutants: {
         'votes-twice': {
           of: '',
-          fails: { B1: 'two leaders in B1', B2: 'two leaders in B2', B3: 'two leaders in B3' },
+          fails: Object.fromEntries(VISIBLE.map((id) => [id, `two leaders in ${id}`])),
         },
         'never-votes': { of: '', fails: { A1: 'no leader', A2: 'no leader' } },
       },
@@ -71,12 +71,12 @@ describe('classic mistakes', () => {
     ]),
   };
 
+  const alike = [
+    ...verdicts('hash-of-b', VISIBLE, { manner: 'two leaders' }),
+    ...verdicts('hash-of-c', [...VISIBLE, 'C1'], { manner: 'two leaders' }),
+  ];
+
   it('are found by failures of visible tests', () => {
-    const fails = ['B1', 'B2', 'B3'];
-    const alike = [
-      ...verdicts('hash-of-b', fails, { manner: 'two leaders' }),
-      ...verdicts('hash-of-c', [...fails, 'C1'], { manner: 'two leaders' }),
-    ];
     const { statistics } = book({ handIns, verdicts: [...graded, ...alike], mistakes });
     expect(statistics.mistakes).toEqual([
       {
@@ -90,7 +90,7 @@ describe('classic mistakes', () => {
 
   it('are not searched in an exam', () => {
     const exam = { ...round, isExam: true };
-    expect(book({ round: exam, handIns, verdicts: graded, mistakes }).statistics.mistakes).toEqual(
+    expect(book({ round: exam, handIns, verdicts: alike, mistakes }).statistics.mistakes).toEqual(
       [],
     );
   });

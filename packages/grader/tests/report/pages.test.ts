@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { classPage } from '../../src/report/class-page.ts';
 import { html } from '../../src/report/page/markup.ts';
 import { studentPage } from '../../src/report/student-page.ts';
-import { book, decision, handIn, round, verdict, verdicts } from '../gradebook/a-class.ts';
+import { book, decision, handIn, round, verdict, verdicts, VISIBLE } from '../gradebook/a-class.ts';
 
 const EVIL = '"><script>alert(1)</script>';
 
@@ -14,7 +14,7 @@ const aClass = (isExam = false) =>
       handIn('ada', { submission: 'h' }),
       handIn(`mallory${EVIL}`, { path: EVIL, submission: 'h2' }),
     ],
-    verdicts: verdicts('h', ['B1', 'B2', 'B3', 'C1'], {
+    verdicts: verdicts('h', [...VISIBLE, 'C1'], {
       message: `That of ${EVIL}.`,
       detail: 'what the code printed: PRINTED',
       place: `src/${EVIL}.ts:1:2`,
@@ -30,7 +30,7 @@ const aClass = (isExam = false) =>
         mutants: {
           'votes-twice': {
             of: '',
-            fails: { B1: 'two leaders in B1', B2: 'two leaders in B2', B3: 'two leaders in B3' },
+            fails: Object.fromEntries(VISIBLE.map((id) => [id, `two leaders in ${id}`])),
           },
         },
       },

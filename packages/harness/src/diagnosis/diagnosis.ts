@@ -47,12 +47,13 @@ export interface Suspect {
 /** A mistake is named from this likeness on. All limits were chosen by measurement: docs/decisions/0012. */
 const LEAST_LIKENESS = 0.9;
 /** At least this many tests must show the same wrong result. Stalls do not count: many mistakes cause the same stall. */
-const FEWEST_ALIKE = 3;
+const FEWEST_ALIKE = 5;
 /** These tests must fail in this many different ways. A single wrong result has many causes, however often it shows. */
 const FEWEST_MANNERS = 2;
 /** All other mutants must be less similar by this much. Otherwise other mistakes could cause the same failures. */
 const LEAD = 0.3;
-/** A way to fail is common if at least this share of the failing tests fail like that. */
+/** A way to fail is common if at least this many tests, and this share of the failing tests, fail like that. */
+const FEWEST_IN_COMMON = 3;
 const MOST_OF_THEM = 0.75;
 /** Mutants within this distance of the first suspect are suspects as well. */
 const TIE = 0.05;
@@ -114,7 +115,7 @@ function commonFailure(symptoms: readonly Symptom[]): CommonFailure | undefined 
     if (way !== '') tests.set(way, [...(tests.get(way) ?? []), test]);
   }
   for (const [way, alike] of tests) {
-    if (alike.length < FEWEST_ALIKE || alike.length < MOST_OF_THEM * of) continue;
+    if (alike.length < FEWEST_IN_COMMON || alike.length < MOST_OF_THEM * of) continue;
     return way === 'stalled'
       ? { kind: 'stalled', tests: alike, of }
       : { kind: 'rule', rule: way.slice('invariant '.length), tests: alike, of };
