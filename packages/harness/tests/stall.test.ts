@@ -496,6 +496,35 @@ describe('a stall', () => {
     expect(conclusion).toMatch(/set its timer r1 for 2000 ms: until then it asks nobody$/);
   });
 
+  describe('of a node that only notes a request, and sends on a timer of its own', () => {
+    class Ticking extends Client {
+      override onStart(): void {
+        this.setTimer('tick', 100);
+      }
+      override onRequest(id: RequestId): void {
+        this.waiting.push(id);
+      }
+      override onTimer(): void {
+        this.send('s1', { kind: 'add', request: 'tick' });
+        this.setTimer('tick', 100);
+      }
+    }
+    const stallWithin = (withinMs: number): Promise<FailureReport> =>
+      stallOf(subjectOf({ client: Ticking, server: Server }), async (counters) => {
+        const cluster = counters.cluster({ nodes, network: { delayMs: 5 } });
+        const add = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => add.answered, { withinMs, what: 'it is added' });
+      });
+
+    test('does not take that timer for a pause between attempts', async () => {
+      expect((await stallWithin(150)).text).not.toMatch(/last attempt|up to a\s+limit/);
+    });
+
+    test('asks where the node looks at the waiting request again', async () => {
+      expect((await stallWithin(2000)).advice).toMatch(/^c1 sent nothing when it got r1/);
+    });
+  });
+
   test('names the last message to a node that nobody writes to any more', async () => {
     class Once extends Copy {
       override onTimer(): void {

@@ -6,7 +6,7 @@ import { followersOf } from './followers.ts';
 import { type Asked, isGossip, isSignOfLife } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
-import { type Delivery, hasReplied } from './sent.ts';
+import { type Delivery, hasReplied, hasSent } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
 import { isSame } from './values.ts';
@@ -173,11 +173,14 @@ export function unheard(asked: Asked, own: readonly TraceEvent[], trace: Trace):
       n > first.n && effects.some((effect) => effect.do === 'send' && effect.to !== last.from),
   );
   if (asksAnother) return undefined;
+  const request = requestIn(asked, trace);
   return {
     at: first,
     events: [asked, ...[trace.eventAt(first.cause[0])].filter((event) => event !== undefined)],
-    conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${requestIn(asked, trace)} is still open`,
-    advice: `Follow #${first.n} through the code of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${requestIn(asked, trace)}, and is that still so after it has sent again?`,
+    conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${request} is still open`,
+    advice: hasSent(asked)
+      ? `Follow #${first.n} through the code of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${request}, and is that still so after it has sent again?`
+      : `${asked.node} sent nothing when it got ${request}. Find the condition under which it answers a waiting request. Is that condition right, and does ${asked.node} check it again after a message such as #${first.n}?`,
   };
 }
 

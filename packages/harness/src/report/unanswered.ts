@@ -204,6 +204,8 @@ function patient(
   own: readonly TraceEvent[],
   { trace, withinMs }: { readonly trace: Trace; readonly withinMs: number },
 ): Stall | undefined {
+  // Without a first attempt, later messages may have nothing to do with the request.
+  if (!hasSent(asked)) return undefined;
   const last = own.findLast(hasSent);
   const timer = last?.effects.findLast((effect) => effect.do === 'timer');
   // In other events, the node sends something else than another attempt.
