@@ -116,12 +116,7 @@ export const causalConsistency = invariant<Crdts>(
       const elements = new Set(elementsOf(act.data?.value));
       shown.set(act.node, [...elements]);
       for (const element of elements) {
-        if (!causes.has(element))
-          report(
-            `${act.node} shows ${told(element)}, which nobody added`,
-            act,
-            'Show the elements, without their dots.',
-          );
+        if (!causes.has(element)) report(`${act.node} shows ${told(element)}, which nobody added`);
         const missing = causes
           .get(element)
           ?.find((cause) => !elements.has(cause) && !removed.has(cause));
@@ -134,6 +129,7 @@ export const causalConsistency = invariant<Crdts>(
       }
     };
   },
+  { advice: 'Show exactly the elements of the set, without their dots.' },
 );
 
 const TOTAL_GOES_BACK =

@@ -5,6 +5,11 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { transmitted } from './payloads.ts';
 
+const ONE_TIME =
+  "A request has one time: in your queue, in the message to the others, and in output('entered', { time }). Store it when you make the request, because the clock moves on afterwards.";
+const IN_TURN =
+  'A process serves its own requests in their order. When you leave, take only the one that was granted out of the queue.';
+
 export const entersForItsRequest = invariant<Mutex>(
   'a process enters for the request that it sent to the others',
   (report, { acts, nodes }) => {
@@ -24,13 +29,9 @@ export const entersForItsRequest = invariant<Mutex>(
       report(
         `${node} says that it entered for a request of time ${data.time}. It sent its earliest waiting request at #${first.act.event}, with the time ${first.payload.time}`,
         act,
-        isOfAnother ? `${ONE_TIME} ${IN_TURN}` : ONE_TIME,
+        isOfAnother ? `${ONE_TIME} ${IN_TURN}` : undefined,
       );
     };
   },
+  { advice: ONE_TIME },
 );
-
-const ONE_TIME =
-  "A request has one time: in your queue, in the message to the others, and in output('entered', { time }). Store it when you make the request, because the clock moves on afterwards.";
-const IN_TURN =
-  'A process serves its own requests in their order. When you leave, take only the one that was granted out of the queue.';

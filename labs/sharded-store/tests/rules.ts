@@ -143,6 +143,10 @@ export const outputsFitConfigurations = invariant<ShardedStore>(
         );
     };
   },
+  {
+    advice:
+      "The outputs 'serves' and 'stops' have the number of the configuration that moves the shard.",
+  },
 );
 
 /** The shards of each group: `g1: 0 1 2, g2: 3 4`. */
