@@ -13,9 +13,15 @@ const ADVICE =
   "A value is chosen when a majority has accepted it in one ballot. That holds for each slot on its own, also for a command that does nothing, and behind a hole. The tests count by output('accepted', …): a replica says it for each value that it accepts, the leader too.";
 
 /** A replica's latest `accepted` or `chosen` for a slot. */
-interface Said extends SlotValue {
+interface Said {
   readonly node: NodeId;
   readonly output: string;
+  readonly slot: number;
+  readonly value: string;
+}
+
+function saidBy(node: NodeId, output: string, { slot, command }: SlotValue): Said {
+  return { node, output, slot, value: valueText(command) };
 }
 
 export function valueText(command: SlotValue['command']): string {
@@ -43,22 +49,21 @@ function counted(
   crashed?: ReadonlySet<NodeId>,
 ): true | string {
   const needed = majority(replicas.length);
-  for (const { node, output, slot, command } of said) {
+  for (const { node, output, slot, value } of said) {
     if (output !== 'chosen') continue;
-    const value = valueText(command);
     const inSlot = said.filter((one) => one.slot === slot);
-    const rival = inSlot.find((one) => one.output === 'chosen' && valueText(one.command) !== value);
+    const rival = inSlot.find((one) => one.output === 'chosen' && one.value !== value);
     const claim = `${node} takes ${value} for chosen in slot ${slot}`;
-    if (rival !== undefined) return `${claim}, and ${rival.node} ${valueText(rival.command)}`;
+    if (rival !== undefined) return `${claim}, and ${rival.node} ${rival.value}`;
     const others = replicas.filter(
       (replica) =>
         crashed?.has(replica) !== true &&
-        !inSlot.some((one) => one.node === replica && valueText(one.command) === value),
+        !inSlot.some((one) => one.node === replica && one.value === value),
     );
     if (replicas.length - others.length >= needed) continue;
     const held = others.map((replica) => {
       const vote = inSlot.find((one) => one.node === replica);
-      return `${replica} has accepted ${vote === undefined ? 'nothing' : valueText(vote.command)}`;
+      return `${replica} has accepted ${vote?.value ?? 'nothing'}`;
     });
     return `${claim}. That needs ${needed} of ${replicas.length} replicas, and there ${held.join(', ')}`;
   }
@@ -75,7 +80,7 @@ export const chosenByAMajority: Exploration['properties'][number] = {
     for (const [node, history] of Object.entries(histories)) {
       for (const event of history) {
         if (event.kind !== 'output' || event.output === 'applied') continue;
-        said.push({ ...(event.data as SlotValue), node, output: event.output });
+        said.push(saidBy(node, event.output, (event.data ?? {}) as SlotValue));
       }
     }
     return counted(said, replicasOf(Object.keys(histories)));
@@ -95,7 +100,7 @@ export const votesAreCounted = invariant<ReplicatedLog>(
       if (act.output !== 'accepted' && act.output !== 'chosen') return;
       const { node, output, data } = act;
       const said = slots.get(data.slot) ?? new Map<string, Said>();
-      slots.set(data.slot, said.set(`${node} ${output}`, { ...data, node, output }));
+      slots.set(data.slot, said.set(`${node} ${output}`, saidBy(node, output, data)));
       const verdict = counted([...said.values()], replicas, crashed);
       if (verdict !== true) report(verdict);
     };

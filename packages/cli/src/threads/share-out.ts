@@ -38,6 +38,8 @@ export interface ThreadStart extends ThreadTask {
 
 /** Starting a thread takes about as long, so shorter work is done in this thread alone. */
 const PATIENCE_MS = 400;
+/** So many pieces take longer than that, so the threads start at once. */
+const MANY_PIECES = 100;
 
 /**
  * Does all pieces, in this thread and in others. Yields each result as it comes, in any order. A piece that
@@ -53,7 +55,7 @@ export async function* shareOut<Result>(
   const arrived: (readonly [number, Result])[] = [];
   const hire = (): Crew<Result> =>
     new Crew({ ...task, next, pieces }, threads, (one) => arrived.push(one));
-  let crew = onlyWatches ? hire() : undefined;
+  let crew = onlyWatches || (threads > 1 && pieces >= MANY_PIECES) ? hire() : undefined;
   try {
     // This thread works until another one has begun. From then on it watches the others.
     while (crew?.hasBegun !== true) {
