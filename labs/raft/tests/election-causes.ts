@@ -1,7 +1,7 @@
 // Explains why no server was elected in time. These functions run only after a test has failed, so they change its report
 // and never its verdict.
 
-import type { StallCause } from '@netsplit/harness';
+import type { SentAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
@@ -136,13 +136,17 @@ function refusedVotes(cluster: RaftCluster, candidates: readonly NodeId[]): Caus
   return { sentence: `Elections still fail at the end: ${refusals.join(', ')}`, at: last.at(-1) };
 }
 
+function lastVoteRequest(cluster: RaftCluster, server: NodeId): SentAct<Raft> | undefined {
+  return cluster
+    .sent(({ node, message }) => node === server && message.kind === 'RequestVote')
+    .at(-1);
+}
+
 /** A candidate that names another term for its last entry than the entry has. */
 function wrongLastTerm(cluster: RaftCluster, candidates: readonly NodeId[]): Cause {
   const { applications } = Chronicle.of(cluster);
   for (const server of candidates) {
-    const last = cluster
-      .sent(({ node, message }) => node === server && message.kind === 'RequestVote')
-      .at(-1);
+    const last = lastVoteRequest(cluster, server);
     if (last?.message.kind !== 'RequestVote') continue;
     const { lastLogIndex, lastLogTerm } = last.message;
     const applied = applications.find(
@@ -164,9 +168,7 @@ function wrongLastTerm(cluster: RaftCluster, candidates: readonly NodeId[]): Cau
 function wrongLastIndex(cluster: RaftCluster, candidates: readonly NodeId[]): Cause {
   const { applications } = Chronicle.of(cluster);
   for (const server of candidates) {
-    const last = cluster
-      .sent(({ node, message }) => node === server && message.kind === 'RequestVote')
-      .at(-1);
+    const last = lastVoteRequest(cluster, server);
     if (last?.message.kind !== 'RequestVote') continue;
     const { lastLogIndex } = last.message;
     const applied = applications.findLast(

@@ -72,7 +72,7 @@ export function acknowledgedIn(act: RaftAct, term: number): number {
     : -1;
 }
 
-/** What a run shows about the cause of a broken rule. */
+/** The cause of a broken rule, as far as the run shows it. */
 export interface Explanation {
   /** A sentence to append to the report; may be empty. */
   readonly words: string;
