@@ -3,7 +3,7 @@
 import type { Act, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
-import type { Service } from './types.ts';
+import type { Service } from './service-types.ts';
 
 /** A view or a chain. */
 export interface LineUp {

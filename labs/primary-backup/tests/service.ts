@@ -6,7 +6,7 @@ import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { lineUpOf, toldLineUp } from './line-up.ts';
 import { whyNoChange } from './stall.ts';
-import type { Asked, Service } from './types.ts';
+import type { Asked, Service } from './service-types.ts';
 
 export type { Asked, Service };
 export type ViewAct = OutputAct<PrimaryBackup, 'view'>;

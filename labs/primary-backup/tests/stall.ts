@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS } from '../given.ts';
 import { type LineUp, lineUpsOf, placeWithoutState, toldLineUp } from './line-up.ts';
-import type { Asked, Service } from './types.ts';
+import type { Asked, Service } from './service-types.ts';
 import { Traffic } from './traffic.ts';
 
 type Cause = StallCause<PrimaryBackup>;

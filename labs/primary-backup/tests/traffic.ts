@@ -3,7 +3,7 @@
 import type { DeliveredAct, SentAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
-import type { Service } from './types.ts';
+import type { Service } from './service-types.ts';
 
 /** A node that still waits sends again within this time: it may back off to half of it. */
 const RECENT_MS = 1000;

@@ -1,3 +1,5 @@
+// The types of `service.ts`. They stand apart because that file imports the explanations of stalls, which need them too.
+
 import type { Cluster, Operation } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
 
