@@ -110,7 +110,8 @@ describe('netsplit test', () => {
     expect(stdout.match(/✗ B1 /g)).toHaveLength(1);
   });
 
-  test('shows the failure with the shortest story, not the first in order', async () => {
+  /** The lone lab with a long A1, and a short A2 that fails for the same reason. */
+  function labWithLongExample(edit = (a2: string): string => a2): LoneLab {
     const lab = new LoneLab();
     const manifest = JSON.parse(lab.read('lab.json')) as { tests: object[] };
     manifest.tests.push({ ...manifest.tests[0], id: 'A2' });
@@ -121,11 +122,24 @@ describe('netsplit test', () => {
       'const asked',
       "for (let atMs = 0; atMs < 99; atMs++) cluster.inject({ kind: 'heal', atMs });\n      await cluster.runFor(99);\n      const asked",
     );
-    lab.write('tests/index.ts', tests.replace(a1, slow + a1.replace("'A1'", "'A2'")));
-    const { stdout } = await typed(lab, 'test');
+    lab.write('tests/index.ts', tests.replace(a1, slow + edit(a1.replace("'A1'", "'A2'"))));
+    return lab;
+  }
+
+  test('shows a later failure that has the same advice and a much shorter story', async () => {
+    const { stdout } = await typed(labWithLongExample(), 'test');
     expect(stdout).toContain('A2 failed: a word comes back');
     expect(stdout).not.toContain('A1 failed');
     expect(stdout).not.toContain('netsplit hint echo A1');
+  });
+
+  test('does not give the advice of a special case while the ordinary case fails', async () => {
+    const lab = labWithLongExample((a2) =>
+      a2.replace(/guide: .*/, "guide: 'A word may be empty.',"),
+    );
+    const { stdout } = await typed(lab, 'test');
+    expect(stdout).toContain('A1 failed: a word comes back');
+    expect(stdout).not.toContain('A word may be empty');
   });
 
   test('draws as many cases as --runs says, and others with another --seed', async () => {

@@ -2,28 +2,32 @@ import type { TestResult } from '@netsplit/harness';
 
 /** A run of this many events can be stepped through in a few minutes. */
 const READABLE = 50;
-/** Shorter stories are equally clear. Of those, the first test is the simplest: a lab begins with what the rest builds on. */
-const SHORT = 10;
+/** A failure with the same advice replaces the first one if it has at most this share of its events. */
+const MUCH_SHORTER = 1 / 4;
+/** A property or a search that fails after more events than this has not found a small case. */
+const UNSHRUNK = 2000;
 
 /**
- * Returns the failure to print in full: the first of those after the fewest events. Failures of an earlier part
- * come first, because later parts build on it, unless they are too long to read and a later part, already begun,
- * has a shorter one.
+ * Returns the failure to print in full.
+ *
+ * Later tests build on earlier ones, and many try a special case, such as an empty text. While the ordinary case fails,
+ * their advice blames the wrong thing. So a short story alone does not decide: docs/decisions/0021.
  */
 export function clearestOf(results: readonly TestResult[]): TestResult | undefined {
   const failed = results
     .filter(({ status }) => status === 'failed')
-    .filter(
-      (one, at, all) => !refersTo(one, all.slice(0, at)) && !stallsLike(one, all.slice(0, at)),
-    );
-  const [first] = failed;
-  const begun = new Set(
-    results.filter(({ status }) => status === 'passed').map(({ part }) => part),
-  );
-  const candidates = failed.filter(({ part }) => part === first?.part || begun.has(part));
-  const parts = [...new Set(candidates.map(({ part }) => part))];
-  const clearest = parts.flatMap((part) => shortest(candidates.filter((one) => one.part === part)));
-  return clearest.find((result) => lengthOf(result) <= READABLE) ?? shortest(clearest)[0];
+    .filter((one, at, all) => !refersTo(one, all.slice(0, at)));
+  const ofPart = failed.filter(({ part }) => part === failed[0]?.part);
+  const shown = ofPart.filter(showsWrongResult);
+  const first = shown.find(isScripted) ?? shortest(shown) ?? ofPart[0];
+  if (first === undefined || lengthOf(first) <= READABLE) return first;
+  const others =
+    !isScripted(first) && lengthOf(first) > UNSHRUNK
+      ? inBegunParts(failed, results)
+      : ofPart.filter(({ failure }) => failure?.advice === first.failure?.advice);
+  const isMuchShorter = (other: TestResult): boolean =>
+    lengthOf(other) < lengthOf(first) * MUCH_SHORTER;
+  return shortest(others.filter(isMuchShorter)) ?? first;
 }
 
 /** Whether the advice of a failure sends the reader to one of these tests: "First make B8 pass". */
@@ -32,39 +36,37 @@ function refersTo({ failure }: TestResult, tests: readonly TestResult[]): boolea
   return tests.some(({ id }) => words.has(id));
 }
 
-/** Whether a long run stalls with the same sentence as one of these tests. Its length counts retries, and says nothing about its story. */
-function stallsLike(result: TestResult, tests: readonly TestResult[]): boolean {
-  const violation = result.failure?.violation;
-  if (violation?.kind !== 'stalled' || lengthOf(result) <= READABLE) return false;
-  return tests.some(
-    ({ part, failure }) =>
-      part === result.part && failure?.violation.sentence === violation.sentence,
-  );
+/** Whether a failure has a story that a person wrote, or is one small call of a function. */
+function isScripted({ kind, failure }: TestResult): boolean {
+  return kind === 'example' || failure?.input !== undefined;
 }
 
-/** Returns a list with the shortest failure, or an empty one. */
-function shortest(results: readonly TestResult[]): readonly TestResult[] {
-  const length = (result: TestResult): number => Math.max(SHORT, lengthOf(result));
-  return results
-    .toSorted((one, other) =>
-      length(one) > length(other) ? 1 : length(one) < length(other) ? -1 : 0,
-    )
-    .slice(0, 1);
+/** False if the test itself threw, or never got to its subject. */
+function showsWrongResult({ failure }: TestResult): boolean {
+  if (failure === undefined) return false;
+  const { violation } = failure;
+  if (violation.kind === 'expectation') return violation.isNeverMet !== true;
+  return violation.kind !== 'vacuous' && violation.kind !== 'test-error';
 }
 
-/** The number of events that lead to the violation. */
-function lengthOf({ failure }: TestResult): number {
-  if (failure === undefined) return Infinity;
-  const { violation, input } = failure;
-  if (input !== undefined) return 0;
-  switch (violation.kind) {
-    // These did not find a wrong run.
-    case 'vacuous':
-    case 'test-error':
-      return Infinity;
-    case 'expectation':
-      return violation.isNeverMet === true ? Infinity : (violation.event ?? Infinity);
-    default:
-      return violation.event ?? Infinity;
-  }
+/** The failures in the first failing part, and in parts with a passing test. The student may not have begun the others. */
+function inBegunParts(
+  failed: readonly TestResult[],
+  results: readonly TestResult[],
+): readonly TestResult[] {
+  const passed = results.filter(({ status }) => status === 'passed');
+  const begun = new Set([failed[0], ...passed].map((result) => result?.part));
+  return failed.filter(({ part }) => begun.has(part));
+}
+
+/** The first of the failures with the fewest events. */
+function shortest(results: readonly TestResult[]): TestResult | undefined {
+  const fewest = Math.min(...results.map(lengthOf));
+  return results.find((result) => lengthOf(result) === fewest);
+}
+
+/** The number of events that lead to the violation. A test of functions has none. */
+function lengthOf(result: TestResult): number {
+  if (!showsWrongResult(result)) return Infinity;
+  return result.failure?.violation.event ?? (isScripted(result) ? 0 : Infinity);
 }
