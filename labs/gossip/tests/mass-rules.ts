@@ -19,6 +19,8 @@ interface Account {
   lastEpoch: number;
   /** The transfers that were added to the mass in this epoch. */
   readonly added: Set<string>;
+  /** Whether the last message was a transfer that made the node join its epoch, and has got no receipt. */
+  mayAwaitRetry: boolean;
   /** The node's last event, and the rule for it. A wrong mass is noticed only when the next event begins. */
   last?: { readonly act: Act<Aggregation>; readonly advice: string };
 }
@@ -35,7 +37,13 @@ export const massIsConserved = invariant<Aggregation>(
     const accounts = new Map<NodeId, Account>();
     for (const node of cluster.nodes) {
       const added = new Set<string>();
-      accounts.set(node, { mass: undefined, shown: undefined, lastEpoch: 0, added });
+      accounts.set(node, {
+        mass: undefined,
+        shown: undefined,
+        lastEpoch: 0,
+        added,
+        mayAwaitRetry: false,
+      });
     }
     const sent = new Map<string, { to: NodeId; transfer: Transfer }>();
     return (act) => {
@@ -47,6 +55,7 @@ export const massIsConserved = invariant<Aggregation>(
         account.mass = undefined;
         account.shown = undefined;
         account.added.clear();
+        account.mayAwaitRetry = false;
       } else if (act.kind === 'started') {
         account.last = {
           act,
@@ -61,6 +70,8 @@ export const massIsConserved = invariant<Aggregation>(
         account.last = { act, advice: HALVES };
       } else if (act.kind === 'sent' && act.message.kind === 'transfer') {
         leave(report, sent, { node, account, to: act.to, transfer: act.message });
+      } else if (act.kind === 'sent' && act.message.kind === 'receipt') {
+        account.mayAwaitRetry = false;
       } else if (act.kind === 'output') {
         if (account.mass === undefined) begin(report, node, account, act.data);
         account.shown = act.data;
@@ -157,14 +168,14 @@ function ownMass(node: NodeId, epoch: number): { epoch: number; sum: number; wei
 function ruleFor({ mass, added }: Account, from: NodeId, message: AggregatorMessage): string {
   const epoch = mass?.epoch ?? message.epoch;
   if (message.epoch > epoch) {
-    return 'Any message of a later epoch makes a node join that epoch. It starts again with its measurement and a weight of 1, and forgets waiting transfers and the numbers that it has added. Then it handles the message.';
+    return 'Any message of a later epoch makes a node join that epoch. It starts again with its measurement and a weight of 1, and forgets waiting transfers and the numbers that it has added. Then it handles the message. A receipt says that the transfer was added.';
   }
   if (message.kind !== 'transfer') return 'Within an epoch, only transfers change the mass.';
   if (message.epoch < epoch)
     return 'Do not add a transfer of an earlier epoch. Answer it with outdated.';
   return added.has(`${from} ${message.number}`)
     ? 'This transfer had arrived before. Remember the last number added from each sender: acknowledge a copy, and do not add it.'
-    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …).";
+    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). If you did, look at the round before: halve only when you send a new transfer, not for a retry.";
 }
 
 function arrive(node: NodeId, account: Account, from: NodeId, message: AggregatorMessage): void {
@@ -172,6 +183,7 @@ function arrive(node: NodeId, account: Account, from: NodeId, message: Aggregato
   if (message.epoch > account.mass.epoch) {
     account.mass = ownMass(node, message.epoch);
     account.added.clear();
+    account.mayAwaitRetry = message.kind === 'transfer';
   }
   if (message.kind !== 'transfer' || message.epoch !== account.mass.epoch) return;
   const it = `${from} ${message.number}`;
@@ -220,16 +232,29 @@ function leave(
   );
 }
 
-function compare(report: Report, node: NodeId, { mass, shown, last }: Account): void {
+/** A node may join an epoch and neither add nor acknowledge the transfer that named it: the sender sends it again. */
+function allowRetry(node: NodeId, account: Account): void {
+  const { mass, shown, mayAwaitRetry } = account;
+  account.mayAwaitRetry = false;
+  if (!mayAwaitRetry || mass === undefined || shown === undefined) return;
+  const own = ownMass(node, mass.epoch);
+  if (!isSameMass(shown, own)) return;
+  account.mass = own;
+  account.added.clear();
+}
+
+function isSameMass(a: Mass, b: Mass): boolean {
+  return a.epoch === b.epoch && isClose(a.sum, b.sum) && isClose(a.weight, b.weight);
+}
+
+function compare(report: Report, node: NodeId, account: Account): void {
+  allowRetry(node, account);
+  const { mass, shown, last } = account;
   if (mass === undefined) return;
   if (shown === undefined) {
     return report(`${node} has not said what it holds: output('holds', …) in onStart`);
   }
-  const isSame =
-    shown.epoch === mass.epoch &&
-    isClose(shown.sum, mass.sum) &&
-    isClose(shown.weight, mass.weight);
-  if (isSame) return;
+  if (isSameMass(shown, mass)) return;
   report(
     `${node} says that it holds ${massText(shown)}. By its messages, it should hold ${massText(mass)}`,
     last?.act,
