@@ -71,7 +71,7 @@ export const awakenings: readonly LabTest[] = [
     title: 'the other retention sites keep an awakened certificate for its new time',
     reading,
     guide: () =>
-      'Of two certificates with the same stamp, the one that was activated later is newer. A retention site takes it in place of its dormant one.',
+      'Of two certificates with the same stamp, the one that was activated later is newer. A retention site takes it in place of its dormant one. It counts ACTIVE_MS and DORMANT_MS from that activation, not from the stamp.',
     run: async (subject, { seed }) => {
       for (let run = 0; run < 3; run++) {
         const { cluster, retainedBy } = await twoOldCopies(subject, seed + run);

@@ -15,6 +15,7 @@ import {
   resolveBy,
 } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
+import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles } from './sites.ts';
 
 const DORMANT = { work: 'demers-1987', section: 'Dormant Death Certificates' };
@@ -135,7 +136,7 @@ const laterDeletionWins = labTest<AntiEntropy>({
   },
 });
 
-const DELETIONS = 12;
+const DELETIONS = 60;
 
 const retentionSitesAreDrawn = labTest<AntiEntropy>({
   id: 'B18',
@@ -144,7 +145,10 @@ const retentionSitesAreDrawn = labTest<AntiEntropy>({
   guide:
     'Draw the other retention sites anew for each deletion: sample(this.random, this.peers, RETENTION_SITES - 1). Otherwise a few sites store all certificates.',
   run: async (subject, { seed }) => {
-    const cluster = replicas(subject, 8, { seed, invariants: RULES_OF_REPLICAS });
+    const cluster = replicas(subject, 8, {
+      seed,
+      invariants: [...RULES_OF_REPLICAS, enoughSitesRetainIt],
+    });
     for (let number = 0; number < DELETIONS; number++) cluster.request('s1', remove(`k${number}`));
     await cluster.runFor(1);
     const drawn = cluster.operations.map((operation) => {
@@ -152,7 +156,7 @@ const retentionSitesAreDrawn = labTest<AntiEntropy>({
       const { response } = operation;
       return response?.kind === 'deleted' ? response.retainedBy.toSorted().join(', ') : '';
     });
-    // There are 21 pairs of peers. Twelve draws give the same pair with a probability of 21 to the power of -11.
+    // There are 21 pairs of peers. Sixty draws give the same pair with a probability of 21 to the power of -59.
     cluster.expect(
       new Set(drawn).size > 1,
       `s1 deleted ${DELETIONS} keys, and the same sites retain all certificates: ${drawn[0] || 'none'}`,

@@ -5,6 +5,7 @@ import type { AntiEntropy } from '../contract.ts';
 import { RULES_OF_REPLICAS } from './replica-rules.ts';
 import { dropContactsOf, read, replicas, text, write } from './replicas.ts';
 import { cycles } from './sites.ts';
+import { whyNoUpdate } from './stalled-contact.ts';
 
 export const theCallerDecides = labTest<AntiEntropy>({
   id: 'B14',
@@ -25,10 +26,12 @@ export const theCallerDecides = labTest<AntiEntropy>({
       cluster.request(giver, write('tea', 'green'));
       await cluster.runFor(cycles(3));
       const value = await read(cluster, taker, 'tea');
+      const stop = whyNoUpdate(cluster, direction);
       cluster.expect(
         value === 'green',
-        `s1 resolves by ${direction} and s2 by ${other}. Only s1 begins contacts: after two of them ${taker} finds ${text(value)} for "tea", not "green"`,
-        cluster.delivered(({ message }) => message.kind === 'digest')[0],
+        `s1 resolves by ${direction} and s2 by ${other}. Only s1 begins contacts: after two of them ${taker} finds ${text(value)} for "tea", not "green"${stop === undefined ? '' : `. ${stop.sentence}`}`,
+        stop?.at ?? cluster.delivered(({ message }) => message.kind === 'update').at(-1),
+        stop?.advice,
       );
     }
   },

@@ -7,6 +7,7 @@ import { ACTIVE_MS, CYCLE_MS } from '../given.ts';
 import { RULES_OF_REPLICAS } from './replica-rules.ts';
 import { changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
+import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles, names } from './sites.ts';
 
 const DORMANT = { work: 'demers-1987', section: 'Dormant Death Certificates' };
@@ -99,7 +100,10 @@ const certificatesWithoutItems = labTest<AntiEntropy>({
   run: async (subject, { seed }) => {
     for (const { direction, delayMs, keys } of WAYS) {
       // In a group of three, all sites retain each certificate.
-      const cluster = replicas(subject, 3, { seed, invariants: RULES_OF_REPLICAS });
+      const cluster = replicas(subject, 3, {
+        seed,
+        invariants: [...RULES_OF_REPLICAS, enoughSitesRetainIt],
+      });
       resolveBy(cluster, direction);
       if (delayMs > 0) {
         const late = { from: 's1', message: 'update', verdict: 'delay', byMs: delayMs } as const;

@@ -170,10 +170,14 @@ const checksumFirst = labTest<AntiEntropy>({
     const dear = cluster.sent(
       ({ atMs, message }) => atMs >= equalFromMs && message.kind !== 'compare',
     );
+    const isUpdate = dear[0]?.message.kind === 'update';
     cluster.expect(
       dear.length === 0,
-      `both have the same 20 items, and ${dear[0]?.node} sent a ${dear[0]?.message.kind}: equal checksums end a contact`,
+      `both have the same 20 items, and ${dear[0]?.node} sent ${isUpdate ? 'an update' : 'a digest'}: equal checksums end a contact`,
       dear[0],
+      isUpdate
+        ? 'Answer an update only if it wants keys. Otherwise two sites send each other empty updates for ever.'
+        : undefined,
     );
     const compared = cluster.sent(({ atMs }) => atMs >= equalFromMs).length;
     cluster.expect(

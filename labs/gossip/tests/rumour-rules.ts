@@ -54,7 +54,7 @@ export const feedbackIsOfTheCyclesStart = invariant<Gossip>(
   },
   {
     advice:
-      'Keep with each rumour the cycle in which you learned it, by your own clock. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.',
+      'Keep with each rumour the cycle in which you learned it, by your own clock, and never change it. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.',
   },
 );
 
@@ -65,12 +65,16 @@ interface Interest {
   contactIn: number;
   isUseful: boolean;
   isOver: boolean;
+  /** The last cycle in which the site spread the rumour, and the event. */
+  spread?: { readonly cycle: number; readonly event: number };
+  /** The feedback that answered the last contact in its cycle. */
+  answer?: { readonly knew: boolean; readonly event: number } | undefined;
 }
 
 /** Recomputes each site's counter from its contacts and their answers. */
 export const interestIsLostByTheRule = invariant<Gossip>(
   'a site loses interest after k contacts in a row that count, not before and not after',
-  (report) => {
+  (report, cluster) => {
     const interests = new Map<string, Interest>();
     const of = (node: NodeId, rumour: string): Interest | undefined =>
       interests.get(`${node} ${rumour}`);
@@ -81,7 +85,9 @@ export const interestIsLostByTheRule = invariant<Gossip>(
         if (message.kind === 'rumour') return watch(interests, act.node, message);
         const interest = of(act.node, message.rumour);
         if (interest === undefined || message.cycle !== interest.contactIn) return;
-        if (cycleAt(act.atMs) === message.cycle) interest.isUseful = !message.knew;
+        if (cycleAt(act.atMs) !== message.cycle) return;
+        interest.isUseful = !message.knew;
+        interest.answer = { knew: message.knew, event: act.event };
       }
       if (act.kind === 'sent' && act.message.kind === 'rumour') {
         const { rumour, cycle } = act.message;
@@ -98,14 +104,28 @@ export const interestIsLostByTheRule = invariant<Gossip>(
             'A rumour is hot only once. After tired, it stays known and is never spread again, also if a request or another site brings it once more.',
           );
         }
-        const { manner, counter } = interest;
+        const { manner, counter, spread } = interest;
+        if (spread !== undefined && cycleAt(act.atMs) > spread.cycle + 1) {
+          report(
+            `${act.node} spread "${rumour}" in cycle ${spread.cycle} (#${spread.event}) and in cycle ${cycleAt(act.atMs)}, but not in cycle ${spread.cycle + 1}`,
+            cluster.acts.find(
+              (one) =>
+                one.kind === 'timer' &&
+                one.node === act.node &&
+                cycleAt(one.atMs) === spread.cycle + 1,
+            ) ?? act,
+            'When a cycle begins, judge and spread every hot rumour, and set the timer for the next cycle. If you lose interest in one rumour, go on with the others.',
+          );
+        }
         if (manner.by === 'counter' && counter >= manner.k) {
           report(
-            `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})`,
+            `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
           );
         }
         interest.contactIn = cycle;
         interest.isUseful = false;
+        interest.answer = undefined;
+        interest.spread = { cycle: cycleAt(act.atMs), event: act.event };
       }
       if (act.kind !== 'output' || act.output !== 'tired') return;
       const interest = of(act.node, act.data.rumour);
@@ -115,7 +135,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
       const { manner, counter } = interest;
       if (counter < (manner.by === 'counter' ? manner.k : 1)) {
         report(
-          `${act.node} lost interest in "${act.data.rumour}" after ${countedContacts(counter)} (${mannerText(manner)})`,
+          `${act.node} lost interest in "${act.data.rumour}" after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
           act,
           manner.by === 'coin'
             ? 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count.'
@@ -133,6 +153,15 @@ export const interestIsLostByTheRule = invariant<Gossip>(
 function countedContacts(count: number): string {
   if (count === 0) return 'no contact that counts';
   return count === 1 ? 'a contact that counts' : `${count} contacts in a row that count`;
+}
+
+/** How the last contact ended, as one more sentence. Empty if answers do not count. */
+function lastContact({ manner, spread, answer }: Interest): string {
+  if (manner.counts === 'blind' || spread === undefined) return '';
+  if (answer === undefined)
+    return `. The last contact (#${spread.event}) got no answer in its cycle`;
+  const was = answer.knew ? 'of no use: the partner knew' : 'useful: the partner did not know';
+  return `. The last contact was ${was} the rumour (#${answer.event})`;
 }
 
 function watch(

@@ -8,6 +8,8 @@ import { cycles } from './sites.ts';
 
 /** After so many halvings the weight is about 1e-12. */
 const ROUNDS = 40;
+/** In these first rounds the mass is not small yet, so a missing transfer has another cause. */
+const EARLY_ROUNDS = 3;
 
 export const smallMasses: readonly LabTest[] = [
   labTest<Aggregation>({
@@ -30,6 +32,13 @@ export const smallMasses: readonly LabTest[] = [
         `in ${ROUNDS} rounds n1 has made ${made === 0 ? 'no transfer' : 'only one transfer'}`,
         sent.at(-1),
         'First make D1 and D3 pass.',
+      );
+      const early = sent.filter(({ atMs }) => atMs <= cycles(EARLY_ROUNDS));
+      cluster.expect(
+        early.length >= EARLY_ROUNDS,
+        `n1 has sent a transfer in only ${early.length} of the first ${EARLY_ROUNDS} rounds, although it got each receipt at once`,
+        early.at(-1),
+        'Set the timer with untilNextCycle(this.now()) in each round. Once the receipt is there, make a new transfer in the next round.',
       );
       cluster.expect(
         made >= ROUNDS,
