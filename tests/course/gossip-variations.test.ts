@@ -14,6 +14,11 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edit: Edit])[] = [
     ['broadcaster.ts', TURN, `${TURN} this.untold = new Set(this.neighbours);`],
   ],
   ['a batch waits for 40 ms', 'C8', ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 40']],
+  [
+    'a transfer of a later epoch is added only when it comes again',
+    'D5 D7 D10 D13',
+    ['aggregator.ts', 'this.join(message.epoch);', 'return this.join(message.epoch);'],
+  ],
 ];
 
 const REJECTED: readonly (readonly [name: string, ids: string, edit: Edit, says: RegExp])[] = [
@@ -52,6 +57,48 @@ const REJECTED: readonly (readonly [name: string, ids: string, edit: Edit, says:
       "this.hearOf(message.digest, from); this.untold.add(from); this.send(from, { kind: 'graft', digest: digestOf(this.texts) });",
     ],
     /one a second to each neighbour/,
+  ],
+  [
+    'a site skips its other rumours when it loses interest in one',
+    'A9',
+    [
+      'rumour-site.ts',
+      "this.output('tired', { rumour });",
+      "this.output('tired', { rumour }); break;",
+    ],
+    /but not in cycle 3/,
+  ],
+  [
+    'a site sends no update that only wants keys',
+    'B14',
+    ['replica.ts', 'entries.length + wanted.length > 0', 'entries.length > 0'],
+    /s1 got the digest of s2, and sent no update/,
+  ],
+  [
+    'a site draws a retention site twice',
+    'B18',
+    [
+      'death-certificate.ts',
+      '...sample(random, peers, RETENTION_SITES - 1)',
+      'random.pick(peers), random.pick(peers)',
+    ],
+    /draw 3 different sites/,
+  ],
+  [
+    'a thrifty node ignores the timers of Broadcaster',
+    'C9',
+    ['thrifty-broadcaster.ts', 'else super.onTimer(timer);', ''],
+    /no message has gone from a node that has it/,
+  ],
+  [
+    'a node acknowledges the transfer that names a later epoch, and does not add it',
+    'D10',
+    [
+      'aggregator.ts',
+      'this.join(message.epoch);',
+      "{ this.join(message.epoch); if (message.kind === 'transfer') this.added.set(from, message.number); }",
+    ],
+    /By its messages, it should hold/,
   ],
 ];
 
