@@ -2,7 +2,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Gossip } from '../contract.ts';
 import { cycleAt, type Manner } from '../given.ts';
-import { mannerText } from './sites.ts';
+import { cycles, learnings, mannerText, type Sites } from './sites.ts';
 
 /** No site invents a rumour: each goes back to a request. */
 export const heardFromSomebody = invariant<Gossip>(
@@ -105,7 +105,11 @@ export const interestIsLostByTheRule = invariant<Gossip>(
           );
         }
         const { manner, counter, spread } = interest;
-        if (spread !== undefined && cycleAt(act.atMs) > spread.cycle + 1) {
+        if (
+          spread !== undefined &&
+          cycleAt(act.atMs) > spread.cycle + 1 &&
+          !learnedAsItBegan(cluster, act.node, spread.cycle + 1)
+        ) {
           report(
             `${act.node} spread "${rumour}" in cycle ${spread.cycle} (#${spread.event}) and in cycle ${cycleAt(act.atMs)}, but not in cycle ${spread.cycle + 1}`,
             cluster.acts.find(
@@ -153,6 +157,11 @@ export const interestIsLostByTheRule = invariant<Gossip>(
 function countedContacts(count: number): string {
   if (count === 0) return 'no contact that counts';
   return count === 1 ? 'a contact that counts' : `${count} contacts in a row that count`;
+}
+
+/** A site that learns a rumour just as a cycle begins may replace the timer that is due, as the starter does, and miss that cycle. */
+function learnedAsItBegan(cluster: Sites, node: NodeId, cycle: number): boolean {
+  return learnings(cluster).some((act) => act.node === node && act.atMs === cycles(cycle));
 }
 
 /** How the last contact ended, as one more sentence. Empty if answers do not count. */
