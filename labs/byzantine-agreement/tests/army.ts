@@ -121,6 +121,8 @@ export interface Battle {
   readonly order?: Order;
   readonly traitors?: readonly NodeId[];
   readonly moves?: readonly Move[];
+  /** Replaces the test's guide as the advice for this battle. */
+  readonly advice?: string;
 }
 
 /** Plays one battle to its end. */
@@ -160,7 +162,7 @@ export function battleTest(
     reading,
     run: async (subject) => {
       for (const battle of spec.battles) {
-        const cluster = await fight(subject, role, battle, armyRules(guide));
+        const cluster = await fight(subject, role, battle, armyRules(battle.advice ?? guide));
         spec.check?.(cluster);
       }
     },

@@ -152,7 +152,7 @@ function carryOverFlaw(group: Group, message: NewView): Flaw {
     const due = latest.get(number);
     const reason = due
       ? `its view-changes prove that ${requestWords(due.request)} prepared there in view ${due.view}`
-      : 'that gap needs the null request';
+      : `max-s is ${last}, and a gap below it needs the null request`;
     const given = message.prePrepares.find(
       (one) => one.sequence === number && one.view === message.view,
     );

@@ -82,8 +82,17 @@ function toView({ kind, view, sequence, digest }: Vote, known: Evidence): Object
   if (view === 0) return undefined;
   const newViews = known.all('new-view').filter((one) => one.view === view);
   if (newViews.length === 0) {
-    // A primary may send its new-view later in the same handler.
-    return kind === 'pre-prepare' ? undefined : ['presentView', 'it has no new-view for that view'];
+    if (kind !== 'pre-prepare') return ['presentView', 'it has no new-view for that view'];
+    // A primary may send its view-change and its new-view later in the same handler.
+    const others = known
+      .all('view-change')
+      .filter((one) => one.view === view && one.signer !== known.node);
+    return new Set(others.map(({ signer }) => signer)).size >= 2 * known.group.f
+      ? undefined
+      : [
+          'presentView',
+          'it has sent no new-view for that view, and has too few view-changes for one',
+        ];
   }
   const flaws = newViews.map((newView) => {
     const flaw = known.flawOf(newView);

@@ -27,6 +27,14 @@ const falsePaths = battleTest('general-oral', {
         says(['g1'], to, 'attack', 20),
       ]),
     },
+    // The next battle without its false paths. Otherwise they would get the blame for a wrong majority.
+    {
+      generals: 7,
+      order: 'attack',
+      traitors: ['g6', 'g7'],
+      advice:
+        'The traitors are only silent here, so look at your majorities. A path has one vote for its own order and one for each extension: a longer path has fewer votes.',
+    },
     {
       generals: 7,
       order: 'attack',

@@ -37,6 +37,7 @@ export const earlyRival = labTest<Pbft>({
     backup.expectSent(
       { kind: 'prepare', sequence: ABOVE },
       'the new-view proves checkpoint 4, and has that number in O',
+      'The window of a view-change begins at its own checkpoint, not at yours. Make min-s stable before you handle O.',
     );
 
     // The traitor s2 has run view 1 without s3, and now makes a second new-view. s3 may ignore it, or follow its O.

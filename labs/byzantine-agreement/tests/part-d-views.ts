@@ -71,6 +71,15 @@ const leavingAView = labTest<Pbft>({
       ...[1, 2, 3, 4, 5].map(nth).flatMap(phases),
       ...STABLE,
     );
+    // Without this check, a state that went back would look like a mistake of the view change.
+    const stableAt = backup.cluster.delivered(({ node }) => node === 's3').at(-1);
+    await backup.gets(letter(5));
+    backup.cluster.expect(
+      (backup.sent({ kind: 'reply', timestamp: 5 })?.event ?? 0) > (stableAt?.event ?? 0),
+      's3 did not repeat its reply for number 5 after checkpoint 4 became stable',
+      stableAt,
+      'First make C7 pass. Take the state of a stable checkpoint only if you have not executed its number. Otherwise you undo later requests.',
+    );
     await backup.gets(nth(6), ...prepares(nth(6), 's4'), nth(7), B);
     await backup.cluster.runFor(2 * VIEW_TIMEOUT_MS);
     backup.expectSent(
@@ -130,6 +139,7 @@ const newPrimary = labTest<Pbft>({
       primary.expectSent(
         { kind: 'reply', result: 'abcdbf' },
         'its new-view proves checkpoint 4, and numbers 5 to 7 have committed',
+        'The primary enters its view like a backup: it makes min-s stable, takes that state, and collects the votes for all of O.',
       );
       primary.expectSent(
         { kind: 'pre-prepare', sequence: 8 },
