@@ -9,12 +9,14 @@ import { partCProperties } from './part-c-properties.ts';
 import { repliesAndRetries } from './part-c-replies.ts';
 import { partCRoutes } from './part-c-routes.ts';
 import { unusualRequests } from './part-c-values.ts';
+import { carryOver } from './part-d-carry-over.ts';
 import { partDCheckpoints } from './part-d-checkpoints.ts';
 import { earlyRival } from './part-d-early.ts';
 import { discardedLog } from './part-d-garbage.ts';
 import { partDLarge } from './part-d-large.ts';
 import { partDLaterViews } from './part-d-later-views.ts';
 import { partDOverlaps } from './part-d-overlaps.ts';
+import { postponedChecks } from './part-d-postponed.ts';
 import { partDProgress } from './part-d-progress.ts';
 import { partDProofs } from './part-d-proofs.ts';
 import { fullTime, partDTimers } from './part-d-timers.ts';
@@ -47,6 +49,8 @@ export const tests: readonly LabTest[] = [
   ...partDLarge,
   waitingRequests,
   discardedLog,
+  carryOver,
+  postponedChecks,
   ...partE,
   relay,
   ...partELimits,

@@ -5,7 +5,7 @@ import type { Pbft } from '../contract.ts';
 import { groupOf, RETRY_MS } from '../given.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
 import { Solo } from './replicas.ts';
-import { A, prepares, proposal } from './script.ts';
+import { A, forged, prepares, proposal } from './script.ts';
 
 const receivers = labTest<Pbft>({
   id: 'C11',
@@ -41,7 +41,7 @@ const RETURNS = 10;
 
 const passedOn = labTest<Pbft>({
   id: 'C12',
-  title: 'a passed-on vote counts once, and a passed-on request does not circle',
+  title: 'a passed-on vote counts once, and a passed-on request is checked and does not circle',
   reading: NORMAL_CASE,
   guide:
     'A backup passes a request on to the primary only if `from` is its client. Otherwise two replicas in different views pass it back and forth for ever.',
@@ -55,6 +55,9 @@ const passedOn = labTest<Pbft>({
       `s2 got the same request ${RETURNS} times from s1, and passed it back each time`,
       relays().at(-1),
     );
+
+    // The rules object if the primary gives this request a number.
+    await new Solo(subject, 's1').getsFrom('s4', forged(A));
 
     const first = proposal(1, A);
     const ofSeven = await new Solo(subject, 's2', 7).gets(first, ...prepares(first, 's3', 's4'));

@@ -98,6 +98,15 @@ const joining = labTest<Pbft>({
       'Start the timer when 2f + 1 replicas, you included, ask for your new view or a later one. If it fires, ask for the next view.',
     );
 
+    const changing = await new Solo(subject, 's3').gets(
+      ...[1, 3].flatMap((view) => [viewChange('s1', view), viewChange('s4', view)]),
+    );
+    changing.expectSent(
+      { kind: 'view-change', view: 3 },
+      's1 and s4 have gone on from view 1 to that view',
+      'Join f + 1 replicas that ask for later views also while you wait for a new-view.',
+    );
+
     const ofSeven = await new Solo(subject, 's3', 7).gets(viewChange('s4', 1), viewChange('s5', 1));
     ofSeven.expectNoViewChange('only two replicas want one, and f is 2');
     await ofSeven.gets(viewChange('s6', 1));

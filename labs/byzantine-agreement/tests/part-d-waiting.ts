@@ -3,7 +3,7 @@ import type { Pbft } from '../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../given.ts';
 import { LIVENESS } from './readings.ts';
 import { Solo } from './replicas.ts';
-import { A, checkpoints, newView, viewChange } from './script.ts';
+import { A, B, checkpoints, newView, viewChange } from './script.ts';
 
 const OTHERS = ['s1', 's2', 's4'];
 
@@ -30,6 +30,17 @@ export const waitingRequests = labTest<Pbft>({
     await behind.cluster.runFor(2 * VIEW_TIMEOUT_MS);
     behind.expectNoViewChange(
       'its only request has the timestamp 1, and the stable checkpoint 4 has executed those of c1 up to 4',
+    );
+
+    const starved = new Solo(subject, 's3');
+    for (const sequence of [4, 8, 12, 16]) {
+      await starved.gets(B, ...checkpoints(sequence, ...OTHERS));
+      await starved.cluster.runFor(VIEW_TIMEOUT_MS / 2);
+    }
+    starved.expectSent(
+      { kind: 'view-change' },
+      'the request of c2 has waited for twice VIEW_TIMEOUT_MS, and no checkpoint has executed it',
+      'When you take the state of a checkpoint, drop only the requests that it has executed. The others go on waiting, and their timer goes on running.',
     );
   },
 });

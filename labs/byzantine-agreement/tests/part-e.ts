@@ -107,7 +107,8 @@ const invalidBlocks = labTest<Mining>({
   reading: NETWORK,
   guide: 'Check each block against the chain that it extends.',
   run: async (subject) => {
-    for (const invalid of [withoutProof(after(SECOND, 9)), after(SECOND, 1, TO_SELF)]) {
+    const spentAgain = [TO_SELF, TO_SHOP].map((payment) => after(SECOND, 1, payment));
+    for (const invalid of [withoutProof(after(SECOND, 9)), ...spentAgain]) {
       await show(subject, PAID, SECOND, invalid, after(invalid));
       await show(subject, after(invalid), invalid, PAID, SECOND);
     }
