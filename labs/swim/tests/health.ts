@@ -45,6 +45,8 @@ interface Probe {
   asked: number;
   /** How many suspicions of itself the member refuted in this period. */
   refuted: number;
+  /** How many new names the member took in this period. Each may keep the health, reset it, or cost a point. */
+  renamed: number;
 }
 
 /** A period that is over, with the health that its length showed. */
@@ -65,6 +67,12 @@ interface Patient {
   /** The last event that was not a message. A ping sent in it is the member's own probe. */
   ownEvent: number;
 }
+
+const COUNT_THE_HEALTH =
+  'When a period ends, subtract 1 from health if the probe was acked. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
+
+const STRETCH_THE_WAIT =
+  'the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.';
 
 export const paceFollowsHealth = invariant<Swim>(
   'a period lasts (health + 1) times as long, and so may the wait for an ack',
@@ -91,10 +99,7 @@ export const paceFollowsHealth = invariant<Swim>(
       }
     };
   },
-  {
-    advice:
-      'When a period ends, subtract 1 from health if the probe was acked. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A nack that you send changes nothing. Then set the timer to PERIOD_MS times (health + 1).',
-  },
+  { advice: `${COUNT_THE_HEALTH} Then set the timer to PERIOD_MS times (health + 1).` },
 );
 
 function ask(patient: Patient, act: SentAct<Swim>, number: number, report: Report<Swim>): void {
@@ -103,12 +108,14 @@ function ask(patient: Patient, act: SentAct<Swim>, number: number, report: Repor
   const waitedMs = act.atMs - probe.sinceMs;
   const health = healthBy(rules, last);
   // The paper stretches this wait, and memberlist does not.
-  const isPlain = healthShown(waitedMs, ACK_WITHIN_MS) === 0;
-  if (probe.asked === 0 && !isPlain && !isPace(waitedMs, ACK_WITHIN_MS, health)) {
+  const shown = healthShown(waitedMs, ACK_WITHIN_MS);
+  if (probe.asked === 0 && shown !== 0 && !isPace(waitedMs, ACK_WITHIN_MS, health)) {
     report(
       `${act.node} waited ${Math.round(waitedMs)} ms for the ack of ${probe.to} before it asked others. Before that period, ${story(last)}, so the wait should be ${told(ACK_WITHIN_MS, health)}${health.least === 0 ? '' : `, or ${ACK_WITHIN_MS} ms if it never grows`}`,
       act,
-      'Set the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.',
+      shown === undefined
+        ? `Set ${STRETCH_THE_WAIT}`
+        : `That is the wait for a health of ${shown}. If ${act.node} had another health, set ${STRETCH_THE_WAIT} Otherwise it counts its health wrongly. ${COUNT_THE_HEALTH}`,
     );
   }
   probe.numbers.add(number);
@@ -138,7 +145,13 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     } else patient.rules = fitting;
     patient.last = { health: healthShown(lastedMs, PERIOD_MS) ?? health.least, itsProbe: probe };
   }
-  const fresh = { answered: 'no', silent: new Set<NodeId>(), asked: 0, refuted: 0 } as const;
+  const fresh = {
+    answered: 'no',
+    silent: new Set<NodeId>(),
+    asked: 0,
+    refuted: 0,
+    renamed: 0,
+  } as const;
   const member = patient.names.get(to) ?? to;
   patient.probe = { numbers: new Set([number]), to, member, sinceMs: atMs, ...fresh };
 }
@@ -156,10 +169,12 @@ function hear(
   { member, state, incarnation }: Swim['outputs']['believes'],
 ): void {
   const other = nodeOf(member);
+  const isNewName = member !== (patient.names.get(other) ?? other);
   patient.names.set(other, member);
   if (other === node) {
     const isRefutation = state === 'alive' && incarnation > FIRST_INCARNATION;
     if (isRefutation && patient.probe !== undefined) patient.probe.refuted += 1;
+    if (isNewName && patient.probe !== undefined) patient.probe.renamed += 1;
   } else if (state === 'confirmed') patient.failed.add(other);
   else patient.failed.delete(other);
 }
@@ -176,7 +191,7 @@ function answer(probe: Probe | undefined, from: NodeId, message: Swim['message']
 function healthBy(rules: readonly Rule[], last: Period | undefined): Health {
   if (last === undefined) return { least: 0, most: 0 };
   const { health, itsProbe: probe } = last;
-  const { answered, asked, refuted } = probe;
+  const { answered, asked, refuted, renamed } = probe;
   const missed = probe.silent.size;
   const failures = rules.flatMap(({ nacked }) => {
     if (asked === 0) return [1];
@@ -190,23 +205,29 @@ function healthBy(rules: readonly Rule[], last: Period | undefined): Health {
       ? []
       : [within(health + refuted) - 1, within(health - 1) + refuted + missed]),
   ].map(within);
-  return { least: Math.min(...values), most: Math.max(...values) };
+  return {
+    least: renamed > 0 ? 0 : Math.min(...values),
+    most: within(Math.max(...values) + renamed),
+  };
 }
 
 /** The events that changed the health last, for the report. */
 function story(last: Period | undefined): string {
   if (last === undefined) return 'nothing had changed its health';
-  const { to, answered, asked, silent, refuted } = last.itsProbe;
+  const { to, answered, asked, silent, refuted, renamed } = last.itsProbe;
   const isNacked = answered === 'no' && asked > 0 && silent.size === 0;
   return [
     `its health had been ${last.health}`,
-    `${to} had ${answered === 'no' ? 'not answered' : 'answered'}`,
+    answered === 'by another life'
+      ? `only another life of ${to} had answered`
+      : `${to} had ${answered === 'no' ? 'not answered' : 'answered'}`,
     ...(answered === 'no' && asked === 0 ? ['no proxy had been asked'] : []),
     ...(isNacked ? ['every proxy had sent a nack'] : []),
     ...(silent.size === 0
       ? []
       : [`${silent.size} of ${asked} proxies had sent neither ack nor nack`]),
     ...(refuted === 0 ? [] : ['it was suspected itself and had to refute that']),
+    ...(renamed === 0 ? [] : ['it took a new name']),
   ].join(', ');
 }
 

@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { spreadRounds, type Update } from '../given.ts';
 import { beliefs, names, periods, probesOf, type Group } from './group.ts';
+import { expectPlainWait } from './plain-wait.ts';
 import {
   amongPuppets,
   carries,
@@ -168,6 +169,7 @@ const eachSuspicionHasItsWait = labTest<Swim>({
   guide:
     'Each suspicion has its own timer of spreadRounds(n) periods, from the moment at which you begin to suspect. The n counts you, the living and the suspected, and not those who failed.',
   run: async (subject) => {
+    await expectPlainWait(subject);
     // The wait grows between seven members and eight.
     for (const members of [7, 8]) {
       const cluster = await amongPuppets(subject, members + 1);

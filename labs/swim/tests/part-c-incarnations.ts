@@ -2,6 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { spreadRounds } from '../given.ts';
 import { FIRST_INCARNATION, periods } from './group.ts';
+import { expectPlainWait } from './plain-wait.ts';
 import { amongPuppets, expectBelief, expectWait, inWords, news, tell } from './puppets.ts';
 
 export const incarnations = labTest<Swim>({
@@ -12,6 +13,7 @@ export const incarnations = labTest<Swim>({
     'Compare incarnations as numbers. Whenever a suspicion overrides what you know, set the timer of that member anew.',
   run: async (subject) => {
     await gainADigit(subject);
+    await expectPlainWait(subject);
     await missTheRefutation(subject);
     await readPastItself(subject);
   },
