@@ -87,6 +87,16 @@ function buddyIf(condition: string): Edit[] {
 
 const BUDDY_IN_PROBES = buddyIf('this.isProbing');
 
+/** A member that hears that it is confirmed changes its health by this statement. */
+function onANewName(statement: string): Edit {
+  const next = 'private suffer(';
+  return [
+    'lifeguard.ts',
+    next,
+    `protected override heardToHaveFailed(): void { ${statement}; super.heardToHaveFailed(); } ${next}`,
+  ];
+}
+
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
   ['a failed probe costs a point for each silent proxy and no other', 'E2 E7', MEMBERLIST_HEALTH],
   [
@@ -108,6 +118,8 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Ed
     'A7 C4 E7',
     [...SECOND_NUMBER, ['prober.ts', 'number, target }', 'number: this.second, target }']],
   ],
+  ['a new name begins with the best health', 'E2', [onANewName('this.health = 0')]],
+  ['a new name costs a point of health', 'E2', [onANewName('this.suffer(1)')]],
   ['the wait for a direct ack does not grow with the health', 'E2', [UNSCALED_ACK_WAIT]],
   ['a proxy sends its nack after the whole wait for an ack', 'E1 E7', [LATE_NACK]],
   ['no suspect is asked to be a proxy', 'E7', [NO_SUSPECT_AS_PROXY]],
@@ -228,6 +240,30 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
     /bring it back/,
   ],
   ['a proxy stops forwarding after ACK_WITHIN_MS', 'A8 E7', [SHORT_ERRANDS], /suspect/],
+  [
+    'an ack of a suspect sets its timer anew',
+    'C9 C11',
+    [
+      [
+        'prober.ts',
+        'probe.isAnswered = true;',
+        "probe.isAnswered = true; const known = this.recordOf(nodeOf(member)); if (known?.state === 'suspect') this.awaitRefutation(nodeOf(member), this.suspicionMs(known));",
+      ],
+    ],
+    /An ack of the suspect neither stops/,
+  ],
+  [
+    'it takes m17 for itself',
+    'B7',
+    [['believer.ts', 'node === this.id', 'node.startsWith(this.id)']],
+    /whole names/,
+  ],
+  [
+    'its worst health is 7',
+    'E2',
+    [['lifeguard.ts', 'WORST_HEALTH = 8', 'WORST_HEALTH = 7']],
+    /the worst is 8/,
+  ],
   ['its own probe does not tell a suspect first', 'E3', buddyIf('!this.isProbing'), /suspected/],
 ];
 

@@ -12,13 +12,16 @@ import { incarnations } from './part-c-incarnations.ts';
 import { suspects } from './part-c-suspects.ts';
 import { partD } from './part-d.ts';
 import { changingGroup } from './part-d-changing-group.ts';
+import { hearsayOfLives } from './part-d-hearsay.ts';
 import { joining } from './part-d-joining.ts';
 import { lastMembers } from './part-d-last-members.ts';
 import { leaving } from './part-d-leaving.ts';
 import { lives } from './part-d-lives.ts';
+import { noTimeLimit } from './part-d-no-time-limit.ts';
 import { recontact } from './part-d-recontact.ts';
 import { welcomes } from './part-d-welcomes.ts';
 import { partE } from './part-e.ts';
+import { falseWitness } from './part-e-false-witness.ts';
 import { fullMessages } from './part-e-full-messages.ts';
 import { nacks } from './part-e-nacks.ts';
 import { newsWithLifeguard } from './part-e-news.ts';
@@ -44,9 +47,12 @@ export const tests: readonly LabTest[] = [
   welcomes,
   lastMembers,
   changingGroup,
+  noTimeLimit,
+  hearsayOfLives,
   ...partE,
   nacks,
   witnesses,
   newsWithLifeguard,
   fullMessages,
+  falseWitness,
 ];

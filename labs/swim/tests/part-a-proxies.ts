@@ -3,7 +3,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../contract.ts';
 import { ACK_WITHIN_MS } from '../given.ts';
 import { group, periodAt, periods, type Group, type GroupAct } from './group.ts';
-import { amongPuppets, deliver, losePings, numberOf, sentSince } from './puppets.ts';
+import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from './puppets.ts';
 
 export const proxies = labTest<Swim>({
   id: 'A9',
@@ -16,6 +16,7 @@ export const proxies = labTest<Swim>({
     await hearALateRequest(subject);
     await outliveAnOlderErrand(subject);
     await hearALateAck(subject);
+    for (const pinged of ['as its own probe', 'for m3'] as const) await pingAnew(subject, pinged);
   },
 });
 
@@ -114,5 +115,28 @@ async function hearALateAck(subject: Subject<Swim>): Promise<void> {
     `m2 asked m1 under number 71 to ping m4 (#${asked.event}). m1 got only a late ack for a ping of the period before (#${ping.event}), and forwarded that under number 71`,
     forwarded,
     'Find the errand by the number of the ack, not by its sender. The target may have crashed since it sent a late ack.',
+  );
+}
+
+/** The target has just acked a ping of m1, and crashes before m2 asks for it. */
+async function pingAnew(
+  subject: Subject<Swim>,
+  pinged: 'as its own probe' | 'for m3',
+): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  let probe = await nextSent(cluster, 'ping');
+  for (let turn = 0; turn < 8 && probe.to !== 'm4'; turn++) probe = await nextSent(cluster, 'ping');
+  if (pinged === 'for m3') await cluster.runFor(periods(1));
+  const before = pinged === 'for m3' ? await ask(cluster, 'm3', 70, 'm4') : probe;
+  await cluster.runFor(ACK_WITHIN_MS);
+  cluster.crash('m4');
+  const asked = await ask(cluster, 'm2', 71, 'm4');
+  await cluster.runFor(periods(0.5));
+  const forwarded = forwardedAck(cluster, asked, 71);
+  cluster.expect(
+    forwarded === undefined,
+    `m1 pinged ${pinged === 'for m3' ? 'm4' : probe.to} ${pinged} (#${before.event}). Then m4 crashed, and m2 asked m1 to ping it (#${asked.event}). m1 sent m2 an ack, though m4 had sent none since`,
+    forwarded,
+    'Ping the target for each ping-req, and forward only the ack of that ping. An earlier ack does not show that the target is still up.',
   );
 }

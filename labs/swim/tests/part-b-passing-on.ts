@@ -42,7 +42,8 @@ export const passingOn = labTest<Swim>({
         'The count of an update begins at 0 and grows by 1 with each message that carries it. Forget the update when the count reaches spreadRounds(n). You are one of the n.',
       );
     }
-    await tellMoreThanFits(subject);
+    await tellMoreThanFits(subject, 24, 8);
+    await tellMoreThanFits(subject, 104, 40);
   },
 });
 
@@ -137,17 +138,23 @@ async function tellOnAnErrand(subject: Subject<Swim>): Promise<void> {
   );
 }
 
-/** Eight updates take turns. The count is the same whether the eight failed members are part of n or not. */
-async function tellMoreThanFits(subject: Subject<Swim>): Promise<void> {
-  const size = 24;
+/** The updates take turns. The count is the same whether the failed members are part of n or not. */
+async function tellMoreThanFits(
+  subject: Subject<Swim>,
+  size: number,
+  failed: number,
+): Promise<void> {
   const times = spreadRounds(size);
   const cluster = await amongPuppets(subject, size);
   const failures = names(size)
-    .slice(-8)
+    .slice(-failed)
     .map((node) => news(node, 'confirmed'));
-  const heard = await tell(cluster, failures.slice(0, MOST_UPDATES));
-  await tell(cluster, failures.slice(MOST_UPDATES));
-  for (let ping = 0; ping < 2 * times; ping++) await tell(cluster, [], 'm3');
+  const heard = await tellFailures(cluster, failures.slice(0, MOST_UPDATES));
+  for (let told = MOST_UPDATES; told < failed; told += MOST_UPDATES) {
+    await tellFailures(cluster, failures.slice(told, told + MOST_UPDATES));
+  }
+  const pings = Math.ceil(failed / MOST_UPDATES) * times;
+  for (let ping = 0; ping < pings; ping++) await tell(cluster, [], 'm3');
   const sent = sentSince(cluster, heard);
   for (const failure of failures) {
     const carriers = sent.filter((act) => carries(act, failure));
@@ -155,7 +162,22 @@ async function tellMoreThanFits(subject: Subject<Swim>): Promise<void> {
       carriers.length >= times,
       `m1 had ${failures.length} updates, more than fit into a message. Only ${carriers.length} of its next ${sent.length} messages said that ${failure.member} failed: it should be ${times}`,
       carriers.at(-1) ?? heard,
-      'Forget an update only when spreadRounds(n) messages have carried it. One that finds no room in a message stays, keeps its count, and waits.',
+      'Forget an update only when spreadRounds(n) messages have carried it. One that finds no room in a message stays, keeps its count, and waits, however many others wait.',
     );
   }
+}
+
+/** An update that m1 never believed is no fault of its counts. */
+async function tellFailures(cluster: Group, failures: readonly Update[]): Promise<GroupAct> {
+  const heard = await tell(cluster, failures);
+  for (const failure of failures) {
+    expectBelief(
+      cluster,
+      failure,
+      `one ping told m1 that ${failures.map(({ member }) => member).join(', ')} failed`,
+      heard,
+      'Believe and output every update of a message that is new to you. Compare whole names: m17 begins with m1, and is another member.',
+    );
+  }
+  return heard;
 }

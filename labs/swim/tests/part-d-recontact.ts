@@ -1,6 +1,7 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
-import { periods } from './group.ts';
+import { RECONTACT_PERIODS } from '../given.ts';
+import { names, periods } from './group.ts';
 import { amongPuppets, news, sentSince, tell } from './puppets.ts';
 
 const FAILED = ['m3', 'm4'];
@@ -32,5 +33,27 @@ export const recontact = labTest<Swim>({
       `m1 heard that m3 and m4 failed (#${heard.event}). In ${LONG} periods it contacted a failed member ${contacts.length} times, and never ${missed}`,
       contacts.at(-1) ?? heard,
     );
+    await keepTheRate(subject);
   },
 });
+
+/** 30 contacts are expected, with a standard deviation of 4.9. The bound is six of these away. */
+const MOST_CONTACTS = 60;
+
+async function keepTheRate(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 8);
+  const failed = names(8).slice(2);
+  for (const node of failed) cluster.crash(node);
+  const heard = await tell(
+    cluster,
+    failed.map((node) => news(node, 'confirmed')),
+  );
+  await cluster.runFor(periods(LONG));
+  const contacts = sentSince(cluster, heard).filter(({ to }) => failed.includes(to));
+  cluster.expect(
+    contacts.length <= MOST_CONTACTS,
+    `m1 heard that ${failed.length} members failed (#${heard.event}), and contacted them ${contacts.length} times in ${LONG} periods: once in ${RECONTACT_PERIODS} periods is ${LONG / RECONTACT_PERIODS} times`,
+    contacts[MOST_CONTACTS],
+    'Draw the chance once in each period, and ping one of the failed. With a chance or a ping for each of them, your load grows with every failure.',
+  );
+}
