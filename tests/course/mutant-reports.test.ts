@@ -1,6 +1,7 @@
 import { type FailureReport, type LabTest, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { failuresWith } from './edited-reference.ts';
 
 const checks = new Map();
 const AS_DRAWN = { shrink: false };
@@ -239,4 +240,13 @@ it('a request is called a request where nodes have the same names', async () => 
   const text = (await resultOf('paxos', 'members-not-saved', 'D17'))?.failure?.text;
   expect(text).toMatch(/ as request r\d+/);
   expect(text).toMatch(/· request r\d+ \(get/);
+});
+
+it('a script says when a rule ends, and how fast a fast clock runs', async () => {
+  const edit = ['installation.ts', 'state.commitIndex = index;', ''] as const;
+  const [twice] = await failuresWith('raft', [edit], 'D13');
+  expect(twice?.text).toMatch(/InstallSnapshot is dropped[^]*network heals[^]*arrives twice/);
+  const promise = ['server.ts', 'this.now() + ELECTION_TIMEOUT_MIN_MS', '0'] as const;
+  const [lease] = await failuresWith('raft', [promise], 'F2.8');
+  expect(lease?.text).toContain('clock runs 10 times as fast');
 });

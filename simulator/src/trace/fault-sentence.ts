@@ -162,12 +162,15 @@ export function clockWords({ jumpMs, driftPpm, frozen }: FaultOf<'clock'>): stri
     ...(jumpMs === undefined
       ? []
       : [`jumped ${Math.abs(jumpMs)} ms ${jumpMs < 0 ? 'back' : 'ahead'}`]),
-    ...(driftPpm === undefined
-      ? []
-      : [`${driftPpm < 0 ? 'loses' : 'gains'} ${Math.abs(driftPpm)} µs a second`]),
+    ...(driftPpm === undefined ? [] : [driftWords(driftPpm)]),
     ...(frozen === undefined ? [] : ['stands still']),
   ];
   return words.length === 0 ? 'is as it was' : enumerate(words);
+}
+
+function driftWords(driftPpm: number): string {
+  if (driftPpm >= 1e6) return `runs ${1 + driftPpm / 1e6} times as fast`;
+  return `${driftPpm < 0 ? 'loses' : 'gains'} ${Math.abs(driftPpm)} µs a second`;
 }
 
 /** The messages that a hold affects: `from n1 to n2`, `of n3`. */

@@ -29,12 +29,16 @@ export function scriptOf(
     (event) =>
       event.n <= end && (event.kind === 'fault' || (event.kind === 'request' && isTold(event))),
   );
+  const ending = healsThatEndRules(events, trace);
   for (let at = 0; at < events.length;) {
     const atUs = events[at]?.t ?? 0;
     const next = events.findIndex((event, index) => index > at && event.t !== atUs);
     const moment = events.slice(at, next === -1 ? undefined : next);
     at += moment.length;
-    const steps = moment.flatMap((event) => stepOf(event, separation, trace));
+    const steps = moment.flatMap((event) => [
+      ...stepOf(event, separation, trace),
+      ...(ending.has(event) ? [RULES_END] : []),
+    ]);
     const cut = separation.change();
     for (const words of [...(cut === undefined ? [] : [cut]), ...together(steps)]) {
       lines.push({ atMs: Math.round(atUs / 100) / 10, words });
@@ -62,6 +66,24 @@ interface Step {
 }
 
 type Link = readonly [from: NodeId, to: NodeId];
+
+const RULES_END: Step = { node: '', deed: 'the network heals, which ends its faults above' };
+
+/** The heals that end a fault other than a cut. `Separation` does not tell of them, so the fault would seem to last. */
+function healsThatEndRules(events: readonly TraceEvent[], trace: Trace): ReadonlySet<TraceEvent> {
+  const heals = new Set<TraceEvent>();
+  let isOpen = false;
+  for (const event of events) {
+    const fault = trace.faultOf(event);
+    if (fault?.kind === 'rule' || fault?.kind === 'hold' || fault?.kind === 'link') {
+      isOpen ||= fault.forMs === undefined;
+    } else if (fault?.kind === 'heal' && isOpen) {
+      heals.add(event);
+      isOpen = false;
+    }
+  }
+  return heals;
+}
 
 function stepOf(event: TraceEvent, separation: Separation, trace: Trace): readonly Step[] {
   if (event.kind === 'request') {
