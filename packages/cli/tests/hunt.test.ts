@@ -257,6 +257,7 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     const again = await asked(lab, 'replay', trace);
     expect(again).toMatchObject({ same: true, subject: `hunt:${name}` });
     expect((await typed(lab, 'replay', trace, '--solution')).exitCode).toBe(1);
+    expect((await typed(lab, 'replay', trace, '--lines')).trouble?.message).toContain('give away');
   });
 
   test.each([

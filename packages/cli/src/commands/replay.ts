@@ -8,6 +8,7 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { loadScenarios, loadTests } from '../workspace/lab-code.ts';
 import { modelOrigin, replayModel } from './explore/model-trace.ts';
+import { eventNumbers, sayEventLines } from './replay/event-lines.ts';
 import { sayPrinted } from '../runs/printed.ts';
 import {
   binOption,
@@ -22,6 +23,7 @@ import { InputError, UsageError } from '../errors.ts';
 
 interface ReplayOptions {
   readonly lab?: string;
+  readonly lines?: readonly number[] | true;
   readonly solution?: boolean;
   readonly bin?: string;
   readonly patience?: number;
@@ -30,6 +32,11 @@ interface ReplayOptions {
 export function define(command: Command, context: Context, finish: Finish): void {
   command
     .argument('<trace>', 'the trace that a failure names, or one that simulate kept')
+    .option(
+      '--lines [events]',
+      'print the lines of your code that ran in these events, with their values (default: the event that the failure marks)',
+      eventNumbers,
+    )
     .option('--solution', 'run it on the reference instead of the code that it came from')
     .option('--lab <folder>', 'the folder of the lab, if it is not in this course')
     .addOption(binProgram)
@@ -38,6 +45,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'after',
       `${examples(
         ['npx netsplit replay .netsplit/failures/first-contact-A2.trace.ndjson', 'a failure again'],
+        ['npx netsplit replay run.trace --lines 58,63', 'what your code did in two events'],
         ['npx netsplit replay run.trace --solution', 'the same choices, on the reference'],
       )}
 
@@ -92,6 +100,13 @@ async function replayTrace(
       `Name it: ${binOption({ bin })}`,
     );
   }
+  if (options.lines !== undefined && (isProgram(chosen) || hunted !== undefined)) {
+    throw new UsageError(
+      isProgram(chosen)
+        ? '--lines follows only code in TypeScript, not a program.'
+        : '--lines would give away the mistake of this hunt.',
+    );
+  }
   const code = isProgram(chosen) ? await loadCode(lab.dir, chosen) : undefined;
   const loaded = code?.subject ?? (await loadSubject({ labDir: lab.dir, source: source ?? 'src' }));
   // The name of a hunted mutant would reveal the mistake.
@@ -99,6 +114,11 @@ async function replayTrace(
   let outcome: Replay;
   let property: Recheck | undefined;
   try {
+    if (options.lines !== undefined) {
+      const own = { labDir: lab.dir, source: source ?? 'src', subject };
+      const run = { trace: text, origins: { tests, scenarios } };
+      return await sayEventLines(trace, options.lines, { ...own, ...run }, terminal);
+    }
     outcome = await replay(text, subject, { tests, scenarios });
     const hasFailed = outcome.kind === 'same' && outcome.violation !== undefined;
     // A search needs copies of the nodes.

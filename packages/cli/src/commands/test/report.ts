@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import type { TestResult, TypeProblem } from '@netsplit/harness';
+import type { FailureReport, TestResult, TypeProblem } from '@netsplit/harness';
 import { formatDuration } from '../../terminal/duration.ts';
 import type { Desk } from '../../workspace/desk.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
@@ -133,6 +133,17 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
     const text = fitted(line, terminal.columns);
     terminal.say(text.replace(/npx netsplit .*$/, (command) => cyan(command)));
   }
+  const lines = linesCommand(result.failure);
+  if (lines !== undefined) terminal.say(`  Your lines    ${cyan(lines)}`);
+}
+
+/** The command that prints the statements of the marked event and of the last one in the story. A program in another language has none. */
+function linesCommand({ replay, violation, traceFile, events }: FailureReport): string | undefined {
+  if (traceFile === undefined || replay === undefined || replay.includes(' --bin ')) return;
+  const last = events.at(-1)?.n;
+  if (last === undefined || violation.kind === 'nondeterminism') return undefined;
+  const marked = events.find(({ n }) => n === violation.event)?.n ?? last;
+  return `${replay} --lines ${[...new Set([marked, last])].join(',')}`;
 }
 
 /** A result as `--json` prints it. */

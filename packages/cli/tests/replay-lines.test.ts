@@ -1,0 +1,98 @@
+import { resolve } from 'node:path';
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+const ECHO = 'this.send(from, word)';
+
+/** Records the lone lab's scenario, in which the server runs this code at #4. */
+async function recorded(server: string): Promise<{ lab: LoneLab; trace: string }> {
+  const lab = new LoneLab();
+  lab.write('src/index.ts', lab.read('solution/index.ts').replace(`${ECHO};`, server));
+  const trace = `${lab.dir}/run.trace`;
+  await typed(lab, 'simulate', '.', '--trace', trace);
+  return { lab, trace };
+}
+
+/** The statements of #4, each with its depth and values. */
+async function linesOf(server: string): Promise<string[]> {
+  const { lab, trace } = await recorded(server);
+  const { same, events } = (await asked(lab, 'replay', trace, '--lines', '4')) as {
+    same: boolean;
+    events: { lines: { depth: number; text: string; values?: string }[] }[];
+  };
+  expect(same).toBe(true);
+  return (events[0]?.lines ?? []).map(
+    ({ depth, text, values }) => `${'>'.repeat(depth)}${text}${values ? ` // ${values}` : ''}`,
+  );
+}
+
+test('a failure names a command that shows why a handler returned early', async () => {
+  const lab = new LoneLab();
+  const early = `if (word.length < 3 || from !== 'c2') return;\n${ECHO}`;
+  lab.write('src/index.ts', lab.read('solution/index.ts').replace(ECHO, early));
+  const [, file = '', events = ''] =
+    /Your lines +npx netsplit replay "(.*?)".* --lines (.*)/.exec(
+      (await typed(lab, 'test', 'A1')).stdout,
+    ) ?? [];
+  const { stdout, exitCode } = await typed(lab, 'replay', resolve(file), '--lines', events);
+  expect(stdout).toMatch(/s1 got hello from c1\n +src\/index\.ts:\d+ +if \(word\.length < 3/);
+  expect(stdout).toMatch(/\/\/ 5 < 3 \|\| 'c1' !== 'c2' → true\n.* return;\n\n/);
+  expect(exitCode).toBe(0);
+});
+
+test('each call keeps its own values, and operands that did not run are left out', async () => {
+  expect(
+    await linesOf(`const sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1));
+      if (!(sum(1) > 0 && word !== '') || from === 'c1' || word === 'x') ${ECHO};`),
+  ).toEqual([
+    "if (!(sum(1) > 0 && word !== '') || from === 'c1' || word === 'x') // !(1 > 0 && 'hello' !== '') || 'c1' === 'c1' → true",
+    '>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // 1 === 0 → 1',
+    '>>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // 0 === 0 → 0',
+    `${ECHO}; // 'c1', 'hello'`,
+  ]);
+});
+
+test('unusual syntax runs as it does without --lines', async () => {
+  const lines = await linesOf(`let count = 0, other
+      function* all() { yield 1; yield 2 }
+      const wrap = (value: unknown) => ({ value })
+      class Base { constructor() {} }
+      class Box extends Base { held = new Map([[1, 2]]); constructor() { super() } }
+      outer: for (const one of all()) for (let at = 0; at < 2; at++) { if (at === 1) continue outer; else count += one }
+      ;({ value: other } = wrap(new Box()))
+      try { throw{ count } } catch { count++ }
+      const not = function (value: boolean) { return!value }
+      switch (count) { case 4: if (not(false) as boolean) ${ECHO} }`);
+  expect(lines).toContain('count += one // 3');
+  expect(lines).toContain('({ value: other } = wrap(new Box())) // { value: {…} }');
+  expect(lines).toContain('>return!value // !false → true');
+  expect(lines.at(-1)).toBe(`${ECHO} // 'c1', 'hello'`);
+});
+
+test('a long loop is shown by its beginning and its end', async () => {
+  const { lab, trace } = await recorded(`for (let at = 0; at < 500; at++) {}\n${ECHO};`);
+  const { stdout } = await typed(lab, 'replay', trace, '--lines', '1,4');
+  expect(stdout).toContain('No line of your code ran in this event.');
+  expect(stdout).toMatch(/… 303 more statements[^]*500 < 500 → false/);
+});
+
+test('changed code is followed up to the first event that differs', async () => {
+  const { lab, trace } = await recorded(`${ECHO};`);
+  lab.write('src/index.ts', lab.read('src/index.ts').replace(ECHO, "this.send(from, word + '!')"));
+  const { stdout, exitCode } = await typed(lab, 'replay', trace, '--lines', '4,5');
+  expect(stdout).toContain("// 'c1', 'hello!'");
+  expect(stdout).not.toContain('#5');
+  expect(stdout).toContain('goes another way from event #4 on. Run the test again');
+  expect(exitCode).toBe(1);
+});
+
+test.each([
+  ['9', 'There is no event #9: the last one of this run is #5.'],
+  ['last', 'Give the numbers of events'],
+])('--lines %s is refused', async (events, message) => {
+  const { lab, trace } = await recorded(`${ECHO};`);
+  expect((await typed(lab, 'replay', trace, '--lines', events)).trouble?.message).toContain(
+    message,
+  );
+});

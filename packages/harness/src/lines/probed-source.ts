@@ -1,0 +1,149 @@
+// Rewrites a student's file so that its functions report each statement that they run.
+
+import type { SourceFile } from '../subject/check.ts';
+import { child, children, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { walk } from '../subject/syntax/walk.ts';
+import { effectOf, resultOf, type ShownValues, type Watch } from './shown-values.ts';
+
+/** The name under which rewritten code finds its {@link Probes}. */
+export const PROBES = '$netsplitProbes';
+
+/** The calls that rewritten code makes. */
+export interface Probes {
+  enter(): void;
+  leave(): void;
+  /** The statement with this index begins. */
+  at(statement: number): void;
+  /** Returns `value`. */
+  value(slot: number, value: unknown): unknown;
+}
+
+/** A statement of a student's file. Of one that contains others, only the head. */
+export interface Statement {
+  readonly file: string;
+  readonly line: number;
+  /** On one line. */
+  readonly text: string;
+  readonly values: ShownValues;
+}
+
+interface Insertion {
+  readonly at: number;
+  readonly text: string;
+  /** Among insertions at one place, ends come first, the innermost first, and then beginnings, the outermost first. */
+  readonly rank: number;
+}
+
+/** Rewrites the files of one bundle, and numbers their statements. */
+export class ProbedSource {
+  readonly statements: Statement[] = [];
+  #slots = 0;
+  #file: SourceFile = { path: '', name: '', text: '' };
+  #insertions: Insertion[] = [];
+
+  /** @throws {SyntaxError} */
+  rewrite(file: SourceFile): string {
+    this.#file = file;
+    this.#insertions = [];
+    /** The nodes whose statements report. A suspended generator would leave its call open, so it does not. */
+    const probed = new Set<SyntaxNode | undefined>();
+    walk(parse(file.text), (node, { parent }) => {
+      const isFunction = /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(node.type);
+      if (isFunction ? node['generator'] === true : !probed.has(parent)) return;
+      probed.add(node);
+      if (isFunction) this.#function(node, parent);
+      else this.#statement(node, parent);
+    });
+    const sorted = this.#insertions.toSorted((a, b) => a.at - b.at || a.rank - b.rank);
+    const pieces = sorted.map(({ at, text }, index) => {
+      return file.text.slice(sorted[index - 1]?.at ?? 0, at) + text;
+    });
+    return pieces.join('') + file.text.slice(sorted.at(-1)?.at ?? 0);
+  }
+
+  #function(node: SyntaxNode, parent: SyntaxNode | undefined): void {
+    const body = child(node, 'body');
+    if (body === undefined) return;
+    const [enter, leave] = [`${PROBES}.enter(); try {`, `} finally { ${PROBES}.leave(); }`];
+    if (body.type === 'BlockStatement') this.#wrap(body, `{ ${enter}`, `${leave} }`);
+    // The callbacks of `map` and `find` would fill the list. A function with a name is worth its line.
+    else if (parent?.type === 'VariableDeclarator') {
+      this.#wrap(body, ` (() => { ${enter} return (`, `); ${leave} })()`);
+      this.#begin(body, parent, endOf(parent), (watch) => resultOf(body, watch));
+    }
+  }
+
+  #statement(node: SyntaxNode, parent: SyntaxNode | undefined): void {
+    const result = (property: string) => (watch: Watch) => resultOf(child(node, property), watch);
+    switch (node.type) {
+      case 'IfStatement':
+        return this.#choice(node, child(node, 'test'), child(node, 'consequent'));
+      case 'WhileStatement':
+      case 'ForStatement':
+        return this.#choice(node, child(node, 'test'), child(node, 'body'));
+      case 'ForOfStatement':
+      case 'ForInStatement':
+        return this.#choice(node, child(node, 'right'), child(node, 'body'));
+      case 'SwitchStatement':
+        return this.#choice(node, child(node, 'discriminant'), children(node, 'cases')[0]);
+      case 'VariableDeclarator': {
+        const from = parent && children(parent, 'declarations').length === 1 ? parent : node;
+        return this.#begin(child(node, 'init'), from, endOf(from), result('init'));
+      }
+      case 'ExpressionStatement':
+        if (node['directive'] !== undefined) return;
+        return this.#whole(node, (watch) => effectOf(child(node, 'expression'), watch));
+      case 'ReturnStatement':
+      case 'ThrowStatement':
+      case 'BreakStatement':
+      case 'ContinueStatement':
+        return this.#whole(node, result('argument'));
+      default:
+    }
+  }
+
+  #choice(node: SyntaxNode, chooser?: SyntaxNode, chosen?: SyntaxNode): void {
+    const end = startOf(chosen ?? node);
+    this.#begin(chooser, node, end, (watch) => resultOf(chooser, watch));
+  }
+
+  /** Reports the text from `from` to `end` when `expression` is evaluated. */
+  #begin(
+    expression: SyntaxNode | undefined,
+    from: SyntaxNode,
+    end: number,
+    valuesOf: (watch: Watch) => ShownValues,
+  ): void {
+    // A function that is wrapped would lose its name.
+    if (expression === undefined || /^(?:ArrowFunction|Function|Class)E/.test(expression.type))
+      return;
+    this.#wrap(expression, ` (${PROBES}.at(${this.statements.length}), `, ')');
+    this.#add(from, end, valuesOf);
+  }
+
+  #whole(node: SyntaxNode, valuesOf: (watch: Watch) => ShownValues): void {
+    this.#wrap(node, `{ ${PROBES}.at(${this.statements.length}); `, ' }');
+    this.#add(node, endOf(node), valuesOf);
+  }
+
+  #add(from: SyntaxNode, end: number, valuesOf: (watch: Watch) => ShownValues): void {
+    const text = this.#file.text.slice(startOf(from), end).replaceAll(/\s+/g, ' ');
+    const values = valuesOf((expression) => {
+      this.#wrap(expression, ` ${PROBES}.value(${this.#slots}, (`, '))');
+      return this.#slots++;
+    });
+    const { line } = from.loc.start;
+    this.statements.push({ file: this.#file.name, line, text: text.replace(/[ {]+$/, ''), values });
+  }
+
+  #wrap(node: SyntaxNode, before: string, after: string): void {
+    const rank = this.#insertions.length + 1;
+    this.#insertions.push(
+      { at: startOf(node), text: before, rank },
+      { at: endOf(node), text: after, rank: -rank },
+    );
+  }
+}
+
+const startOf = (node: SyntaxNode): number => Number(node['start']);
+const endOf = (node: SyntaxNode): number => Number(node['end']);
