@@ -68,7 +68,7 @@ test('a stall without a cause is marked at the last output, and says that it has
 test('a stall without a cause is marked at the request that waits', async () => {
   const report = await stallOf(Ticker, (cluster) => cluster.request('n2', 'go'));
   expect(markedIn(report)).toContain('n2 was asked go');
-  expect(report?.conclusion).toMatch(/^no cause was found\. n2 has not answered r1 \(#\d+\)$/);
+  expect(report?.conclusion).toMatch(/^no cause was found\. n2 has not answered r1 \(#\d+\)\. /);
 });
 
 test('a request that its node did nothing with gets the advice of the test', async () => {

@@ -4,6 +4,7 @@ import { requestIn } from './named.ts';
 import { isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
+import { trafficSince } from './traffic.ts';
 
 /** How many of the last events are shown. */
 const LAST_EVENTS = 4;
@@ -28,8 +29,9 @@ export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall 
     .toReversed();
   const events = [...(last === undefined ? [] : [last]), ...progress, ...earlier];
   if (asked !== undefined) {
-    const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${requestIn(asked, trace)} (#${asked.n})`;
-    return { at: asked, events, conclusion };
+    const { said, event } = trafficSince(asked, trace);
+    const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${requestIn(asked, trace)} (#${asked.n}). ${said}`;
+    return { at: asked, events: event === undefined ? events : [event, ...events], conclusion };
   }
   const at = own.findLast(isNews) ?? own[0];
   if (at === undefined) return undefined;
