@@ -78,16 +78,19 @@ export class Member extends GossipingNode<Message, Request, Response, object> {
     const answers = new Map<NodeId, readonly Version[]>();
     this.tasks.set(number, { id, request, versions, answers, rounds: 0, isAnswered: false });
     this.goRound(number);
-    this.setTimer('round', ROUND_MS);
+    this.setTimer(String(number), ROUND_MS);
   }
 
   override onStoreTimer(name: TimerName): void {
     if (name === 'tidy') return this.tidy();
-    for (const [number, { isAnswered }] of this.tasks) {
-      if (isAnswered) this.tasks.delete(number);
-      else this.goRound(number);
+    // Each task has its own timer, so a new request delays no other.
+    const number = Number(name);
+    if (this.tasks.get(number)?.isAnswered === false) {
+      this.goRound(number);
+      this.setTimer(name, ROUND_MS);
+    } else {
+      this.tasks.delete(number);
     }
-    if (this.tasks.size > 0) this.setTimer('round', ROUND_MS);
   }
 
   override onMembers(): void {

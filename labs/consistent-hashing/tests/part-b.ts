@@ -139,6 +139,7 @@ const anyPreferences = functionProperty<ConsistentHashing, Listing>({
   reading: { work: 'decandia-2007', section: '4.3 Replication' },
   guide:
     'Walk the points of the case from the key on, and find the first member that your list has in another position. ' +
+    'Members that name no zone do not share one: each is a zone of its own. ' +
     'If two points are at one place, both stay on the ring, and the smaller name comes first.',
   violates: 'different members, in as many zones as can be, nearest first',
   cases: listing,

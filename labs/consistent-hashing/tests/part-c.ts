@@ -134,7 +134,7 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
   reading: { work: 'lamping-veach-2014', section: 'the code' },
   guide:
     'The generator is 64 bits wide: key = key · 2862933555777941757 + 1, of which the last 64 bits are kept. A ' +
-    'number keeps 53. Use BigInt.asUintN(64, …), or two halves.',
+    'number keeps 53. Use BigInt.asUintN(64, …), or two halves. Neither half of a hash has a sign: on numbers, | and << give one from 2³¹ on.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const { hash, buckets } of PUBLISHED) {
@@ -165,7 +165,7 @@ const jumpOnlyGrowsAtTheEnd = functionProperty<ConsistentHashing, Growing>({
   title: 'jump hash: with a bucket more at the end, keys move into it alone',
   reading: { work: 'lamping-veach-2014', section: 'the code' },
   guide:
-    'Compare with the published loop line by line: first multiply (b + 1) by the quotient, and only then drop the fraction; ' +
+    'Compare with the published loop line by line: neither half of the hash has a sign; first multiply (b + 1) by the quotient, and only then drop the fraction; ' +
     'the shift by 33 takes bits away, it does not wrap.',
   violates: 'a key is in the bucket that the published code gives, and moves only into a new one',
   cases: fc.record({ buckets: fc.integer({ min: 1, max: 3000 }), keys }),
