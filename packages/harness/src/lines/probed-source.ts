@@ -41,13 +41,19 @@ export class ProbedSource {
   #file: SourceFile = { path: '', name: '', text: '' };
   #insertions: Insertion[] = [];
 
-  /** @throws {SyntaxError} */
+  /** A file with syntax that only the compiler knows stays as it is. */
   rewrite(file: SourceFile): string {
+    let program: SyntaxNode;
+    try {
+      program = parse(file.text);
+    } catch {
+      return file.text;
+    }
     this.#file = file;
     this.#insertions = [];
     /** The nodes whose statements report. A suspended generator would leave its call open, so it does not. */
     const probed = new Set<SyntaxNode | undefined>();
-    walk(parse(file.text), (node, { parent }) => {
+    walk(program, (node, { parent }) => {
       const isFunction = /^(?:Arrow)?Function(?:Expression|Declaration)$/.test(node.type);
       if (isFunction ? node['generator'] === true : !probed.has(parent)) return;
       probed.add(node);

@@ -10,7 +10,9 @@ const LONGEST_TEXT = 40;
 export function valueText(value: unknown): string {
   if (typeof value !== 'object' || value === null || isClosed(value)) return outline(value);
   const isList = Array.isArray(value);
-  const keys = isList ? Array.from(value.slice(0, MOST_PARTS + 1).keys()) : Object.keys(value);
+  const keys = isList
+    ? Array.from({ length: Math.min(value.length, MOST_PARTS + 1) }, (_, at) => at)
+    : Object.keys(value);
   const parts = keys.slice(0, MOST_PARTS).map((key) => {
     const text = outline(Object.getOwnPropertyDescriptor(value, key)?.value);
     return isList ? text : `${key}: ${text}`;
