@@ -47,8 +47,8 @@ test('each call keeps its own values, and operands that did not run are left out
       if (!(sum(1) > 0 && word !== '') || from === 'c1' || word === 'x') ${ECHO};`),
   ).toEqual([
     "if (!(sum(1) > 0 && word !== '') || from === 'c1' || word === 'x') // !(1 > 0 && 'hello' !== '') || 'c1' === 'c1' → true",
-    '>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // 1 === 0 → 1',
-    '>>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // 0 === 0 → 0',
+    '>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // condition 1 === 0 → 1',
+    '>>sum = (n: number): number => (n === 0 ? 0 : n + sum(n - 1)) // condition 0 === 0 → 0',
     `${ECHO}; // 'c1', 'hello'`,
   ]);
 });
@@ -65,22 +65,45 @@ test('unusual syntax runs as it does without --lines', async () => {
       const not = function (value: boolean) { return!value }
       switch (count) { case 4: if (not(false) as boolean) ${ECHO} }`);
   expect(lines).toContain('count += one // 3');
-  expect(lines).toContain('({ value: other } = wrap(new Box())) // { value: {…} }');
+  expect(lines).toContain(
+    '({ value: other } = wrap(new Box())) // called with { held: Map { 1 => 2 } } → { value: { held: Map {…} } }',
+  );
   expect(lines).toContain('>return!value // !false → true');
   expect(lines.at(-1)).toBe(`${ECHO} // 'c1', 'hello'`);
+});
+
+test('loops show their variables, callbacks their conditions, and calls their arguments', async () => {
+  expect(
+    await linesOf(`const sizes = new Map([['a', 1]]);
+      for (const [key, size] of sizes.entries()) word = key.repeat(size + 1);
+      const most = Math.max(...[3].filter((n) => n < (sizes.get('a') ?? 0)), sizes.get('b')!);`),
+  ).toEqual([
+    "const sizes = new Map([['a', 1]]); // Map { 'a' => 1 }",
+    'for (const [key, size] of sizes.entries()) // an iterator',
+    "for (const [key, size] of sizes.entries()) // key = 'a', size = 1",
+    "word = key.repeat(size + 1); // called with 2 → 'aa'",
+    expect.stringMatching(/^const most .* called with undefined → NaN$/),
+    ">(n) => n < (sizes.get('a') ?? 0) // 3 < 1 → false",
+  ]);
+});
+
+test('a handler that throws ends with its error', async () => {
+  const { lab, trace } = await recorded('word = word.slice(9)[0]!.trim();');
+  const { stdout } = await typed(lab, 'replay', trace, '--lines');
+  expect(stdout).toMatch(/word = word\.slice.*\n {2}Then it failed: .*reading 'trim'/);
 });
 
 test('a long loop is shown by its beginning and its end', async () => {
   const { lab, trace } = await recorded(`for (let at = 0; at < 500; at++) {}\n${ECHO};`);
   const { stdout } = await typed(lab, 'replay', trace, '--lines', '1,4');
-  expect(stdout).toContain('No line of your code ran in this event.');
+  expect(stdout).toContain('No statement of your files ran in this event: the handler is empty');
   expect(stdout).toMatch(/… 303 more statements[^]*500 < 500 → false/);
 });
 
 test('changed code is followed up to the first event that differs', async () => {
   const { lab, trace } = await recorded(`${ECHO};`);
   lab.write('src/index.ts', lab.read('src/index.ts').replace(ECHO, "this.send(from, word + '!')"));
-  const { stdout, exitCode } = await typed(lab, 'replay', trace, '--lines', '4,5');
+  const { stdout, exitCode } = await typed(lab, 'replay', trace, '--lines', '4-5');
   expect(stdout).toContain("// 'c1', 'hello!'");
   expect(stdout).not.toContain('#5');
   expect(stdout).toContain('goes another way from event #4 on. Run the test again');
@@ -88,7 +111,8 @@ test('changed code is followed up to the first event that differs', async () => 
 });
 
 test.each([
-  ['9', 'There is no event #9: the last one of this run is #5.'],
+  ['9', 'There is no event #9: this run has #1 to #5.'],
+  ['5-4', 'Give the numbers of events'],
   ['last', 'Give the numbers of events'],
 ])('--lines %s is refused', async (events, message) => {
   const { lab, trace } = await recorded(`${ECHO};`);

@@ -34,7 +34,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .argument('<trace>', 'the trace that a failure names, or one that simulate kept')
     .option(
       '--lines [events]',
-      'print the lines of your code that ran in these events, with their values (default: the event that the failure marks)',
+      'print the lines of your code that ran in these events (58,63 or 58-63), with their values (default: the event that the failure marks)',
       eventNumbers,
     )
     .option('--solution', 'run it on the reference instead of the code that it came from')

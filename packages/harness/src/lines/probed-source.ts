@@ -1,9 +1,9 @@
 // Rewrites a student's file so that its functions report each statement that they run.
 
 import type { SourceFile } from '../subject/check.ts';
-import { child, children, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { boundNames, child, children, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { walk } from '../subject/syntax/walk.ts';
-import { effectOf, resultOf, type ShownValues, type Watch } from './shown-values.ts';
+import { effectOf, isCondition, resultOf, type ShownValues, type Watch } from './shown-values.ts';
 
 /** The name under which rewritten code finds its {@link Probes}. */
 export const PROBES = '$netsplitProbes';
@@ -72,10 +72,11 @@ export class ProbedSource {
     if (body === undefined) return;
     const [enter, leave] = [`${PROBES}.enter(); try {`, `} finally { ${PROBES}.leave(); }`];
     if (body.type === 'BlockStatement') this.#wrap(body, `{ ${enter}`, `${leave} }`);
-    // The callbacks of `map` and `find` would fill the list. A function with a name is worth its line.
-    else if (parent?.type === 'VariableDeclarator') {
+    // A callback that only computes would fill the list. A condition, or a function with a name, is worth its line.
+    else if (parent?.type === 'VariableDeclarator' || isCondition(body)) {
+      const from = parent?.type === 'VariableDeclarator' ? parent : node;
       this.#wrap(body, ` (() => { ${enter} return (`, `); ${leave} })()`);
-      this.#begin(body, parent, endOf(parent), (watch) => resultOf(body, watch));
+      this.#begin(body, from, endOf(from), (watch) => resultOf(body, watch));
     }
   }
 
@@ -89,7 +90,8 @@ export class ProbedSource {
         return this.#choice(node, child(node, 'test'), child(node, 'body'));
       case 'ForOfStatement':
       case 'ForInStatement':
-        return this.#choice(node, child(node, 'right'), child(node, 'body'));
+        this.#choice(node, child(node, 'right'), child(node, 'body'));
+        return this.#turn(node);
       case 'SwitchStatement':
         return this.#choice(node, child(node, 'discriminant'), children(node, 'cases')[0]);
       case 'VariableDeclarator': {
@@ -111,6 +113,19 @@ export class ProbedSource {
   #choice(node: SyntaxNode, chooser?: SyntaxNode, chosen?: SyntaxNode): void {
     const end = startOf(chosen ?? node);
     this.#begin(chooser, node, end, (watch) => resultOf(chooser, watch));
+  }
+
+  /** Reports each turn of a loop over a collection, with the values of its variables. */
+  #turn(loop: SyntaxNode): void {
+    const body = child(loop, 'body');
+    const [declared] = children(child(loop, 'left') ?? loop, 'declarations');
+    if (body === undefined || declared === undefined) return;
+    const names = boundNames(child(declared, 'id')).map((name) => ({ name, slot: this.#slots++ }));
+    const reports = names.map(({ name, slot }) => `${PROBES}.value(${slot}, ${name});`).join(' ');
+    this.#wrap(body, `{ ${PROBES}.at(${this.statements.length}); ${reports} `, ' }');
+    const shown: ShownValues = (values) =>
+      names.map(({ name, slot }) => `${name} = ${values.get(slot)}`).join(', ');
+    this.#add(loop, startOf(body), () => shown);
   }
 
   /** Reports the text from `from` to `end` when `expression` is evaluated. */

@@ -1,4 +1,4 @@
-// The values that are shown beside a statement: the sides of a comparison, a result, the arguments of a call.
+// The values that are shown beside a statement: the operands of an expression, its result, the arguments of a call.
 
 import { child, children, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
 
@@ -8,29 +8,52 @@ export type ShownValues = (values: ReadonlyMap<number, string>) => string | unde
 /** Lets an expression report its value, and returns the number under which it does. */
 export type Watch = (expression: SyntaxNode) => number;
 
-const COMPARISON = /^(?:[!=]==?|[<>]=?)$/;
+const SHOWN_OPERATOR = /^(?:[!=]==?|[<>]=?|[-+*/%]|&&|\|\||\?\?)$/;
+const LOGICAL = /^(?:&&|\|\||\?\?)$/;
 const FUNCTION = /^(?:Function|ArrowFunction|Class)Expression$/;
 const NOTHING: ShownValues = () => undefined;
 
-/** An expression's value. For a condition, its operands come first: `2 < 1 || true → true`. */
+/** An expression's value, after the values that it was computed from: `2 < 1 || true → true`. */
 export function resultOf(expression: SyntaxNode | undefined, watch: Watch): ShownValues {
   if (expression === undefined || isEvident(expression)) return NOTHING;
   const result = valueOf(expression, watch);
-  const node = untyped(expression);
-  const condition = node.type === 'ConditionalExpression' ? child(node, 'test') : node;
-  if (condition === undefined || (condition === node && !hasOperands(node))) return result;
-  const operands = operandsOf(condition, watch);
-  return (values) => joined([operands(values), result(values)], ' → ');
+  const inputs = inputsOf(untyped(expression), watch);
+  return (values) => joined([...new Set([inputs(values), result(values)])], ' → ');
 }
 
 /** The new value of an assignment, or the arguments of a call. */
 export function effectOf(expression: SyntaxNode | undefined, watch: Watch): ShownValues {
-  if (expression?.type === 'AssignmentExpression') {
-    const isPlain = expression['operator'] === '=';
-    return resultOf(isPlain ? child(expression, 'right') : expression, watch);
+  switch (expression?.type) {
+    case 'AssignmentExpression': {
+      const isPlain = expression['operator'] === '=';
+      return resultOf(isPlain ? child(expression, 'right') : expression, watch);
+    }
+    case 'UpdateExpression':
+      return labelled(expression['prefix'] === true ? 'now' : 'was', valueOf(expression, watch));
+    case 'CallExpression':
+      return argumentsOf(expression, watch);
+    default:
+      return NOTHING;
   }
-  if (expression?.type !== 'CallExpression') return NOTHING;
-  const shown = children(expression, 'arguments')
+}
+
+/** Whether an expression compares, or chooses between values. */
+export function isCondition(expression: SyntaxNode): boolean {
+  const node = untyped(expression);
+  if (node.type === 'ConditionalExpression') return true;
+  return hasOperands(node) && !/^[-+*/%]$/.test(String(node['operator']));
+}
+
+function inputsOf(node: SyntaxNode, watch: Watch): ShownValues {
+  if (node.type === 'ConditionalExpression') {
+    return labelled('condition', operandsOf(child(node, 'test'), watch));
+  }
+  if (node.type === 'CallExpression') return labelled('called with', argumentsOf(node, watch));
+  return hasOperands(node) ? operandsOf(node, watch) : NOTHING;
+}
+
+function argumentsOf(call: SyntaxNode, watch: Watch): ShownValues {
+  const shown = children(call, 'arguments')
     .filter((argument) => !isEvident(argument))
     .map((argument) => valueOf(argument, watch));
   return (values) =>
@@ -41,12 +64,12 @@ export function effectOf(expression: SyntaxNode | undefined, watch: Watch): Show
 }
 
 function hasOperands(node: SyntaxNode): boolean {
-  if (node.type === 'LogicalExpression') return true;
-  if (node.type === 'BinaryExpression') return COMPARISON.test(String(node['operator']));
-  return node.type === 'UnaryExpression' && node['operator'] === '!';
+  if (node.type === 'UnaryExpression') return node['operator'] === '!';
+  const isBinary = node.type === 'LogicalExpression' || node.type === 'BinaryExpression';
+  return isBinary && SHOWN_OPERATOR.test(String(node['operator']));
 }
 
-/** A condition with the values of its operands in their places. Operands that were not evaluated are left out. */
+/** An expression with the values of its operands in their places. Operands that were not evaluated are left out. */
 function operandsOf(expression: SyntaxNode | undefined, watch: Watch, outer = ''): ShownValues {
   if (expression === undefined) return NOTHING;
   const node = untyped(expression);
@@ -54,23 +77,28 @@ function operandsOf(expression: SyntaxNode | undefined, watch: Watch, outer = ''
   const operator = String(node['operator']);
   const sides = operator === '!' ? ['argument'] : ['left', 'right'];
   const operands = sides.map((side) => operandsOf(child(node, side), watch, operator));
-  const isTight = outer === '!' || COMPARISON.test(outer);
-  const needsBrackets =
-    outer !== '' && (isTight || (node.type === 'LogicalExpression' && outer !== operator));
+  const needsBrackets = LOGICAL.test(outer)
+    ? LOGICAL.test(operator) && operator !== outer
+    : outer !== '';
   return (values) => {
-    const text = joined(
-      operands.map((operand) => operand(values)),
-      ` ${operator} `,
-    );
+    const texts = operands.flatMap((operand) => operand(values) ?? []);
+    const text = joined(texts, ` ${operator} `);
     if (text === undefined) return undefined;
     if (operator === '!') return `!${text}`;
-    return needsBrackets ? `(${text})` : text;
+    return needsBrackets && (texts.length > 1 || outer === '!') ? `(${text})` : text;
   };
 }
 
 function valueOf(expression: SyntaxNode, watch: Watch): ShownValues {
   const slot = watch(expression);
   return (values) => values.get(slot);
+}
+
+function labelled(label: string, shown: ShownValues): ShownValues {
+  return (values) => {
+    const text = shown(values);
+    return text === undefined ? undefined : `${label} ${text}`;
+  };
 }
 
 /** Whether the source text says all about a value. */

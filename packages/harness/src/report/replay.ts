@@ -189,9 +189,13 @@ function compare(
     return { kind: 'same', events: recorded.events.length, violation, text };
   }
   const { event, field, sentence } = difference;
-  const why = divergence?.event === event ? divergence.message : sentence;
+  const told = divergence?.event === event ? divergence.message : sentence;
+  const why = text === '' && divergence === undefined ? NOT_REACHED : told;
   return { kind: 'different', event, field, why, text };
 }
+
+const NOT_REACHED =
+  'The test no longer gets to the recorded run: it fails before that, or its search finds no failure.';
 
 /** Leaves out printed lines: a student who adds a `console.log` still replays the same run. */
 function withoutLogs(trace: Trace): Trace {

@@ -137,13 +137,19 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
   if (lines !== undefined) terminal.say(`  Your lines    ${cyan(lines)}`);
 }
 
-/** The command that prints the statements of the marked event and of the last one in the story. A program in another language has none. */
-function linesCommand({ replay, violation, traceFile, events }: FailureReport): string | undefined {
+const MOST_EVENTS_WITH_LINES = 3;
+
+/** The command that prints the statements of the events that a report marks, names or ends with. A program in another language has none. */
+function linesCommand(report: FailureReport): string | undefined {
+  const { replay, violation, conclusion, traceFile, events } = report;
   if (traceFile === undefined || replay === undefined || replay.includes(' --bin ')) return;
-  const last = events.at(-1)?.n;
-  if (last === undefined || violation.kind === 'nondeterminism') return undefined;
-  const marked = events.find(({ n }) => n === violation.event)?.n ?? last;
-  return `${replay} --lines ${[...new Set([marked, last])].join(',')}`;
+  const told = events.map(({ n }) => n);
+  const named = `${conclusion} ${violation.sentence}`.match(/(?<=#)\d+/g)?.map(Number) ?? [];
+  const chosen = [...new Set([violation.event, ...named, told.at(-1)])]
+    .filter((n) => n !== undefined && told.includes(n))
+    .slice(0, MOST_EVENTS_WITH_LINES);
+  if (chosen.length === 0 || violation.kind === 'nondeterminism') return undefined;
+  return `${replay} --lines ${told.filter((n) => chosen.includes(n)).join(',')}`;
 }
 
 /** A result as `--json` prints it. */
