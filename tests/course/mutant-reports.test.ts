@@ -260,3 +260,14 @@ it.each([
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);
   expect(failure?.conclusion).toMatch(said);
 });
+
+it('a link that confirms too much is shown at its first acknowledgement', async () => {
+  const { failure } = (await resultOf('lamport-clocks', 'confirms-what-it-drops', 'B2')) ?? {};
+  expect(failure?.advice).toContain('the reply confirmed too much');
+  expect(failure?.events.at(-1)?.sentence).toMatch(/^p1 got ack/);
+});
+
+it('a link that counts for all receivers is shown at the receiver that waits', async () => {
+  const { failure } = (await resultOf('lamport-clocks', 'one-count-for-all-links', 'B1')) ?? {};
+  expect(failure?.events.at(-1)?.sentence).toMatch(/^p3 got data/);
+});
