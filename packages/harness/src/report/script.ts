@@ -72,14 +72,15 @@ const RULES_END: Step = { node: '', deed: 'the network heals, which ends its fau
 /** The heals that end a fault other than a cut. `Separation` does not tell of them, so the fault would seem to last. */
 function healsThatEndRules(events: readonly TraceEvent[], trace: Trace): ReadonlySet<TraceEvent> {
   const heals = new Set<TraceEvent>();
-  let isOpen = false;
+  const open = new Set<number>();
   for (const event of events) {
-    const fault = trace.faultOf(event);
-    if (fault?.kind === 'rule' || fault?.kind === 'hold' || fault?.kind === 'link') {
-      isOpen ||= fault.forMs === undefined;
-    } else if (fault?.kind === 'heal' && isOpen) {
+    if (event.kind !== 'fault') continue;
+    const kind = trace.faultOf(event)?.kind;
+    if (event.phase === 'end') open.delete(event.fault);
+    else if (kind === 'rule' || kind === 'hold' || kind === 'link') open.add(event.fault);
+    else if (kind === 'heal' && open.size > 0) {
       heals.add(event);
-      isOpen = false;
+      open.clear();
     }
   }
   return heals;
