@@ -87,6 +87,12 @@ test('loops show their variables, callbacks their conditions, and calls their ar
   ]);
 });
 
+test('a do loop shows its condition', async () => {
+  expect(await linesOf('let n = 0; do { n += 1; } while (n < 1);')).toContain(
+    'n < 1 // 1 < 1 → false',
+  );
+});
+
 test('a handler that throws ends with its error', async () => {
   const { lab, trace } = await recorded('word = word.slice(9)[0]!.trim();');
   const { stdout } = await typed(lab, 'replay', trace, '--lines');

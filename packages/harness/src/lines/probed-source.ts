@@ -88,6 +88,10 @@ export class ProbedSource {
       case 'WhileStatement':
       case 'ForStatement':
         return this.#choice(node, child(node, 'test'), child(node, 'body'));
+      case 'DoWhileStatement': {
+        const test = child(node, 'test');
+        return test && this.#begin(test, test, endOf(test), result('test'));
+      }
       case 'ForOfStatement':
       case 'ForInStatement':
         this.#choice(node, child(node, 'right'), child(node, 'body'));
