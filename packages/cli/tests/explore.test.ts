@@ -66,6 +66,7 @@ describe('netsplit explore', () => {
     ]);
     expect(trace?.violations).toEqual([{ n: 4, rule: 'always: below three', message: 'n is 3' }]);
 
+    expect((await typed(lab, 'replay', file, '--lines')).trouble?.message).toContain('a model');
     const again = await typed(lab, 'replay', file);
     expect(again).toMatchObject({ exitCode: 0 });
     expect(again.stdout).toContain('The same as recorded: 3 steps of a counter.');

@@ -79,6 +79,9 @@ async function replayTrace(
     );
   }
   const ofModel = modelOrigin(trace);
+  if (ofModel !== undefined && options.lines !== undefined) {
+    throw new UsageError('--lines follows the nodes of a lab, and this is the trace of a model.');
+  }
   if (ofModel !== undefined) return replayModel(trace, ofModel, { desk, terminal });
   const { loadSubject, NO_LAB, NotReplayable, recheckTrace, replay } =
     await import('@netsplit/harness');
