@@ -6,7 +6,6 @@ import { bundleCode, hostingOf, sourceOf, type SubjectSource } from '../subject/
 import { contractOf } from '../subject/load-subject.ts';
 import { subjectFor } from '../subject/subject-for.ts';
 import type { Subject } from '../subject/subject.ts';
-import type { CheckCache } from '../subject/files.ts';
 import { type EventLines, LineLog } from './line-log.ts';
 import { ProbedSource, PROBES, type Probes } from './probed-source.ts';
 
@@ -20,9 +19,6 @@ export interface LinesOptions {
   readonly source: SubjectSource;
   /** The same code, loaded. It runs all clusters of the test but the recorded one. */
   readonly subject: Subject;
-  /** Texts that replace those on the disk, by absolute path. */
-  readonly edited?: ReadonlyMap<string, string>;
-  readonly checks?: CheckCache;
   /** The tests and scenarios of the lab. */
   readonly origins: Parameters<typeof replay>[2];
 }
@@ -59,7 +55,9 @@ export async function linesInEvents(
 async function loadProbed(options: LinesOptions): Promise<{ probed: Subject; log: LineLog }> {
   const labDir = resolve(options.labDir);
   const contract = await contractOf(labDir);
-  const [bundled, plain] = [await bundleCode({ ...options, contract }), await sourceOf(options)];
+  const own = { labDir, source: options.source, contract, checks: new Map() };
+  const bundled = await bundleCode(own);
+  const plain = await sourceOf(own);
   const source = new ProbedSource();
   const files = new Map(plain.files);
   for (const [path, file] of files) {

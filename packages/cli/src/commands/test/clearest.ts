@@ -2,7 +2,7 @@ import type { TestResult } from '@netsplit/harness';
 
 /** A run of this many events can be stepped through in a few minutes. */
 const READABLE = 50;
-/** A failure with the same advice replaces the first one if it has at most this share of its events. */
+/** A failure with the same advice replaces the first one if it has less than this share of its events. */
 const MUCH_SHORTER = 1 / 4;
 /** A property or a search that fails after more events than this has not found a small case. */
 const UNSHRUNK = 2000;
