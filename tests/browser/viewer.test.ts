@@ -72,6 +72,13 @@ describe('the viewer in a browser', () => {
     await expect.poll(() => number(page), PATIENT).toBe('#7');
   });
 
+  it('follows an edited address that it overwrites before it hears of the edit', async () => {
+    await page.evaluate(
+      `location.hash = 'n=7'; history.replaceState(null, '', '#n=${run.violation}')`,
+    );
+    await expect.poll(() => number(page), PATIENT).toBe('#7');
+  });
+
   it('shows what an event changed, old and new', async () => {
     await page.keyboard.press('Home');
     for (let step = 0; step < 40; step++) {

@@ -17,8 +17,9 @@ export function mirrorAddress(session: Session): void {
       history.replaceState(null, '', writeLink(placeOf(session)));
     }, AT_MOST_EVERY_MS);
   });
-  window.addEventListener('hashchange', () => {
-    const { n, fork } = readLink(location.hash);
+  window.addEventListener('hashchange', ({ newURL }) => {
+    // The timer above may have overwritten the address since the reader edited it.
+    const { n, fork } = readLink(new URL(newURL).hash);
     const here = placeOf(session);
     const id = fork ?? session.runs.tree.peek().root?.id;
     if (n === undefined || id === undefined || (n === here.n && fork === here.fork)) return;
