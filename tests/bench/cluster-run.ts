@@ -5,7 +5,7 @@ import { type ClusterName, CLUSTERS } from './explored-clusters.ts';
 import { NaiveCluster } from './naive-cluster.ts';
 
 export interface ClusterEntry {
-  readonly contender: 'explorer' | 'naive';
+  readonly contender: 'explorer' | 'explorer, two threads' | 'naive';
   readonly cluster: ClusterName;
   readonly states: number;
   readonly rounds: number;
@@ -18,6 +18,8 @@ export interface ClusterScore extends ClusterEntry {
   /** A second of processor time, the median of all rounds. */
   readonly generatedPerSecond: number;
   readonly distinctPerSecond: number;
+  /** A second of real time, the median of all rounds. */
+  readonly generatedPerRealSecond: number;
   /** Bytes a state in arrays; what the process grew by in the first round, a state. */
   readonly arrayBytes?: number;
   readonly processBytes: number;
@@ -34,7 +36,9 @@ const entry = JSON.parse(process.argv[2] ?? '') as ClusterEntry;
 const cluster = await CLUSTERS[entry.cluster].make();
 
 function once(): Counts {
-  if (entry.contender === 'explorer') return exploreCluster(cluster, { states: entry.states });
+  const secondThreadAfter = entry.contender === 'explorer' ? undefined : 200_000;
+  if (entry.contender !== 'naive')
+    return exploreCluster(cluster, { states: entry.states, secondThreadAfter });
   const naive = new NaiveCluster(cluster);
   naive.explore(entry.states);
   return naive;
@@ -45,18 +49,24 @@ function processorSeconds(): number {
   return (user + system) / 1e6;
 }
 
+function medianOf(values: readonly number[]): number {
+  return values.toSorted((one, other) => one - other)[values.length >> 1] ?? NaN;
+}
+
 const rssBefore = process.memoryUsage.rss();
 const seconds: number[] = [];
+const realSeconds: number[] = [];
 let counts: Counts = { distinct: 0, generated: 0, handlerRuns: 0 };
 let processBytes = 0;
 for (let round = 0; round < entry.rounds; round++) {
   const begun = processorSeconds();
+  const begunMs = performance.now();
   counts = once();
+  realSeconds.push((performance.now() - begunMs) / 1000);
   seconds.push(processorSeconds() - begun);
   if (round === 0) processBytes = (process.memoryUsage.rss() - rssBefore) / counts.distinct;
 }
-seconds.sort((one, other) => one - other);
-const median = seconds[seconds.length >> 1] ?? NaN;
+const median = medianOf(seconds);
 const score: ClusterScore = {
   ...entry,
   distinct: counts.distinct,
@@ -64,6 +74,7 @@ const score: ClusterScore = {
   handlerRuns: counts.handlerRuns,
   generatedPerSecond: counts.generated / median,
   distinctPerSecond: counts.distinct / median,
+  generatedPerRealSecond: counts.generated / medianOf(realSeconds),
   ...(counts.bytes === undefined ? {} : { arrayBytes: counts.bytes / counts.distinct }),
   processBytes,
 };

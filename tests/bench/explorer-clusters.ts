@@ -22,7 +22,7 @@ export interface ClusterVerdict {
 export async function measureClusters(rounds: number): Promise<readonly ClusterScore[]> {
   const scores: ClusterScore[] = [];
   for (const [cluster, { distinct }] of Object.entries(CLUSTERS)) {
-    for (const contender of ['explorer', 'naive'] as const) {
+    for (const contender of ['explorer', 'explorer, two threads', 'naive'] as const) {
       if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${cluster}, ${contender}`);
       const states = sized(
         contender === 'naive' ? Math.min(NAIVE_STATES, distinct) : distinct + 1,
@@ -80,6 +80,7 @@ export function clustersTable(scores: readonly ClusterScore[]): string {
       'contender',
       'states',
       'generated a second',
+      'in real time',
       'distinct a second',
       'handler runs',
       'bytes in arrays',
@@ -90,6 +91,7 @@ export function clustersTable(scores: readonly ClusterScore[]): string {
       one.contender,
       whole(one.distinct),
       whole(one.generatedPerSecond),
+      whole(one.generatedPerRealSecond),
       whole(one.distinctPerSecond),
       whole(one.handlerRuns),
       one.arrayBytes === undefined ? '–' : whole(one.arrayBytes),

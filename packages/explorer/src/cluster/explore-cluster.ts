@@ -9,6 +9,8 @@ import { ClusterSpace } from './cluster-space.ts';
 export interface ClusterResult extends SearchResult<ClusterState, ClusterAction> {
   /** The number of handlers that were run to learn the nodes' behaviour. */
   readonly handlerRuns: number;
+  /** With `secondThreadAfter`: the number of states whose successors the second thread computed. It depends on the machine's load. */
+  readonly expandedAhead?: number;
   /**
    * States that differ only in the order of keys were taken for one. If the nodes depend on that order,
    * any verdict may be wrong: search again with `keepsOrder`.
@@ -74,10 +76,14 @@ export function exploreCluster(
 }
 
 function resultOf(
-  { handlerRuns, isCutShort, hasMergedOrders }: ClusterSpace,
+  { handlerRuns, expandedAhead, isCutShort, hasMergedOrders }: ClusterSpace,
   result: SearchResult<ClusterState, ClusterAction>,
 ): ClusterResult {
-  const learned = { handlerRuns, ...(hasMergedOrders && { hasMergedOrders }) };
+  const learned = {
+    handlerRuns,
+    ...(expandedAhead > 0 && { expandedAhead }),
+    ...(hasMergedOrders && { hasMergedOrders }),
+  };
   // A property may be violated in an omitted state, so `holds` becomes `unknown`.
   if (!isCutShort || result.bound !== undefined) return { ...result, ...learned };
   return {

@@ -1,8 +1,12 @@
 import type { EffectRecord, NodeId } from '@netsplit/simulator';
 import type { InternedValues } from '../model/interned-values.ts';
-import type { Row } from '../space/row.ts';
 import type { ExploredCluster, HistoryEvent } from './cluster.ts';
-import { PairTable } from './pair-table.ts';
+import { HistorySteps } from './history-steps.ts';
+import type { NodeEvent } from './transitions.ts';
+
+type Entry =
+  | Extract<NodeEvent, { kind: 'request' }>
+  | Extract<EffectRecord, { do: 'respond' | 'output' }>;
 
 /** An event and the preceding history. 0 is the empty history. */
 interface Link {
@@ -18,51 +22,35 @@ export class Histories {
   readonly #operations: ExploredCluster['operations'];
   readonly #outputKey: ExploredCluster['outputKey'];
   readonly #names: readonly NodeId[];
-  /** The position of the first history in a row. */
-  readonly #first: number;
-  /** For each effect or request: the history after it, by what came before. Thousands of states repeat each of these steps. */
-  readonly #after = new WeakMap<object, Map<number, number>>();
-  /** Numbers the lists of a history and the counts of finished operations, element by element. */
-  readonly #lists = new PairTable();
+  readonly #steps = new HistorySteps();
   /** The number of finished operations in each history. */
   readonly #ended = new Map<number, number>([[0, 0]]);
   readonly #events = new Map<number, readonly HistoryEvent[]>([[0, Object.freeze([])]]);
 
-  constructor(parts: InternedValues, cluster: ExploredCluster, first: number) {
-    this.#first = first;
+  constructor(parts: InternedValues, cluster: ExploredCluster) {
     this.#parts = parts;
+    // The integer 0 means an empty history, so this call keeps other values from getting it.
+    parts.part([], 'nothing');
     this.#operations = cluster.operations;
     this.#outputKey = cluster.outputKey;
     this.#names = cluster.nodes.map(({ id }) => id);
   }
 
-  /** The history of a node after one of its effects. `row` is the state before. */
-  afterEffect(node: number, effect: EffectRecord, row: Row): number {
-    if (effect.do === 'output' && effect.kind === this.#operations?.begin) {
-      return this.#begin(node, effect, row, { operation: effect.data });
-    }
-    const chain = row.words[this.#first + node] as number;
-    const known = this.#knownAfter(effect);
-    let next = known.get(chain);
-    if (next === undefined) {
-      const event = this.#eventOf(effect);
-      const key =
-        event?.kind === 'output' ? this.#outputKey?.(event.output, event.data) : undefined;
-      if (event === undefined) next = chain;
-      else if (key === undefined) next = this.#add({ before: chain, event });
-      else next = this.#replace(chain, event, key);
-      known.set(chain, next);
-    }
+  /** The history after a request or an effect. `seen` has the number of finished operations of each node, if the entry begins one. */
+  after(chain: number, entry: number, seen: readonly number[]): number {
+    const known = this.#steps.get(chain, entry, seen);
+    if (known !== -1) return known;
+    const event = this.#eventOf(this.#parts.value(entry) as Entry, seen);
+    const key = event.kind === 'output' ? this.#outputKey?.(event.output, event.data) : undefined;
+    const next =
+      key === undefined ? this.#add({ before: chain, event }) : this.#replace(chain, event, key);
+    this.#steps.set(chain, entry, seen, next);
     return next;
   }
 
-  /** The history of a node after it got a request. */
-  afterRequest(
-    node: number,
-    asked: { readonly id: string; readonly request: unknown },
-    row: Row,
-  ): number {
-    return this.#begin(node, asked, row, { id: asked.id, operation: asked.request });
+  /** The number of finished operations in a history. */
+  ended(chain: number): number {
+    return this.#ended.get(chain) ?? 0;
   }
 
   /** The events of a history, oldest first. The list is frozen and cached. */
@@ -75,46 +63,23 @@ export class Histories {
     return events;
   }
 
-  #eventOf(effect: EffectRecord): HistoryEvent | undefined {
-    if (effect.do === 'respond') return { kind: 'end', id: effect.id, result: effect.response };
-    if (effect.do !== 'output') return undefined;
-    const { kind: output, data } = effect;
+  #eventOf(entry: Entry, counts: readonly number[]): HistoryEvent {
+    if (!('do' in entry)) {
+      return { kind: 'begin', id: entry.id, operation: entry.request, seen: this.#byName(counts) };
+    }
+    if (entry.do === 'respond') return { kind: 'end', id: entry.id, result: entry.response };
+    const { kind: output, data } = entry;
+    if (output === this.#operations?.begin) {
+      return { kind: 'begin', operation: data, seen: this.#byName(counts) };
+    }
     return output === this.#operations?.end
       ? { kind: 'end', result: data }
       : { kind: 'output', output, data };
   }
 
-  #begin(
-    node: number,
-    cause: object,
-    { words }: Row,
-    what: { readonly id?: string; readonly operation: unknown },
-  ): number {
-    const chain = words[this.#first + node] as number;
-    // The node's own earlier operations have ended anyway.
-    const endedAt = (at: number): number =>
-      at === node ? 0 : (this.#ended.get(words[this.#first + at] as number) ?? 0);
-    let key = this.#lists.numbered(0, chain);
-    for (let at = 0; at < this.#names.length; at++) key = this.#lists.numbered(key, endedAt(at));
-    const known = this.#knownAfter(cause);
-    let next = known.get(key);
-    if (next === undefined) {
-      const seen = this.#names.flatMap((name, at) =>
-        endedAt(at) === 0 ? [] : [[name, endedAt(at)]],
-      );
-      next = this.#add({
-        before: chain,
-        event: { kind: 'begin', ...what, seen: Object.fromEntries(seen) },
-      });
-      known.set(key, next);
-    }
-    return next;
-  }
-
-  #knownAfter(cause: object): Map<number, number> {
-    let known = this.#after.get(cause);
-    if (known === undefined) this.#after.set(cause, (known = new Map()));
-    return known;
+  #byName(counts: readonly number[]): Record<NodeId, number> {
+    const named = counts.map((count, at) => [this.#names[at] as NodeId, count] as const);
+    return Object.fromEntries(named.filter(([, count]) => count > 0));
   }
 
   /** Puts an output at the place of its key, in place of an earlier one. */
@@ -129,9 +94,8 @@ export class Histories {
 
   #add(link: Link): number {
     const { before, event } = link;
-    // `ClusterSpace` has reserved 0 for the empty history.
     const chain = this.#parts.part(link, 'a history');
-    const ended = (this.#ended.get(before) ?? 0) + (event.kind === 'end' ? 1 : 0);
+    const ended = this.ended(before) + (event.kind === 'end' ? 1 : 0);
     this.#ended.set(chain, ended);
     return chain;
   }

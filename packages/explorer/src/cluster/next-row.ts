@@ -1,25 +1,11 @@
 import { emptyRow, hashOf, reserve, type Row } from '../space/row.ts';
+import type { Behaviour } from './behaviour.ts';
 import { type BudgetName, usedOf, withUsed } from './budgets.ts';
-
-/** The indexes of a message's sender and receiver. */
-export interface Way {
-  readonly from: number;
-  readonly to: number;
-}
-
-/**
- * The layout of a row: an integer per node, the used budgets, an integer per history, then the messages
- * under way.
- */
-export interface RowLayout {
-  readonly nodes: number;
-  readonly network: 'multiset' | 'set' | 'fifo';
-  wayOf(message: number): Way;
-}
+import type { Rules } from './rules.ts';
 
 /**
  * Builds the row of a following state from a copy of the previous one. One instance is reused for all
- * rows.
+ * rows. A row has an integer per node, the used budgets, an integer per history, then the messages under way.
  */
 export class NextRow {
   readonly row: Row = emptyRow();
@@ -27,13 +13,15 @@ export class NextRow {
   readonly budgets: number;
   readonly histories: number;
   readonly messages: number;
-  readonly #layout: RowLayout;
+  readonly #rules: Rules;
+  readonly #behaviour: Behaviour;
 
-  constructor(layout: RowLayout) {
-    this.#layout = layout;
-    this.budgets = layout.nodes;
-    this.histories = layout.nodes + 1;
-    this.messages = 2 * layout.nodes + 1;
+  constructor(rules: Rules, behaviour: Behaviour) {
+    this.#rules = rules;
+    this.#behaviour = behaviour;
+    this.budgets = rules.nodes;
+    this.histories = rules.nodes + 1;
+    this.messages = 2 * rules.nodes + 1;
   }
 
   /** Starts from a copy of an existing row. */
@@ -64,7 +52,7 @@ export class NextRow {
     const rank = this.#rankOf(message);
     let at = this.row.length;
     while (at > this.messages && this.#rankOf(words[at - 1] as number) > rank) at -= 1;
-    if (this.#layout.network === 'set' && at > this.messages && words[at - 1] === message) return;
+    if (this.#rules.network === 'set' && at > this.messages && words[at - 1] === message) return;
     for (let word = this.row.length; word > at; word--) words[word] = words[word - 1] as number;
     words[at] = message;
     this.row.length += 1;
@@ -73,6 +61,10 @@ export class NextRow {
   /** Sets the state of a node. */
   setNode(at: number, part: number): void {
     this.row.words[at] = part;
+  }
+
+  historyOf(at: number): number {
+    return this.row.words[this.histories + at] as number;
   }
 
   setHistory(at: number, chain: number): void {
@@ -105,8 +97,8 @@ export class NextRow {
    * The sort key of a message: its number, or its direction if the order within a direction matters.
    */
   #rankOf(message: number): number {
-    if (this.#layout.network !== 'fifo') return message;
-    const { from, to } = this.#layout.wayOf(message);
-    return from * this.#layout.nodes + to;
+    if (this.#rules.network !== 'fifo') return message;
+    const { from, to } = this.#behaviour.wayOf(message);
+    return from * this.#rules.nodes + to;
   }
 }

@@ -2,14 +2,12 @@
 
 import { hashOf, type Row } from '../space/row.ts';
 import type { ClusterState, ExploredCluster } from './cluster.ts';
-import type { Histories } from './history.ts';
-import type { Transitions } from './transitions.ts';
+import type { LearnedBehaviour } from './learned-behaviour.ts';
 
 /** A row, and the tables that give its integers their meaning. */
 export interface ReachedRow {
   readonly row: Row;
-  readonly transitions: Transitions;
-  readonly histories: Histories;
+  readonly behaviour: LearnedBehaviour;
 }
 
 const rows = new WeakMap<ClusterState, ReachedRow>();

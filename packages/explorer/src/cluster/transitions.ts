@@ -9,7 +9,8 @@ import {
 } from '@netsplit/simulator';
 import { InternedValues } from '../model/interned-values.ts';
 import { SpaceFailure } from '../space/failure.ts';
-import type { ExploredCluster } from './cluster.ts';
+import type { HistoryEntry, Outcome } from './behaviour.ts';
+import type { Envelope, ExploredCluster } from './cluster.ts';
 import { hasSameOrder } from './key-order.ts';
 import { PairTable } from './pair-table.ts';
 import { RecordingContext } from './recording-context.ts';
@@ -39,20 +40,6 @@ export type NodeEvent =
   | { readonly kind: 'timer'; readonly name: TimerName }
   | { readonly kind: 'request'; readonly id: RequestId; readonly request: unknown };
 
-/** One possible result of an event at a node. */
-export interface Outcome {
-  readonly choices: readonly number[];
-  readonly crashAfter: number | undefined;
-  /** The node's state afterwards. */
-  readonly part: number;
-  /** The messages sent. */
-  readonly sent: readonly number[];
-  /** The effects that belong to its history. */
-  readonly history: readonly EffectRecord[];
-  /** The node's state has not changed, and the event had no observable effect. */
-  readonly isNoOp: boolean;
-}
-
 /**
  * Learns the behaviour of nodes by running their handlers on copies. Each combination of node state and
  * event runs once: a search of a million states needs only a few thousand runs.
@@ -70,7 +57,6 @@ export class Transitions {
   /** States in which handling an event reads the clock. */
   readonly #clockReaders = new Set<number>();
   readonly #hasTicks: boolean;
-  readonly #timers = new Map<number, readonly PendingTimer[]>();
   /** The number of handlers that have run. */
   handlerRuns = 0;
   /** Whether two states of a node, or two messages, were taken for one although their keys are in another order. */
@@ -100,6 +86,13 @@ export class Transitions {
     return this.parts.value(part) as NodeEvent;
   }
 
+  /** @throws {Error} if the word is not a message */
+  envelope(message: number): Envelope {
+    const event = this.event(message);
+    if (event.kind !== 'message') throw new Error('a word of a row is no message');
+    return event;
+  }
+
   eventPart(event: NodeEvent): number {
     return this.#intern(event, 'an event');
   }
@@ -114,18 +107,6 @@ export class Transitions {
     // The key may be another one now, if the handler has read the clock.
     this.#byStateAndEvent.set(part, this.#keyOf(part, event, tick), index);
     return outcomes;
-  }
-
-  /** The timers that may fire in this state of the node, sorted by name. */
-  timers(part: number): readonly PendingTimer[] {
-    let timers = this.#timers.get(part);
-    if (timers === undefined) {
-      timers = [...this.node(part).timers]
-        .filter((timer) => this.#cluster.idleTimers?.includes(timer) !== true)
-        .map((timer) => ({ timer, event: this.eventPart({ kind: 'timer', name: timer }) }));
-      this.#timers.set(part, timers);
-    }
-    return timers;
   }
 
   /** The node after a crash. */
@@ -163,7 +144,10 @@ export class Transitions {
     }
     // On a FIFO link, even a delivery without effect matters: it lets the next message through.
     const { network, countsNoOps = false } = this.#cluster;
-    return countsNoOps || network === 'fifo' ? outcomes : outcomes.filter(({ isNoOp }) => !isNoOp);
+    if (countsNoOps || network === 'fifo' || this.event(event).kind !== 'message') return outcomes;
+    return outcomes.filter(
+      ({ part: next, sent, history }) => next !== part || sent.length > 0 || history.length > 0,
+    );
   }
 
   #run(part: number, eventPart: number, tick: number, prefix: readonly number[]): Run {
@@ -207,7 +191,7 @@ export class Transitions {
   }
 
   #outcome(run: Run, part: number, crashAfter: number | undefined): Outcome {
-    const { context, event } = run;
+    const { context } = run;
     const before = this.node(part);
     const effects = crashAfter === undefined ? context.effects : upTo(context.effects, crashAfter);
     const after = applied(before, run, effects);
@@ -223,17 +207,19 @@ export class Transitions {
       if (this.#cluster.isLost?.({ from, to, message }) === true) continue;
       sent.push(this.eventPart({ kind: 'message', from, to, message }));
     }
-    const history = effects.filter((effect) => this.#isHistory(effect));
-    const { choices } = context;
-    return {
-      choices,
-      crashAfter,
-      part: next,
-      sent,
-      history,
-      isNoOp:
-        next === part && sent.length === 0 && history.length === 0 && event.kind === 'message',
-    };
+    const history = this.#entriesOf(run.event, effects);
+    return { choices: context.choices, crashAfter, part: next, sent, history };
+  }
+
+  #entriesOf(event: NodeEvent, effects: readonly EffectRecord[]): HistoryEntry[] {
+    const entries =
+      event.kind === 'request' ? [{ entry: this.eventPart(event), begins: true }] : [];
+    for (const effect of effects) {
+      if (!this.#isHistory(effect)) continue;
+      const begins = effect.do === 'output' && effect.kind === this.#cluster.operations?.begin;
+      entries.push({ entry: this.parts.part(effect, 'a history'), begins });
+    }
+    return entries;
   }
 
   #isHistory(effect: EffectRecord): boolean {
@@ -281,11 +267,6 @@ export class Transitions {
       },
     );
   }
-}
-
-interface PendingTimer {
-  readonly timer: string;
-  readonly event: number;
 }
 
 interface Run {

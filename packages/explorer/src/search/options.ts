@@ -35,6 +35,11 @@ export interface SearchOptions extends Bounds {
    * Continue after a violation, to decide the other properties and complete the counts. Default: stop.
    */
   readonly keepGoing?: boolean;
+  /**
+   * A breadth-first search of a cluster uses a second thread once it has this many states. It finds the same states in the same
+   * order. The thread pays from about 200,000. Models, and clusters with `allows`, always use one thread. Default: never.
+   */
+  readonly secondThreadAfter?: number;
 }
 
 /** The order in which states are visited. See {@link SearchOptions}. */

@@ -1,6 +1,6 @@
 import { SpaceFailure } from '../space/failure.ts';
 import { emptyRow, type Row } from '../space/row.ts';
-import { NO_ACTION, type Found, type Space } from '../space/space.ts';
+import { NO_ACTION, type Found, type LookAhead, type Space } from '../space/space.ts';
 import { EdgeList } from '../store/edge-list.ts';
 import { StateStore } from '../store/state-store.ts';
 import type { Bound, SearchOptions } from './options.ts';
@@ -30,6 +30,9 @@ export class ReachedStates<State, Action> {
   readonly #checked: readonly (readonly [property: number, kind: string])[];
   /** Kept for `eventually` properties, which would otherwise compute each state's successors two more times. */
   #edges: EdgeList | undefined;
+  #ahead: LookAhead | undefined;
+  /** The number of states at which a second thread starts. */
+  #aheadAfter = Infinity;
 
   constructor(space: Space<State, Action>, options: SearchOptions) {
     this.space = space;
@@ -38,7 +41,9 @@ export class ReachedStates<State, Action> {
       kind === 'eventually' ? [] : [[property, kind] as const],
     );
     const isKept = this.#checked.length < space.properties.length;
-    if (isKept && (options.strategy ?? 'breadth') === 'breadth') this.#edges = new EdgeList();
+    if ((options.strategy ?? 'breadth') !== 'breadth') return;
+    if (isKept) this.#edges = new EdgeList();
+    this.#aheadAfter = options.secondThreadAfter ?? Infinity;
   }
 
   /** Whether the search is over, even if states are left. */
@@ -56,6 +61,11 @@ export class ReachedStates<State, Action> {
     this.#edges = undefined;
   }
 
+  /** Ends the second thread, if the search has one. */
+  close(): void {
+    this.#ahead?.close();
+  }
+
   /** Adds the initial states. */
   begin(found: (state: number, isNew: boolean) => void = () => {}): void {
     this.space.initial((action, row) => {
@@ -68,15 +78,20 @@ export class ReachedStates<State, Action> {
 
   /** Adds all successors of a state. */
   expand(state: number, found: (state: number, isNew: boolean, action: number) => void): void {
+    if (this.store.size >= this.#aheadAfter) {
+      this.#aheadAfter = Infinity;
+      this.#ahead = this.space.lookAhead?.(this.store);
+    }
     const edges = this.#edges?.next === state ? this.#edges : undefined;
-    this.#from(state, (action, row) => {
+    const meet: Found = (action, row) => {
       if (this.over) return;
       const before = this.store.size;
       const next = this.#meet(row, state, action);
       if (next < 0) return;
       if (next !== state) edges?.add(next);
       found(next, next === before, action);
-    });
+    };
+    this.#from(state, meet, this.#ahead);
     if (this.over) return;
     edges?.close();
     this.#markExpanded(state);
@@ -170,9 +185,10 @@ export class ReachedStates<State, Action> {
     }
   }
 
-  #from(state: number, found: Found): void {
-    this.store.read(state, this.#source);
+  #from(state: number, found: Found, ahead?: LookAhead): void {
     try {
+      if (ahead !== undefined) return ahead.successors(state, found);
+      this.store.read(state, this.#source);
       this.space.successors(this.#source, found);
     } catch (error) {
       if (error instanceof SpaceFailure) error.steps = this.runTo(state).steps;

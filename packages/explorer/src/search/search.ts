@@ -104,6 +104,7 @@ export class Search<State, Action> {
 
   #end(): void {
     this.#phase = 'done';
+    this.#reach.close();
     this.#reach.space.verify?.();
   }
 
@@ -131,6 +132,7 @@ export class Search<State, Action> {
         }
       }
     } catch (error) {
+      this.#reach.close();
       // V8 reports exhausted memory only by these messages: for an array, or for a Map of more than
       // 2^24 entries.
       if (!(error instanceof RangeError) || !OUT_OF_ROOM.test(error.message)) throw error;

@@ -19,6 +19,8 @@ export interface Space<State, Action> {
    * nothing.
    */
   successors(row: Row, found: Found): void;
+  /** Starts a second thread that computes the successors of rows that wait in the queue. Undefined if this space cannot. */
+  lookAhead?(queue: RowQueue): LookAhead | undefined;
   readonly properties: readonly Pick<Property<State>, 'kind' | 'name'>[];
   /**
    * Why a state does not satisfy the property with this index. Undefined if it does. The row is the one
@@ -42,6 +44,22 @@ export interface Space<State, Action> {
   verify?(): void;
   /** The memory that the space itself uses, in bytes. */
   readonly bytes: number;
+}
+
+/** The rows of a breadth-first search, which expands them in the order of their numbers. */
+export interface RowQueue {
+  readonly size: number;
+  read(state: number, into: Row): void;
+  /** A copy of the rows from `first` to `last`: of each its length, its hash and its words. */
+  packed(first: number, last: number): Int32Array<ArrayBuffer>;
+}
+
+/** Has the successors of some rows ready before the search asks for them. */
+export interface LookAhead {
+  /** Reports the same as {@link Space.successors} for the row with this number. Each call has the next number. */
+  successors(state: number, found: Found): void;
+  /** Ends the second thread. */
+  close(): void;
 }
 
 /** The number of the action that leads to an initial state. */

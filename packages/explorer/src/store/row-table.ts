@@ -88,6 +88,26 @@ export class RowTable {
     into.length = length;
   }
 
+  /** A copy of the rows from `first` to `last`: of each its length, its hash and its words. */
+  packed(first: number, last: number): Int32Array<ArrayBuffer> {
+    const pieces: Int32Array[] = [];
+    for (let number = first; number <= last; number++) {
+      const start = this.#starts.at(number);
+      const index = start >>> SEGMENT_BITS;
+      while (number < last && this.#starts.at(number + 1) >>> SEGMENT_BITS === index) number++;
+      const segment = this.#segments[index] as Int32Array;
+      const lastAt = this.#starts.at(number) & MASK;
+      pieces.push(segment.subarray(start & MASK, lastAt + HEADER + (segment[lastAt] as number)));
+    }
+    const words = new Int32Array(pieces.reduce((sum, { length }) => sum + length, 0));
+    let at = 0;
+    for (const piece of pieces) {
+      words.set(piece, at);
+      at += piece.length;
+    }
+    return words;
+  }
+
   /** The slot of a row in its shard, or the free slot for it. */
   #slotOf(row: Row, shard: Int32Array): number {
     const { hash } = row;

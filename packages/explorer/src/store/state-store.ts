@@ -37,6 +37,10 @@ export class StateStore {
     this.#rows.read(state, into);
   }
 
+  packed(first: number, last: number): Int32Array<ArrayBuffer> {
+    return this.#rows.packed(first, last);
+  }
+
   /** The predecessor of a state, or -1 for an initial state. */
   parentOf(state: number): number {
     return this.#parents.at(state);

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { ClusterResult, SearchOptions } from '@netsplit/explorer';
 import type { Lab } from '@netsplit/course';
@@ -51,6 +52,7 @@ export async function runClusterExploration(
   try {
     const search = subject.search(cluster, {
       ...options,
+      secondThreadAfter: availableParallelism() > 1 ? 200_000 : undefined,
     });
     return await runSearch(search, terminal);
   } catch (error) {
