@@ -114,15 +114,19 @@ export const fullTime = labTest<Pbft>({
     const few = await new Solo(subject, 's4', 7).gets(...askFor(1), viewChange('s1', 2));
     await expectToStay(few, 'its five view-changes are of only four replicas, and 2f + 1 is 5');
 
-    const backup = new Solo(subject, 's7', 7);
+    // Of ten replicas, s10 is the primary of none of these views.
+    const backup = new Solo(subject, 's10', 10);
     const { cluster } = backup;
-    const advice = 'Double the timeout once for each view change.';
-    for (const view of [1, 2, 3, 4]) {
+    const advice = 'Double the timeout once for each view change, without a limit.';
+    // View 7 has 64 s, so a limit of 30 s on the timeout fails too.
+    for (const view of [1, 2, 3, 4, 5, 6, 7]) {
       const fromMs = cluster.nowMs;
       const timeoutMs = VIEW_TIMEOUT_MS * 2 ** view;
-      await backup.gets(...askFor(view), viewChange('s4', view));
-      await cluster.runFor(2 * timeoutMs);
+      await backup.gets(...askFor(view), ...['s4', 's5', 's6'].map((by) => viewChange(by, view)));
       const next = { kind: 'view-change', view: view + 1 } as const;
+      for (let quarter = 0; quarter < 8 && backup.sent(next) === undefined; quarter++) {
+        await cluster.runFor(timeoutMs / 4);
+      }
       backup.expectSent(next, `it has waited ${2 * timeoutMs} ms for a new-view`, advice);
       // The paper begins to double one view later, so half the time is enough.
       const [hasty] = cluster.sent(
@@ -131,7 +135,7 @@ export const fullTime = labTest<Pbft>({
       );
       cluster.expect(
         hasty === undefined,
-        `s7 gave up view ${view} in less than ${timeoutMs / 2} ms, although its timeout has doubled to ${timeoutMs} ms by that view`,
+        `s10 gave up view ${view} in less than ${timeoutMs / 2} ms, although its timeout has doubled to ${timeoutMs} ms by that view`,
         hasty,
         advice,
       );
