@@ -8,7 +8,8 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { loadScenarios, loadTests } from '../workspace/lab-code.ts';
 import { modelOrigin, replayModel } from './explore/model-trace.ts';
-import { eventNumbers, sayEventLines } from './replay/event-lines.ts';
+import { sayEventLines } from './replay/event-lines.ts';
+import { chosenNumbers } from '../runs/statements.ts';
 import { sayPrinted } from '../runs/printed.ts';
 import {
   binOption,
@@ -35,7 +36,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .option(
       '--lines [events]',
       'print the lines of your code that ran in these events (58,63 or 58-63), with their values (default: the event that the failure marks)',
-      eventNumbers,
+      (text: string) => chosenNumbers(text, 'events'),
     )
     .option('--solution', 'run it on the reference instead of the code that it came from')
     .option('--lab <folder>', 'the folder of the lab, if it is not in this course')

@@ -4,12 +4,14 @@ import type { FaultSetName, Subject, TestResult, TypeProblem } from '@netsplit/h
 import type { Lab } from '@netsplit/course';
 import { Option, type Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
+import { sayCallLines } from './test/call-lines.ts';
 import { choiceOf } from './test/choice.ts';
 import { clearestOf } from './test/clearest.ts';
 import { coverageOf } from './test/coverage.ts';
 import { diagnosisOf, sayDiagnosis } from './test/diagnosis.ts';
 import { ExitCode } from '../exit-code.ts';
 import { preferTrace } from '../runs/latest-failure.ts';
+import { chosenNumbers } from '../runs/statements.ts';
 import { loadTests } from '../workspace/lab-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import {
@@ -56,6 +58,7 @@ interface TestOptions {
   readonly all?: boolean;
   readonly diagnosis: boolean;
   readonly jobs?: number;
+  readonly lines?: readonly number[] | true;
 }
 
 export function define(command: Command, context: Context, finish: Finish): void {
@@ -93,6 +96,11 @@ export function define(command: Command, context: Context, finish: Finish): void
       '-j, --jobs <n>',
       'run this many tests at once (default: one per processor; one under a debugger)',
       wholeNumber('--jobs', 1, 256),
+    )
+    .option(
+      '--lines [calls]',
+      'if a test of functions fails, print the lines of your code that ran in these calls (3,7 or 3-7), with their values (default: those that the failure shows, or the last)',
+      (text: string) => chosenNumbers(text, 'calls'),
     )
     .option('-v, --verbose', 'print the kinds of fault that each property drew')
     .option('--solution', 'test the reference instead of your code')
@@ -133,6 +141,9 @@ async function test(
   const [{ lab }] = named;
   const targets = options.test === undefined ? named : ([targetIn(lab, options.test)] as const);
   const source = codeSource(options, desk.cwd);
+  if (options.lines !== undefined && isProgram(source)) {
+    throw new UsageError('--lines follows only code in TypeScript, not a program.');
+  }
   if (source === 'src' && ensureOwnCode(lab)) {
     terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
   }
@@ -220,6 +231,19 @@ async function runOnce(
     for (const result of options.all === true ? failed : [clearest]) {
       if (result !== undefined) sayFailure(result, terminal);
     }
+    const shown = tests.find(({ id }) => id === clearest?.id);
+    const calls =
+      options.lines === undefined ||
+      clearest === undefined ||
+      shown === undefined ||
+      isProgram(source)
+        ? undefined
+        : await sayCallLines(
+            clearest,
+            options.lines,
+            { test: shown, seed: seed ?? 1, labDir: lab.dir, source, subject },
+            terminal,
+          );
     preferTrace(clearest?.failure?.traceFile);
     saySessions(sessions, terminal);
     // The type check takes longest. With --watch, failures must not wait for it.
@@ -240,6 +264,7 @@ async function runOnce(
     terminal.answer({
       ...documentOf(lab, subject, results, problems, options),
       sessions,
+      calls,
       diagnosis: diagnosis ?? null,
     });
     const isSound =

@@ -14,9 +14,10 @@ export interface Hosting {
   /**
    * Calls a function that the contract names.
    *
+   * @param print gets the lines that the function prints. A host in another process leaves it unused.
    * @returns the function's result, of any type
    */
-  call(name: string, args: readonly unknown[]): unknown;
+  call(name: string, args: readonly unknown[], print?: (line: string) => void): unknown;
   /** Copies values in the realm of the nodes. Undefined if the nodes run in this realm. */
   readonly valueCodec?: ValueCodec;
   /**

@@ -8,7 +8,8 @@ import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import { loadSubject } from '../subject/load-subject.ts';
 import { runShared } from '../testing/run-shared.ts';
-import { DEFAULT_RUNS, DEFAULT_SEED } from '../testing/run-tests.ts';
+import { DEFAULT_SEED } from '../testing/run-tests.ts';
+import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { listMutants, readMutant, type SubjectSource } from '../subject/index.ts';
 import {
   codeOf,

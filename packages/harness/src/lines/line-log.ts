@@ -14,9 +14,9 @@ export interface RunLine {
   readonly values?: string;
 }
 
-/** The statements of the code under test that ran in one event, in order. */
+/** The statements of the code under test that ran in one event or one call, in order. */
 export interface EventLines {
-  /** The number of the event. */
+  /** The number of the event or the call. */
   readonly n: number;
   readonly lines: readonly RunLine[];
   /** The handler ran more statements than are kept. */
@@ -38,7 +38,7 @@ export class LineLog {
   readonly #cut = new Set<number>();
   /** For each open call, the statement that runs in it. */
   readonly #calls: (Begun | undefined)[] = [];
-  /** The number of the event whose handler runs. */
+  /** The number of the event whose handler runs, or of the present call. */
   present: () => number = () => 0;
 
   constructor(statements: readonly Statement[], events: readonly number[]) {

@@ -8,7 +8,8 @@ import { reportFailure, shownPath } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
-import { DEFAULT_RUNS, DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
+import { DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
+import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import {
   HELP,
   type ProgramOptions,

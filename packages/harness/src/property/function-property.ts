@@ -99,12 +99,10 @@ async function checkFunctions<P extends Protocol, Case>(
   if (counterexample !== null && errorInstance instanceof LabFailure) {
     if (isWithoutRun(errorInstance)) throw errorInstance;
     const [input] = counterexample;
-    throw session.failure(errorInstance.violation, undefined, undefined, {
-      case: input,
-      told: spec.told(input),
-      seed: details.seed,
-      run: details.numRuns,
-      shrinks: details.numShrinks,
+    const { seed, numRuns: run, numShrinks: shrinks } = details;
+    throw session.failure(errorInstance.violation, {
+      input: { case: input, told: spec.told(input), seed, run, shrinks },
+      calls: errorInstance.calls,
     });
   }
   // An error from outside the functions, in a generator for instance, is a mistake in the test itself.

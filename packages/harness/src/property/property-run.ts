@@ -58,13 +58,10 @@ export async function checkCases<P extends Protocol>(
   if (counterexample !== null && errorInstance instanceof LabFailure) {
     if (isWithoutRun(errorInstance)) throw errorInstance;
     const [scene] = counterexample;
-    throw session.failure(errorInstance.violation, errorInstance.cluster, {
-      scene,
-      drawn: first ?? scene,
-      seed: details.seed,
-      path: details.counterexamplePath,
-      run: details.numRuns,
-      shrinks: details.numShrinks,
+    const { seed, counterexamplePath: path, numRuns: run, numShrinks: shrinks } = details;
+    throw session.failure(errorInstance.violation, {
+      cluster: errorInstance.cluster,
+      counterexample: { scene, drawn: first ?? scene, seed, path, run, shrinks },
     });
   }
   // An error from outside the cluster, in a generator for instance, is a mistake in the test itself.

@@ -6,7 +6,7 @@ import { subjectFor } from '../subject/subject-for.ts';
 import type { Subject } from '../subject/subject.ts';
 import { runWithEffort } from '../testing/effort.ts';
 import type { LabTest } from '../testing/lab-test.ts';
-import { DEFAULT_RUNS } from '../testing/run-tests.ts';
+import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { changedPlaces } from './changed-places.ts';
 import { EVERYWHERE, withProbes } from './probes.ts';
 import { type ParsedScript, parseScript } from './script.ts';

@@ -9,6 +9,8 @@ export interface HowRun {
   readonly faultSet?: FaultSetName;
   readonly maxEvents?: number;
   readonly states?: number;
+  /** The number of cases, if the default number does not reach the failing one. */
+  readonly runs?: number;
   /** The command of the program that runs the tests, if it is not `netsplit test`. */
   readonly program?: string;
   /** The word that names the lab in a failure's commands: its path, if its name does not find it. Default: its name. */
@@ -24,11 +26,12 @@ export function testCommand(id: string, subject: Subject, options: string, how: 
 
 /** The command that draws the same cases again. */
 export function againCommand(id: string, subject: Subject, how: HowRun): string | undefined {
-  const { seed, faultSet, maxEvents, states, program } = how;
+  const { seed, faultSet, maxEvents, states, runs, program } = how;
   const set = faultSet === undefined ? '' : ` --faults ${faultSet}`;
   const most = maxEvents === undefined ? '' : ` --max-events ${maxEvents}`;
   const limit = states === undefined ? '' : ` --states ${states}`;
-  const options = `--seed ${seed}${set}${most}${limit}`;
+  const cases = runs === undefined ? '' : ` --runs ${runs}`;
+  const options = `--seed ${seed}${cases}${set}${most}${limit}`;
   if (program !== undefined) return `${program} --test ${id} ${options}`;
   return subject.lab === NO_LAB ? undefined : testCommand(id, subject, options, how);
 }

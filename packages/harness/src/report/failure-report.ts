@@ -1,6 +1,7 @@
 import type { Fault, RequestId } from '@netsplit/simulator';
 import type { Violation } from '../contract/violation.ts';
 import type { Counterexample, SmallestInput } from '../testing/lab-failure.ts';
+import type { Calls } from '../subject/call-log.ts';
 import type { TestDescription } from '../testing/test-description.ts';
 import type { ToldEvent } from './narrative.ts';
 import type { PrintedLine } from './printed.ts';
@@ -30,6 +31,8 @@ export interface FailureReport {
   readonly events: readonly ToldEvent[];
   /** The lines that the code printed with `console` up to the last of these events. */
   readonly printed: readonly PrintedLine[];
+  /** The calls of the lab's functions, if no cluster failed. */
+  readonly calls?: Calls;
   /** The cause of the failure in one sentence, if the events show it. */
   readonly conclusion?: string;
   /** Says that the failure did not reproduce with the same seed; absent if it did. */
@@ -41,6 +44,8 @@ export interface FailureReport {
   readonly traceProblem?: string;
   /** A command that repeats the failing run. */
   readonly replay?: string;
+  /** For a failure of functions: a command that prints the statements of the marked calls, or else of the last one. */
+  readonly lines?: string;
   /** A command that opens the trace at the violation. */
   readonly view?: string;
   readonly text: string;

@@ -1,3 +1,4 @@
+import { callLines } from './calls-text.ts';
 import { networkSentence, plannedFault } from './planned-fault.ts';
 import type { FailureReport } from './failure-report.ts';
 import { requestLines } from './played-case.ts';
@@ -33,6 +34,7 @@ export function failureText(
     theCase(report),
     whatTheTestDid(report),
     whatLedThere(report),
+    markedCalls(report),
     whatWasPrinted(report),
     whatToDo(report),
     commands(report),
@@ -153,15 +155,23 @@ function whatLedThere({ events, conclusion }: Omit<FailureReport, 'text'>): stri
   ];
 }
 
-function whatWasPrinted({ printed }: Omit<FailureReport, 'text'>): string[] {
-  if (printed.length === 0) return [];
-  const before = printed.length - MOST_PRINTED;
+function markedCalls({ calls }: Omit<FailureReport, 'text'>): string[] {
+  return (calls?.marked ?? []).flatMap((call) => {
+    const lines = callLines(call).map((line) => indent(line, 4));
+    return lines.length === 0 ? [] : [indent(`Call ${call.number} of ${calls?.count}`), ...lines];
+  });
+}
+
+function whatWasPrinted({ printed, calls }: Omit<FailureReport, 'text'>): string[] {
+  const lines =
+    calls?.printed.map(({ call, name, text }) => `call ${call}  ${name}  ${text}`) ??
+    printed.slice(-MOST_PRINTED).map(({ n, node, text }) => `#${n}  ${node}  ${text}`);
+  if (lines.length === 0) return [];
+  const before = calls?.printedBefore ?? printed.length - MOST_PRINTED;
   return [
     indent('Your code printed'),
     ...(before > 0 ? [indent(`… and ${before} lines before`, 4)] : []),
-    ...printed
-      .slice(-MOST_PRINTED)
-      .map(({ n, node, text }) => indent(`#${n}  ${node}  ${text.replaceAll('\n', '\n  ')}`, 4)),
+    ...lines.map((line) => indent(line.replaceAll('\n', '\n  '), 4)),
   ];
 }
 

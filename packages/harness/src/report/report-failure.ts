@@ -1,10 +1,12 @@
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import { relative, resolve } from 'node:path';
+import type { Calls } from '../subject/call-log.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { type Citation, failureText } from './failure-text.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { FailureReport } from './failure-report.ts';
+import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
 import { type Story, storyOf } from './narrative.ts';
@@ -40,7 +42,7 @@ export async function reportFailure(
   failure: LabFailure,
   options: ReportOptions,
 ): Promise<FailureReport> {
-  const { counterexample, input, walk } = failure;
+  const { counterexample, input, walk, calls } = failure;
   const { recorded, violation: found } = await runAgain(test, subject, failure, options);
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
@@ -64,6 +66,7 @@ export async function reportFailure(
     ...(steering.length > 0 && { steering }),
     events,
     printed,
+    ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
     lost: recorded?.repeated === false ? NOT_REPEATED : undefined,
     advice: adviceFor(failure, test, subject, story, options),
@@ -80,9 +83,30 @@ export async function reportFailure(
   const whole = {
     ...worded,
     ...(trace === undefined ? {} : keep(trace, test, subject, options)),
-    ...(input === undefined ? {} : { replay: againCommand(test.id, subject, options) }),
+    ...commandsOfFunctions(failure, subject, options),
   };
   return { ...whole, text: failureText(whole, options.cite) };
+}
+
+/** A failure of functions has no trace, so its commands run the test again. */
+function commandsOfFunctions(
+  { test, input, calls }: LabFailure,
+  subject: Subject,
+  options: ReportOptions,
+): Pick<FailureReport, 'replay' | 'lines'> {
+  const runs = input !== undefined && input.run > DEFAULT_RUNS ? input.run : undefined;
+  const again = againCommand(test.id, subject, { ...options, runs });
+  if (again === undefined) return {};
+  const isFollowed =
+    calls !== undefined && options.program === undefined && subject.isRemote !== true;
+  return {
+    ...(input !== undefined && { replay: again }),
+    ...(isFollowed && { lines: `${again} --lines ${numbersOf(calls)}` }),
+  };
+}
+
+function numbersOf({ marked, count }: Calls): string {
+  return marked.length === 0 ? `${count}` : marked.map(({ number }) => number).join();
 }
 
 function reworded(

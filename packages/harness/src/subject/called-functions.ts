@@ -3,6 +3,7 @@ import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
 import { HandlerTimeout, type Hosting } from '../contract/hosting.ts';
 import { Violated } from '../contract/violation.ts';
+import { CallLog } from './call-log.ts';
 import { SubjectError } from './problem.ts';
 
 /** The names of a lab's functions. */
@@ -21,11 +22,13 @@ type FunctionOf<P extends Protocol, Name extends FunctionName<P>> = NonNullable<
  */
 export class CalledFunctions<P extends Protocol = Protocol> {
   readonly #hosting: Hosting;
+  readonly #log: CallLog;
   readonly #values = createValueCodec();
   #fingerprint = '';
 
   /** Tests call `subject.functions()`. */
-  constructor(hosting: Hosting) {
+  constructor(hosting: Hosting, log = new CallLog()) {
+    this.#log = log;
     this.#hosting = hosting;
     this.#values.begin();
   }
@@ -42,9 +45,11 @@ export class CalledFunctions<P extends Protocol = Protocol> {
     name: Name,
     ...args: Parameters<FunctionOf<P, Name>>
   ): ReturnType<FunctionOf<P, Name>> {
+    this.#log.began(name);
     try {
-      const returned = this.#hosting.guard(() => this.#hosting.call(name, args));
+      const returned = this.#hosting.guard(() => this.#hosting.call(name, args, this.#log.print));
       const result = this.#values.take(returned, 'result');
+      this.#log.returned(args, result);
       this.#fingerprint = combineFingerprints(
         this.#fingerprint,
         [this.#values.hashA, this.#values.hashB]
@@ -61,9 +66,12 @@ export class CalledFunctions<P extends Protocol = Protocol> {
    * Fails the test unless `condition` holds.
    *
    * @param violated what is wrong, as a sentence in the paper's words with the names of this case
+   * @param wrong the result of the call that is wrong. The report then shows that call.
    */
-  expect(condition: boolean, violated: string): void {
-    if (!condition) throw new Violated({ kind: 'expectation', sentence: violated });
+  expect(condition: boolean, violated: string, wrong?: object): void {
+    if (condition) return;
+    if (wrong !== undefined) this.#log.blame(wrong);
+    throw new Violated({ kind: 'expectation', sentence: violated });
   }
 
   /** Returns `value`. If it is undefined or null, fails the test like {@link expect}. */

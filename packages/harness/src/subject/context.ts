@@ -117,9 +117,11 @@ export class LoadedCode {
    *
    * @returns the unchecked result, a value of the realm
    */
-  call(index: number, args: readonly unknown[]): unknown {
+  call(index: number, args: readonly unknown[], log?: Log): unknown {
     const own = args.map((argument) => this.realm.valueCodec.take(argument, 'argument'));
-    return (this.evaluate().functions[index] as (...args: readonly unknown[]) => unknown)(...own);
+    return (this.evaluate(log).functions[index] as (...args: readonly unknown[]) => unknown)(
+      ...own,
+    );
   }
 
   /** Makes nodes of a class, by its index in `Evaluated.classes`. */

@@ -190,9 +190,9 @@ export async function hostingOf(
       throwIfMissing(className, missing);
       return code.factory(classNames.indexOf(className));
     },
-    call: (name, args) => {
+    call: (name, args, print) => {
       throwIfMissing(name, missing);
-      return code.call(functions.indexOf(name), args);
+      return code.call(functions.indexOf(name), args, print);
     },
     guard: (run, limitMs = scaledTimeout(timeoutMs)) => guard(run, limitMs),
   };

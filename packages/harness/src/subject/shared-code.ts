@@ -39,8 +39,8 @@ export class SharedCode implements RunnableCode {
     return this.#separate.evaluate();
   }
 
-  call(index: number, args: readonly unknown[]): unknown {
-    return this.#current().call(index, args);
+  call(index: number, args: readonly unknown[], log?: (text: string) => void): unknown {
+    return this.#current().call(index, args, log);
   }
 
   factory(index: number): NodeFactory {

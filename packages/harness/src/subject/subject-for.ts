@@ -32,7 +32,7 @@ export function subjectFor(hosting: Hosting): Subject {
         const count = await countLoops();
         return { ...count, counting: subjectFor(count.counting) };
       }),
-    functions: () => new CalledFunctions(hosting),
+    functions: (log) => new CalledFunctions(hosting, log),
     search: ({ nodes, ...cluster }, options, start = clusterSearch) => {
       const search = start(
         {

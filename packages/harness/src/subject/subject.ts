@@ -5,6 +5,7 @@ import type { ClusterPlace } from '../cluster/cluster-place.ts';
 import type { Cluster, ClusterSpec } from '../cluster/cluster.ts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Exploration } from '../property/exploration.ts';
+import type { CallLog } from './call-log.ts';
 import type { CalledFunctions } from './called-functions.ts';
 
 /** The `lab` of subjects that a program makes of its own code. */
@@ -35,8 +36,8 @@ export interface Subject<P extends Protocol = Protocol> {
   readonly countLoops?: (() => Promise<LoopCount<Subject<P>>>) | undefined;
   /** Runs a test faster, and perhaps twice. Absent if the code runs elsewhere. */
   readonly sharing?: Hosting['sharing'];
-  /** The pure functions that the lab's contract names. */
-  functions(): CalledFunctions<P>;
+  /** The pure functions that the lab's contract names. A test gives no `log`: the harness does. */
+  functions(log?: CallLog): CalledFunctions<P>;
   /**
    * Starts a search through all runs of a small cluster. Its `advance` continues it for a while.
    *

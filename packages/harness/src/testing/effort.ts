@@ -3,7 +3,8 @@ import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
 import { runShared } from './run-shared.ts';
-import { DEFAULT_RUNS, DEFAULT_SEED } from './run-tests.ts';
+import { DEFAULT_SEED } from './run-tests.ts';
+import { DEFAULT_RUNS } from './test-run.ts';
 import { testError } from './test-execution.ts';
 
 /** An exhaustive test explores about this many states in the time that a property takes for one case. */

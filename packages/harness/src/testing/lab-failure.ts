@@ -1,6 +1,7 @@
 import type { TestDescription } from './test-description.ts';
 import type { RunReport } from './test-run.ts';
 import type { SceneCase } from '../property/arbitrary/scene.ts';
+import type { Calls } from '../subject/call-log.ts';
 import type { Violation } from '../contract/violation.ts';
 
 /** The smallest failing case of a cluster property, and how it was found. */
@@ -53,6 +54,8 @@ export class LabFailure extends Error {
   readonly input: SmallestInput | undefined;
   /** For a test of random walks: the smallest walk. */
   readonly walk: SmallestInput | undefined;
+  /** The calls of the lab's functions, if no cluster failed. */
+  readonly calls: Calls | undefined;
   /** Totals of all runs, including those of shrinking. */
   readonly ran: RunReport;
 
@@ -64,6 +67,7 @@ export class LabFailure extends Error {
     readonly counterexample?: Counterexample;
     readonly input?: SmallestInput;
     readonly walk?: SmallestInput;
+    readonly calls?: Calls;
     readonly ran?: RunReport;
   }) {
     super(failure.violation.sentence);
@@ -74,6 +78,7 @@ export class LabFailure extends Error {
     this.counterexample = failure.counterexample;
     this.input = failure.input;
     this.walk = failure.walk;
+    this.calls = failure.calls;
     this.ran = failure.ran ?? NOTHING_RAN;
   }
 }

@@ -7,7 +7,7 @@ import type { Citation } from '../report/failure-text.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
 import { testError } from './test-execution.ts';
-import type { RunProgress, RunReport } from './test-run.ts';
+import { DEFAULT_RUNS, type RunProgress, type RunReport } from './test-run.ts';
 import { runShared } from './run-shared.ts';
 import { checkTwice } from './repeatability.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
@@ -70,8 +70,6 @@ export interface TestRun {
 
 /** The seed of a run without `seed`. */
 export const DEFAULT_SEED = 1;
-/** The number of cases that a property draws without `runs`. */
-export const DEFAULT_RUNS = 100;
 
 /**
  * Runs tests one after another. Errors of the code under test become results: this function does not throw them.

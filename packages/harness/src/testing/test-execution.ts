@@ -1,11 +1,12 @@
 import { ReplayDivergence, type Fault } from '@netsplit/simulator';
+import { CallLog } from '../subject/call-log.ts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SubjectError } from '../subject/problem.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
-import { type Counterexample, LabFailure, type SmallestInput } from './lab-failure.ts';
+import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
@@ -21,6 +22,7 @@ export class TestExecution {
   readonly #options: RunOptions;
   #open: Cluster[] = [];
   #called: CalledFunctions[] = [];
+  #callLog = new CallLog();
   #attempts = 0;
   #clusters = 0;
   #events = 0;
@@ -52,7 +54,7 @@ export class TestExecution {
         return cluster;
       },
       functions: () => {
-        const functions = this.#subject.functions();
+        const functions = this.#subject.functions(this.#callLog);
         this.#called.push(functions);
         return functions;
       },
@@ -63,27 +65,30 @@ export class TestExecution {
   /** @throws {LabFailure} for every error of `run` except a `ReplayDivergence`, which it throws unchanged */
   async attempt(run: () => Promise<void>): Promise<void> {
     this.#attempts += 1;
+    this.#callLog = new CallLog();
     try {
       await run();
       this.#close('the test passed');
     } catch (thrown) {
       this.#close('the test failed', thrown);
       if (thrown instanceof ReplayDivergence) throw thrown;
-      throw thrown instanceof Violated
-        ? this.failure(thrown.violation, thrown.cluster)
-        : this.failure(thrown instanceof SubjectError ? missingExport(thrown) : testError(thrown));
+      const { calls } = this.#callLog;
+      if (thrown instanceof Violated) {
+        const { violation, cluster } = thrown;
+        throw this.failure(violation, cluster === undefined ? { calls } : { cluster });
+      }
+      throw thrown instanceof SubjectError
+        ? this.failure(missingExport(thrown))
+        : this.failure(testError(thrown), { calls });
     }
   }
 
   failure(
     violation: Violation,
-    cluster?: number,
-    counterexample?: Counterexample,
-    input?: SmallestInput,
+    found: Partial<Pick<LabFailure, 'cluster' | 'counterexample' | 'input' | 'calls'>> = {},
   ): LabFailure {
     const { violates } = this.#test;
     const ran = this.report();
-    const found = { cluster, counterexample, input };
     return new LabFailure({ test: this.#test, violates, violation, ...found, ran });
   }
 

@@ -67,3 +67,6 @@ export interface RunReport {
     readonly kinds: Readonly<Record<string, number>>;
   };
 }
+
+/** The number of cases that a property draws without `runs`. */
+export const DEFAULT_RUNS = 100;

@@ -133,7 +133,8 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
     const text = fitted(line, terminal.columns);
     terminal.say(text.replace(/npx netsplit .*$/, (command) => cyan(command)));
   }
-  const lines = linesCommand(result.failure);
+  const lines = result.failure.lines ?? linesCommand(result.failure);
+  if (lines !== undefined && result.failure.replay === undefined) terminal.say();
   if (lines !== undefined) terminal.say(`  Your lines    ${cyan(lines)}`);
 }
 

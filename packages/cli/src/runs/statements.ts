@@ -1,0 +1,53 @@
+// The statements that a student's code ran, as `--lines` prints them.
+
+import type { EventLines, RunLine } from '@netsplit/harness';
+import { InvalidArgumentError } from 'commander';
+import type { Terminal } from '../terminal/terminal.ts';
+
+/** Of a longer list, the first and the last half of this number are printed. */
+const MOST_LINES = 200;
+/** Code whose list was cut off is likely in an endless loop, which shows in this many lines. */
+const LINES_OF_A_LOOP = 30;
+const LONGEST_RANGE = 100;
+const LONGEST_STATEMENT = 140;
+const DEEPEST_INDENT = 8;
+
+/** Reads the value of `--lines`: `63`, `58,63` or `58-63`. */
+export function chosenNumbers(text: string, what: 'events' | 'calls'): readonly number[] {
+  const numbers = text.split(',').flatMap((word) => {
+    const [, first, last = first] = /^\s*#?(\d+)(?:-#?(\d+))?$/.exec(word) ?? [];
+    const length = Number(last) - Number(first) + 1;
+    if (!(length >= 1 && length <= LONGEST_RANGE)) {
+      throw new InvalidArgumentError(
+        `Give the numbers of ${what}: 63, or 58,63, or up to ${LONGEST_RANGE} in a range such as 58-63.`,
+      );
+    }
+    return Array.from({ length }, (_, at) => Number(first) + at);
+  });
+  return [...new Set(numbers)].toSorted((one, other) => one - other);
+}
+
+export function sayStatements({ lines, isCut }: EventLines, terminal: Terminal): void {
+  const { cyan, dim } = terminal.colours;
+  const width = Math.max(0, ...lines.map((line) => placeOf(line).length));
+  const sayLine = (line: RunLine): void => {
+    const { text, values, depth } = line;
+    const indent = '  '.repeat(Math.min(depth, DEEPEST_INDENT));
+    const code = text.length > LONGEST_STATEMENT ? `${text.slice(0, LONGEST_STATEMENT)}…` : text;
+    const comment = values === undefined ? '' : cyan(`  // ${values}`);
+    terminal.say(`  ${dim(placeOf(line).padEnd(width))}  ${indent}${code}${comment}`);
+  };
+  const hidden = lines.length - MOST_LINES;
+  if (isCut) {
+    lines.slice(0, LINES_OF_A_LOOP).forEach(sayLine);
+    terminal.say(dim(`  … and so on: your code ran more than ${lines.length} statements`));
+  } else if (hidden > 0) {
+    lines.slice(0, MOST_LINES / 2).forEach(sayLine);
+    terminal.say(dim(`  … ${hidden} more statements; --json has them`));
+    lines.slice(-MOST_LINES / 2).forEach(sayLine);
+  } else lines.forEach(sayLine);
+}
+
+function placeOf({ file, line }: RunLine): string {
+  return `${file}:${line}`;
+}

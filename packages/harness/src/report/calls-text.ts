@@ -1,0 +1,18 @@
+import { inspect } from 'node:util';
+import type { Call } from '../subject/call-log.ts';
+
+/** A call and its result, a line each. Empty if the log does not have their values. */
+export function callLines({ name, json }: Call): string[] {
+  if (json === undefined) return [];
+  const args = (JSON.parse(json.args) as unknown[]).map(valueText);
+  return [`${name}(${args.join(', ')})`, `returned ${valueText(JSON.parse(json.result))}`];
+}
+
+function valueText(value: unknown): string {
+  return inspect(value, {
+    depth: null,
+    breakLength: Infinity,
+    compact: true,
+    maxArrayLength: null,
+  });
+}

@@ -1,0 +1,105 @@
+/** The calls that a test made to a lab's functions, up to its failure. */
+export interface Calls {
+  readonly count: number;
+  /**
+   * The calls that the failure is about: the one that threw or that the test names, or else all calls if they are few.
+   * Empty if the wrong one is unknown.
+   */
+  readonly marked: readonly Call[];
+  /** The last lines that the functions printed with `console`. */
+  readonly printed: readonly PrintedInCall[];
+  /** The number of earlier lines. */
+  readonly printedBefore: number;
+}
+
+/** A call of a function. */
+export interface Call {
+  /** From 1. */
+  readonly number: number;
+  readonly name: string;
+  /** The arguments and the result. Absent if the call did not return, or if they are too long to read. */
+  readonly json?: { readonly args: string; readonly result: string };
+}
+
+/** A line that a function printed. */
+export interface PrintedInCall {
+  /** The number of the call, from 1. */
+  readonly call: number;
+  readonly name: string;
+  readonly text: string;
+}
+
+/** For the arguments and the result together, in characters of JSON. */
+const LONGEST_CALL = 600;
+const FEW_CALLS = 3;
+const MOST_LINES = 12;
+const LONGEST_LINE = 2000;
+
+/** Keeps what a report may need of the calls of one run. A test may make millions. */
+export class CallLog {
+  /** The number of calls that have begun. */
+  count = 0;
+  #name = '';
+  /** The present call has not returned. */
+  #isOpen = false;
+  readonly #first: Call[] = [];
+  readonly #byResult = new WeakMap<object, Call>();
+  #blamed: Call | undefined;
+  readonly #printed: PrintedInCall[] = [];
+  #printedBefore = 0;
+
+  began(name: string): void {
+    this.count += 1;
+    this.#name = name;
+    this.#isOpen = true;
+  }
+
+  readonly print = (line: string): void => {
+    const text = line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line;
+    if (this.#printed.push({ call: this.count, name: this.#name, text }) <= MOST_LINES) return;
+    this.#printed.shift();
+    this.#printedBefore += 1;
+  };
+
+  returned(args: readonly unknown[], result: unknown): void {
+    this.#isOpen = false;
+    // The texts are made at once, because the test may change the values.
+    const call = { number: this.count, name: this.#name, json: shortJson(args, result) };
+    if (this.count <= FEW_CALLS) this.#first.push(call);
+    if (typeof result === 'object' && result !== null) this.#byResult.set(result, call);
+  }
+
+  /** Marks the call that returned this very object. */
+  blame(result: object): void {
+    this.#blamed = this.#byResult.get(result);
+  }
+
+  /** Undefined before the first call. */
+  get calls(): Calls | undefined {
+    const { count } = this;
+    if (count === 0) return undefined;
+    const wrong = this.#isOpen ? { number: count, name: this.#name } : this.#blamed;
+    return {
+      count,
+      marked: wrong === undefined ? this.#first.filter(() => count <= FEW_CALLS) : [wrong],
+      printed: [...this.#printed],
+      printedBefore: this.#printedBefore,
+    };
+  }
+}
+
+function shortJson(args: readonly unknown[], result: unknown): Call['json'] {
+  if (roomAfter([args, result], LONGEST_CALL) < 0) return undefined;
+  const json = { args: JSON.stringify(args), result: JSON.stringify(result ?? null) };
+  return json.args.length + json.result.length <= LONGEST_CALL ? json : undefined;
+}
+
+/** Subtracts the least length of a value's JSON. It stops below zero, so a large value costs no more than a small one. */
+function roomAfter(value: unknown, room: number): number {
+  if (typeof value === 'string') return room - value.length - 2;
+  if (typeof value !== 'object' || value === null) return room - 1;
+  const parts: readonly unknown[] = Array.isArray(value) ? value : Object.values(value);
+  let left = room - parts.length;
+  for (let at = 0; at < parts.length && left >= 0; at++) left = roomAfter(parts[at], left);
+  return left;
+}
