@@ -15,6 +15,7 @@ import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
 import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
+import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
@@ -67,12 +68,14 @@ const ENTRY_CHANGES = 5;
  *
  * @param steering the requests to leave out, because they only steer the test
  * @param disturbed the events that a random walk took out of order
+ * @param isOwn chooses the fields that a crowded sentence shows
  */
 export function storyOf(
   text: string,
   violation: Violation,
   steering: ReadonlySet<RequestId> = new Set(),
   disturbed: readonly number[] = [],
+  isOwn: IsOwnField = () => true,
 ): Story {
   const { trace } = readTrace(text);
   if (trace === undefined) return { events: [], printed: [], script: [] };
@@ -90,7 +93,10 @@ export function storyOf(
   const added = [...new Set([...effectsOf(steps, trace), ...(copy?.events ?? [])])]
     .toSorted((one, other) => one.n - other.n)
     .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
-  const events = [...story.events.filter(isTold), ...told(added, trace).events];
+  const events = [...story.events.filter(isTold), ...told(added, trace).events].map((one) => ({
+    ...one,
+    sentence: withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn),
+  }));
   return {
     ...story,
     ...(copy && story.conclusion === undefined && { conclusion: copy.conclusion }),

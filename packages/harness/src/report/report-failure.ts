@@ -10,6 +10,7 @@ import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
 import { type Story, storyOf } from './narrative.ts';
+import { ownFieldsOf } from './own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
 import { runAgain } from './second-run.ts';
@@ -49,7 +50,7 @@ export async function reportFailure(
   const story =
     recorded === undefined
       ? NO_STORY
-      : storyOf(recorded.text, violation, recorded.steering, walk?.events);
+      : storyOf(recorded.text, violation, recorded.steering, walk?.events, ownFieldsOf(subject));
   const { events, printed, conclusion } = story;
   const report = {
     test: failure.test,

@@ -50,10 +50,12 @@ export function scriptOf(
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
 export function networkOf({ header }: Trace): string[] {
   const network = header.network as NetworkConditions | undefined;
-  const isPlain = Object.keys(network ?? {}).every((key) => key === 'delayMs');
-  return network === undefined || isPlain
-    ? []
-    : [`all the time the network ${networkSentence(network)}`];
+  const { delayMs, fifo, ...others } = network ?? {};
+  const isPlain = Object.keys(others).length === 0;
+  if (network === undefined || (isPlain && fifo !== true)) return [];
+  // A run that a search found has no delay: its steps decide when each message arrives.
+  if (isPlain && delayMs === 0) return ['all the time each link keeps the order of its messages'];
+  return [`all the time the network ${networkSentence(network)}`];
 }
 
 /** A request or a fault. Partitions and cuts are no steps: `Separation` describes them. */

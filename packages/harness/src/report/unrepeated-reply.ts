@@ -1,6 +1,6 @@
 // Stalls in which a reply was lost, and its sender does not reply to the copies of the message.
 
-import { nameOf, type Trace } from '@netsplit/simulator';
+import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
 import { forgottenBetween } from './provenance.ts';
@@ -43,13 +43,14 @@ export function afterLostReply(
       advice: `Let ${node} send its reply to the node that the copy came from.`,
     };
   }
-  const forgot = forgottenBetween(answered, firstCopy, trace);
-  if (forgot !== undefined) {
+  // The first copy itself may make the node remove the reply.
+  const forgot = forgottenBetween(answered, last, trace);
+  if (forgot !== undefined && forgot.event.n <= firstCopy.n) {
     return {
       at: last,
       events: [...events, forgot.event],
       conclusion: `${lost} At #${forgot.event.n}, it removed ${forgot.what}. ${since}`,
-      advice: `${MAY_BE_LOST} Let ${node} keep what it needs to send its reply again, until ${asked.node} has it.`,
+      advice: `${MAY_BE_LOST} Let ${node} keep what it needs to send its reply again, until ${asked.node} has it.${ifConfirmed(forgot.event, asked)}`,
     };
   }
   const changes = trace.events.filter(
@@ -80,6 +81,12 @@ export function afterLostReply(
     conclusion,
     advice: `${look} at what has changed ${when}. If ${node} holds the ${name} back since then, find out what it waits for, and whether it has to.`,
   };
+}
+
+/** A node that forgets a reply for a message of the asker may be right: that message may have confirmed the reply. */
+function ifConfirmed(removal: TraceEvent, { node }: Asked): string {
+  if (removal.kind !== 'message' || removal.from !== node) return '';
+  return ` If ${node}'s message at #${removal.n} confirms replies, check both ends: ${node} must confirm none that it still waits for, and ${removal.node} must remove only the confirmed ones.`;
 }
 
 /** The last two copies of a message that its receiver replied to. Two are enough to show that it replies to copies. */
