@@ -16,7 +16,7 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       first,
       neverPrinted(cluster, operation, request.line),
       undefined,
-      adviceOnOutput(cluster),
+      adviceOnOtherLine(cluster, operation) ?? adviceOnOutput(cluster),
     ).data;
     cluster.expect(
       second === undefined,
@@ -29,7 +29,8 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       pageOf(operation) === page,
       `'${request.line}' of ${node} is on page ${JSON.stringify(page)} and was answered ${shown(operation)}`,
       operation,
-      "The answer to a line names its page: the same number as in output('printed', { client, line, page }), and a number in both, not a text. Remember it with the request, and give a copy the same answer.",
+      adviceOnOtherLine(cluster, operation) ??
+        "The answer to a line names its page: the same number as in output('printed', { client, line, page }), and a number in both, not a text. Remember it with the request, and give a copy the same answer.",
     );
   }
 }
@@ -43,6 +44,20 @@ function adviceOnTwoReplies(
   const sentIn = (n?: number): number => cluster.sent(({ event }) => event === n).length;
   if (second === undefined || sentIn(first) !== 1 || sentIn(second) !== 2) return undefined;
   return `${SERVER} sent two messages at #${second}. If the first is the remembered answer, return after you send it: the code goes on and prints again.`;
+}
+
+/** Advice for an answer with the page of another line, which was printed before that answer. */
+function adviceOnOtherLine(cluster: Exchange, operation: Asked): string | undefined {
+  const { node, request, answeredAtMs = 0 } = operation;
+  const other = cluster
+    .outputs('printed')
+    .find(({ data, atMs }) => data.page === pageOf(operation) && atMs <= answeredAtMs)?.data;
+  if (other === undefined || request.kind !== 'print' || other.line === request.line)
+    return undefined;
+  if (!cluster.nodesOf('client').includes(other.client)) return undefined;
+  return other.client === node
+    ? `That is the page of '${other.line}'. In the client, give each number once, and respond only to the request whose number the reply has. In the server, keep each answer under the number of its request, and give a copy that answer.`
+    : `That is the page of a line of ${other.client}. Two clients use the same numbers: keep each answer under its client and its number, and give a copy that answer, not the latest page.`;
 }
 
 /** Advice for a server whose output is missing or names no client. The advice of the tests is about copies. */

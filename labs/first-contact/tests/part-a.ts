@@ -6,6 +6,7 @@ import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
+import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './missing-step.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.
@@ -37,33 +38,23 @@ const aRequestIsAnswered = labTest<FirstContact>({
     cluster.expect(
       asked.length > 0,
       `c1 was asked for two echoes, and no word of it came to ${SERVER}`,
+      world,
     );
     const [reply] = cluster.delivered(({ node }) => node === 'c1');
     cluster.expect(
       reply !== undefined,
       `${SERVER} was asked by c1, and no word of it came back`,
       asked[0],
-      'In Server.onMessage, send the answer to the node that asked: this.send(from, …). If the server sent nothing, compare ' +
-        'the kinds that it looks for with those in the message.',
+      adviceOnSilentServer(cluster),
     );
     // A wrong answer to one request may be the reason why the other has none.
     for (const operation of [hello, world]) if (operation.answered) expectEcho(cluster, operation);
     for (const operation of [hello, world]) {
-      cluster.expect(
-        operation.answered,
-        `a reply of ${SERVER} came to c1, and c1 has not answered ${operation.id}: respond(id, …)`,
-        operation === hello ? reply : undefined,
-        'In Client.onMessage, find the request by the number in the reply, and call this.respond with its id. If your code ' +
-          'has that call, see why it is not reached: compare the kind and the number of the reply with what the client looks for.',
-      );
-      const tookMs = (operation.answeredAtMs ?? 0) - operation.invokedAtMs;
-      cluster.expect(
-        tookMs <= ROUND_TRIP_MS,
-        `nothing was lost, and ${operation.id} was answered after ${tookMs} ms: ${SERVER} does not answer the first message ` +
-          'about a request',
-        asked[operation === hello ? 0 : 1],
-        'Look at what the server sent in the last event above, and to whom. The first reply goes to the node that asked, like every later one: this.send(from, …).',
-      );
+      const tookMs = (operation.answeredAtMs ?? Infinity) - operation.invokedAtMs;
+      if (tookMs <= ROUND_TRIP_MS) continue;
+      const why = operation.answered ? whyLate : whyUnanswered;
+      const { sentence, at, advice } = why(cluster, operation);
+      cluster.expect(false, sentence, at, advice);
     }
     await expectEmptyEcho(subject);
   },
@@ -112,12 +103,13 @@ async function expectProgressUnderLoad(subject: Subject<FirstContact>): Promise<
     await cluster.runFor(everyMs);
     cluster.request('c1', { kind: 'echo', text: `text ${count}` });
   }
+  const { at, advice } = whyStarved(cluster, first);
   cluster.expect(
     first.answered,
     `the first request of c1 was lost, and is not answered after ${cluster.nowMs} ms, in which c1 was asked ` +
       `something else every ${everyMs} ms`,
-    first,
-    'If c1 never sent it again: a new request must not restart the timer of an old one. If c1 did: s1 must answer a request that later ones have overtaken.',
+    at,
+    advice,
   );
 }
 

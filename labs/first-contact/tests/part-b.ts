@@ -30,6 +30,9 @@ const HUNDREDS = 300;
 /** In characters. A stored answer is longer, because it has a kind and a page. A stored number or name of a request is shorter. */
 const LESS_THAN_AN_ANSWER = 12;
 
+const TELL_THE_COUNT =
+  "After the server stores an answer, and after it deletes some, count the answers of all clients, and say that number with output('remembers', { answers }).";
+
 const aRetryDoesNotPrintTwice = labTest<FirstContact>({
   id: 'B1',
   title:
@@ -49,8 +52,8 @@ const aRetryDoesNotPrintTwice = labTest<FirstContact>({
     cluster.expect(
       pageOf(first) === 1 && pageOf(second) === 2,
       `the first line is page 1 and the second page 2, but they were answered ${shown(first)} and ${shown(second)}`,
-      undefined,
-      'Number the pages as Printed in contract.ts says. Look at the value with which your page number begins.',
+      cluster.outputs('printed')[pageOf(first) === 1 ? 1 : 0],
+      'Number the pages as Printed in contract.ts says. Look at the value with which your page number begins, and check that each line adds 1 to it.',
     );
     await expectEmptyLineOnce(subject);
   },
@@ -86,8 +89,16 @@ const aDuplicateDoesNotPrintTwice = labTest<FirstContact>({
     }
     await cluster.runFor(1000);
     expectPrintedOnce(cluster, ...lines);
+    await expectEqualLinesTwice(subject);
   },
 });
+
+/** Fails a server that takes a request for a copy because it says the same as an earlier one. */
+async function expectEqualLinesTwice(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { invariants: [anAnswerNamesItsPage] });
+  await ask(cluster, 'c1', { kind: 'print', line: 'the same' });
+  await ask(cluster, 'c1', { kind: 'print', line: 'the same' });
+}
 
 const clientsAreNotConfused = labTest<FirstContact>({
   id: 'B3',
@@ -167,6 +178,13 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     await cluster.runFor(60_000);
     cluster.heal();
     await answered(cluster, 'a line is answered when the replies come through again', late);
+    const [, again] = cluster.outputs('printed').slice(MANY + 2);
+    cluster.expect(
+      again === undefined,
+      `no reply reached c1 for a minute, and ${SERVER} printed '${again?.data.line}' again`,
+      again,
+      'The server keeps an answer until its client says that it has it, however old the answer is and however often it was sent. Look for a limit on the time or on the number of copies.',
+    );
     expectPrintedOnce(cluster, late);
     await expectNineBeforeTen(subject);
     await expectHundredsKept(subject);
@@ -249,9 +267,18 @@ const memoryStaysBounded = labTest<FirstContact>({
     const cluster = exchange(subject, { network: { lossProbability: 0.2 } });
     const grownBy = await growthUnderLines(cluster);
     const gauge = cluster.outputs('remembers');
+    const [printed] = cluster.outputs('printed');
+    cluster.expect(
+      gauge.length > 0,
+      `${SERVER} never told how many answers it remembers: output('remembers', { answers }) whenever that changes`,
+      printed,
+      TELL_THE_COUNT,
+    );
     cluster.expect(
       gauge.some(({ data }) => data.answers > 0),
-      `${SERVER} never told how many answers it remembers: output('remembers', { answers }) whenever that changes`,
+      `${SERVER} has to keep the answer to each line for a while, and none of its outputs 'remembers' says more than 0`,
+      printed,
+      TELL_THE_COUNT,
     );
     const first = gauge.find(({ data }) => data.answers > 0);
     cluster.expect(
@@ -268,7 +295,8 @@ const memoryStaysBounded = labTest<FirstContact>({
       over,
       'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
         "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
-        'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes.',
+        'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
+        'confirms only one answer may be lost: then that answer stays for ever.',
     );
     expectNoGrowth(cluster, grownBy);
     await expectOneCountForAll(subject);

@@ -132,7 +132,7 @@ async function expectLinesInOrder(subject: Subject<FirstContact>): Promise<void>
     cluster.request('c1', second);
     await expectEffectsInOrder(
       cluster,
-      'A line has a place in the order like an addition. Let every request wait until all earlier ones of its client have taken effect, whatever their kind.',
+      'Keep one order for each client, not one for each kind of request or each counter. Let every request, a line too, wait until all earlier ones of its client have taken effect.',
     );
   }
 }
@@ -289,6 +289,13 @@ const manyOpenRequestsAddUp = labTest<FirstContact>({
       cluster.request('c1', add(COUNTERS[index % 2] ?? 'apples', 1)),
     );
     await answered(cluster, 'all twenty additions are answered', ...additions);
+    const added = cluster.outputs('added');
+    cluster.expect(
+      added.length <= additions.length,
+      `c1 asked for ${additions.length} additions, and ${SERVER} made ${added.length}`,
+      added.find(({ data }, index) => data.counter !== COUNTERS[index % 2]) ?? added.at(-1),
+      'A copy of a request adds nothing. If the request has taken effect, send the remembered answer. If it still waits for its turn, the copy must not wait beside it: keep waiting requests under their numbers.',
+    );
     for (const [index, addition] of additions.entries()) {
       expectValue(cluster, addition, Math.floor(index / 2) + 1);
     }

@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest';
+import { failuresWith } from './edited-reference.ts';
+
+const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
+
+test.each([
+  ['A1', 'session.next += 1;', '', /r2 has no answer: s1 got a message of c1 at #6/],
+  ['A1', 'this.ask(number);', 'this.setTimer(String(number), 30);', /c1 sent its first message/],
+  ['A1', 'this.respond(waiting.id, reply.response);', '', /In Client.onMessage, find the request/],
+  [
+    'A2',
+    'this.setTimer(String(number), RETRY_AFTER_MS);',
+    'for (const open of this.waiting.keys()) this.setTimer(String(open), RETRY_AFTER_MS);',
+    /No timer of c1 has fired/,
+  ],
+  ['A3', 'number < answeredBelow', 'number <= answeredBelow', /At #7, it removed sessions/],
+  [
+    'B2',
+    'const waiting = this.waiting.get(reply.number);',
+    'reply = { ...reply, number: this.nextNumber - 1 }; const waiting = this.waiting.get(reply.number);',
+    /the page of 'one'/,
+  ],
+  ['B3', CONFIRMED, 'const answeredBelow = number;', /c1 must confirm none that it still waits/],
+  ['B7', 'answers += session.answers.size', 'answers += 0', /none of its outputs 'remembers'/],
+])('%s explains a change of %s', async (id, was, now, words) => {
+  const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
+  expect(failure?.text).toMatch(words);
+});
