@@ -71,6 +71,16 @@ class Log {
     return undefined;
   }
 
+  /** Whether an act delivers the text that is next of its sender at that process. Then only its number can be wrong. */
+  isInTurn(act: Act<Broadcasting>): boolean {
+    if (act.kind !== 'output') return false;
+    const { from, text } = act.data;
+    const before = this.acts.filter(
+      (one) => one.kind === 'output' && one.node === act.node && one.data.from === from,
+    );
+    return this.#texts.get(nameOf(from, before.length + 1)) === text;
+  }
+
   #push(event: BroadcastEvent, act: Act<Broadcasting>): void {
     this.events.push(event);
     this.acts.push(act);
@@ -95,7 +105,10 @@ export function broadcastInvariant<P extends Broadcasting>(
     return (act) => {
       const length = log.events.length;
       const untrue = log.add(act as Act<Broadcasting>);
-      if (untrue !== undefined) report(untrue, act, `${OUT_OF_TURN} ${NUMBERING}`);
+      if (untrue !== undefined) {
+        const isInTurn = log.isInTurn(act as Act<Broadcasting>);
+        report(untrue, act, isInTurn ? NUMBERING : `${OUT_OF_TURN} ${NUMBERING}`);
+      }
       if (log.events.length === length || act.kind !== 'output') return;
       const run = { processes: cluster.nodes, events: log.events };
       for (const check of [checkNoCreation, checkNoDuplication, ...checks]) {

@@ -3,7 +3,7 @@
 import type { Act, Cluster, OutputAct } from '@netsplit/harness';
 import type { HybridClocks, LamportClocks, VectorClocks } from '../contract.ts';
 
-type Clocks = LamportClocks | VectorClocks | HybridClocks;
+export type Clocks = LamportClocks | VectorClocks | HybridClocks;
 type EventKind = Clocks['outputs']['stamped']['event'];
 
 const ONE_STAMP_EACH =
@@ -47,7 +47,7 @@ export function expectEveryEventStamped<P extends Clocks>(
 }
 
 /** The kind of event that an act begins. Undefined for a question, and for an act that begins no event. */
-function kindOfEvent(act: Act<Clocks>): EventKind | undefined {
+export function kindOfEvent(act: Act<Clocks>): EventKind | undefined {
   if (act.kind === 'delivered') return 'receive';
   if (act.kind !== 'requested') return undefined;
   if (act.request.kind === 'act') return 'act';

@@ -1,6 +1,12 @@
 // Checks the promises of a reliable FIFO link, from the texts to send and the texts delivered.
 
-import { invariant, type Cluster, type RequestedAct, type StallCause } from '@netsplit/harness';
+import {
+  invariant,
+  type Act,
+  type Cluster,
+  type RequestedAct,
+  type StallCause,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
 import { whatBecameOf } from './first-attempt.ts';
@@ -96,6 +102,11 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const hasStopped = last.atMs < cluster.nowMs / 4;
     const whenAnswered = heard?.from === to ? KEEP_THE_TEXT : ONE_TIMER_EACH;
     const whenStopped = wasAnswered ? whenAnswered : KEEP_THE_TIMER;
+    const idle = hasStopped && !wasAnswered ? idleTimer(cluster, from, last.event) : undefined;
+    if (idle !== undefined && arrived === undefined) {
+      const fired = `${sentence}. A timer fired at #${idle.event}, and ${from} sent nothing`;
+      return { sentence: fired, at: idle, advice: SEND_ON_THE_TIMER };
+    }
     const previous = cluster
       .outputs('delivered')
       .findLast(({ node, data }) => node === to && data.from === from);
@@ -110,8 +121,21 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
   return undefined;
 }
 
+/** The first timer of a node after an event, if the node has sent nothing since that event. */
+function idleTimer(
+  cluster: Cluster<FifoLinks>,
+  node: NodeId,
+  since: number,
+): Act<FifoLinks> | undefined {
+  const later = cluster.acts.filter((act) => act.node === node && act.event > since);
+  if (later.some(({ kind }) => kind === 'sent')) return undefined;
+  return later.find(({ kind }) => kind === 'timer');
+}
+
+const SEND_ON_THE_TIMER =
+  'In onTimer, send each text again that is not confirmed, however often the timer has fired. If your code does that, it found no text: store each text in onRequest, under the same key that onTimer looks up.';
 const KEEP_THE_TEXT =
-  'The sender got a message, and has sent nothing since. It may forget a text, or cancel its timer, only when that receiver has confirmed that number. The receiver confirms only what it has delivered or kept. A new text needs a new number, also when all earlier texts are confirmed.';
+  'The sender got a message, and has sent nothing since. It may forget a text only when that receiver has confirmed that number, and its timer has to run for as long as any text waits. The receiver confirms only what it has delivered or kept. A new text needs a new number, also when all earlier texts are confirmed.';
 const ONE_TIMER_EACH =
   'The sender has stopped, though this receiver did not answer: only another endpoint did. Keep the waiting texts and a timer for each receiver apart. When a timer fires, send again what is not confirmed, and set it again.';
 const KEEP_THE_TIMER =

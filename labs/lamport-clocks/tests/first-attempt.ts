@@ -4,7 +4,7 @@ import type { Cluster, RequestedAct, StallCause } from '@netsplit/harness';
 import type { FifoLinks } from '../contract.ts';
 
 const DUE_AND_IGNORED =
-  'Compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.';
+  "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.";
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
 const RETRY_IGNORED =

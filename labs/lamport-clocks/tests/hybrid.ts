@@ -4,6 +4,7 @@ import type { Cluster, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
+import { blameMissingEvent } from './missing-event.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 
@@ -68,6 +69,7 @@ export function expectHybridStamps(
   because: string,
 ): void {
   const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
+  if (stamped.length !== times.length) blameMissingEvent(cluster, node);
   const text = ({ l, c }: HybridTime): string => `(${l}, ${c})`;
   const wrong = times.findIndex((time, at) => {
     const told = stamped[at]?.data;

@@ -118,6 +118,10 @@ export const eachRequestHasItsTime = invariant<Mutex>(
         before === 0
           ? `${act.node} entered for a request of time ${act.data.time}: to make a request is an event, and moves the clock`
           : `${act.node} entered for a request of time ${act.data.time}, after one of time ${before}`,
+        act,
+        before === 0
+          ? "In onRequest, add 1 to the clock first. That time goes into the queue, into the messages, and into output('entered', { time })."
+          : undefined,
       );
     };
   },

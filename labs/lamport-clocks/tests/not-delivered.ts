@@ -5,8 +5,11 @@ import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../contract.ts';
 import type { Broadcasting } from './broadcast.ts';
 import { linksBypassed } from './link-misuse.ts';
-import { handedOver, transmitted } from './payloads.ts';
+import { type Carried, handedOver, transmitted } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
+
+const COUNT_DELIVERIES =
+  'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. So raise the entry of a process at each delivery of one of its broadcasts, and keep the other entries. Count no receipts, and nothing that the sender still holds back.';
 
 /** Finds a causal broadcast that its own sender has not delivered, in an earlier event than the latest. */
 export function ownNotDelivered({
@@ -24,6 +27,41 @@ export function ownNotDelivered({
       advice:
         "transmitToAll sends to the others only. Deliver your own broadcast in onRequest, with output('delivered', { from: this.id, number, text }).",
     };
+  }
+  return undefined;
+}
+
+/** Finds the first broadcast of a process whose vector differs from what that process had delivered. */
+export function wrongVector(
+  cluster: Cluster<CausalBroadcast>,
+): StallCause<CausalBroadcast> | undefined {
+  const { acts, nodes } = cluster;
+  for (const from of nodes) {
+    const peer = nodes.find((other) => other !== from) ?? from;
+    for (const [index, sent] of transmitted(acts, from, peer).entries()) {
+      const wrong = wrongEntry(cluster, sent, index + 1);
+      if (wrong === undefined) continue;
+      const sentence = `The vector that ${from} sent at #${sent.act.event} ${wrong}`;
+      return { sentence, at: sent.act, advice: COUNT_DELIVERIES };
+    }
+  }
+  return undefined;
+}
+
+/** Describes the first wrong entry in the vector of a broadcast. `number` counts the broadcasts of its sender. */
+function wrongEntry(
+  { acts, nodes }: Cluster<CausalBroadcast>,
+  { act: { node: from, event }, payload }: Carried<CausalBroadcast>,
+  number: number,
+): string | undefined {
+  const before = acts.filter((act) => act.event <= event);
+  for (const process of nodes) {
+    const counted = payload.vector[process] ?? 0;
+    const causes = process === from ? number : deliveries(before, from, process);
+    if (counted === causes) continue;
+    const truth =
+      process === from ? `it is no. ${number} of ${from}` : `${from} had delivered ${causes}`;
+    return `counts ${counted} of the broadcasts of ${process}, and ${truth}`;
   }
   return undefined;
 }
@@ -46,20 +84,10 @@ export function whyHeldBack(
     }),
   );
   for (const { node, from, number, sending, payload } of held) {
-    const before = acts.filter(({ event }) => event <= sending.event);
-    for (const process of nodes) {
-      const counted = payload.vector[process] ?? 0;
-      const causes = process === from ? number : deliveries(before, from, process);
-      if (counted === causes) continue;
-      const truth =
-        process === from ? `it is no. ${number} of ${from}` : `${from} had delivered ${causes}`;
-      return {
-        sentence: `${node} has not delivered '${payload.text}' of ${from}. Its vector counts ${counted} of the broadcasts of ${process}, and ${truth}`,
-        at: sending,
-        advice:
-          'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. It counts no receipts, and nothing that the sender still holds back.',
-      };
-    }
+    const wrong = wrongEntry(cluster, { act: sending, payload }, number);
+    if (wrong === undefined) continue;
+    const sentence = `${node} has not delivered '${payload.text}' of ${from}. Its vector ${wrong}`;
+    return { sentence, at: sending, advice: COUNT_DELIVERIES };
   }
   const due = held.find(({ node, from, payload }) =>
     nodes.every(
@@ -129,7 +157,7 @@ export function whyNotSettled(
       sentence: `${lacks}. ${node} has heard something later from every other process but ${from}, whose last word is the broadcast itself`,
       at,
       advice:
-        'Look whom the process waits for. It needs no later word of the sender: the link keeps the order, so nothing earlier of the sender is under way. It needs no word of itself: transmitToAll sends to the others only. Queue the broadcast under the time in its message, and check for what is settled after every message.',
+        'That is enough to deliver it, so try your rule on the fields of that process. The broadcast has to be in its queue, under the time in its message. The process needs no later word of the sender, because the link keeps the order, and none of itself. Check for what is settled after every message.',
     };
   }
   return {

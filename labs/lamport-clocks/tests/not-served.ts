@@ -89,7 +89,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
       sentence: `${mayEnter}. Nobody has entered so far`,
       at,
       advice:
-        'Put your own request into your queue too, and order equal times alike at every process. Look at rule 5 after every message. Wait for a word of each of this.peers, and not for one of yourself.',
+        'The messages allow an entry, so try your rule 5 on the fields of that process. (i) Its own request has to be in its queue, with its user, until it leaves: an acknowledgement takes nothing out. All processes order equal times alike. (ii) It has to note the time of each message, and compare that of each of this.peers, not its own, with the time of the request. Look at rule 5 after every message.',
     };
   }
   const release = releasesIn(handedOver(cluster.acts, left.node, node)).at(-1);
@@ -97,7 +97,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
     at,
     advice:
-      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside.',
+      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside.',
   };
 }
 

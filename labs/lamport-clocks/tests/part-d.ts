@@ -9,7 +9,7 @@ import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
 import { USE_THE_LINKS } from './link-misuse.ts';
-import { ownNotDelivered, whyHeldBack } from './not-delivered.ts';
+import { ownNotDelivered, whyHeldBack, wrongVector } from './not-delivered.ts';
 import { vectorClocks } from './part-d-clocks.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
@@ -22,7 +22,7 @@ export const causalOrder: Invariant<CausalBroadcast> = {
   ...broadcastInvariant<CausalBroadcast>(
     'a broadcast is delivered after all that may have caused it',
     [checkFifoOrder, checkCausalOrder],
-    ownNotDelivered,
+    (cluster) => ownNotDelivered(cluster) ?? wrongVector(cluster),
   ),
   advice:
     'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. Raise an entry only when you deliver a broadcast of that process: do not merge a vector when it arrives, and count no receipts.',

@@ -8,6 +8,7 @@ import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
 import { broadcastTimeTooSmall } from './broadcast-times.ts';
+import { deliveredBeforeItsTurn } from './early-delivery.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './not-delivered.ts';
 
@@ -25,7 +26,7 @@ const oneSequence: Invariant<TotalOrderBroadcast> = {
   ...broadcastInvariant<TotalOrderBroadcast>(
     'any two processes deliver the broadcasts that both have delivered in the same order',
     [checkTotalOrder, checkCausalOrder],
-    broadcastTimeTooSmall,
+    (cluster) => broadcastTimeTooSmall(cluster) ?? deliveredBeforeItsTurn(cluster),
   ),
   advice:
     'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. The time in the message counts, in the queue and in what you have heard, not your clock at its receipt. A broadcast of your own waits for the same.',

@@ -14,6 +14,7 @@ import {
   recordsOnce,
   snapshotsOf,
 } from './snapshot.ts';
+import { wrongTransfer } from './transfers.ts';
 
 // Part G: consistent cuts.
 
@@ -40,22 +41,19 @@ const moneyMoves = labTest<Bank>({
     cluster.request('p1', transfer('p3', 40));
     cluster.request('p3', transfer('p3', 10));
     // By then p2 has 170, and pays all of it.
-    const everything = cluster.request('p2', transfer('p3', 170), { atMs: 20 });
+    cluster.request('p2', transfer('p3', 170), { atMs: 20 });
     await cluster.runFor(100);
     const moves = cluster.acts.flatMap((act) => {
       if (act.kind !== 'output') return [];
       if (act.output === 'paid') return [`${act.node} paid ${act.data.amount} to ${act.data.to}`];
       return act.output === 'received' ? [`${act.node} received ${act.data.amount}`] : [];
     });
-    cluster.expect(
-      moves.join() !== 'p1 paid 70 to p2,p2 received 70',
-      `p2 had ${OPENING_BALANCE}, received 70, and did not pay the 170 that it was asked to pay`,
-      everything,
-      'Add what you receive to the balance. A branch may pay all that it has: refuse only an amount that is greater than the balance.',
-    );
     const expected = ['p1 paid 70 to p2', 'p2 received 70', 'p2 paid 170 to p3', 'p3 received 170'];
+    if (moves.join() === expected.join()) return;
+    const cause = wrongTransfer(cluster);
+    if (cause !== undefined) cluster.expect(false, cause.sentence, cause.at, cause.advice);
     cluster.expect(
-      moves.join() === expected.join(),
+      false,
       `with ${OPENING_BALANCE} at each branch it should be: ${expected.join(', ')}; and it was: ${moves.join(', ') || 'nothing'}`,
     );
   },

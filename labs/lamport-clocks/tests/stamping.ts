@@ -3,6 +3,7 @@
 import type { Cluster } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { LamportClocks } from '../contract.ts';
+import { blameMissingEvent } from './missing-event.ts';
 
 /** Expects that the events of a process have these times, in order, and that there are no further events. */
 export function expectTimes(
@@ -13,6 +14,7 @@ export function expectTimes(
   advice?: string,
 ): void {
   const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
+  if (stamped.length !== times.length) blameMissingEvent(cluster, node);
   const wrong = times.findIndex((time, index) => stamped[index]?.data.time !== time);
   const told = stamped.map(({ data }) => data.time).join(', ') || 'none';
   cluster.expect(

@@ -4,6 +4,7 @@ import type { Cluster, Operation, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
 import type { Relation, Vector } from '../given.ts';
+import { blameMissingEvent } from './missing-event.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 
@@ -64,6 +65,7 @@ export function expectVectors(
   advice?: string,
 ): void {
   const stamped = cluster.outputs('stamped').filter((act) => act.node === node);
+  if (stamped.length !== vectors.length) blameMissingEvent(cluster, node);
   const text = (vector: Vector): string => vectorText(vector, cluster.nodes);
   // For a missing event, compare a vector that equals no expected vector.
   const wrong = vectors.findIndex(
@@ -87,7 +89,7 @@ function adviceFor(told?: VectorStamped, right?: Vector): string | undefined {
     return "The process's own entry is wrong. Add 1 to it once in each act, sending and receipt, store the new vector, and then output it. A missing entry is 0.";
   }
   return event === 'receive'
-    ? "The entry of another process is wrong. The message carries the whole vector of its sending, after that event is counted. For every name in either vector, the receiver takes the greater number, not only for the sender's name. Merge first, then count the receipt, then output."
+    ? "The entry of another process is wrong. The message carries the whole vector of its sending, after that event is counted. For every name in either vector, the receiver takes the greater number, not only for the sender's name. Merge first. Then count the receipt, which keeps all other entries, and output."
     : "The entry of another process is wrong. An act or a sending changes only the process's own entry. Store the merged vector at each receipt.";
 }
 
@@ -101,6 +103,15 @@ export async function askedRelation(
   await cluster.runUntil(() => asked.every(({ answered }) => answered), {
     withinMs: 100,
     what: `${node} answers how ${pairs.length === 1 ? 'two vectors are' : 'vectors are'} related`,
+    cause: () => {
+      const open = asked.find(({ answered }) => !answered);
+      return {
+        sentence: `${node} has not answered ${open?.id}`,
+        at: open,
+        advice:
+          "In VectorProcess.onRequest, for 'relate': compare request.a with request.b, and call this.respond with the relation.",
+      };
+    },
   });
   return asked;
 }

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { failuresWith } from './edited-reference.ts';
+
+async function reportOf(id: string, file: string, was: string, now: string): Promise<string> {
+  const [failure] = await failuresWith('lamport-clocks', [[`${file}.ts`, was, now]], id);
+  return failure?.text ?? '';
+}
+
+test.each([
+  ['A1', 'process', "this.tick('act');", '', /p1 was asked to act, and that event has 0 outputs/],
+  ['B1', 'endpoint', "this.output('delivered', { from, text });", '', /at #4 arrived at #10/],
+  ['B2', 'endpoint', 'this.unconfirmed.set(to, waiting);', '', /fired at #9, and p1 sent nothing/],
+  ['B2', 'endpoint', 'left.length === 0', 'true', /its timer has to run for as long as any text/],
+  ['D1', 'vector-process', 'this.send(', 'void (', /asked to tell p2 something, and sent it 0/],
+  ['D3', 'vector-process', 'this.respond(', 'void (', /for 'relate': compare request.a/],
+  ['D6', 'causal-process', ', [from]: number', '', /The vector that p2 sent at #9 counts 0/],
+  ['E2', 'total-process', ' || !this.isSettled(first)', '', /and had heard nothing from p1/],
+  ['E2', 'total-process', 'this.waiting.sort(compare);', '', /Only broadcasts with equal times/],
+  ['F2', 'hybrid-process', "this.tick('send');", '', /In onRequest, for 'tell'/],
+  ['G1', 'branch', 'this.transmit(to,', 'void (to,', /p1 paid 70, and transmitted nothing to p2/],
+])('%s explains a mistake in %s: %s', async (id, file, was, now, words) => {
+  expect(await reportOf(id, file, was, now)).toMatch(words);
+});
+
+test('the fields of the given links leave room for those of the student', async () => {
+  const text = await reportOf('C1', 'contender', "this.setTimer('leave', user.forMs);", '');
+  expect(text).toContain('from p1: time 0 → 3, queue 0 → 1 items, heard[p1] = 1; sent data');
+});
+
+test('the report of a search gives the network no delay', async () => {
+  const text = await reportOf('B8', 'endpoint', 'number === delivered + 1', 'true');
+  expect(text).toContain('What the test did');
+  expect(text).not.toContain('takes 0 ms');
+});
