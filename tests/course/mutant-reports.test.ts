@@ -27,7 +27,7 @@ function unshownIn(failure: FailureReport | undefined): readonly string[] {
 
 describe('the report of a mutant', () => {
   it.each([
-    ['raft', 'a-majority-without-the-leader', 'B4', /answered r2: applied/, /three of five/],
+    ['raft', 'a-majority-without-the-leader', 'B4', /answered r1: applied/, /majority\(…\) of all/],
     ['raft', 'old-members-still-vote', 'E2.2', /got AppendEntriesReply/, /present members/],
     ['sharded-store', 'confirms-on-arrival', 'C8', /s\d got has-it/, /keep the data/],
     ['gossip', 'a-copy-is-added', 'D3', /n3 got transfer.* from n1/, /had arrived before/],

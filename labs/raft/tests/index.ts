@@ -23,14 +23,11 @@ import { latestConfiguration } from './latest-configuration.ts';
 import { aNewcomerLeads } from './newcomer-leads.ts';
 import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
+import { explainedParts } from './ordinary-scenes.ts';
 import { outdatedMembers } from './outdated-members.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
 import { aRefusalBringsATerm, aSnapshotReplyBringsATerm } from './later-terms.ts';
 import { aSnapshotHasAllKeys } from './many-keys.ts';
-import { partA } from './part-a.ts';
-import { partB } from './part-b.ts';
-import { partC } from './part-c.ts';
-import { partD } from './part-d.ts';
 import { partE1 } from './part-e1.ts';
 import { partE2 } from './part-e2.ts';
 import { partE3 } from './part-e3.ts';
@@ -63,13 +60,13 @@ import { twoCrashes } from './two-crashes.ts';
 import { aLongOutage } from './waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
-  ...partA,
+  ...explainedParts.A,
   ...everyRun.A,
   termNumbers,
   oldRequests,
   freshTimeouts,
   aRefusalBringsATerm,
-  ...partB,
+  ...explainedParts.B,
   ...everyRun.B,
   aConflictDeletesTheRest,
   ...catchingUp,
@@ -79,7 +76,7 @@ export const tests: readonly LabTest[] = [
   ...commitLimits,
   ...proposalAnswers,
   matchIndexBeginsAtZero,
-  ...partC,
+  ...explainedParts.C,
   ...everyRun.C,
   aTermWithoutAVote,
   replacedEntries,
@@ -87,7 +84,7 @@ export const tests: readonly LabTest[] = [
   anOwnVoteSurvives,
   twoCrashes,
   theLastVoteCounts,
-  ...partD,
+  ...explainedParts.D,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,

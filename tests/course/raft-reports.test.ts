@@ -1,0 +1,201 @@
+import { type Cluster, loadSubject, type Subject } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
+
+// Each case makes one mistake with Figure 2, and reads the report of the first example that fails.
+
+const NO_PRE_VOTE: Edit = [
+  'election.ts',
+  "state.times.asksFirst ? 'pre-vote' : 'election'",
+  "'election'",
+];
+
+const MISTAKES: readonly (readonly [
+  mistake: string,
+  id: string,
+  edits: readonly Edit[],
+  cause: RegExp,
+  advice: RegExp,
+])[] = [
+  [
+    'a later term that is not taken',
+    'A1',
+    [['server.ts', 'meetTerm(step, message.term);', ';']],
+    /got RequestVote of term 1 from s\d, and replied in term 0/,
+    /^Look at the term/,
+  ],
+  [
+    'an election without a new term',
+    'A3',
+    [NO_PRE_VOTE, ['election.ts', 'currentTerm + 1, votedFor', 'currentTerm, votedFor']],
+    /began an election in term 0/,
+    /^A candidate adds one/,
+  ],
+  [
+    'a majority that elects nobody',
+    'A1',
+    [['election.ts', 'else becomeLeader(step);', '']],
+    /had the votes of s\d and s\d for term 1/,
+    /^A candidate counts/,
+  ],
+  [
+    'a leader without the output',
+    'A1',
+    [['leader.ts', "effects.push({ kind: 'output'", "void ({ kind: 'output'"]],
+    /has not said that it is elected/,
+    /output\('elected'/,
+  ],
+  [
+    'a leader without heartbeats',
+    'A1',
+    [['server.ts', 'onHeartbeatTimer(step);', 'return;']],
+    /no AppendEntries for 150 ms$/,
+    /heartbeat timer anew/,
+  ],
+  [
+    'a follower without replies',
+    'A1',
+    [
+      [
+        'follower.ts',
+        "send(step, from, { kind: 'AppendEntriesReply', term, success: true",
+        "void ({ kind: 'AppendEntriesReply', term, success: true",
+      ],
+    ],
+    /No follower has replied/,
+    /^A follower replies/,
+  ],
+  [
+    'a leader that stands for election',
+    'A1',
+    [NO_PRE_VOTE, ['election.ts', 'return checkQuorum(step);', ';']],
+    /stood for election while it led/,
+    /^A leader starts no election/,
+  ],
+  [
+    'a long election timeout',
+    'A10',
+    [['server.ts', 'most - least', 'most + least']],
+    /waited \d+ ms for its election timer/,
+    /^Draw each/,
+  ],
+  [
+    'no consistency check',
+    'B2',
+    [['follower.ts', '!matches(state.log, request)', 'false']],
+    /accepted an AppendEntries .* end at index 2$/,
+    /^Refuse AppendEntries/,
+  ],
+  [
+    'currentTerm as prevLogTerm',
+    'B4',
+    [['replication.ts', 'termAt(log, prevLogIndex) ?? 0', 'prevLogIndex && term']],
+    /prevLogIndex 2 with prevLogTerm 2, but/,
+    /prevLogTerm is termAt/,
+  ],
+  [
+    'a conflict that stays',
+    'B4',
+    [['follower.ts', 'after: prevLogIndex + firstNew', 'after: lastIndex(log)']],
+    /at index 3 must be a no-op/,
+    /^At #\d+, s\d had to delete/,
+  ],
+  [
+    'a count as matchIndex',
+    'B1',
+    [['follower.ts', 'request.prevLogIndex + request', 'request']],
+    /replied matchIndex 0 .* ends at index 2/,
+    /^A follower acknowledges/,
+  ],
+  [
+    'a follower that commits all that it gets',
+    'B4',
+    [['follower.ts', 'Math.min(request.leaderCommit, matchIndex)', 'matchIndex']],
+    /highest leaderCommit that it has received is 0/,
+    /^A follower raises/,
+  ],
+  [
+    'a follower that applies nothing',
+    'B1',
+    [['follower.ts', 'applyCommitted(step);', '']],
+    /accepted an AppendEntries with leaderCommit 2, and has not applied/,
+    /^A follower raises/,
+  ],
+  [
+    'a leader that applies nothing',
+    'B1',
+    [['commit.ts', 'applyCommitted(step);', '']],
+    /sent leaderCommit 2, and has not applied/,
+    /^The leader applies/,
+  ],
+  [
+    'a leader that hides its commit index',
+    'B1',
+    [['replication.ts', '  leaderCommit,', '  leaderCommit: 0,']],
+    /still sends s\d leaderCommit 0/,
+    /^Send commitIndex/,
+  ],
+  [
+    'a leader that does not respond',
+    'B1',
+    [['server.ts', 'this.respond(effect.id, effect.response)', '']],
+    /applied x ← 3, and did not answer r1/,
+    /respond\(id/,
+  ],
+  [
+    'currentTerm as lastLogTerm',
+    'B7',
+    [NO_PRE_VOTE, ['election.ts', 'lastLogTerm: lastTerm(log)', 'lastLogTerm: state.currentTerm']],
+    /lastLogIndex 0 and lastLogTerm 1/,
+    /^RequestVote names/,
+  ],
+  [
+    'a snapshot that keeps an entry too many',
+    'D1',
+    [['compaction.ts', 'state.log, index + 1', 'state.log, index']],
+    /at index 101, but its entry at index 100 .* took a snapshot/,
+    /^A snapshot moves no entry/,
+  ],
+  [
+    'a snapshot that is never sent',
+    'D3',
+    [['replication.ts', 'return sendSnapshot(step, follower, progress)', 'return']],
+    /it sent no InstallSnapshot/,
+    /^Send InstallSnapshot/,
+  ],
+];
+
+test.each(MISTAKES)(
+  'the report on %s begins at the wrong step',
+  async (_, id, edits, cause, advice) => {
+    const [failure] = await failuresWith('raft', edits, id);
+    expect(failure?.violation.sentence).toMatch(cause);
+    expect(failure?.advice).toMatch(advice);
+  },
+);
+
+interface Explained {
+  readonly ORDINARY_SCENES: readonly string[];
+  readonly collecting: (subject: Subject, clusters: Cluster[]) => Subject;
+  readonly wrongOrMissingStep: (
+    cluster: Cluster,
+    part: string,
+  ) => { readonly sentence: string } | undefined;
+}
+
+test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', async (source) => {
+  const labDir = join(import.meta.dirname, '../../labs/raft');
+  const { ORDINARY_SCENES, collecting, wrongOrMissingStep } = (await import(
+    join(labDir, 'tests/explained.ts')
+  )) as Explained;
+  const subject = await loadSubject({ labDir, source });
+  const scenes = (await testsOf('raft')).filter(({ id }) => ORDINARY_SCENES.includes(id));
+  expect(scenes).toHaveLength(ORDINARY_SCENES.length);
+  for (const scene of scenes) {
+    const clusters: Cluster[] = [];
+    await scene.run(collecting(subject, clusters), { seed: 1, runs: 1 });
+    const found = clusters.flatMap((cluster) => wrongOrMissingStep(cluster, scene.part) ?? []);
+    expect(found.map(({ sentence }) => `${scene.id}: ${sentence}`)).toEqual([]);
+  }
+});
