@@ -1,7 +1,15 @@
-import { type Cluster, loadSubject, type Subject } from '@netsplit/harness';
+import {
+  type Cluster,
+  type LabFailure,
+  type LabTest,
+  loadSubject,
+  reportFailure,
+  type Subject,
+} from '@netsplit/harness';
+import { readTrace } from '@netsplit/simulator';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
+import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake with Figure 2, and reads the report of the first example that fails.
 
@@ -174,6 +182,21 @@ test.each(MISTAKES)(
     expect(failure?.advice).toMatch(advice);
   },
 );
+
+test('the trace has the sentence of the report', async () => {
+  const [, id, edits] = MISTAKES[0] as (typeof MISTAKES)[0];
+  const test = (await testsOf('raft')).find((one) => one.id === id) as LabTest;
+  const subject = await editedReference('raft', edits);
+  const failure = (await test
+    .run(subject, { seed: 1, runs: 1 })
+    .catch((thrown: unknown) => thrown)) as LabFailure;
+  let trace = '';
+  const report = await reportFailure(test, subject, failure, {
+    seed: 1,
+    onTrace: (text) => (trace = text),
+  });
+  expect(readTrace(trace).trace?.violations[0]?.message).toBe(report.violation.sentence);
+});
 
 interface Explained {
   readonly ORDINARY_SCENES: readonly string[];

@@ -24,8 +24,19 @@ class Ticker extends Node<never, string, never, { ready: object }> {
   }
 }
 
+/** Sends heartbeats, and ignores requests. */
+class Deaf extends Node<'beat', string> {
+  override onStart(): void {
+    this.setTimer('beat', 10);
+  }
+  override onTimer(): void {
+    this.broadcast('beat');
+    this.setTimer('beat', 10);
+  }
+}
+
 async function stallOf(
-  node: typeof Idle | typeof Ticker,
+  node: typeof Idle | typeof Ticker | typeof Deaf,
   play: (cluster: Cluster) => void = () => {},
 ): Promise<FailureReport | undefined> {
   const waits = labTest({
@@ -73,6 +84,11 @@ test('a stall without a cause is marked at the request that waits', async () => 
 
 test('a request that its node did nothing with gets the advice of the test', async () => {
   expect((await stallOf(Idle, (cluster) => cluster.request('n1', 'go')))?.advice).toBe(GUIDE);
+});
+
+test('an ignored request is named although its node sends heartbeats', async () => {
+  const report = await stallOf(Deaf, (cluster) => cluster.request('n2', 'go'));
+  expect(report?.conclusion).toMatch(/^n2 did nothing with r1/);
 });
 
 test('links that change alike at one moment take one line', async () => {

@@ -24,6 +24,7 @@ import { networkOf, scriptOf } from './script.ts';
 import { lastChangesOf, lossesOf, speaksOfTimers } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from './stall.ts';
 import { MOST_EVENTS, withSurroundings } from './surroundings.ts';
+import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
 
 /** An event of a recorded run, as a sentence. */
@@ -299,7 +300,7 @@ function storyOfStall(
   const explained = stallOf(trace, goal);
   const awaited = awaitedIn(trace, goal);
   const asked = awaited.find(({ id }) => id === violation.waitsFor) ?? awaited[0];
-  const stall = explained ?? unexplainedStall(asked, trace);
+  const stall = explained ?? (asked && untouched(asked, trace)) ?? unexplainedStall(asked, trace);
   if (stall === undefined) return told(trace.events.slice(-CHAIN), trace);
   const { at, events, conclusion, advice, needsGuide } = stall;
   const cause = trace.eventAt(at.cause[0]);

@@ -127,7 +127,10 @@ export async function recordFailure(
 /** Adds the findings of a report to the violation of a trace. With `n`, it moves to that event, where the viewer opens. */
 export function withFindings(
   trace: string,
-  { n, ...words }: Partial<Pick<TraceViolation, 'n' | 'conclusion' | 'advice' | 'steering'>>,
+  {
+    n,
+    ...words
+  }: Partial<Pick<TraceViolation, 'n' | 'message' | 'conclusion' | 'advice' | 'steering'>>,
 ): string {
   const lineStart = trace.lastIndexOf('\n{"violation":') + 1;
   if (lineStart === 0) return trace;

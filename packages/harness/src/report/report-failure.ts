@@ -75,6 +75,7 @@ export async function reportFailure(
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {
     n: story.at,
+    message: worded.violation.sentence,
     conclusion: worded.conclusion,
     advice: worded.advice,
     steering: worded.steering && [...worded.steering],

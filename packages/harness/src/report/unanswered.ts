@@ -64,7 +64,7 @@ export function whyUnanswered(
 }
 
 /** Explains a request that its node did nothing with. The student has not started, so the test's own advice says how. */
-function untouched(asked: Asked, trace: Trace): Stall | undefined {
+export function untouched(asked: Asked, trace: Trace): Stall | undefined {
   if (!didNothing(asked, trace)) return undefined;
   return {
     at: asked,
