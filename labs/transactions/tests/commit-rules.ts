@@ -11,6 +11,10 @@ import {
 import fc from 'fast-check';
 import type { Transactions } from '../contract.ts';
 import { COORDINATOR, participantsOf } from '../given.ts';
+import { lastCrash } from './last-crash.ts';
+import { mentions } from './mentions.ts';
+import { undecidedAlone } from './missing-decision.ts';
+import { owedDecisions } from './owed-decisions.ts';
 import { allAnswered, type Asked, type Run, WITHIN_MS } from './run.ts';
 
 export const ATOMIC_COMMITMENT = {
@@ -26,26 +30,6 @@ function decisionOf(act: Act<Transactions>, { operations }: Run) {
   return request?.kind === 'commit'
     ? { transaction: request.transaction, outcome: act.response?.kind }
     : undefined;
-}
-
-/**
- * Names a crash, so that the report shows the handler that it struck: the last that found a write unsynced, or else the last of
- * one of the `suspects`.
- */
-export function lastCrash({ acts }: Pick<Run, 'acts'>, suspects: readonly string[]): string {
-  const unsynced = new Map<string, string>();
-  let withLoss: string | undefined;
-  let ofSuspect = '';
-  for (const act of acts) {
-    if (act.kind === 'wrote') unsynced.set(act.node, `'${act.key}' from #${act.event}`);
-    if (act.kind === 'synced' || act.kind === 'started') unsynced.delete(act.node);
-    if (act.kind !== 'crashed') continue;
-    const crash = `. ${act.node} crashed in #${act.event}`;
-    const write = unsynced.get(act.node);
-    if (write !== undefined) withLoss = `${crash}, and had not synced its write of ${write}`;
-    if (suspects.includes(act.node)) ofSuspect = crash;
-  }
-  return withLoss ?? ofSuspect;
 }
 
 /** Names two equal messages that a node got from one sender since the request to commit a transaction. */
@@ -69,6 +53,10 @@ function repeatedMessage(cluster: Run, node: string, transaction: string): strin
   return '';
 }
 
+function changedItsMind(node: string): string {
+  return `${node} changed its own decision without a crash. Record every decision, also an abort after a timeout. Look for that record before you act on a request, a message or a timer.`;
+}
+
 export function agreement(advice: string) {
   return invariant<Transactions>(
     'all nodes that decide a transaction decide the same, and never change it',
@@ -81,13 +69,22 @@ export function agreement(advice: string) {
         const before = first.get(transaction) ?? { outcome, act };
         first.set(transaction, before);
         if (before.outcome === outcome) return;
+        const crash = lastCrash(cluster, [COORDINATOR, before.act.node, act.node]);
         report(
-          `${act.node} ${outcome} ${transaction}, but ${before.act.node} had ${before.outcome} it at ${Math.round(before.act.atMs)} ms${lastCrash(cluster, [COORDINATOR, before.act.node, act.node])}`,
+          `${act.node} ${outcome} ${transaction}, but ${before.act.node} had ${before.outcome} it in #${before.act.event}${crash}`,
+          act,
+          act.node === before.act.node && crash === '' ? changedItsMind(act.node) : undefined,
         );
       };
     },
     { advice },
   );
+}
+
+function lastMessage(cluster: Run, from: string, to: string, transaction: string) {
+  return cluster
+    .delivered((act) => act.from === from && act.node === to && mentions(act.message, transaction))
+    .at(-1);
 }
 
 export const validity = invariant<Transactions>(
@@ -120,6 +117,14 @@ export const validity = invariant<Transactions>(
         );
       for (const voter of participantsOf(cluster.nodes)) {
         const vote = votes.get(`${voter} ${transaction}`);
+        const reply =
+          vote === undefined ? lastMessage(cluster, voter, node, transaction) : undefined;
+        if (reply !== undefined)
+          report(
+            `${node} committed ${transaction} after a message of ${voter} in #${reply.event}, but ${voter} has not output 'prepared' for it`,
+            act,
+            "If that message is a yes, the participant has to output 'prepared' before it sends it. Otherwise the coordinator has committed without the yes of every participant.",
+          );
         if (vote === undefined || !cluster.happenedBefore(vote, act))
           report(
             `${node} committed ${transaction} before it could know of a yes from ${voter}${repeatedMessage(cluster, node, transaction)}`,
@@ -148,38 +153,6 @@ export const TO_AGREE =
 
 export const twoPhaseRules = [validity, agreement(TO_AGREE)];
 
-export interface OwedDecision {
-  readonly node: string;
-  readonly transaction: string;
-  /** The last yes, or the work. */
-  readonly since: Act<Transactions>;
-  readonly hasVoted: boolean;
-}
-
-/** The decisions that running participants owe: they voted yes, or have work that no crash has erased. */
-export function owedDecisions(cluster: Run): OwedDecision[] {
-  const owed = new Map<string, OwedDecision>();
-  const decided = new Set<string>();
-  for (const act of cluster.acts) {
-    const { node } = act;
-    if (act.kind === 'requested' && act.request.kind === 'work') {
-      const { transaction } = act.request;
-      owed.set(`${node} ${transaction}`, { node, transaction, since: act, hasVoted: false });
-    } else if (act.kind === 'crashed') {
-      for (const [share, one] of owed) if (one.node === node && !one.hasVoted) owed.delete(share);
-    } else if (act.kind === 'output') {
-      if (act.output === 'prepared') {
-        const transaction = act.data?.transaction;
-        owed.set(`${node} ${transaction}`, { node, transaction, since: act, hasVoted: true });
-      }
-      if (act.output === 'decided') decided.add(`${node} ${act.data?.transaction}`);
-    }
-  }
-  return [...owed]
-    .filter(([share, { node }]) => !decided.has(share) && cluster.isUp(node))
-    .map(([, one]) => one);
-}
-
 export const termination: Liveness<Transactions> = {
   goal: (cluster) => allAnswered(cluster) && owedDecisions(cluster).length === 0,
   withinMs: WITHIN_MS,
@@ -197,6 +170,8 @@ export async function settle(cluster: Run): Promise<void> {
       withinMs: WITHIN_MS,
       what: `${node} learns the outcome and outputs 'decided'`,
       cause: () => {
+        const alone = undecidedAlone(cluster, node);
+        if (alone !== undefined) return alone;
         const at = cluster.acts.findLast((act) => act.kind === 'started' && act.incarnation > 0);
         return (
           at && {

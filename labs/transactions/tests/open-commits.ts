@@ -23,14 +23,25 @@ async function missesTwoVotes(cluster: Run): Promise<void> {
   const first = begin(cluster);
   await cluster.runFor(100);
   const second = begin(cluster, 't2');
-  for (const atMs of [400, 800, 1200])
-    cluster.request('c1', { kind: 'commit', transaction: 't1' }, { atMs });
+  const repeats = [400, 800, 1200].map((atMs) =>
+    cluster.request('c1', { kind: 'commit', transaction: 't1' }, { atMs }),
+  );
   await cluster.runFor(3 * PATIENCE_MS);
-  for (const asked of [first, second])
+  const instead = repeats.find(({ answered }) => answered);
+  cluster.expect(
+    first.answered || instead === undefined,
+    `c1 answered ${instead?.id}, which repeats the request to commit t1, but not the first request ${first.id}`,
+    instead,
+    'A request may be repeated while the votes are open. Keep the ids of all open requests of a transaction, and answer each.',
+  );
+  for (const [asked, transaction] of [
+    [first, 't1'],
+    [second, 't2'],
+  ] as const)
     cluster.expect(
       asked.answered,
-      `c1 has not answered ${asked.id} after three times PATIENCE_MS without a vote of p2`,
-      asked,
+      `c1 has not answered ${asked.id} (commit ${transaction}) after three times PATIENCE_MS without a vote of p2. t1 and t2 were both open, and the request for t1 came again every 400 ms`,
+      repeats.at(-1),
       'Each transaction has its own deadline. Neither another transaction nor a repeated request moves it.',
     );
 }

@@ -127,7 +127,13 @@ export const partA: readonly LabTest[] = [
           const asked = begin(cluster);
           await answered(cluster, asked);
           if (forMs === SILENCE_MS && abortedAfterBackoff(cluster, asked)) continue;
-          await ends(cluster, asked, 'committed', `p2 was silent for only ${forMs} ms`);
+          await ends(
+            cluster,
+            asked,
+            'committed',
+            `p2 was silent for only ${forMs} ms`,
+            'Repeat the request for a vote every RETRY_MS, and vote again on each copy. Only a no or the end of PATIENCE_MS aborts. The question of a participant in doubt does not.',
+          );
           await settle(cluster);
           break;
         }

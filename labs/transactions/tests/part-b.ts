@@ -30,7 +30,7 @@ const threePhase = {
   invariants: [
     validity,
     agreement(
-      'No node may commit while a running participant is uncertain, or abort while one could still commit. A new coordinator first brings all to one state, because it may crash too.',
+      'No node may commit while a running participant is uncertain, or abort while one could still commit. A new coordinator first brings all to one state, because it may crash too. Only one participant at a time takes that place: the next one waits until that turn must be over.',
     ),
   ],
 };

@@ -74,13 +74,15 @@ function testsOf(design: Design, first: number): LabTest[] {
       id: `C${first + 5}`,
       title: `${name}: every order of three transactions keeps the level ${level}`,
       reading,
-      guide: rule.advice,
+      guide: `${rule.advice} In this test this.now() stands still, so order transactions by a counter.`,
       violates,
       space: {
         nodes: specOf(design).nodes,
         requests: ['read x, append x, append y', 'read y, append x', 'read y, read x'].map(
           (text) => ({ node: 'c1', request: transact(text) }),
         ),
+        // The search has no ticks. With this, its run is repeated in few milliseconds.
+        tickMs: 1,
         // The given client only passes results on, so the order in which it gets them changes nothing.
         allows: (step, { messages }) =>
           step.kind !== 'deliver' || step.to === 'c1' || messages.every(({ to }) => to !== 'c1'),

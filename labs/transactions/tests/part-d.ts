@@ -12,6 +12,7 @@ import { PATIENCE_MS } from '../given.ts';
 import { PERCOLATOR, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { isolation } from './history.ts';
+import { withRowHistory } from './missed-append.ts';
 import { changesBy } from './row-traffic.ts';
 import { afterEachSend, answered, type Asked, ends, isolate, type Run } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
@@ -20,10 +21,8 @@ import { audit, commits, contend, everyAnswer, oneByOne, sideBySide } from './wo
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
 const advice =
   'Compare with the four rules of part D: a read never passes an older lock; a prewrite fails on any other lock or a later write, and the primary is locked first; the commit timestamp comes after all prewrites; only the primary row decides whether a lock is rolled forward or back, and a rollback removes the primary lock first.';
-const rule = isolation('snapshot-isolation', advice);
+const rule = withRowHistory(isolation('snapshot-isolation', advice));
 const spec = { nodes: PERCOLATOR, invariants: [rule] };
-/** In the scripted scenes, c2 finds the locks of c1. A wrong clean-up shows only in a later answer. */
-const withCleanUps = isolation('snapshot-isolation', advice, (cluster) => changesBy(cluster, 'c2'));
 const TRANSFER = transact('read x, read y, append x, append y');
 
 /** Runs c1's transaction up to each of its messages in turn, and lets `interrupt` go on from there. */
@@ -35,7 +34,7 @@ async function atEachStep(
   await answered(calm, calm.request('c1', TRANSFER));
   await calm.runFor(100);
   for (const atMs of afterEachSend(calm, ['c1'], 24)) {
-    const cluster = subject.cluster({ ...spec, invariants: [withCleanUps] });
+    const cluster = subject.cluster(spec);
     const asked = cluster.request('c1', TRANSFER);
     await cluster.runFor(atMs);
     await interrupt(cluster, asked);
@@ -83,7 +82,7 @@ export const partD: readonly LabTest[] = [
           cluster,
           asked,
           'committed',
-          'it paused for only 300 ms, and the other transaction only reads',
+          `it paused for only 300 ms, and the other transaction only reads${changesBy(cluster, 'c2')}`,
         );
       });
       // The reader gets one row now, and the other one after the commit.

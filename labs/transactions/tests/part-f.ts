@@ -20,7 +20,7 @@ const reading = { work: 'corbett-2012', section: '4.1.3 Serving Reads at a Times
 const invariants = [
   isolation(
     'strict-serializable',
-    'A writer locks every key that it reads or appends to, until its commit wait is over. A read-only transaction reads all keys at trueTime(this.now()).latest, and waits for prepared writers at or below it.',
+    'A writer locks every key that it reads or appends to, until its commit wait is over. A read-only transaction reads all keys at trueTime(this.now()).latest. The store waits for prepared writers at or below that timestamp, and then takes the latest version at or below it.',
   ),
   externalConsistency,
 ];
@@ -150,7 +150,7 @@ export const partF: readonly LabTest[] = [
     id: 'F6',
     title: 'under wrong clocks, losses and partitions, transactions are externally consistent',
     reading: writing,
-    violates: externalConsistency.rule,
+    violates: 'transactions are externally consistent, and leave no lock behind',
     guide:
       'Repeat every call until it has its reply, the release of a lock too. A late copy of a call must not lock a key again.',
     scene: scene<Transactions>({

@@ -11,6 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { groupOf, MASTER, serversOf } from '../given.ts';
 import { assign, groups, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
+import { isolation } from './history.ts';
 import { type Interruption, movesMidway } from './moves-midway.ts';
 import { answered, isolate } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
@@ -30,6 +31,10 @@ import {
 
 const reading = { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' };
 const moving = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
+const inTurn = isolation(
+  'strict-serializable',
+  'Each transaction here begins after the answer to the one before. Check that every shard stores the writes of a commit, and that the next transaction gets the stored lists. If the answer comes before the writes are applied, the locks must stay until then.',
+);
 
 export const partG: readonly LabTest[] = [
   labTest<Transactions>({
@@ -39,7 +44,9 @@ export const partG: readonly LabTest[] = [
     guide:
       'Begin in groups.ts. The client sends the transaction to one of its groups, which coordinates. Each group puts each step into its log, and acts in onEntry.',
     run: async (subject) => {
-      const cluster = store(subject);
+      const cluster = store(subject, {
+        invariants: invariants.map((one) => (one === rule ? inTurn : one)),
+      });
       await commits(cluster, 'c1', 'read x, append x, append x2 x');
       await commits(cluster, 'c2', SWAP);
       await oneByOne(cluster);

@@ -4,7 +4,7 @@ import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
 import { ORACLE, PATIENCE_MS, type RowCall } from '../given.ts';
 
-interface Call {
+export interface Call {
   readonly client: string;
   readonly call: RowCall<unknown>;
   readonly act: Act<Transactions>;
@@ -14,7 +14,7 @@ interface Call {
 const LONGEST_ROW = 160;
 
 /** The calls that have reached a store. */
-function callsOf({ acts, nodes }: Cluster<Transactions>): Call[] {
+export function callsOf({ acts, nodes }: Cluster<Transactions>): Call[] {
   if (!nodes.includes(ORACLE)) return [];
   const writes = new Set(acts.filter(({ kind }) => kind === 'wrote').map(({ event }) => event));
   return acts.flatMap((act) => {
@@ -32,10 +32,13 @@ export function changesBy(cluster: Cluster<Transactions>, client: string): strin
   return changes.length === 0 ? '' : `. ${client} changed ${changes.slice(0, 3).join(', and ')}`;
 }
 
+export function shownRow(row: unknown): string {
+  const text = JSON.stringify(row ?? null);
+  return text.length > LONGEST_ROW ? `${text.slice(0, LONGEST_ROW)}…` : text;
+}
+
 function lastChange({ client, call, act }: Call): string {
-  const row = JSON.stringify(('row' in call && call.row) || null);
-  const shown = row.length > LONGEST_ROW ? `${row.slice(0, LONGEST_ROW)}…` : row;
-  return `${client} last changed ${call.key} in #${act.event}, to ${shown}`;
+  return `${client} last changed ${call.key} in #${act.event}, to ${shownRow('row' in call ? call.row : null)}`;
 }
 
 /** Explains a stall in which a client still calls the stores. The harness explains a client that is silent. */
@@ -67,6 +70,11 @@ export function endlessCalls(cluster: Cluster<Transactions>): StallCause<Transac
     return told(
       'fails to write',
       'A write-row needs the present version of the row. Take ifVersion from the latest reply.',
+    );
+  if (changes.length === 0)
+    return told(
+      'reads',
+      `No client has written there, so no lock is in the way. Check that ${client} accepts the reply, also with the row null, and goes on.`,
     );
   return told(
     'reads',

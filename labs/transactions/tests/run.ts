@@ -1,9 +1,10 @@
 // Steps that the tests of all parts share.
 
-import type { Cluster, Operation } from '@netsplit/harness';
+import type { Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { FaultOf, NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../contract.ts';
 import { endlessCalls } from './row-traffic.ts';
+import { stuckGroups } from './stuck-groups.ts';
 
 export type Run = Cluster<Transactions>;
 export type Asked = Operation<Transactions>;
@@ -17,11 +18,20 @@ function named({ id, request }: Asked): string {
   return `${id} (${request.steps.map(({ kind, key }) => `${kind} ${key}`).join(', ')})`;
 }
 
+/** Parts D and G have given nodes, whose messages can explain a stall. */
+export function whyUnanswered(cluster: Run, awaited?: Asked): StallCause<Transactions> | undefined {
+  return endlessCalls(cluster) ?? stuckGroups(cluster, awaited);
+}
+
 export async function answered(cluster: Run, ...asked: readonly Asked[]): Promise<void> {
   await cluster.runUntil(() => asked.every((one) => one.answered), {
     withinMs: WITHIN_MS,
     what: `${asked.map(named).join(', ')} ${asked.length === 1 ? 'is' : 'are'} answered`,
-    cause: () => endlessCalls(cluster),
+    cause: () =>
+      whyUnanswered(
+        cluster,
+        asked.find((one) => !one.answered),
+      ),
   });
 }
 

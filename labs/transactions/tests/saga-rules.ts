@@ -1,5 +1,6 @@
 import { invariant } from '@netsplit/harness';
 import type { Saga, Transactions } from '../contract.ts';
+import { COORDINATOR } from '../given.ts';
 import { allAnswered, type Run } from './run.ts';
 
 /** The effects of one saga so far. The first `performed` steps were performed, and the first `inEffect` are not compensated. */
@@ -9,6 +10,8 @@ interface Course {
   performed: number;
   inEffect: number;
   answer?: string;
+  /** The event of the coordinator's last restart since the request. */
+  restart?: number;
 }
 
 type Wrong = readonly [sentence: string, advice: string] | undefined;
@@ -19,6 +22,9 @@ const LATE =
   'A step without a reply may still happen. Compensate that step first, and let its service record the compensation on disk and refuse the step if it comes later.';
 const IN_TURN =
   'Wait for the reply to the present command before you go on. A late reply of another service, or to the step instead of its compensation, does not count.';
+const NEVER_GIVE_UP = 'Repeat a compensation until it has its reply, however long that takes.';
+const AFTER_A_RESTART =
+  'A crash may lose a reply, so the last step that the coordinator asked for may be in effect although the journal does not say so.';
 
 function perform(course: Course, node: string): Wrong {
   const { id, steps, performed, inEffect, answer } = course;
@@ -37,7 +43,8 @@ function perform(course: Course, node: string): Wrong {
 }
 
 function compensate(course: Course, node: string): Wrong {
-  const { id, steps, performed, inEffect, answer } = course;
+  const { id, steps, performed, inEffect, answer, restart } = course;
+  const restarted = restart === undefined ? '' : `. c1 had restarted in #${restart}`;
   const at = steps.findIndex(({ service }) => service === node);
   const did = `${node} compensated its step of ${id}`;
   if (at < 0 || at >= performed)
@@ -48,13 +55,15 @@ function compensate(course: Course, node: string): Wrong {
   if (at >= inEffect) return [`${did} a second time`, ONCE];
   if (answer !== undefined)
     return [
-      `${did} after the answer '${answer}'`,
-      'Sync the end of a saga to the journal before you answer.',
+      `${did} after the answer '${answer}'${restarted}`,
+      restart === undefined
+        ? 'A saga that has its answer sends no more commands. Cancel its timers, and ignore its late replies.'
+        : 'Sync the end of a saga to the journal before you answer. In onStart, leave a saga alone if the journal says that it has ended.',
     ];
   if (at < inEffect - 1)
     return [
-      `${did} while the later step of ${steps[inEffect - 1]?.service} was in effect`,
-      `Compensate in reverse order, beginning with the step that got no reply. ${IN_TURN}`,
+      `${did} while the later step of ${steps[inEffect - 1]?.service} was in effect${restarted}`,
+      `${restart === undefined ? '' : `${AFTER_A_RESTART} `}Compensate in reverse order, beginning with the step that got no reply. ${NEVER_GIVE_UP} ${IN_TURN}`,
     ];
   course.inEffect -= 1;
   return undefined;
@@ -68,10 +77,23 @@ function end(course: Course, answer: string): Wrong {
     (answer === 'aborted' && inEffect === 0)
   )
     return undefined;
-  return [
-    `c1 answered ${id} with '${answer}' while ${inEffect} of its ${steps.length} steps were in effect`,
-    "Answer 'committed' after the last step, and 'aborted' after the last compensation. A step without a reply needs a compensation too. Sync the turn to compensation before you send one.",
-  ];
+  const sentence = `c1 answered ${id} with '${answer}' while ${inEffect} of its ${steps.length} steps were in effect`;
+  if (answer === 'aborted') {
+    return [
+      `${sentence}: ${steps[inEffect - 1]?.service} has not output 'compensated'`,
+      `A service outputs 'compensated' before it replies, and 'aborted' comes after the last such reply. A step without a reply needs a compensation too. ${NEVER_GIVE_UP}`,
+    ];
+  }
+  if (answer !== 'committed') return [sentence, "An answer is 'committed' or 'aborted'."];
+  return inEffect < course.performed
+    ? [
+        sentence,
+        'A saga that has turned back ends as aborted. Sync that turn before you send a compensation, and ignore a late reply to a step.',
+      ]
+    : [
+        `${sentence}: ${steps[inEffect]?.service} has not output 'performed'`,
+        `A service outputs 'performed' before it replies, and 'committed' needs such a reply for every step. A refusal is none. ${IN_TURN}`,
+      ];
 }
 
 export const sagaOrder = invariant<Transactions>(
@@ -82,6 +104,8 @@ export const sagaOrder = invariant<Transactions>(
       let wrong: Wrong;
       if (act.kind === 'requested' && act.request.kind === 'saga') {
         courses.set(act.id, { id: act.id, steps: act.request.steps, performed: 0, inEffect: 0 });
+      } else if (act.kind === 'started' && act.node === COORDINATOR) {
+        for (const course of courses.values()) course.restart = act.event;
       } else if (act.kind === 'responded') {
         const course = courses.get(act.id);
         wrong = course && end(course, act.response?.kind);

@@ -42,7 +42,7 @@ function outOfOrder(reader: Stamped, writer: Stamped): Wrong {
       if (!isDue) continue;
       return [
         `${named(reader)} read ${key} without the append of ${named(writer)}`,
-        'A read at t waits for prepared writers that may commit at or below t. After it, every writer of that key needs a timestamp above t. This holds for the reads of a writing transaction too.',
+        'A read at t waits for prepared writers that may commit at or below t. After it, every writer of that key needs a timestamp above t. This holds for the reads of a writing transaction too. If the store has lost the append, check that only the holder of a lock can free it.',
       ];
     }
     const saw = `${named(reader)} read the append of ${named(writer)} in ${key}`;

@@ -4,14 +4,22 @@ import type { Liveness } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
 import { keysOf, PATIENCE_MS, shardOf, SHARDS } from '../given.ts';
 import { transact } from '../scenarios/clusters.ts';
-import { endlessCalls } from './row-traffic.ts';
-import { allAnswered, answered, type Asked, ends, type Run, WITHIN_MS } from './run.ts';
+import { leftLock } from './left-lock.ts';
+import {
+  allAnswered,
+  answered,
+  type Asked,
+  ends,
+  type Run,
+  whyUnanswered,
+  WITHIN_MS,
+} from './run.ts';
 
 export const everyAnswer: Liveness<Transactions> = {
   goal: allAnswered,
   withinMs: WITHIN_MS,
   what: 'every running client answers its transactions',
-  cause: endlessCalls,
+  cause: whyUnanswered,
 };
 
 export async function commits(cluster: Run, client: string, text: string): Promise<void> {
@@ -60,11 +68,14 @@ export async function audit(cluster: Run, client = 'c1'): Promise<void> {
     const asked = cluster.request(client, request);
     await answered(cluster, asked);
     if (asked.response?.kind === 'committed') return;
+    const isLast = cluster.nowMs >= untilMs;
+    const left = isLast ? leftLock(cluster, asked) : undefined;
     cluster.expect(
-      cluster.nowMs < untilMs,
-      `${asked.id} runs alone and is aborted, as were all such transactions in the last ${WITHIN_MS} ms`,
-      asked,
-      'It has no rival, so find the check that aborts it. If that finds a lock of a transaction that has ended, the release was lost, or a late message took the lock again. A transaction must not take its own lock for a conflict.',
+      !isLast,
+      `${asked.id} runs alone and is aborted, as were all such transactions in the last ${WITHIN_MS} ms${left === undefined ? '' : `. ${left.sentence}`}`,
+      left?.at ?? asked,
+      left?.advice ??
+        'It has no rival, so find the check that aborts it. If that finds a lock of a transaction that has ended, the release was lost, or a late message took the lock again. A transaction must not take its own lock for a conflict.',
     );
     await cluster.runFor(2 * PATIENCE_MS);
   }
@@ -101,7 +112,7 @@ export async function contend(cluster: Run, count: number, hasOwnKeys = false): 
     await cluster.runUntil(() => idle() !== undefined, {
       withinMs: WITHIN_MS,
       what: 'one of the open transactions is answered',
-      cause: () => endlessCalls(cluster),
+      cause: () => whyUnanswered(cluster),
     });
     const client = idle() ?? 'c1';
     const text = CONFLICTING[at % CONFLICTING.length] ?? '';
@@ -113,7 +124,7 @@ export async function contend(cluster: Run, count: number, hasOwnKeys = false): 
     await cluster.runUntil(() => left.some((one) => one.answered), {
       withinMs: WITHIN_MS,
       what: 'one of the open transactions is answered',
-      cause: () => endlessCalls(cluster),
+      cause: () => whyUnanswered(cluster),
     });
   }
 }
