@@ -24,3 +24,18 @@ test.each([
   expect(result?.failure?.text).toContain('the link from n1 to n2');
   expect(result?.failure?.text.includes('the network heals')).toBe(isTold);
 });
+
+test('a script shows the values in the steps of a request', async () => {
+  const failing = labTest({
+    id: 'A1',
+    title: 'a request is answered',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'idle' } });
+      const asked = cluster.request('n1', { kind: 'do', steps: [{ kind: 'read', key: 'x' }] });
+      await cluster.runUntil(() => asked.answered, { withinMs: 100, what: 'n1 answers' });
+    },
+  });
+  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle: Idle }) });
+  expect(result?.failure?.script).toEqual(['at 0 ms n1 is asked do(steps [read(key x)])']);
+});

@@ -179,7 +179,7 @@ export function unheard(asked: Asked, own: readonly TraceEvent[], trace: Trace):
     events: [asked, ...[trace.eventAt(first.cause[0])].filter((event) => event !== undefined)],
     conclusion: `${asked.node} has got ${nameOf(last.message)} from ${last.from} ${more.length + 1} times since #${first.n}, and has done nothing with it: ${request} is still open`,
     advice: hasSent(asked)
-      ? `Follow #${first.n} through the code of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${request}, and is that still so after it has sent again?`
+      ? `Follow #${first.n} through the code of ${asked.node}: by what does it decide whether this ${nameOf(last.message)} belongs to ${request}, and is that still so after it has sent again? If the ${nameOf(last.message)} is the wrong reply, look at #${first.cause[0]}, where ${last.from} sent it.`
       : `${asked.node} sent nothing when it got ${request}. Find the condition under which it answers a waiting request. Is that condition right, and does ${asked.node} check it again after a message such as #${first.n}?`,
   };
 }
