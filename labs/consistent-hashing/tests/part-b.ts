@@ -81,8 +81,8 @@ const replicasAreDistinct = labTest<ConsistentHashing>({
   title: 'a preference list names different members, in the order in which a walk meets them',
   reading: { work: 'decandia-2007', section: '4.3 Replication' },
   guide:
-    'Walk on from the owner’s point, and leave out members that are in the list already: the next point ' +
-    'may well be one of theirs.',
+    'The list begins with the owner of the key. Walk on from its point, and append each member that is not in the list yet, ' +
+    'until the list is long enough or has all members.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const count of [1, 3, 6]) expectPreferences(functions, PLAIN, count, KEYS);

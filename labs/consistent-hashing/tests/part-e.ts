@@ -3,6 +3,8 @@ import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing, Request } from '../contract.ts';
 import { FOUNDER } from '../given.ts';
+import { expectArrived } from './missing-value.ts';
+import { answeredAlone, storedAlone } from './own-answer.ts';
 import {
   answered,
   EVENTUALLY_MS,
@@ -10,7 +12,7 @@ import {
   expectKept,
   expectRefused,
   firstKeyOf,
-  found,
+  foundBy,
   get,
   kept,
   keepersOf,
@@ -43,13 +45,18 @@ const aMemberKeepsWhatItIsGiven = labTest<ConsistentHashing>({
     'On look: kept, with what this node itself has.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 1, copies: 1 });
-    await stored(store, 'n1', 'k1', 'v1');
-    const { values } = await found(store, 'n1', 'k1');
+    await storedAlone(store, put(store, 'n1', 'k1', 'v1'));
+    const { values } = foundBy(store, await answeredAlone(store, get(store, 'n1', 'k1')));
     store.expect(
       String(values) === 'v1',
       `v1 was written under k1, and a read found ${listed(values)}`,
     );
-    const none = await found(store, 'n1', 'k2');
+    const read = await answeredAlone(
+      store,
+      get(store, 'n1', 'k2'),
+      'The read of k1 was answered, and nobody wrote k2. A keeper that has no value answers all the same: count that answer, and respond with found and an empty list.',
+    );
+    const none = foundBy(store, read);
     store.expect(
       none.values.length === 0,
       `nobody wrote k2, and a read found ${listed(none.values)}`,
@@ -67,7 +74,13 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 4, members: 3, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
-    await expectKept(store, namesUpTo(3), 1, VALUES);
+    await expectArrived(
+      store,
+      namesUpTo(3),
+      1,
+      VALUES,
+      'Send the key and the value of a put to the owner, and say stored only when the owner has confirmed them. If they went to another member: the ring is that of membersNow(), with STORE_POINTS points for each member and 53 bits.',
+    );
     await expectFound(store, namesUpTo(3), VALUES);
     await expectRefused(store, get(store, 'n4', 'k1'), 'is no member');
     await expectRefused(store, put(store, 'n4', 'k1', 'v-k1'), 'is no member');

@@ -1,6 +1,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../contract.ts';
-import { answered, expectKept, found, joinAll, listed, stored, storeOf } from './store.ts';
+import { answeredAlone, storedAlone } from './own-answer.ts';
+import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from './store.ts';
+import { stored, storeOf } from './store.ts';
 
 const OVERWRITES = 25;
 
@@ -33,7 +35,7 @@ async function writeTheSameValue(
     store.nodes,
     2,
     new Map([['k1', ['one', 'two']]]),
-    'The value one was written twice, and the writer of two had seen only the first write. Two writes of the same value are two versions: keep both.',
+    'The value one was written twice, and the writer of two had seen only the first write. So the second one and two both stand. Check that the three writes have three names: a name needs your id and a number, and not the value. Tell versions apart by their names alone, and replace only those that the context names.',
   );
 }
 
@@ -49,7 +51,7 @@ async function writeAfterComingBack(subject: Subject<ConsistentHashing>): Promis
     String(values) === 'one,two',
     `n2 wrote one, left, joined again, and wrote two without a context. A read of both keepers found ${listed(values)}`,
     store.operations.at(-1),
-    'Did both writes get the same name? Keep counting when you leave or join.',
+    'Neither write replaces the other. If both got the same name, keep counting when you leave or join. If their names differ, find the event in which a keeper dropped a value.',
   );
 }
 
@@ -58,8 +60,8 @@ async function missManyWrites(subject: Subject<ConsistentHashing>): Promise<void
   await stored(store, 'n1', 'k1', 'v0', { w: 2 });
   store.partition(['n1'], ['n2']);
   for (let number = 1; number <= OVERWRITES; number++) {
-    const { context } = await found(store, 'n1', 'k1');
-    await stored(store, 'n1', 'k1', `v${number}`, { context });
+    const { context } = foundBy(store, await answeredAlone(store, get(store, 'n1', 'k1')));
+    await storedAlone(store, put(store, 'n1', 'k1', `v${number}`, { context }));
   }
   await store.runFor(500);
   store.heal();

@@ -1,8 +1,8 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import { labTest, type StallCause, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../contract.ts';
 import { LONG_CUT_MS } from './backlog.ts';
-import { answered, type Asked, firstKeyOf, get, put, type Store, storeOf } from './store.ts';
-import { deed } from './unanswered.ts';
+import { type Asked, EVENTUALLY_MS, firstKeyOf, get, put, type Store, storeOf } from './store.ts';
+import { deed, whyUnanswered } from './unanswered.ts';
 
 export const aStrictQuorumStaysStrict = labTest<ConsistentHashing>({
   id: 'F9',
@@ -24,7 +24,24 @@ async function waitForTheKeeper(subject: Subject<ConsistentHashing>): Promise<vo
   await store.runFor(LONG_CUT_MS);
   expectNoQuorum(store, requests, `cannot reach n2, the only keeper of ${key}`);
   store.heal();
-  for (const request of requests) await answered(store, request);
+  await store.runUntil(() => requests.every(({ answered }) => answered), {
+    withinMs: EVENTUALLY_MS,
+    what: `n1 answers the put and the get of ${key} when it reaches n2 again`,
+    cause: () => forgottenOne(requests) ?? whyUnanswered(store, requests),
+  });
+}
+
+/** If one of the requests has an answer, the node does ask again, but not for the other. */
+function forgottenOne(requests: readonly Asked[]): StallCause<ConsistentHashing> | undefined {
+  const done = requests.find(({ answered }) => answered);
+  const open = requests.find(({ answered }) => !answered);
+  if (done === undefined || open === undefined) return undefined;
+  return {
+    sentence: `n1 has answered the ${done.request.kind}, and not the ${open.request.kind}`,
+    at: done,
+    advice:
+      'Keep each waiting request under a number of its own: two requests may have the same key. Ask again for every one of them, for gets as for puts.',
+  };
 }
 
 async function waitForMoreMembers(subject: Subject<ConsistentHashing>): Promise<void> {

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { type Edit, failuresWith } from './edited-reference.ts';
+
+const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
+  [
+    'a read that waits for a value',
+    'E1',
+    /nobody wrote k2/,
+    [
+      'member.ts',
+      'if (!request.isAnswered) {',
+      'if (!request.isAnswered && standing.length > 0) {',
+    ],
+  ],
+  [
+    'an owner that does not keep a write',
+    'E2',
+    /got a message with the value v-k\d+ in #\d+, and does not have it now/,
+    ['member.ts', 'if (keeper === this.id) this.keep(key, versions);', 'if (keeper === this.id);'],
+  ],
+  [
+    'a write that is never sent',
+    'E2',
+    /^no node has sent the value v-k\d+ to n\d/,
+    ['member.ts', "? { kind: 'store', key, versions,", "? { kind: 'store', key, versions: [],"],
+  ],
+  [
+    'a request that replaces another of its key',
+    'F9',
+    /has answered the get, and not the put.*same key/,
+    [
+      'member.ts',
+      'this.coordinated.set(name,',
+      'this.coordinated.clear(); this.coordinated.set(name,',
+    ],
+  ],
+  [
+    'a quorum that is too large',
+    'F10',
+    /needs no other member/,
+    ['member.ts', 'size < request.needed', 'size < this.copies'],
+  ],
+  [
+    'a stand-in that makes no hint',
+    'G1',
+    /may count itself only if it stands in/,
+    ['member.ts', 'this.hints.set(keeper, forKeeper);', ''],
+  ],
+  [
+    'a keeper that ignores a hint of a key that it has',
+    'G2',
+    /got a message with the value \w+ in #\d+.*reconcile/,
+    [
+      'member.ts',
+      'const after = reconcile([...before, ...versions]);',
+      'const after = before.length > 0 ? before : versions;',
+    ],
+  ],
+];
+
+it.each(MISTAKES)('consistent-hashing reports %s in %s', async (_name, id, said, ...edits) => {
+  const [failure] = await failuresWith('consistent-hashing', edits, id);
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
