@@ -1,7 +1,8 @@
 // Part C: what a broadcast costs and how long it takes, counted by the simulator.
 
 import type { NodeId } from '@netsplit/simulator';
-import { broadcast, names, reached, type Group } from './broadcasts.ts';
+import { broadcast, names, reached, type Group, type GroupAct } from './broadcasts.ts';
+import { sentBack, sentToAStranger, sentWithoutText, textsIn } from './needless-messages.ts';
 
 /** Upper limits for a {@link Cost}: messages for each operation, and latencies. */
 export interface Budget {
@@ -17,6 +18,8 @@ export interface Load {
 }
 
 export interface Cost {
+  /** When the load began. */
+  readonly fromMs: number;
   /** The texts that were broadcast. */
   readonly texts: readonly string[];
   /** Messages between nodes, divided by the number of operations. */
@@ -77,6 +80,7 @@ export async function costOf(cluster: Group, load: Load): Promise<Cost> {
   const sent = cluster.sent(({ atMs }) => atMs >= fromMs);
   const withoutText = sent.filter(({ message }) => !/"text \d+"/.test(JSON.stringify(message)));
   return {
+    fromMs,
     texts: [...askedAt.keys()],
     messages: sent.length / load.operations,
     withoutText: withoutText.length / load.operations,
@@ -85,11 +89,6 @@ export async function costOf(cluster: Group, load: Load): Promise<Cost> {
     slowest: `"${longest?.text}" at ${longest?.node}`,
     slowestEvent: longest?.event,
   };
-}
-
-/** The texts of the load that a message carries, each in quotes. */
-function textsIn(message: unknown): ReadonlySet<string> {
-  return new Set(JSON.stringify(message).match(/"text \d+"/g));
 }
 
 /** In a settled tree that loses nothing, no text comes twice. Says how many did, as the end of a sentence. */
@@ -103,16 +102,29 @@ function copiesIn(cluster: Group): string {
     : `. The tree keeps changing: ${copies} times a text came to a node that had it`;
 }
 
+/** Fails the test with a text that is late or missing. A text that went back to its sender explains that best. */
+function failAsLate(
+  cluster: Group,
+  sentence: string,
+  at: GroupAct | number | undefined,
+  advice: string,
+): void {
+  const cause = sentBack(cluster);
+  if (cause === undefined) cluster.expect(false, sentence, at, advice);
+  else cluster.expect(false, `${sentence}. ${cause.sentence}`, cause.at, cause.advice);
+}
+
 function expectDeliveredOnce(cluster: Group, text: string, copies: string): void {
   const by = reached(cluster, text);
   const missing = cluster.nodes.filter((node) => !by.includes(node));
   const deliveries = cluster.outputs('delivered').filter(({ data }) => data.text === text);
-  cluster.expect(
-    missing.length === 0,
-    `the network lost no message, and ${AFTERWARDS_MS} ms after the last operation "${text}" has not reached ${missing.join(', ')}${copies}`,
-    deliveries.at(-1),
-    'A text comes late, or never, where the tree lacks a link. Keep the link by which a text came first, and prune the others. A graft that comes too soon, or a text that goes back to its sender, brings a copy, and that prunes a link. If texts wait for a batch, a new text must not restart that timer.',
-  );
+  if (missing.length > 0)
+    failAsLate(
+      cluster,
+      `the network lost no message, and ${AFTERWARDS_MS} ms after the last operation "${text}" has not reached ${missing.join(', ')}${copies}`,
+      deliveries.at(-1),
+      'A text comes late, or never, where the tree lacks a link. Keep the link by which a text came first, and prune the others. A graft that comes too soon brings a copy, and that prunes a link. If texts wait for a batch, a new text must not restart that timer.',
+    );
   const again = deliveries.find(({ node }, index) => by.indexOf(node) < index);
   cluster.expect(
     again === undefined,
@@ -144,9 +156,18 @@ export function expectBatches(cluster: Group, cost: Cost, budget: Budget): void 
   );
 }
 
-export function expectWithin(cluster: Group, cost: Cost, budget: Budget): void {
-  const copies = copiesIn(cluster);
-  for (const text of cost.texts) expectDeliveredOnce(cluster, text, copies);
+function expectFewMessages(cluster: Group, cost: Cost, budget: Budget): void {
+  if (cost.messages < budget.messages) return;
+  const sentence = `${cost.messages.toFixed(1)} messages an operation, ${cost.withoutText.toFixed(1)} of them without a text: the budget is under ${budget.messages}`;
+  const withText = cost.messages - cost.withoutText;
+  const areTextsCheap = withText < Math.min(budget.messages, cost.withoutText);
+  const cause =
+    sentBack(cluster) ??
+    (areTextsCheap
+      ? (sentToAStranger(cluster) ?? sentWithoutText(cluster, cost.fromMs))
+      : undefined);
+  if (cause !== undefined)
+    cluster.expect(false, `${sentence}. ${cause.sentence}`, cause.at, cause.advice);
   const arrivals = cluster.delivered(({ message }) =>
     JSON.stringify(message).includes(`"${SAMPLE}"`),
   );
@@ -154,22 +175,30 @@ export function expectWithin(cluster: Group, cost: Cost, budget: Budget): void {
     arrivals.find((act) => act !== arrivals.find(({ node }) => node === act.node)) ??
     arrivals.at(-1);
   cluster.expect(
-    cost.messages < budget.messages,
-    `${cost.messages.toFixed(1)} messages an operation, ${cost.withoutText.toFixed(1)} of them without a text: the budget is under ${budget.messages}. "${SAMPLE}" alone arrived in ${arrivals.length} messages, and a tree needs ${cluster.nodes.length - 1}`,
+    false,
+    `${sentence}. "${SAMPLE}" alone arrived in ${arrivals.length} messages, and a tree needs ${cluster.nodes.length - 1}`,
     copy,
   );
-  cluster.expect(
-    cost.medianMs < budget.medianMs,
-    `half of the deliveries took ${Math.round(cost.medianMs)} ms or longer: the budget is under ${budget.medianMs}${copies}`,
-    cost.slowestEvent,
-    TOO_SLOW,
-  );
-  cluster.expect(
-    cost.maxMs < budget.maxMs,
-    `the slowest delivery, of ${cost.slowest}, took ${Math.round(cost.maxMs)} ms: the budget is under ${budget.maxMs}${copies}`,
-    cost.slowestEvent,
-    TOO_SLOW,
-  );
+}
+
+export function expectWithin(cluster: Group, cost: Cost, budget: Budget): void {
+  const copies = copiesIn(cluster);
+  for (const text of cost.texts) expectDeliveredOnce(cluster, text, copies);
+  expectFewMessages(cluster, cost, budget);
+  if (cost.medianMs >= budget.medianMs)
+    failAsLate(
+      cluster,
+      `half of the deliveries took ${Math.round(cost.medianMs)} ms or longer: the budget is under ${budget.medianMs}${copies}`,
+      cost.slowestEvent,
+      TOO_SLOW,
+    );
+  if (cost.maxMs >= budget.maxMs)
+    failAsLate(
+      cluster,
+      `the slowest delivery, of ${cost.slowest}, took ${Math.round(cost.maxMs)} ms: the budget is under ${budget.maxMs}${copies}`,
+      cost.slowestEvent,
+      TOO_SLOW,
+    );
 }
 
 function nodeAt(cluster: Group, index: number): NodeId {
