@@ -5,27 +5,27 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS, SETTLE_MS, tierOf } from '../given.ts';
 import { changesOfDisks } from './disk-changes.ts';
+import { adviceOnExcess, FILLED_TWICE } from './excess-count.ts';
 import { type Objection, type Replicas, settle } from './replicas.ts';
 import { updatesAreLocal, wrongCount } from './rules.ts';
 import { told } from './specifications.ts';
 
 export const neverTooMuch = invariant<Crdts>(
   'no node shows more than has been counted',
-  (report) => {
+  (report, cluster) => {
     let counted = 0;
     return (act) => {
       if (act.kind === 'requested' && act.request.kind === 'count') counted += act.request.by;
       if (act.kind === 'output' && act.output === 'shows' && Number(act.data?.value) > counted) {
         report(
           `${act.node} shows ${told(act.data.value)}, but all increments so far add up to ${counted}`,
+          act,
+          adviceOnExcess(cluster, act),
         );
       }
     };
   },
-  {
-    advice:
-      'A count was added twice. A token may fill only the slot with both of its clocks, once, and a state must be saved before it is sent. Add neither tokens nor the count of another gateway to the value: the hubs may have them by now. From another gateway, take only `below`, never its value.',
-  },
+  { advice: FILLED_TWICE },
 );
 
 const neverBack = invariant<Crdts>(

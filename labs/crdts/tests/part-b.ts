@@ -1,5 +1,6 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
+import { leftoversIn } from './growth.ts';
 import { at, examplesOf, History, lawsOf, merges, type Step } from './history.ts';
 import { SETS } from './readings.ts';
 import { addWinsAcrossACut, setsConverge, setsInEveryRun } from './set-replicas.ts';
@@ -129,7 +130,7 @@ export const partB: readonly LabTest[] = [
     title: 'removed elements, cleared keys and repeated adds leave nothing behind',
     reading: SETS,
     guide:
-      'Keep the causal context as a version vector, one for the whole map. Drop elements and keys that have no dot, and let an add replace the older dots of its element.',
+      'After these rounds, a state needs only milk with its latest dot, and one version vector with a number for each replica.',
     run: async (subject) => {
       const functions = subject.functions();
       for (const type of [ADD_WINS_SET, SET_MAP]) {
@@ -151,10 +152,11 @@ export const partB: readonly LabTest[] = [
             ? 'in each of 40 rounds, a adds milk under home and tea under a new key of setMap, and b clears the new key'
             : 'in each of 40 rounds, a adds milk and a new item to addWinsSet, and b removes the item';
         history.expectRight(history.after(-1), `${story}. The last state`);
-        const growth = jsonLength(history.after(-1).state) - jsonLength(history.after(10).state);
+        const [early, last] = [history.after(10).state, history.after(-1).state];
+        const growth = jsonLength(last) - jsonLength(early);
         functions.expect(
           growth <= 100,
-          `${story}. The state grew by ${growth} characters after the second round; 100 are allowed`,
+          `${story}. The state grew by ${growth} characters after the second round; 100 are allowed${leftoversIn(early, last)}`,
         );
       }
     },

@@ -17,6 +17,7 @@ import { ask, cut, reboot, replicas, type Replicas, settle } from './replicas.ts
 import { wrongCount } from './rules.ts';
 import { jsonLength, storedBy } from './sizes.ts';
 import { count, increments, told } from './specifications.ts';
+import { stuckCount } from './stuck-count.ts';
 
 /** A handoff takes four messages. Tests disturb it after each of them, and after two more. */
 const MOMENTS = [1, 2, 3, 4, 5, 6];
@@ -79,7 +80,7 @@ export const partD: readonly LabTest[] = [
       for (const by of [1, 10]) {
         await ask(cluster, 'p1', count(by));
         await ask(cluster, 'p2', count(2 * by));
-        await settle(cluster, wrongCount, 5 * SETTLE_MS);
+        await settle(cluster, by === 1 ? stuckCount : wrongCount, 5 * SETTLE_MS);
       }
     },
   }),
