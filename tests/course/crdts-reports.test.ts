@@ -3,6 +3,12 @@ import { type Edit, failuresWith } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a remove of another replica that is not applied',
+    'E1',
+    /apply has to hide each character/,
+    ['text.ts', 'hide(document.list, needed);', ''],
+  ],
+  [
     'dots that stay beside the version vector',
     'B7',
     /`loose`, which does not name milk/,
@@ -58,4 +64,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
 it.each(MISTAKES)('crdts reports %s in %s', async (_name, id, said, ...edits) => {
   const [failure] = await failuresWith('crdts', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+it('shows the merge that returned a wrong value', async () => {
+  const keepsAll: Edit = ['dot-store.ts', '!hasRemoved(other, entry)', 'entry !== undefined'];
+  const [failure] = await failuresWith('crdts', [keepsAll], 'B3');
+  expect(failure?.text).toMatch(
+    /Call \d+ of \d+\n +addWinsSet\(.*\n +returned .*value: \[ 'milk' \]/,
+  );
 });

@@ -23,6 +23,8 @@ export interface Version extends Result {
   readonly seen: ReadonlySet<Made>;
   /** The update that made this state, unless a merge did. */
   readonly last?: Update;
+  /** The object that the code returned. A report finds the call by it. */
+  readonly result: Result;
 }
 
 export const at = (replica: string, update: Update, nowMs = 0): UpdateStep => ({
@@ -57,7 +59,8 @@ export class History {
 
   merge(...versions: readonly Pick<Version, 'state' | 'seen'>[]): Version {
     const seen = new Set(versions.flatMap((version) => [...version.seen]));
-    return { ...this.#call({ states: versions.map(({ state }) => state) }), seen };
+    const result = this.#call({ states: versions.map(({ state }) => state) });
+    return { ...result, result, seen };
   }
 
   /** Merges the states and makes an update, in one call. */
@@ -66,12 +69,13 @@ export class History {
     const result = this.#call({ states: versions.map(({ state }) => state), next: { ...step } });
     return {
       ...result,
+      result,
       seen: new Set([...past, { update: step.update, past }]),
       last: step.update,
     };
   }
 
-  expectRight({ value, seen, last }: Version, name: string): void {
+  expectRight({ value, seen, last, result }: Version, name: string): void {
     const allowed = this.#type.allowed([...seen]);
     if (allowed.map(told).includes(told(value))) return;
     const why = flawOf(value, allowed[0], [...seen], last) ?? this.#type.rule;
@@ -82,6 +86,7 @@ export class History {
     this.#functions.expect(
       false,
       `${name} has the value ${told(value)} instead of ${allowed.map(told).join(' or ')}: ${why}${place}`,
+      result,
     );
   }
 

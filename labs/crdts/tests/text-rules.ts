@@ -46,6 +46,7 @@ export function expectRightSession(
       got: new Set<Change>(),
     };
     const text = texts[index] ?? '';
+    const removedBefore = removedBy(got);
     const has = `${step.replica} has "${text}"`;
     replicas.set(step.replica, { text, got });
     if (step.kind === 'edit') {
@@ -73,7 +74,7 @@ export function expectRightSession(
           got.add(change);
       }
     }
-    const objection = wrongCharacters(text, before, got) ?? wrongOrder(text, earlier);
+    const objection = wrongCharacters(text, removedBefore, got) ?? wrongOrder(text, earlier);
     if (objection !== undefined) fail(`${has}, ${objection}`);
     earlier.add(text);
   }
@@ -84,7 +85,7 @@ export function expectRightSession(
 
 function wrongCharacters(
   text: string,
-  before: string,
+  removedBefore: string,
   got: ReadonlySet<Change>,
 ): string | undefined {
   const characters = text.split('');
@@ -95,15 +96,19 @@ function wrongCharacters(
   if (extra !== undefined) return `with more "${extra}" than its changes insert`;
   // A replica may hold a change back while an earlier one is missing.
   if (![...got].every(({ past }) => past.every((change) => got.has(change)))) return undefined;
-  const removed = [...got].map((change) => change.removed).join('');
+  const removed = removedBy(got);
   const wrong = inserted.find((one) => text.includes(one) === removed.includes(one));
   if (wrong === undefined) return undefined;
   if (!text.includes(wrong))
     return `although it has got the change that inserts "${wrong}", and none that removes it`;
-  const advice = before.includes(wrong)
-    ? ''
-    : '. A remove also holds against an insert that arrives later, or again';
+  const advice = removedBefore.includes(wrong)
+    ? '. A remove also holds against an insert that arrives later, or again'
+    : '. The method apply has to hide each character that a change removes';
   return `although it has got the change that removes "${wrong}"${advice}`;
+}
+
+function removedBy(changes: ReadonlySet<Change>): string {
+  return [...changes].map((change) => change.removed).join('');
 }
 
 function wrongOrder(text: string, earlier: ReadonlySet<string>): string | undefined {

@@ -41,9 +41,10 @@ test('a failure shows the last lines that a function printed', async () => {
 });
 
 test('a failure shows the call that the test names, and its command prints the statements', async () => {
-  const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong', all[2]);`);
+  const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong', all[2], 'Look at 3.');`);
   const { stdout } = await typed(lab, 'test', 'A1');
   expect(stdout).toMatch(/Call 3 of 5\n +doubled\(\[ 3 \]\)\n +returned \[ 0 \]/);
+  expect(stdout).toMatch(/What to do +Look at 3\./);
   expect(stdout).toMatch(/Your lines +npx netsplit test .* A1 --seed 1 --lines 3\n/);
   expect((await typed(lab, 'test', 'A1', '--lines', '3')).stdout).toMatch(
     /Call 3 of 5\n +src\/index\.ts:\d+ +if \(n === 3\) +\/\/ 3 === 3 → true\n.* return \[0\];/,

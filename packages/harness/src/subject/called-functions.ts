@@ -67,11 +67,13 @@ export class CalledFunctions<P extends Protocol = Protocol> {
    *
    * @param violated what is wrong, as a sentence in the paper's words with the names of this case
    * @param wrong the result of the call that is wrong. The report then shows that call.
+   * @param advice what to do about this very failure, in place of the test's general advice
    */
-  expect(condition: boolean, violated: string, wrong?: object): void {
+  expect(condition: boolean, violated: string, wrong?: object, advice?: string): void {
     if (condition) return;
     if (wrong !== undefined) this.#log.blame(wrong);
-    throw new Violated({ kind: 'expectation', sentence: violated });
+    const advised = advice === undefined ? {} : { advice };
+    throw new Violated({ kind: 'expectation', sentence: violated, ...advised });
   }
 
   /** Returns `value`. If it is undefined or null, fails the test like {@link expect}. */
