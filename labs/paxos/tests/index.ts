@@ -4,6 +4,7 @@ import { deepLogs } from './deep-logs.ts';
 import { disturbedRevocations } from './disturbed-revocations.ts';
 import { endedBallots } from './ended-ballots.ts';
 import { everyHole } from './every-hole.ts';
+import { explainedA, explainedB, explainedE } from './explained-examples.ts';
 import { barePromise, sameCommand, sameValue, voteWithoutPromise } from './kept-ballots.ts';
 import { lateCrash } from './late-crash.ts';
 import { laterBallots } from './later-ballots.ts';
@@ -14,11 +15,8 @@ import { oddQuorums } from './odd-quorums.ts';
 import { emptyValue, oddTexts } from './odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
 import { ownBallots } from './own-ballots.ts';
-import { partA } from './part-a.ts';
-import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
-import { partE } from './part-e.ts';
 import { partF } from './part-f.ts';
 import { patientLimits } from './patient-limits.ts';
 import { quietLog } from './quiet-log.ts';
@@ -39,14 +37,14 @@ import { unseenChanges } from './unseen-changes.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
 export const tests: readonly LabTest[] = [
-  ...partA,
+  ...explainedA,
   ...ownBallots,
   lonelyProposer,
   sameValue,
   ...laterBallots,
   emptyValue,
   waitingRequests,
-  ...partB,
+  ...explainedB,
   ...quietLog,
   ...oldLeaders,
   everyHole,
@@ -72,7 +70,7 @@ export const tests: readonly LabTest[] = [
   ...unseenChanges,
   ...aroundAChange,
   ...severalChanges,
-  ...partE,
+  ...explainedE,
   ...unknownChoices,
   ...turnProgress,
   ...disturbedRevocations,

@@ -21,6 +21,7 @@ import {
 import { expectLinearizable, logLaws } from './log-laws.ts';
 import { leaderChanges } from './leader-changes.ts';
 import { logProperties } from './log-properties.ts';
+import { laggardAmong } from './log-stalls.ts';
 import { longScenes } from './long-scenes.ts';
 import { onDisk, sizeOf } from './memory.ts';
 
@@ -253,6 +254,11 @@ const alone = labTest<ReplicatedLog>({
 /** The length of a value that is far longer than all else that a node keeps. */
 const LONG = 20_000;
 
+const FORGET =
+  'Each replica tells the leader how far it has applied, and the leader tells all replicas, itself too, the lowest of these slots. Then take the slots up to that one out of every field that holds commands: the log, old proposals and old promises.';
+const DELETE =
+  'The replica has taken the old slots out of its fields, so delete them from its disk too, after the store is saved.';
+
 const oldSlotsGo = labTest<ReplicatedLog>({
   id: 'B9',
   title: 'the log is kept while a replica needs it, and no longer',
@@ -273,13 +279,18 @@ const oldSlotsGo = labTest<ReplicatedLog>({
     for (let number = 0; number < 4; number++) await getDone(cluster, 'c1', put('x', number));
     await cluster.runFor(2000);
     for (const replica of cluster.nodesOf('replica')) {
-      for (const [where, size] of [
-        ['in its fields', sizeOf(cluster.inspect(replica))],
-        ['on its disk', onDisk(cluster, replica)],
+      for (const [where, size, advice] of [
+        ['in its fields', sizeOf(cluster.inspect(replica)), FORGET],
+        ['on its disk', onDisk(cluster, replica), DELETE],
       ] as const) {
+        if (size < LONG) continue;
+        const behind = laggardAmong(cluster, cluster.nodesOf('replica'));
         cluster.expect(
-          size < LONG,
-          `${replica} keeps ${size} characters ${where}, and the store holds one short value: all replicas have applied all commands`,
+          false,
+          `${replica} keeps ${size} characters ${where}, and the store holds one short value` +
+            (behind ? `. ${behind.sentence}` : ': all replicas have applied all commands'),
+          undefined,
+          behind?.advice ?? advice,
         );
       }
     }
