@@ -6,6 +6,7 @@ import { competingWrites } from './competing-writes.ts';
 import { crowds } from './crowds.ts';
 import { earlierViews } from './earlier-views.ts';
 import { everyRun } from './every-run.ts';
+import { explainedA, explainedB, explainedC, explainedD } from './explained-examples.ts';
 import { firstLease } from './first-lease.ts';
 import { formerLeaders } from './former-leaders.ts';
 import { idleClient } from './idle-client.ts';
@@ -14,12 +15,8 @@ import { latePing } from './late-ping.ts';
 import { lateViews } from './late-views.ts';
 import { longCuts } from './long-cuts.ts';
 import { newBackups } from './new-backups.ts';
-import { partA } from './part-a.ts';
 import { partBProperties } from './part-b-properties.ts';
-import { partB } from './part-b.ts';
 import { partCProperties } from './part-c-properties.ts';
-import { partC } from './part-c.ts';
-import { partD } from './part-d.ts';
 import { progress } from './progress.ts';
 import { queuedReads } from './queued-reads.ts';
 import { repeatedCommands } from './repeated-commands.ts';
@@ -33,9 +30,9 @@ import { wholeLease } from './whole-lease.ts';
 import { writeNumbers } from './write-numbers.ts';
 
 export const tests: readonly LabTest[] = [
-  ...partA,
+  ...explainedA,
   ...everyRun.A,
-  ...partB,
+  ...explainedB,
   ...partBProperties,
   ...everyRun.B,
   twoFailures,
@@ -53,7 +50,7 @@ export const tests: readonly LabTest[] = [
   ...shortcuts.B,
   ...newBackups,
   repeatedRead,
-  ...partC,
+  ...explainedC,
   ...partCProperties,
   ...chainPlaces,
   ...chainTimes,
@@ -70,7 +67,7 @@ export const tests: readonly LabTest[] = [
   queuedReads.C,
   ...crowds.C,
   ...shortcuts.C,
-  ...partD,
+  ...explainedD,
   ...competingWrites,
   ...progress.D,
   ...similarWrites,

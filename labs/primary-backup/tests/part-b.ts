@@ -7,6 +7,7 @@ import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { answerTo, append, done, expectValue, get, put, Workers } from './clients.ts';
 import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
+import { expectSameValue } from './same-value.ts';
 import {
   cutOff,
   latestView,
@@ -371,13 +372,7 @@ const bothHaveTheSame = labTest<PrimaryBackup>({
       await cluster.runFor(NEXT_VIEW_WITHIN_MS);
       cluster.crash(primary);
       for (const [at, key] of keys.entries()) {
-        await expectValue(
-          cluster,
-          'c1',
-          key,
-          values[at] ?? '',
-          `${primary} said so before it crashed`,
-        );
+        await expectSameValue(cluster, key, values[at] ?? '', primary);
       }
     }
   },
