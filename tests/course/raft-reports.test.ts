@@ -200,7 +200,6 @@ test('the trace has the sentence of the report', async () => {
 
 interface Explained {
   readonly ORDINARY_SCENES: readonly string[];
-  readonly collecting: (subject: Subject, clusters: Cluster[]) => Subject;
   readonly wrongOrMissingStep: (
     cluster: Cluster,
     part: string,
@@ -209,7 +208,7 @@ interface Explained {
 
 test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', async (source) => {
   const labDir = join(import.meta.dirname, '../../labs/raft');
-  const { ORDINARY_SCENES, collecting, wrongOrMissingStep } = (await import(
+  const { ORDINARY_SCENES, wrongOrMissingStep } = (await import(
     join(labDir, 'tests/explained.ts')
   )) as Explained;
   const subject = await loadSubject({ labDir, source });
@@ -217,8 +216,13 @@ test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', a
   expect(scenes).toHaveLength(ORDINARY_SCENES.length);
   for (const scene of scenes) {
     const clusters: Cluster[] = [];
-    await scene.run(collecting(subject, clusters), { seed: 1, runs: 1 });
-    const found = clusters.flatMap((cluster) => wrongOrMissingStep(cluster, scene.part) ?? []);
+    const cluster: Subject['cluster'] = (spec, place) => {
+      const made = subject.cluster(spec, place);
+      clusters.push(made);
+      return made;
+    };
+    await scene.run({ ...subject, cluster }, { seed: 1, runs: 1 });
+    const found = clusters.flatMap((one) => wrongOrMissingStep(one, scene.part) ?? []);
     expect(found.map(({ sentence }) => `${scene.id}: ${sentence}`)).toEqual([]);
   }
 });

@@ -1,9 +1,8 @@
 // Explains a failure of part E by a command that took effect before a majority could have voted for it.
 
-import type { Violation } from '@netsplit/harness';
+import type { Finding, Violation } from '@netsplit/harness';
 import type { ReplicatedLog } from '../contract.ts';
 import { majority } from '../given.ts';
-import type { Finding } from './explained.ts';
 import { type LogCluster, told } from './log-cluster.ts';
 
 export function appliedTooEarly(

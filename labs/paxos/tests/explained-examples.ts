@@ -1,7 +1,7 @@
 // The examples that most mistakes fail first, with the explanations that fit their part.
 
+import { explained } from '@netsplit/harness';
 import { appliedTooEarly } from './early-turns.ts';
-import { explained } from './explained.ts';
 import { whereItStops, whoIsBehind, whyNoTurn } from './log-stalls.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';

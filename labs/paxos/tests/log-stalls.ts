@@ -1,10 +1,9 @@
 // Explains a stall of a log: how far the awaited command has come, or which replica is behind.
 
-import type { Violation } from '@netsplit/harness';
+import type { Finding, Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../contract.ts';
 import { majority, replicasOf } from '../given.ts';
-import type { Finding } from './explained.ts';
 import { type Asked, type LogCluster, told } from './log-cluster.ts';
 import { valueText } from './vote-count.ts';
 

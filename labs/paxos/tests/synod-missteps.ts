@@ -1,10 +1,9 @@
 // Explains a failure of part A by the first message that breaks a step of the handout.
 
-import type { Act, DeliveredAct, SentAct, Violation } from '@netsplit/harness';
+import type { Act, DeliveredAct, Finding, SentAct, Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Synod } from '../contract.ts';
 import { acceptorsOf, type Ballot, majority, type Proposal, ROUND_TRIP_MS } from '../given.ts';
-import type { Finding } from './explained.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 import type { SynodCluster } from './synod.ts';
 

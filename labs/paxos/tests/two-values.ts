@@ -1,10 +1,9 @@
 // Explains how a slot of part B came to have two values. Only outputs show votes, so the ballots stay unknown.
 
-import type { OutputAct, Violation } from '@netsplit/harness';
+import type { Finding, OutputAct, Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../contract.ts';
 import { majority } from '../given.ts';
-import type { Finding } from './explained.ts';
 import type { LogCluster } from './log-cluster.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 import { valueText } from './vote-count.ts';

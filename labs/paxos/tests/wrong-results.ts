@@ -1,9 +1,8 @@
 // Explains a wrong result of part B: by the store of a replica, or by the way from the replica to the client.
 
-import type { OutputAct, Violation } from '@netsplit/harness';
+import type { Finding, OutputAct, Violation } from '@netsplit/harness';
 import type { ReplicatedLog } from '../contract.ts';
 import { perform, type Store } from '../given.ts';
-import type { Finding } from './explained.ts';
 import { type LogCluster, told } from './log-cluster.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 

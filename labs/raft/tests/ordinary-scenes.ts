@@ -1,15 +1,16 @@
 // The first tests of parts A to D, with their ordinary scenes explained. They are defined here and not in index.ts, so that a
 // change of another test does not make the mutants' record of them stale.
 
-import { explained } from './explained.ts';
+import { explained } from '@netsplit/harness';
+import { firstMisstep } from './explained.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
 
 export const explainedParts = {
-  A: partA.map(explained),
-  B: partB.map(explained),
-  C: partC.map(explained),
-  D: partD.map(explained),
+  A: explained(partA, firstMisstep),
+  B: explained(partB, firstMisstep),
+  C: explained(partC, firstMisstep),
+  D: explained(partD, firstMisstep),
 };
