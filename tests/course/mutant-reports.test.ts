@@ -53,7 +53,12 @@ describe('the report of a mutant', () => {
   });
 
   it.each([
-    ['paxos', 'does-not-catch-up', 'A8', /the same Prepare \d+ times; a1 always replies Refused/],
+    [
+      'paxos',
+      'does-not-catch-up',
+      'A8',
+      /Prepare \d+ times, with only one number changed; a1 always replies Refused/,
+    ],
     ['transactions', 'forgets-the-saga', 'E4', /^c1 restarted at #\d+ while r1 was open/],
     ['paxos', 'waits-equally-long', 'A1', /^p1 begins a new attempt every time before the last/],
     ['first-contact', 'retry-with-a-new-number', 'A2', /each later one has another number/],

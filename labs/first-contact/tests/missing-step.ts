@@ -21,6 +21,20 @@ const NO_RESPONSE =
 const SEND_AT_ONCE =
   'In Client.onRequest, send each request at once. The timer is only for a retry.';
 
+const lostId = (id: string): string =>
+  `c1 no longer has the id ${id} in its fields, or never had it. Client.onRequest stores the id under the number of the request. In Client.onMessage, find the request by the number in the reply, call this.respond with its id, and then delete only that entry.`;
+
+function hasId(cluster: Exchange, id: string): boolean {
+  return mentions(cluster.inspect('c1'), id);
+}
+
+function mentions(value: unknown, id: string): boolean {
+  if (typeof value !== 'object' || value === null) return String(value).split(/\W+/).includes(id);
+  const parts =
+    Symbol.iterator in value ? [...(value as Iterable<unknown>)] : Object.entries(value);
+  return parts.some((part) => mentions(part, id));
+}
+
 /** Advice for a server from which no message came back. */
 export function adviceOnSilentServer(cluster: Exchange): string {
   return cluster.sent(({ node }) => node === SERVER).length === 0 ? NO_REPLY : WRONG_RECEIVER;
@@ -32,7 +46,7 @@ export function whyUnanswered(cluster: Exchange, operation: Asked): Cause {
   const reply = arrivalWithout(cluster, 'c1', 'responded');
   if (reply !== undefined) {
     const sentence = `a reply of ${SERVER} came to c1, and c1 has not answered ${id}: respond(id, …)`;
-    return { sentence, at: reply, advice: NO_RESPONSE };
+    return { sentence, at: reply, advice: hasId(cluster, id) ? NO_RESPONSE : lostId(id) };
   }
   const request = arrivalWithout(cluster, SERVER, 'sent');
   if (request !== undefined) {
@@ -71,13 +85,14 @@ export function whyLate(cluster: Exchange, operation: Asked): Cause {
   };
 }
 
-/** Advice for a lost request that has no answer while new requests keep coming, and the act to look at. */
-export function whyStarved(cluster: Exchange, first: Asked): Omit<Cause, 'sentence'> {
+/** Advice for a lost request that has no answer while new requests keep coming, and the act to look at. Its sentence continues that of the test. */
+export function whyStarved(cluster: Exchange, first: Asked): Cause {
   const timers = new Set(
     cluster.acts.flatMap((act) => (act.kind === 'timer' && act.node === 'c1' ? [act.event] : [])),
   );
   if (timers.size === 0) {
     return {
+      sentence: '',
       at: first,
       advice:
         'No timer of c1 has fired. setTimer replaces a timer of the same name, so a new request must not set the timer of an old one, and its answer must not cancel it. Give each request a timer of its own.',
@@ -85,11 +100,12 @@ export function whyStarved(cluster: Exchange, first: Asked): Omit<Cause, 'senten
   }
   const [retry] = cluster.delivered(({ sentBy }) => timers.has(sentBy));
   return {
+    sentence: retry === undefined ? '' : `. The first retry came to ${SERVER} at #${retry.event}`,
     at: retry ?? first,
     advice:
       retry === undefined
         ? 'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.'
-        : `If the message at #${retry.event} is the first request, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy. If it is another request, let c1 send each open request again, not only the latest.`,
+        : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy.`,
   };
 }
 

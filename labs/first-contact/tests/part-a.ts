@@ -103,11 +103,11 @@ async function expectProgressUnderLoad(subject: Subject<FirstContact>): Promise<
     await cluster.runFor(everyMs);
     cluster.request('c1', { kind: 'echo', text: `text ${count}` });
   }
-  const { at, advice } = whyStarved(cluster, first);
+  const { sentence, at, advice } = whyStarved(cluster, first);
   cluster.expect(
     first.answered,
     `the first request of c1 was lost, and is not answered after ${cluster.nowMs} ms, in which c1 was asked ` +
-      `something else every ${everyMs} ms`,
+      `something else every ${everyMs} ms${sentence}`,
     at,
     advice,
   );

@@ -14,6 +14,7 @@ import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
 import { MOST_REMEMBERED } from './memory.ts';
 import { aClientHadSeveralRequestsOpen, aMessageOvertookAnother } from './needs.ts';
 import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts';
+import { expectEchoInTurn, expectWaitersForgotten } from './waiting-requests.ts';
 
 // Part C: a counter store that a partition may stall and never break.
 
@@ -113,6 +114,7 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
       'First make C1 pass: this test reads the order of the effects from the outputs of the server.',
     );
     await expectLinesInOrder(subject);
+    await expectEchoInTurn(subject);
     await expectManyToWait(subject);
     await expectLongWait(subject);
   },
@@ -297,11 +299,20 @@ const manyOpenRequestsAddUp = labTest<FirstContact>({
       'A copy of a request adds nothing. If the request has taken effect, send the remembered answer. If it still waits for its turn, the copy must not wait beside it: keep waiting requests under their numbers.',
     );
     for (const [index, addition] of additions.entries()) {
-      expectValue(cluster, addition, Math.floor(index / 2) + 1);
+      const value = Math.floor(index / 2) + 1;
+      const made = added[index];
+      cluster.expect(
+        valueOf(addition) === value || made?.data.value !== value,
+        `${told(addition)}, but ${SERVER} made this addition at #${made?.event} with the value ${value}`,
+        made,
+        'The addition is right, and its answer is that of another request. Each reply carries the number and the answer of its own request, also if one event serves several. A copy gets the remembered answer, not the present value.',
+      );
+      expectValue(cluster, addition, value);
     }
     expectValue(cluster, await ask(cluster, 'c1', read('apples')), 10);
     expectValue(cluster, await ask(cluster, 'c1', read('pears')), 10);
     await expectCountsForgotten(subject);
+    await expectWaitersForgotten(subject);
   },
 });
 

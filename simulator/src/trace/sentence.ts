@@ -112,7 +112,15 @@ function actsOf(event: TraceEvent, trace: Trace): string[] {
       default:
     }
   }
-  return [...acts, ...sendings(sends, trace)];
+  return [...withGap(acts), ...sendings(sends, trace)];
+}
+
+/** More outputs and answers than this would hide the rest of a sentence. */
+const MOST_ACTS = 8;
+
+function withGap(acts: readonly string[]): readonly string[] {
+  if (acts.length <= MOST_ACTS) return acts;
+  return [...acts.slice(0, 3), `… ${acts.length - 6} more …`, ...acts.slice(-3)];
 }
 
 function isStored({ refused, landed }: Write): boolean {

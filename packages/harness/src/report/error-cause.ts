@@ -1,7 +1,9 @@
 // Explains an error in a handler by an earlier event, where the run shows one.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { requestIn } from './named.ts';
 import { earlierCopyOf, firstAttemptOf, forgottenBetween } from './provenance.ts';
+import { isOfOneKind } from './sent.ts';
 import { fieldsOf, isSame } from './values.ts';
 
 /** The earlier events that explain an error, the explanation, and what to do. */
@@ -13,7 +15,12 @@ export interface ErrorCause {
 
 /** Explains why the handler of the event `end` threw. Undefined if no earlier event explains it. */
 export function errorCauseAt(end: TraceEvent, trace: Trace): ErrorCause | undefined {
-  return secondCopy(end, trace) ?? leftTimer(end, trace) ?? changedRetry(end, trace);
+  return (
+    secondCopy(end, trace) ??
+    secondReply(end, trace) ??
+    leftTimer(end, trace) ??
+    changedRetry(end, trace)
+  );
 }
 
 /** Code that throws at a second copy of a message has often removed something at the first. */
@@ -24,6 +31,24 @@ function secondCopy(end: TraceEvent, trace: Trace): ErrorCause | undefined {
     events: [first],
     conclusion: `${first.node} had got the same ${nameOf(first.message)} from ${first.from} before, at #${first.n}`,
     advice: `A message may come twice. If the line needs something that #${first.n} has removed or changed, let onMessage check for that first.`,
+  };
+}
+
+/** A reply comes for a request that the node has answered, and has probably forgotten. */
+function secondReply(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  const served = end.kind === 'message' ? trace.eventAt(end.cause[0]) : undefined;
+  if (served?.kind !== 'message' || served.from !== end.node) return undefined;
+  const asked = trace.eventAt(firstAttemptOf(served, trace) ?? 0);
+  if (asked?.kind !== 'request') return undefined;
+  const answer = trace.events.find(
+    ({ n, effects }) =>
+      n < end.n && effects.some((effect) => effect.do === 'respond' && effect.id === asked.id),
+  );
+  if (answer === undefined) return undefined;
+  return {
+    events: [answer],
+    conclusion: `${end.node} had answered ${requestIn(asked, trace)} at #${answer.n}. #${end.n} is a late reply to the same request`,
+    advice: `A request that was sent twice may get two replies. If the line needs something that #${answer.n} has removed, let onMessage return when it is gone.`,
   };
 }
 
@@ -53,9 +78,8 @@ function changedRetry(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   const retry = trace.eventAt(end.cause[0]);
   const asked = trace.eventAt(firstAttemptOf(end, trace) ?? 0);
   if (retry?.kind !== 'timer' || asked?.kind !== 'request') return undefined;
-  const name = nameOf(end.message);
   const first = asked.effects.find((effect) => effect.do === 'send')?.message;
-  if (first === undefined || nameOf(first) !== name) return undefined;
+  if (first === undefined || !isOfOneKind(first, end.message)) return undefined;
   const [field] = [...fieldsOf(first)].find(([, value]) => isSame(value, asked.request)) ?? [];
   if (field === undefined) return undefined;
   // One timer may send the requests of several calls again.
@@ -65,7 +89,7 @@ function changedRetry(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   }
   return {
     events: [asked, retry],
-    conclusion: `${asked.node}'s first ${name} (#${asked.n}) had the request in its field '${field}'. Its retry (#${retry.n}) has another value there`,
+    conclusion: `${asked.node}'s first ${nameOf(first)} (#${asked.n}) had the request in its field '${field}'. Its retry (#${retry.n}) has another value there`,
     advice: `Look at what onTimer of ${asked.node} sends. A retry carries the same request as the first attempt.`,
   };
 }

@@ -7,13 +7,13 @@ export interface TimedStep {
 /** So many requests in a row become one line. */
 const FEWEST_FOLDED = 5;
 
-/** A line for each step, and one for a series of requests of one kind to the same nodes. Such a series would hide the other steps. */
+/** A line for each step, and one for a series of equal steps, or of requests of one kind to the same nodes. Such a series would hide the other steps. */
 export function foldedLines(steps: readonly TimedStep[]): readonly string[] {
   const series: TimedStep[][] = [];
   let before: string | undefined;
   for (const step of steps) {
-    const kind = /^.+? asked [^\s({]+\(/.exec(step.words)?.[0];
-    if (kind !== undefined && kind === before) series.at(-1)?.push(step);
+    const kind = /^.+? asked [^\s({]+\(/.exec(step.words)?.[0] ?? step.words;
+    if (kind === before) series.at(-1)?.push(step);
     else series.push([step]);
     before = kind;
   }
@@ -27,13 +27,12 @@ function linesOf(series: readonly TimedStep[]): readonly string[] {
   if (first === undefined || last === undefined || series.length < FEWEST_FOLDED || hasCount) {
     return series.map(({ atMs, words }) => `at ${atMs} ms ${words}`);
   }
-  const end = first.words.indexOf(' asked ') + ' asked '.length;
-  const [from, to] = [first.words.slice(end), last.words.slice(end)];
   const time =
     first.atMs === last.atMs ? `at ${first.atMs} ms` : `from ${first.atMs} to ${last.atMs} ms`;
-  const isOne = series.every(({ words }) => words === first.words);
-  const what = isOne
-    ? `${from}, ${series.length} times`
-    : `${series.length} times, from ${from} to ${to}`;
-  return [`${time} ${first.words.slice(0, end)}${what}`];
+  if (series.every(({ words }) => words === first.words)) {
+    return [`${time} ${first.words}, ${series.length} times`];
+  }
+  const end = first.words.indexOf(' asked ') + ' asked '.length;
+  const [from, to] = [first.words.slice(end), last.words.slice(end)];
+  return [`${time} ${first.words.slice(0, end)}${series.length} times, from ${from} to ${to}`];
 }

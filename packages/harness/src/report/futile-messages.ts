@@ -1,15 +1,16 @@
 // Stalls in which the same message is sent again and again to no effect: it is ignored, or its receiver is down.
 
-import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { brief, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
 import { followersOf } from './followers.ts';
 import { type Asked, isGossip, isSignOfLife } from './heartbeats.ts';
 import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
-import { type Delivery, hasReplied, hasSent } from './sent.ts';
+import { type Delivery, hasReplied, hasSent, isOfOneKind } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
-import { isSame } from './values.ts';
+import { listed } from './listed.ts';
+import { fieldsOf, isSame } from './values.ts';
 
 /** A message counts as ignored after this many copies: a single copy may have come at a bad moment. */
 const OFTEN = 3;
@@ -53,6 +54,15 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       advice: `If that message is the reply, send it to the node that the ${name} came from. If not, follow it through onMessage of ${last.node}.`,
     };
   }
+  const twin = twinThatGets(last, trace);
+  if (twin !== undefined) {
+    return {
+      at: last,
+      events: [asked],
+      conclusion: `${last.node} has got the ${name} of ${asked.node} ${copies.length} times. ${last.node} replies to ${twin} each time, and never to ${asked.node}`,
+      advice: `Let ${last.node} send its reply to the node that the message came from.`,
+    };
+  }
   if (passedOn !== undefined) {
     return {
       at: passedOn,
@@ -65,9 +75,36 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
   return {
     at: last,
     events: [asked, firstCopy],
-    conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them`,
-    advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}. Try each condition on that way with the values of #${last.n}: a case may be missing, or a comparison may drop the ${name}.`,
+    conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them${changeSince(asked, last)}`,
+    advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}. Try each condition on that way with the values of #${last.n}: a case may be missing, or a comparison may drop the ${name}. If ${last.node} is right to drop it, a value in it is wrong: look at #${last.cause[0]}, where ${asked.node} sent it.`,
   };
+}
+
+/** The node that gets the only message of an event, if it has the role of the event's sender and is neither end. */
+function twinThatGets({ node, from, effects }: Delivery, { header }: Trace): string | undefined {
+  const [to, ...more] = effects.flatMap((effect) => (effect.do === 'send' ? [effect.to] : []));
+  const roleOf = (id?: string): string | undefined =>
+    header.nodes.find((one) => one.id === id)?.role;
+  const isTwin = roleOf(to) === roleOf(from) && roleOf(to) !== roleOf(node);
+  return isTwin && more.length === 0 && to !== from ? to : undefined;
+}
+
+/** Names the numbers in which the copies of a request differ from its first message. Empty if there are none. */
+function changeSince(asked: Asked, last: Delivery): string {
+  const first = asked.effects.find((effect) => effect.do === 'send' && effect.to === last.node);
+  if (first?.do !== 'send' || !isOfOneKind(first.message, last.message)) return '';
+  const [was, now] = [fieldsOf(first.message), fieldsOf(last.message)];
+  const changed = [...was.keys()].filter(
+    (field) =>
+      typeof was.get(field) === 'number' &&
+      typeof now.get(field) === 'number' &&
+      was.get(field) !== now.get(field),
+  );
+  const words = (fields: typeof was): string =>
+    listed(changed.map((field) => `${field} ${brief(fields.get(field))}`));
+  return changed.length === 0
+    ? ''
+    : `. Its first message (#${asked.n}) had ${words(was)}, and the copies have ${words(now)}`;
 }
 
 /** Whether a message answers one of its receiver, and so needs no reply. */

@@ -17,6 +17,7 @@ import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
 import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from './question.ts';
+import { didNothing } from './did-nothing.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
 import { lostWriteWords } from './lost-writes.ts';
@@ -191,6 +192,7 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
     ...lossesOf(said, end, trace),
     ...othersIn(said, end, trace),
     ...explaining(said, end, trace),
+    ...lastChangeBefore(end, trace),
     // If clients saw a value, its origin explains most. If the event only sent messages, its causes explain more.
     ...(isShown(end) ? [...valueCameFrom, ...causes] : [...causes, ...valueCameFrom]),
     ...lastLossAt(end, trace),
@@ -201,6 +203,15 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
     ...told(withSurroundings(events, trace), trace, said),
     ...(conclusion && { conclusion }),
   };
+}
+
+/** If a node did nothing with a message, its last change may be the reason. */
+function lastChangeBefore(end: TraceEvent, trace: Trace): readonly TraceEvent[] {
+  if (end.kind !== 'message' || !didNothing(end, trace)) return [];
+  const change = trace.events.findLast(
+    ({ n, node, state = [] }) => n < end.n && node === end.node && state.length > 0,
+  );
+  return change === undefined ? [] : [change];
 }
 
 /** The words that the events have to explain. A stall's sentence begins with its goal, whose nodes may all be innocent. */

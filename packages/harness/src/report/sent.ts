@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@netsplit/simulator';
+import { nameOf, type TraceEvent } from '@netsplit/simulator';
 
 export type Delivery = Extract<TraceEvent, { readonly kind: 'message' }>;
 
@@ -14,4 +14,10 @@ export function hasSent({ effects }: TraceEvent): boolean {
 
 export function hasReplied({ effects, from }: Delivery): boolean {
   return effects.some((effect) => effect.do === 'send' && effect.to === from);
+}
+
+/** Whether two messages have the same kind, or are both records without one. */
+export function isOfOneKind(one: unknown, other: unknown): boolean {
+  const names = [nameOf(one), nameOf(other)];
+  return names[0] === names[1] || names.every((name) => name.startsWith('{'));
 }

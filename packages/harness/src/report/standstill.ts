@@ -45,17 +45,22 @@ export function standstillOf(
     done.size === 0 || behind.length === named.length
       ? ''
       : `${listed(behind)} ${behind.length === 1 ? 'has' : 'have'} not done this, the others have. `;
+  const name = nameOf(last.message);
+  const sent = isSame(first.message, last.message)
+    ? `the same ${name} ${count} times`
+    : `${name} ${count} times, with only one number changed`;
+  const replies = isSame(replyOf(first), reply) ? brief(reply) : `like ${brief(reply)}`;
   const answer =
     reply === undefined
       ? `${node} replies nothing`
-      : `${node} always replies ${brief(reply)}, and ${from} then does the same again`;
+      : `${node} always replies ${replies}, and ${from} then does the same again`;
   return {
     at: first,
     events: [
       ...trace.events.filter(({ kind, cause }) => kind === 'message' && cause[0] === first.n),
       ...lastProgressOf(node, first, trace),
     ],
-    conclusion: `${lacks}Since #${first.n}, ${from} has sent ${node} the same ${nameOf(last.message)} ${count} times; ${answer}`,
+    conclusion: `${lacks}Since #${first.n}, ${from} has sent ${node} ${sent}; ${answer}`,
     advice:
       reply === undefined
         ? `What should ${node} do when it gets this ${nameOf(last.message)}?`

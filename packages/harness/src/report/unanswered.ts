@@ -105,6 +105,14 @@ function retryTimerOf(
       advice: `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: the method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
     };
   }
+  const [instead] = timersSetIn(end);
+  if (end.kind === 'timer' && instead !== undefined && instead !== end.timer) {
+    return {
+      end,
+      said: `set the timer '${instead}' in place of '${end.timer}' when that fired at #${end.n}`,
+      advice: `Let ${node} set the same timer again in onTimer, until the answer is there. onTimer gets its name.`,
+    };
+  }
   if (end.kind === 'timer') {
     return {
       end,

@@ -1,0 +1,68 @@
+// Reports on a beginner's code, whose messages have no field `kind`.
+
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { testsOf } from './edited-reference.ts';
+
+const PLAIN = `import { Node } from '@netsplit/simulator/node';
+export class Client extends Node {
+  count = 0;
+  todo = {};
+  onRequest(id, request) {
+    this.todo[++this.count] = { id, request };
+    this.send('s1', { n: this.count, request, low: this.lowest() });
+    this.setTimer(String(this.count), 50);
+  }
+  lowest() { return Math.min(...Object.keys(this.todo).map(Number)); }
+  onTimer(name) {
+    const job = this.todo[name];
+    if (!job) return;
+    this.send('s1', { n: name, request: job.request, low: this.lowest() });
+    this.setTimer(name, 50);
+  }
+  onMessage(from, { n, answer }) {
+    const open = this.todo[n];
+    if (!open) return;
+    this.respond(open.id, answer);
+    delete this.todo[n];
+  }
+}
+export class Server extends Node {
+  pages = 0;
+  users = {};
+  onMessage(from, { n, request, low }) {
+    const user = (this.users[from] ??= { low: 1, done: {} });
+    user.low = Math.max(user.low, low);
+    if (n < user.low) return;
+    user.done[n] ??= this.perform(from, request);
+    this.send(from, { n, answer: user.done[n] });
+  }
+  perform(client, { kind, text, line }) {
+    if (kind !== 'print') return { kind: 'echoed', text };
+    this.output('printed', { client, line, page: ++this.pages });
+    return { kind: 'printed', page: this.pages };
+  }
+}`;
+
+test.each([
+  [
+    'A1',
+    'delete this.todo[n];',
+    'this.todo = {};',
+    /#7 .*todo\.2 removed[^]*no longer has the id r2/,
+  ],
+  ['A2', 'n: name,', 'n: this.count,', /#20 .*s1 got[^]*its own number/],
+  ['A2', 'request: job.request', 'request: job', /Its retry \(#\d+\) has another value there/],
+  ['A4', 'if (!open) return;', '', /c1 had answered r1 at #\d+/],
+  ['A4', 'this.send(from,', "this.send('c1',", /s1 replies to c1 each time, and never to c2/],
+  ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
+  ['B3', 'return Math.min(', 'return this.count; Math.min(', /had .*low 1, and the copies .*low 2/],
+])('%s explains a change of %s', async (id, was, now, words) => {
+  const labDir = join(import.meta.dirname, '../../labs/first-contact');
+  const edited = new Map([[join(labDir, 'solution/index.ts'), PLAIN.replace(was, now)]]);
+  const subject = await loadSubject({ labDir, source: 'solution', edited });
+  const tests = (await testsOf('first-contact')).filter((one) => one.id === id);
+  const [result] = await runTests({ tests, subject, twice: false });
+  expect(result?.failure?.text).toMatch(words);
+});
