@@ -658,7 +658,7 @@ describe('a stall', () => {
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
     expect(conclusion).toMatch(
-      /^s3 has not done this, the others have\. Since #\d+, s1 has sent s3 the same store \d+ times; s3 always replies refused\(lacks first\), and s1 then does the same again$/,
+      /^s3 has not done this, the others have\. Since #\d+, s1 has sent s3 store \d+ times, with only one number changed; s3 always replies refused\(lacks first\), and s1 then does the same again$/,
     );
     expect(events.map(({ sentence }) => sentence)).toContainEqual(
       expect.stringMatching(/^s1 got refused/),
