@@ -57,7 +57,7 @@ describe('the report of a mutant', () => {
       'paxos',
       'does-not-catch-up',
       'A8',
-      /Prepare \d+ times, with only one number changed; a1 always replies Refused/,
+      /Prepare \d+ times, with only one number changed; a1 always replies like Refused/,
     ],
     ['transactions', 'forgets-the-saga', 'E4', /^c1 restarted at #\d+ while r1 was open/],
     ['paxos', 'waits-equally-long', 'A1', /^p1 begins a new attempt every time before the last/],

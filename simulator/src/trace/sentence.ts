@@ -25,10 +25,16 @@ const REASONS: Readonly<Record<string, string>> = {
 /**
  * An event in one sentence, with the lab's names: `s1 got Increment(seq 3) from c1: count 4 → 5;
  * answered r7: Done`.
+ *
+ * @param rankOf if the event changed more fields than the sentence has room for, those of the lowest rank are shown
  */
-export function sentence(event: TraceEvent, trace: Trace): string {
+export function sentence(
+  event: TraceEvent,
+  trace: Trace,
+  rankOf: (field: string) => number = () => 0,
+): string {
   const changes = changesOf(event, trace);
-  const shown = chosenOf(changes).map(changeSentence);
+  const shown = chosenOf(changes, rankOf).map(changeSentence);
   if (changes.length > shown.length) shown.push(`${changes.length - shown.length} more`);
   const became = shown.length === 0 ? '' : `: ${shown.join(', ')}`;
   return [`${headline(event, trace)}${became}`, ...actsOf(event, trace), ...endOf(event)].join(
@@ -37,14 +43,19 @@ export function sentence(event: TraceEvent, trace: Trace): string {
 }
 
 /** The changes that a sentence has room for. Each field gets one before any field gets a second, and nested values come last. */
-function chosenOf(changes: readonly StateChange[]): readonly StateChange[] {
-  const firsts = new Map<string | undefined, StateChange>();
+function chosenOf(
+  changes: readonly StateChange[],
+  rankOf: (field: string) => number,
+): readonly StateChange[] {
+  const fieldOf = ({ label }: StateChange): string => label.split(/[.[ ]/, 1).join();
+  const firsts = new Map<string, StateChange>();
   for (const change of changes) {
-    const [field] = change.label.split(/[.[ ]/, 1);
-    if (!firsts.has(field)) firsts.set(field, change);
+    if (!firsts.has(fieldOf(change))) firsts.set(fieldOf(change), change);
   }
   const depthOf = ({ label }: StateChange): number => label.split(/[.[]/).length;
-  const ranked = [...firsts.values()].toSorted((one, other) => depthOf(one) - depthOf(other));
+  const ranked = [...firsts.values()].toSorted(
+    (one, other) => rankOf(fieldOf(one)) - rankOf(fieldOf(other)) || depthOf(one) - depthOf(other),
+  );
   const chosen = [...new Set([...ranked, ...changes])].slice(0, MOST_CHANGES);
   return changes.filter((change) => chosen.includes(change));
 }

@@ -1,11 +1,9 @@
-// Keeps the fields of a given base class from crowding the student's own fields out of an event's sentence.
+// Chooses the fields that the sentence of an event shows, if it has no room for all. Those of a given base class give way first, and then
+// counters that change all the time.
 
-import { changesOf, sentence, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { sentence, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Contract } from '../contract/contract.ts';
 import type { Subject } from '../subject/subject.ts';
-
-/** The sentence of an event has room for this many changes. */
-const MOST_CHANGES = 3;
 
 /** Whether the code under test uses a field of a role. */
 export type IsOwnField = (field: unknown, role: string | undefined) => boolean;
@@ -28,7 +26,7 @@ export function ownFieldsOf({ code }: WithSource): IsOwnField {
 }
 
 /**
- * Leaves the other fields out of the words for an event, if it changed own fields and more than a sentence has room for.
+ * The same words for an event, with the changes of the student's fields that change least often.
  *
  * @param words begin with the event's sentence
  */
@@ -40,8 +38,20 @@ export function withOwnFields(
 ): string {
   if (event?.state === undefined) return words;
   const role = trace.header.nodes.find(({ id }) => id === event.node)?.role;
-  const state = event.state.filter(([[field]]) => isOwn(field, role));
-  if (state.length === 0 || state.length === event.state.length) return words;
-  if (changesOf(event, trace).length <= MOST_CHANGES) return words;
-  return sentence({ ...event, state }, trace) + words.slice(sentence(event, trace).length);
+  const counts = changeCounts(event.node, trace);
+  const rankOf = (field: string): number =>
+    (counts.get(field) ?? 0) + (isOwn(field, role) ? 0 : trace.events.length);
+  return sentence(event, trace, rankOf) + words.slice(sentence(event, trace).length);
+}
+
+/** The number of a node's events that changed each of its fields. */
+function changeCounts(node: string, trace: Trace): ReadonlyMap<unknown, number> {
+  const counts = new Map<unknown, number>();
+  for (const { node: at, state = [] } of trace.events) {
+    if (at !== node) continue;
+    for (const field of new Set(state.map(([[first]]) => first))) {
+      counts.set(field, (counts.get(field) ?? 0) + 1);
+    }
+  }
+  return counts;
 }

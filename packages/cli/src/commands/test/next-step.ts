@@ -41,9 +41,17 @@ export function sayWhatNow(
     return;
   }
   terminal.say(green(bold(`${count}.`)));
+  const unjudged = results.filter(isUnjudged).map(({ id }) => id);
+  if (unjudged.length > 0) {
+    terminal.say(yellow(`Of these, ${unjudged.join(', ')} could not judge your code: see above.`));
+  }
   const tried = coverageText(coverageOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
   if (source !== 'solution') sayNextStep({ lab, source, codeHash }, { desk, terminal });
+}
+
+function isUnjudged({ explored }: TestResult): boolean {
+  return explored?.neverMet !== undefined || explored?.hasHiddenState === true;
 }
 
 function sayNextStep(
