@@ -58,7 +58,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   ],
 ];
 
-it.each(MISTAKES)('consistent-hashing reports %s in %s', async (_name, id, said, ...edits) => {
+it.for(MISTAKES)('consistent-hashing reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('consistent-hashing', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });

@@ -61,7 +61,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   ],
 ];
 
-it.each(MISTAKES)('crdts reports %s in %s', async (_name, id, said, ...edits) => {
+it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('crdts', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });

@@ -22,7 +22,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   ],
 ];
 
-it.each(MISTAKES)('gossip reports %s in %s', async (_name, id, said, ...edits) => {
+it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('gossip', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });
