@@ -48,7 +48,9 @@ export interface Space<State, Action> {
 
 /** The rows of a breadth-first search, which expands them in the order of their numbers. */
 export interface RowQueue {
+  /** The number of rows so far. */
   readonly size: number;
+  /** Copies the row with this number. */
   read(state: number, into: Row): void;
   /** A copy of the rows from `first` to `last`: of each its length, its hash and its words. */
   packed(first: number, last: number): Int32Array<ArrayBuffer>;

@@ -48,12 +48,14 @@ export class CallLog {
   readonly #printed: PrintedInCall[] = [];
   #printedBefore = 0;
 
+  /** Notes that a call begins. */
   began(name: string): void {
     this.count += 1;
     this.#name = name;
     this.#isOpen = true;
   }
 
+  /** Notes a line that the present call printed. */
   readonly print = (line: string): void => {
     const text = line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line;
     if (this.#printed.push({ call: this.count, name: this.#name, text }) <= MOST_LINES) return;
@@ -61,6 +63,7 @@ export class CallLog {
     this.#printedBefore += 1;
   };
 
+  /** Notes the values of the present call. */
   returned(args: readonly unknown[], result: unknown): void {
     this.#isOpen = false;
     // The texts are made at once, because the test may change the values.
