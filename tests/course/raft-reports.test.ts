@@ -172,6 +172,98 @@ const MISTAKES: readonly (readonly [
     /it sent no InstallSnapshot/,
     /^Send InstallSnapshot/,
   ],
+  [
+    'a refused vote that resets the timer',
+    'A23',
+    [
+      [
+        'election.ts',
+        '  if (voteGranted) {',
+        "  effects.push({ kind: 'election timer' });\n  if (voteGranted) {",
+      ],
+    ],
+    /only refused its vote to s2 \(#\d+\) and s3/,
+    /^Reset the election timer when you grant/,
+  ],
+  [
+    'a refusal that moves nothing back',
+    'B18',
+    [['leader.ts', 'isAboutTheGuess(progress, reply)', 'progress.isProbing']],
+    /never went back to a prevLogIndex below 3/,
+    /never from nextIndex/,
+  ],
+  [
+    'a leader that goes back and sends no entries',
+    'B28',
+    [
+      ['replication.ts', 'progress.isProbing ? 1 :', 'progress.isProbing ? 0 :'],
+      [
+        'leader.ts',
+        '  progress.isProbing = false;',
+        '  progress.isProbing &&= progress.matchIndex > 1;',
+      ],
+      [
+        'leader.ts',
+        'if (progress.nextIndex <= lastIndex(log)) send',
+        'if (!progress.isProbing && progress.nextIndex <= lastIndex(log)) send',
+      ],
+    ],
+    /none has that entry, although it went back/,
+    /messages in flight/,
+  ],
+  [
+    'a replay that deletes no entries',
+    'C4',
+    [
+      [
+        'records.ts',
+        'of records) applyRecord(state, record);',
+        "of records) applyRecord(state, record.kind === 'append' ? { ...record, after: state.log.entries.length } : record);",
+      ],
+    ],
+    /Before #\d+, s\d crashed/,
+    /in onStart/,
+  ],
+  [
+    'a snapshot that empties the log, under a leader with unsynced deletions',
+    'D8',
+    [
+      ['installation.ts', 'isKnown ? entriesFrom', 'false ? entriesFrom'],
+      [
+        'server.ts',
+        'if (step.records.length > 0) this',
+        "if (step.records.some(({ kind }) => kind !== 'checkpoint')) this",
+      ],
+    ],
+    /had acknowledged that index \(#\d+\), and voted .* received a snapshot/,
+    /^A snapshot that ends at a matching entry/,
+  ],
+  [
+    'an installed snapshot that is not written',
+    'D22',
+    [
+      [
+        'installation.ts',
+        '    restore(state.machine, machine);',
+        '    step.records.pop();\n    restore(state.machine, machine);',
+      ],
+    ],
+    /installed a snapshot up to index \d+, acknowledged it/,
+    /^Write a snapshot that you receive/,
+  ],
+  [
+    'a lost snapshot that is not sent again',
+    'D26',
+    [
+      [
+        'replication.ts',
+        'return sendSnapshot(step, follower, progress)',
+        'return void (progress.hasSnapshot ||= (sendSnapshot(step, follower, progress), true))',
+      ],
+    ],
+    /which never arrived/,
+    /^The network may lose an InstallSnapshot/,
+  ],
 ];
 
 test.each(MISTAKES)(

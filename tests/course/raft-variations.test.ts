@@ -176,7 +176,7 @@ test('A8 accepts a server whose messages of an old term wait for a sync', async 
 });
 
 // These tests stop the clock of a server, and then wait for its answer.
-test.each(['A10', 'A15', 'C3', 'C17', 'D11', 'D12', 'D22', 'E2.9'])(
+test.each('A10 A15 A22 A23 B28 C3 C16 C17 C18 D11 D12 D22 D35 E2.9'.split(' '))(
   '%s accepts a server that syncs on a timer',
   async (id) => {
     expect(await verdictsWith(SYNC_ON_A_TIMER, id)).toEqual(PASSED);
@@ -189,7 +189,26 @@ const NO_PRE_VOTE: readonly Edit[] = [
   ['election.ts', 'if (transfer) return false;', 'if (transfer !== null) return false;'],
 ];
 
+test('B28 accepts a leader that sends one entry with each heartbeat', async () => {
+  expect(await verdictsWith([...ENTRIES_WITH_HEARTBEATS, ONE_ENTRY_A_MESSAGE], 'B28')).toEqual(
+    PASSED,
+  );
+});
+
+test('C16 rejects a server that does not sync what it finds after a restart', async () => {
+  const noSync: Edit = [
+    'server.ts',
+    'readJournal(this.disk)',
+    'readJournal({ keys: () => this.disk.keys(), read: (key) => this.disk.read(key), delete: (key) => this.disk.delete(key), sync() {} })',
+  ];
+  expect(await verdictsWith([noSync], 'C16')).toEqual(failedWith(/index/));
+});
+
 describe('without PreVote', () => {
+  test.each(['A22', 'A23', 'C18', 'D35'])('%s accepts the reference', async (id) => {
+    expect(await verdictsWith(NO_PRE_VOTE, id)).toEqual(PASSED);
+  });
+
   test('D12 accepts a voter that asks for votes just before the network heals', async () => {
     expect(await verdictsWith(NO_PRE_VOTE, 'D12', [231])).toEqual(['passed']);
   });

@@ -10,7 +10,7 @@ import type { WrongStep } from './steps.ts';
 
 /** The scenes that any mistake may fail first. Each of the other examples is built for one mistake, and has better advice on it. */
 export const ORDINARY_SCENES: readonly string[] =
-  'A1 A2 A3 A4 A5 A6 A7 A10 B1 B2 B3 B4 B5 B6 B7 B8 B9 B11 B15 C1 C2 C3 D1 D2 D3 D4'.split(' ');
+  'A1 A2 A3 A4 A5 A6 A7 A10 B1 B2 B3 B4 B5 B6 B7 B8 B9 B11 B15 C1 C2 C3 C4 D1 D2 D3 D4'.split(' ');
 
 /** The first wrong or missing step of an ordinary scene. */
 export function firstMisstep(

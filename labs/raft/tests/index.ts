@@ -1,6 +1,5 @@
 import type { LabTest } from '@netsplit/harness';
 import { aBareMajority } from './bare-majority.ts';
-import { catchingUp } from './catching-up.ts';
 import { changeLimits } from './change-limits.ts';
 import { changeRequests } from './change-requests.ts';
 import { aClientReads } from './client-reads.ts';
@@ -9,10 +8,10 @@ import { commitLimits } from './commit-limits.ts';
 import { aConflictDeletesTheRest } from './deleted-entries.ts';
 import { earlyReads } from './early-reads.ts';
 import { everyRun } from './every-run.ts';
+import { explainedScenes } from './explained-scenes.ts';
 import { failedTransfers } from './failed-transfers.ts';
 import { freshTimeouts } from './fresh-timeouts.ts';
 import { aTermWithoutAVote } from './heard-term.ts';
-import { aVoteOutlivesAnInstallation } from './installed-vote.ts';
 import { aConfigurationAfterASnapshot } from './kept-configuration.ts';
 import { aLaggingFollowerRefusesVotes } from './lagging-voter.ts';
 import { entriesInASnapshot, lateEntriesOfAnOldTerm } from './late-entries.ts';
@@ -45,18 +44,19 @@ import { aRemovedFollowerConfirmsNothing, removedMembers } from './removed-membe
 import { replacedEntries } from './replaced-entries.ts';
 import { restartedLogs } from './restarted-logs.ts';
 import { restartedSnapshots } from './restarted-snapshots.ts';
+import { rivalCandidates } from './rival-candidates.ts';
 import { matchIndexBeginsAtZero } from './second-reign.ts';
 import { theLastVoteCounts } from './second-vote.ts';
 import { slowSnapshots, snapshotRepliesCount } from './slow-snapshots.ts';
 import { aCopyIsASignOfLife, snapshotArrivals } from './snapshot-arrivals.ts';
 import { snapshotBounds } from './snapshot-bounds.ts';
 import { aSnapshotBeforeOldEntries } from './snapshot-reply.ts';
-import { snapshotSenders } from './snapshot-senders.ts';
 import { termNumbers } from './term-numbers.ts';
 import { aBoundedLog, aCommitPassesTheLimit } from './trailing-entries.ts';
 import { transferElections } from './transfer-elections.ts';
 import { transferLimits } from './transfer-limits.ts';
 import { twoCrashes } from './two-crashes.ts';
+import { aVoteAfterASnapshot, aVoteAfterItsTerm } from './vote-after-term.ts';
 import { aLongOutage } from './waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
@@ -66,16 +66,18 @@ export const tests: readonly LabTest[] = [
   oldRequests,
   freshTimeouts,
   aRefusalBringsATerm,
+  ...rivalCandidates,
   ...explainedParts.B,
   ...everyRun.B,
   aConflictDeletesTheRest,
-  ...catchingUp,
+  ...explainedScenes.catchingUp,
   lateEntriesOfAnOldTerm,
   theFirstMissingIndex,
   anOpenOutcome,
   ...commitLimits,
   ...proposalAnswers,
   matchIndexBeginsAtZero,
+  ...explainedScenes.lostBurst,
   ...explainedParts.C,
   ...everyRun.C,
   aTermWithoutAVote,
@@ -84,21 +86,23 @@ export const tests: readonly LabTest[] = [
   anOwnVoteSurvives,
   twoCrashes,
   theLastVoteCounts,
+  aVoteAfterItsTerm,
   ...explainedParts.D,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,
   ...slowSnapshots,
   aSnapshotBeforeOldEntries,
-  aVoteOutlivesAnInstallation,
+  ...explainedScenes.installedVote,
   ...restartedLogs.D,
-  ...snapshotSenders,
+  ...explainedScenes.snapshotSenders,
   aBoundedLog,
   ...restartedSnapshots,
   aCommitPassesTheLimit,
   aSnapshotReplyBringsATerm,
   aSnapshotHasAllKeys,
   aCopyIsASignOfLife,
+  aVoteAfterASnapshot,
   ...partE1,
   aBareMajority,
   aVoteIsNoPreVote,

@@ -3,14 +3,16 @@
 
 import { explained } from '@netsplit/harness';
 import { firstMisstep } from './explained.ts';
+import { lostSnapshot } from './lost-snapshot.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
+import { syncedEntry } from './synced-entry.ts';
 
 export const explainedParts = {
   A: explained(partA, firstMisstep),
-  B: explained(partB, firstMisstep),
-  C: explained(partC, firstMisstep),
-  D: explained(partD, firstMisstep),
+  B: explained(partB, firstMisstep, syncedEntry),
+  C: explained(partC, firstMisstep, syncedEntry),
+  D: explained(partD, firstMisstep, syncedEntry, lostSnapshot),
 };
