@@ -4,14 +4,16 @@ import type { Cluster, StallCause } from '@netsplit/harness';
 import type { TotalOrderBroadcast } from '../contract.ts';
 import { handedOver, transmitted } from './payloads.ts';
 
-/** Finds a broadcast whose time is not greater than every time that its sender had sent or received before. */
+/** Finds a broadcast whose time is not greater than that of each message that its sender had sent, and each broadcast that it had got. */
 export function broadcastTimeTooSmall({
   acts,
   nodes,
 }: Cluster<TotalOrderBroadcast>): StallCause<TotalOrderBroadcast> | undefined {
   for (const node of nodes) {
     const sent = nodes.flatMap((peer) => transmitted(acts, node, peer));
-    const seen = [...sent, ...nodes.flatMap((peer) => handedOver(acts, peer, node))];
+    // The order holds also if an acknowledgement does not move the clock of its receiver.
+    const got = nodes.flatMap((peer) => handedOver(acts, peer, node));
+    const seen = [...sent, ...got.filter(({ payload }) => payload.kind === 'broadcast')];
     for (const { act, payload } of sent) {
       if (payload.kind !== 'broadcast') continue;
       const earlier = seen.find(
@@ -26,7 +28,7 @@ export function broadcastTimeTooSmall({
         sentence: `${node} gave its broadcast at #${act.event} the time ${payload.time}, ${before}`,
         at: act,
         advice:
-          "A broadcast is an event: add 1 to the clock before you give it its time. And at every message, an acknowledgement too, take the greater of your time and the message's, and add 1.",
+          "A broadcast is an event: add 1 to the clock before you give it its time. And at a receipt, take the greater of your time and the message's, and add 1.",
       };
     }
   }

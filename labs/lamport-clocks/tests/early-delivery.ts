@@ -32,13 +32,31 @@ export function deliveredBeforeItsTurn(cluster: Processes): Cause {
   };
 }
 
-function wordMissing({ acts, nodes }: Processes, delivery: Delivery, time: number): Cause {
+/**
+ * Finds a delivery before which another process could still have made a broadcast with a smaller time. The next
+ * broadcast of a process has at least the time after that of its latest message, and the names may decide a tie.
+ */
+export function deliveredOnAGuess(cluster: Processes): Cause {
+  for (const delivery of cluster.outputs('delivered')) {
+    const time = broadcastsOf(cluster, delivery.data.from)[delivery.data.number - 1]?.time;
+    const cause = time === undefined ? undefined : wordMissing(cluster, delivery, time, time - 1);
+    if (cause !== undefined) return cause;
+  }
+  return undefined;
+}
+
+/** @param enough the smallest time that will do as a word. After a word with an equal time, nothing earlier can come. */
+function wordMissing(
+  { acts, nodes }: Processes,
+  delivery: Delivery,
+  time: number,
+  enough = time,
+): Cause {
   const { node, event, data } = delivery;
   const before = acts.filter((act) => act.event <= event);
   for (const peer of nodes.filter((other) => other !== node && other !== data.from)) {
     const heard = handedOver(before, peer, node).at(-1)?.payload.time;
-    // After a word with an equal time, nothing earlier can come either.
-    if (heard !== undefined && heard >= time) continue;
+    if ((heard ?? 0) >= enough) continue;
     const word = heard === undefined ? 'nothing' : `only the time ${heard}`;
     const sentence = `${told(delivery, time)}, and had heard ${word} from ${peer}`;
     return { sentence, at: delivery, advice: WAIT_FOR_ALL };

@@ -1,8 +1,15 @@
 import type { LabTest } from '@netsplit/harness';
 import { messagesDoNotProlongAStay } from './busy-holder.ts';
+import { nothingDueIsHeldBack } from './held-back.ts';
 import { hybridLimits } from './hybrid-limits.ts';
 import { everyMessageMovesTheClock } from './indirect-requests.ts';
+import { lateMarker } from './late-marker.ts';
+import {
+  aBroadcastDoesNotWaitForLaterOnes,
+  aRequestDoesNotWaitForLaterOnes,
+} from './later-stamps.ts';
 import { linkBookkeeping } from './link-bookkeeping.ts';
+import { tiesOfBroadcasts, tiesOfRequests } from './many-names.ts';
 import { twelveProcessesAgree } from './many-processes.ts';
 import { businessGoesOn } from './open-bank.ts';
 import { partA } from './part-a.ts';
@@ -23,13 +30,19 @@ export const tests: readonly LabTest[] = [
   ...partC,
   everyMessageMovesTheClock,
   messagesDoNotProlongAStay,
+  aRequestDoesNotWaitForLaterOnes,
+  ...tiesOfRequests,
   ...partD,
   ...waitingForCauses,
+  nothingDueIsHeldBack,
   ...partE,
   ...waitingForTheirTurn,
+  aBroadcastDoesNotWaitForLaterOnes,
+  ...tiesOfBroadcasts,
   ...partF,
   ...hybridLimits,
   ...partG,
   aSnapshotMayHaveAnyName,
   businessGoesOn,
+  ...lateMarker,
 ];

@@ -1,12 +1,14 @@
-// Part B: what an endpoint has to remember of many texts, of two senders, and after a late acknowledgement.
+// Part B: what an endpoint has to remember of many texts, of equal texts, of two senders, and after a late acknowledgement.
 
-import { labTest, type Cluster, type LabTest } from '@netsplit/harness';
+import { explained, labTest, type Cluster, type Finding, type LabTest } from '@netsplit/harness';
 import type { FifoLinks } from '../contract.ts';
-import { undelivered, whyUndelivered } from './fifo.ts';
+import { deliveredTexts, undelivered, whyUndelivered } from './fifo.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from './part-b.ts';
 
+/** More than one byte can number. */
+const TEXTS = Array.from({ length: 260 }, (_, index) => `text ${index + 1}`);
 /** More than a buffer of 128 holds. */
-const TEXTS = Array.from({ length: 140 }, (_, index) => `text ${index + 1}`);
+const BUFFERFUL = 140;
 /** Long enough for many attempts. */
 const PATIENCE_MS = 2000;
 
@@ -25,7 +27,7 @@ const manyTextsWait = labTest<FifoLinks>({
     });
     transmit(tail, 'p1', 'p2', ...TEXTS.slice(0, 9));
     await tail.runFor(2);
-    transmit(tail, 'p1', 'p2', ...TEXTS.slice(9));
+    transmit(tail, 'p1', 'p2', ...TEXTS.slice(9, BUFFERFUL));
     await expectAllDelivered(tail);
     // Only the first text is lost, so all others come too early.
     const head = endpoints(subject, {
@@ -38,6 +40,17 @@ const manyTextsWait = labTest<FifoLinks>({
     await expectAllDelivered(head);
   },
 });
+
+/** Finds a text that was delivered in place of one that is a power of two before it. */
+function numbersWrapAround(cluster: Cluster<FifoLinks>): Finding<FifoLinks> | undefined {
+  const texts = deliveredTexts(cluster, 'p1', 'p2');
+  const apart = TEXTS.indexOf(texts.at(-1) ?? '') - (texts.length - 1);
+  if (apart < 16 || !Number.isInteger(Math.log2(apart))) return undefined;
+  return {
+    sentence: `The two texts are ${apart} apart`,
+    advice: `See whether the numbers, or the places of a buffer, begin again after ${apart}. Any number of texts may wait, so never use a number twice on one link.`,
+  };
+}
 
 const sendersAreKeptApart = labTest<FifoLinks>({
   id: 'B10',
@@ -86,6 +99,28 @@ const aLateAcknowledgementDoesNoHarm = labTest<FifoLinks>({
   },
 });
 
+const equalTextsAreKeptApart = labTest<FifoLinks>({
+  id: 'B12',
+  title: 'of two equal texts, the one that is lost is sent again',
+  reading: ACKNOWLEDGEMENTS,
+  guide:
+    'Two requests may have the same text, and each is delivered. Keep, confirm and forget a text by its number, ' +
+    'never by what it says. First make B2 pass.',
+  run: async (subject) => {
+    // The second text is lost, and in the next run the first.
+    for (const atMs of [2, 0]) {
+      const cluster = endpoints(subject, {
+        network: CALM,
+        faults: [{ kind: 'link', atMs, from: 'p1', to: 'p2', lossProbability: 1, forMs: 1 }],
+      });
+      transmit(cluster, 'p1', 'p2', 'yes');
+      await cluster.runFor(2.5);
+      transmit(cluster, 'p1', 'p2', 'yes');
+      await expectAllDelivered(cluster);
+    }
+  },
+});
+
 /** Waits for as long as texts are delivered. A sender may send only one text again each time its timer fires. */
 async function expectAllDelivered(cluster: Cluster<FifoLinks>): Promise<void> {
   for (let before = Infinity; undelivered(cluster) < before;) {
@@ -103,7 +138,8 @@ async function expectAllDelivered(cluster: Cluster<FifoLinks>): Promise<void> {
 }
 
 export const linkBookkeeping: readonly LabTest[] = [
-  manyTextsWait,
+  ...explained([manyTextsWait], numbersWrapAround),
   sendersAreKeptApart,
   aLateAcknowledgementDoesNoHarm,
+  equalTextsAreKeptApart,
 ];

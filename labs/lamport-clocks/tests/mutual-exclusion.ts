@@ -4,9 +4,10 @@ import { invariant } from '@netsplit/harness';
 import type { Act, Cluster, OutputAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
+import { ignoredReceipt } from './ignored-receipt.ts';
 import { orderOverLinks } from './link-order.ts';
 import { ORDER_OF_THE_QUEUE, passedOver } from './passed-over.ts';
-import { handedOver, transmitted } from './payloads.ts';
+import { handedOver, transmitted, type Carried } from './payloads.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
 export const atMostOneInside = invariant<Mutex>(
@@ -221,8 +222,11 @@ export const grantedInOrder = invariant<Mutex>(
           const passed = passedOver(cluster.acts, act, other);
           if (passed !== undefined) {
             report(`${overtook}. ${passed.why}`, act, passed.advice);
-          } else if (wasTold(cluster.acts, earlier, act.node, own.event)) {
-            report(overtook);
+          } else if (wasTold(cluster, earlier, act.node, own.event)) {
+            const time = sendingOf(cluster.acts, earlier, act.node)?.payload.time ?? 0;
+            const ignored = act.data.time <= time ? ignoredReceipt(cluster) : undefined;
+            if (ignored === undefined) report(overtook);
+            else report(`${overtook}. ${ignored.why}`, act, ignored.advice);
           } else {
             report(
               `${overtook}. ${other} kept that request to itself, and sent other messages first`,
@@ -240,17 +244,32 @@ export const grantedInOrder = invariant<Mutex>(
   },
 );
 
-/** Whether a process had sent this request to another one before an event. */
+/** Whether a process had sent this request to another one before an event, and ahead of its later messages. */
 function wasTold(
-  acts: readonly Act<Mutex>[],
+  { acts, nodes }: Cluster<Mutex>,
   request: RequestedAct<Mutex>,
   to: NodeId,
   beforeEvent: number,
 ): boolean {
+  const told = sendingOf(acts, request, to)?.act;
+  if (told === undefined || told.event >= beforeEvent) return false;
+  if (told.event === request.event) return true;
+  const meanwhile = acts.slice(acts.indexOf(request), acts.indexOf(told));
+  return !nodes
+    .flatMap((peer) => transmitted(acts, request.node, peer))
+    .some(({ act, payload }) => payload.kind !== 'request' && meanwhile.includes(act));
+}
+
+/** The message that tells another process of this request. */
+function sendingOf(
+  acts: readonly Act<Mutex>[],
+  request: RequestedAct<Mutex>,
+  to: NodeId,
+): Carried<Mutex> | undefined {
   const told = transmitted(acts, request.node, to).filter(
-    ({ act, payload }) => payload.kind === 'request' && act.event < beforeEvent,
+    ({ payload }) => payload.kind === 'request',
   );
-  return told.length > requestsOf(acts, request.node).indexOf(request);
+  return told[requestsOf(acts, request.node).indexOf(request)];
 }
 
 /** The requests to a process so far, in order. */

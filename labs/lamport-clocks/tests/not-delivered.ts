@@ -141,11 +141,12 @@ export function whyNotSettled(
   if (other !== undefined) {
     const back = timeWentBack(acts, other, node);
     if (back !== undefined) return { ...back, sentence: `${lacks}. ${back.sentence}` };
+    const receipt = receiptAt(other);
+    const { sentence, advice } = whyNoWord(cluster, other, node, receipt?.event ?? 0, time);
     return {
-      sentence: `${lacks}. ${other} got it at #${receiptAt(other)?.event}, and ${node} has heard nothing later than time ${time} from ${other}`,
-      at: receiptAt(other),
-      advice:
-        'Acknowledge each broadcast to everyone, not only to its sender. Move the clock by IR2 first, so that the acknowledgement has a greater time than the broadcast.',
+      sentence: `${lacks}. ${other} got it at #${receipt?.event}, and ${sentence}`,
+      at: receipt,
+      advice,
     };
   }
   const at = words
@@ -165,6 +166,42 @@ export function whyNotSettled(
     at,
     advice:
       "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself.",
+  };
+}
+
+/** Tells what `from` has sent since it got a broadcast of this time, while `to` waits for its word. */
+function whyNoWord(
+  { acts, nodes }: Cluster<TotalOrderBroadcast>,
+  from: NodeId,
+  to: NodeId,
+  since: number,
+  time: number,
+): Omit<StallCause<TotalOrderBroadcast>, 'at'> {
+  const sentTo = (peer: NodeId): Carried<TotalOrderBroadcast> | undefined =>
+    transmitted(acts, from, peer).findLast(({ act }) => act.event >= since);
+  const word = sentTo(to);
+  if (word !== undefined && word.payload.time > time) {
+    return { sentence: `its word of #${word.act.event} has not reached ${to} yet` };
+  }
+  if (word !== undefined) {
+    return {
+      sentence: `has sent ${to} nothing later than time ${word.payload.time} since`,
+      advice:
+        'Move the clock by IR2 first, and send its time, so that the acknowledgement has a greater time than the broadcast.',
+    };
+  }
+  const told = nodes.filter((peer) => sentTo(peer) !== undefined);
+  if (told.length > 0) {
+    return {
+      sentence: `has since sent a word to ${told.join(' and ')}, and none to ${to}`,
+      advice:
+        'Every process delivers the broadcast, so every process needs the acknowledgement. Send it with transmitToAll.',
+    };
+  }
+  return {
+    sentence: 'has sent no acknowledgement since, to anybody',
+    advice:
+      "Acknowledge every broadcast that you get, whatever waits in your queue: transmitToAll({ kind: 'acknowledge', time }). The others cannot deliver it without a later word of yours.",
   };
 }
 

@@ -171,6 +171,12 @@ const aLaterRequestWaits = labTest<Mutex>({
       whoEntered(cluster) === 'p1, p2',
       `p1 made its request first, and p2 knew of it; and it was ${whoEntered(cluster)}`,
     );
+    // p1 makes a request while it is inside. Its acknowledgement puts that request before the second one of p2.
+    const inside = contenders(subject, { nodes: { p1: 'contender', p2: 'contender' } });
+    inside.request('p1', { kind: 'use', forMs: 100 });
+    inside.request('p1', { kind: 'use', forMs: 1 }, { atMs: 30 });
+    for (const atMs of [40, 60]) inside.request('p2', { kind: 'use', forMs: 1 }, { atMs });
+    await everyoneIsServed(inside, 2000);
   },
 });
 
@@ -199,8 +205,26 @@ const aPartitionStalls = labTest<Mutex>({
     );
     cluster.heal();
     await everyoneIsServed(cluster, 2000);
+    await expectNoTimeoutForAWord(subject);
   },
 });
+
+/** The request of p1 is the first in its queue, and only the word of p3 is missing. */
+async function expectNoTimeoutForAWord(subject: Subject<Mutex>): Promise<void> {
+  const cluster = contenders(subject, {});
+  cluster.partition(['p1', 'p2'], ['p3']);
+  cluster.request('p1', { kind: 'use', forMs: 10 });
+  await cluster.runFor(A_MINUTE_MS);
+  const [entry] = cluster.outputs('entered');
+  cluster.expect(
+    entry === undefined,
+    `${entry?.node} entered after ${Math.round(entry?.atMs ?? 0)} ms, and has heard nothing from p3, which is cut off`,
+    entry,
+    'Rule 5 (ii): a silent process may have made an earlier request. Wait for a later message of each other process, however long it takes: no timeout may stand for that message.',
+  );
+  cluster.heal();
+  await everyoneIsServed(cluster, 2000);
+}
 
 type Mark = Need<Mutex>;
 

@@ -8,7 +8,7 @@ import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
 import { broadcastTimeTooSmall } from './broadcast-times.ts';
-import { deliveredBeforeItsTurn } from './early-delivery.ts';
+import { deliveredBeforeItsTurn, deliveredOnAGuess } from './early-delivery.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './not-delivered.ts';
 
@@ -116,13 +116,8 @@ const aCutStalls = labTest<TotalOrderBroadcast>({
     for (const node of cluster.nodes)
       cluster.request(node, broadcast(`of ${node}, during the cut`));
     await cluster.runFor(A_MINUTE_MS);
-    for (const node of cluster.nodes) {
-      const texts = textsDelivered(cluster, node);
-      cluster.expect(
-        texts === "'before'",
-        `${node} cannot know what was said on the other side of the cut, and has delivered ${texts}`,
-      );
-    }
+    const early = deliveredOnAGuess(cluster);
+    if (early !== undefined) cluster.expect(false, early.sentence, early.at);
     cluster.heal();
     await everythingIsDelivered(cluster, 2000);
     expectNothingLost(cluster);
@@ -259,7 +254,7 @@ function sendersOf(
 
 export function processes(
   subject: Subject<TotalOrderBroadcast>,
-  spec: Omit<ClusterSpec<TotalOrderBroadcast>, 'nodes' | 'invariants'>,
+  spec: Partial<Omit<ClusterSpec<TotalOrderBroadcast>, 'invariants'>>,
 ): Cluster<TotalOrderBroadcast> {
   return subject.cluster({ nodes: THREE, network: CALM, invariants: RULES, ...spec });
 }

@@ -42,13 +42,25 @@ const moneyMoves = labTest<Bank>({
     cluster.request('p3', transfer('p3', 10));
     // By then p2 has 170, and pays all of it.
     cluster.request('p2', transfer('p3', 170), { atMs: 20 });
-    await cluster.runFor(100);
+    // Now p1 could pay the 40 that it refused.
+    cluster.request('p3', transfer('p1', 50), { atMs: 40 });
+    cluster.request('p1', transfer('p2', 5), { atMs: 60 });
+    await cluster.runFor(2000);
     const moves = cluster.acts.flatMap((act) => {
       if (act.kind !== 'output') return [];
       if (act.output === 'paid') return [`${act.node} paid ${act.data.amount} to ${act.data.to}`];
       return act.output === 'received' ? [`${act.node} received ${act.data.amount}`] : [];
     });
-    const expected = ['p1 paid 70 to p2', 'p2 received 70', 'p2 paid 170 to p3', 'p3 received 170'];
+    const expected = [
+      'p1 paid 70 to p2',
+      'p2 received 70',
+      'p2 paid 170 to p3',
+      'p3 received 170',
+      'p3 paid 50 to p1',
+      'p1 received 50',
+      'p1 paid 5 to p2',
+      'p2 received 5',
+    ];
     if (moves.join() === expected.join()) return;
     const cause = wrongTransfer(cluster);
     if (cause !== undefined) cluster.expect(false, cause.sentence, cause.at, cause.advice);
@@ -273,7 +285,7 @@ function amountsIn(
 
 export function bank(
   subject: Subject<Bank>,
-  spec: Omit<ClusterSpec<Bank>, 'nodes' | 'invariants'>,
+  spec: Partial<Omit<ClusterSpec<Bank>, 'invariants'>>,
 ): Cluster<Bank> {
   return subject.cluster({ nodes: THREE, network: CALM, invariants: RULES, ...spec });
 }

@@ -65,7 +65,7 @@ export const recordsOnce = invariant<Bank>(
       if (first === undefined) firsts.set(`${act.node} ${snapshot}`, act.event);
       else {
         report(
-          `${act.node} recorded itself twice for the snapshot ${snapshot}: the first time, at #${first}, counts`,
+          `${act.node} recorded itself twice for the snapshot '${snapshot}': the first time, at #${first}, counts`,
         );
       }
     };
@@ -129,7 +129,7 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       if (from === to) continue;
       cluster.expect(
         last === undefined || !order.happenedBefore(from, last),
-        `the snapshot ${snapshot} is no consistent cut: ${to.node} recorded itself at #${to.event}, and had heard ` +
+        `the snapshot '${snapshot}' is no consistent cut: ${to.node} recorded itself at #${to.event}, and had heard ` +
           `before of what ${from.node} did after it was recorded, at #${from.event}`,
         to,
       );
@@ -144,7 +144,7 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       const told = channel?.data.amounts ?? [];
       cluster.expect(
         channels.length === 1 && told.join() === was.join(),
-        `the snapshot ${snapshot} has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
+        `the snapshot '${snapshot}' has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
           `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}`,
         channels.at(-1) ?? to,
         "The state of a channel is the money that came in on it after this branch was recorded and before that channel's marker, in the order of arrival. Money that this branch pays is no part of it. Give each channel of each snapshot a list of its own, not one shared array. Add an amount to its sender's list in every snapshot for which that channel is still open, and output each channel once.",
@@ -162,7 +162,7 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
   const all = OPENING_BALANCE * cluster.nodes.length;
   cluster.expect(
     total === all,
-    `the snapshot ${snapshot} has ${total} in it, and the bank has ${all}`,
+    `the snapshot '${snapshot}' has ${total} in it, and the bank has ${all}`,
   );
 }
 

@@ -12,6 +12,8 @@ const PAY =
   "In Branch.onRequest, pay a transfer to another branch if the balance covers it, also if it takes all: subtract the amount, say output('paid', { to, amount }), and transmit the money. Add what you receive to the balance.";
 const REFUSE =
   'Refuse a transfer that is greater than the balance, and one to the branch itself. Subtract each payment from the balance.';
+const FORGET =
+  'If the balance is too small, do nothing: keep no refused transfer to pay it when money has come in.';
 const TRANSMIT =
   "After output('paid', …), call this.transmit(to, { kind: 'money', amount }). send() goes around the links.";
 const RECEIVE = `In onDelivery, add money to the balance and say output('received', { from, amount }). ${USE_THE_LINKS}`;
@@ -25,7 +27,8 @@ export function wrongTransfer(cluster: Cluster<Bank>): Cause {
       balances.set(act.node, balance - act.data.amount);
     if (act.kind === 'output' && act.output === 'received')
       balances.set(act.node, balance + act.data.amount);
-    const cause = wrongPayment(cluster, act, balance) ?? notReceived(cluster, act);
+    const cause =
+      wrongPayment(cluster, act, balance) ?? notReceived(cluster, act) ?? paidLater(cluster, act);
     if (cause !== undefined) return cause;
   }
   return undefined;
@@ -44,6 +47,25 @@ function wrongPayment(cluster: Cluster<Bank>, at: Act<Bank>, balance: number): C
   if (sent.some(({ message }) => message.kind === 'data')) return undefined;
   const sentence = `${at.node} paid ${amount}, and transmitted nothing to ${to}`;
   return { sentence, at, advice: TRANSMIT };
+}
+
+function paidLater({ acts }: Cluster<Bank>, at: Act<Bank>): Cause {
+  if (at.kind !== 'output' || at.output !== 'paid') return undefined;
+  const { to, amount } = at.data;
+  const asked = acts.findLast(
+    (act) =>
+      act.kind === 'requested' &&
+      act.node === at.node &&
+      act.event <= at.event &&
+      act.request.kind === 'transfer' &&
+      act.request.to === to &&
+      act.request.amount === amount,
+  );
+  if (asked === undefined) return undefined;
+  const wasPaid = acts.some((act) => act.kind === 'output' && act.event === asked.event);
+  if (wasPaid) return undefined;
+  const sentence = `${at.node} refused to pay ${amount} to ${to} at #${asked.event}, and paid it later`;
+  return { sentence, at, advice: FORGET };
 }
 
 function notReceived(cluster: Cluster<Bank>, at: Act<Bank>): Cause {
