@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failuresWith } from './edited-reference.ts';
+import { failuresWith, testsOf } from './edited-reference.ts';
 
 async function reportOf(id: string, file: string, was: string, now: string): Promise<string> {
   const [failure] = await failuresWith('lamport-clocks', [[`${file}.ts`, was, now]], id);
@@ -16,8 +18,16 @@ test.each([
   ['D6', 'causal-process', ', [from]: number', '', /The vector that p2 sent at #9 counts 0/],
   ['E2', 'total-process', ' || !this.isSettled(first)', '', /and had heard nothing from p1/],
   ['E2', 'total-process', 'this.waiting.sort(compare);', '', /Only broadcasts with equal times/],
+  [
+    'E1',
+    'total-process',
+    "this.transmitToAll({ kind: 'ack",
+    "void ({ kind: 'ack",
+    /no acknowledgement since/,
+  ],
   ['F2', 'hybrid-process', "this.tick('send');", '', /In onRequest, for 'tell'/],
   ['G1', 'branch', 'this.transmit(to,', 'void (to,', /p1 paid 70, and transmitted nothing to p2/],
+  ['G3', 'branch', '?.push(amount)', '', /the snapshot 'on its way' has nothing/],
 ])('%s explains a mistake in %s: %s', async (id, file, was, now, words) => {
   expect(await reportOf(id, file, was, now)).toMatch(words);
 });
@@ -33,4 +43,38 @@ test('the report of a search gives the network no delay', async () => {
   const text = await reportOf('B8', 'endpoint', 'number === delivered + 1', 'true');
   expect(text).toContain('What the test did');
   expect(text).not.toContain('takes 0 ms');
+});
+
+test.each([
+  ['B2', 'new-texts-put-the-resend-off', /Each new text puts the retry off/],
+  ['B2', 'any-word-puts-the-resend-off', /Each reply of p2 puts the retry off/],
+  ['B2', 'one-timer-for-all-links', /Give each receiver a timer of its own/],
+  ['B9', 'numbers-in-one-byte', /The two texts are 256 apart/],
+  ['C5', 'keeps-a-request-while-inside', /p1 kept that request to itself/],
+  ['C9', 'release-does-not-move-the-clock', /p3 got a release with the time \d+ at #/],
+  ['E1', 'acknowledges-to-the-sender-only', /a word to p1, and none to p2/],
+  ['G1', 'pays-a-refused-transfer-later', /refused to pay 40 to p3 at #\d+, and paid it later/],
+  ['G10', 'snapshot-expires', /p2's timer slow fired/],
+])('%s explains the mutant %s', async (id, mutant, words) => {
+  const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
+  const tests = (await testsOf('lamport-clocks')).filter((one) => one.id === id);
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const [result] = await runTests({ tests, subject, twice: false });
+  expect(result?.failure?.text).toMatch(words);
+});
+
+test('E4 lets a process deliver during the cut what it knows to be settled', async () => {
+  const failures = await failuresWith(
+    'lamport-clocks',
+    [
+      [
+        'total-process.ts',
+        'this.time = Math',
+        "if (message.kind === 'broadcast') this.time = Math",
+      ],
+      ['total-process.ts', '?? 0) > time', '?? 0) >= time'],
+    ],
+    'E4',
+  );
+  expect(failures).toEqual([]);
 });

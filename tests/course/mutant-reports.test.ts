@@ -267,7 +267,7 @@ it.each([
 });
 
 it('a link that confirms too much is shown at its first acknowledgement', async () => {
-  const { failure } = (await resultOf('lamport-clocks', 'confirms-what-it-drops', 'B2')) ?? {};
+  const { failure } = (await resultOf('lamport-clocks', 'confirms-what-it-threw-away', 'B2')) ?? {};
   expect(failure?.advice).toContain('the reply confirmed too much');
   expect(failure?.events.at(-1)?.sentence).toMatch(/^p1 got ack/);
 });
