@@ -307,7 +307,7 @@ function wrongOwner(membership: Membership, key: string, is: string, should: str
       ? `no point is after it, so the ring goes on at ${next?.place}`
       : `the next point clockwise is at ${next?.place}`;
   const whose = same.map(({ name }) => name).join(' and ');
-  return `${key} is at place ${place} and ${how}, where ${whose} ${same.length === 1 ? 'is' : 'are'}: its owner is ${should}, and ringOwners says ${is}`;
+  return `${key} is at place ${place} and ${how}, where ${whose} ${same.length === 1 ? 'is' : 'are'}: its owner is ${should}, and ringOwners says ${is}. The members are ${namesOf(membership).join(', ')}`;
 }
 
 export const partA: readonly LabTest[] = [

@@ -104,6 +104,7 @@ export class History {
       this.#functions.expect(
         told(one.value) === told(other.value),
         `merge is not ${law}: ${left} has the value ${told(one.value)}, but ${right} has ${told(other.value)}`,
+        [one.result, other.result],
       );
     const xy = this.merge(x, y);
     const xyz = this.merge(xy, z);
@@ -131,6 +132,7 @@ export class History {
       this.#functions.expect(
         told(this.after(twin).value) === told(value),
         `${story(step)}states ${twin} and ${step} have seen the same updates, but have the values ${told(this.after(twin).value)} and ${told(value)}`,
+        [this.after(twin).result, version.result],
       );
     }
   }

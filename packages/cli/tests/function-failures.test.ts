@@ -36,8 +36,11 @@ test('a failure shows the last lines that a function printed', async () => {
   const before = "for (const turn of [1, 2, 3]) console.log('got', { n, turn });";
   const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong');`, { before });
   const { stdout } = await typed(lab, 'test', 'A1');
-  expect(stdout).toMatch(/… and 3 lines before\n +call 2 +doubled +got \{ n: 2, turn: 1 \}/);
+  expect(stdout).toMatch(/… and 3 lines before.*\n +call 2 +doubled +got \{ n: 2, turn: 1 \}/);
   expect(stdout).toMatch(/call 5 +doubled +got \{ n: 5, turn: 3 \}/);
+  expect((await typed(lab, 'test', 'A1', '--lines', '1')).stdout).toContain(
+    'printed  got { n: 1, turn: 1 }',
+  );
 });
 
 test('a failure shows the call that the test names, and its command prints the statements', async () => {
@@ -47,8 +50,26 @@ test('a failure shows the call that the test names, and its command prints the s
   expect(stdout).toMatch(/What to do +Look at 3\./);
   expect(stdout).toMatch(/Your lines +npx netsplit test .* A1 --seed 1 --lines 3\n/);
   expect((await typed(lab, 'test', 'A1', '--lines', '3')).stdout).toMatch(
-    /Call 3 of 5\n +src\/index\.ts:\d+ +if \(n === 3\) +\/\/ 3 === 3 → true\n.* return \[0\];/,
+    /A1, call 3 of 5\n +doubled\(\[ 3 \]\)\n +returned \[ 0 \]\n +src\/index\.ts:\d+ +if \(n === 3\) +\/\/ 3 === 3 → true\n.* return \[0\];/,
   );
+});
+
+test('a failure shows both calls whose results disagree', async () => {
+  const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong', [all[3], all[1]]);`);
+  expect((await typed(lab, 'test', 'A1')).stdout).toMatch(
+    /Call 2 of 5[^]*Call 4 of 5[^]*--lines 2,4/,
+  );
+});
+
+test('a failure shows the arguments of a call that throws', async () => {
+  const lab = labWith(FIVE_CALLS, { before: "if (n === 4) throw new Error('no');" });
+  expect((await typed(lab, 'test', 'A1')).stdout).toMatch(/Call 4 of 4\n +doubled\(\[ 4 \]\)\n\n/);
+});
+
+test('the statements of an endless loop end with the loop', async () => {
+  const before = 'for (let at = 0; at < 50; at++) {} let low = 0; while (low < 1) low = low * 2;';
+  const { stdout } = await typed(labWith(FIVE_CALLS, { before }), 'test', 'A1', '--lines');
+  expect(stdout).toMatch(/low = low \* 2;.*\n(.*\n)? +… and so on/);
 });
 
 test('a failure shows none of many calls if the test names none', async () => {

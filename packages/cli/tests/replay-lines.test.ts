@@ -66,7 +66,7 @@ test('unusual syntax runs as it does without --lines', async () => {
       switch (count) { case 4: if (not(false) as boolean) ${ECHO} }`);
   expect(lines).toContain('count += one // 3');
   expect(lines).toContain(
-    '({ value: other } = wrap(new Box())) // called with { held: Map { 1 => 2 } } → { value: { held: Map {…} } }',
+    '({ value: other } = wrap(new Box())) // wrap called with { held: Map { 1 => 2 } } → { value: { held: Map {…} } }',
   );
   expect(lines).toContain('>return!value // !false → true');
   expect(lines.at(-1)).toBe(`${ECHO} // 'c1', 'hello'`);

@@ -244,6 +244,9 @@ async function runOnce(
             { test: shown, seed: seed ?? 1, labDir: lab.dir, source, subject },
             terminal,
           );
+    if (options.lines !== undefined && clearest === undefined) {
+      terminal.say(dim('\n--lines follows the calls of a failed test, and none has failed.'));
+    }
     preferTrace(clearest?.failure?.traceFile);
     saySessions(sessions, terminal);
     // The type check takes longest. With --watch, failures must not wait for it.

@@ -6,8 +6,8 @@ import type { Terminal } from '../terminal/terminal.ts';
 
 /** Of a longer list, the first and the last half of this number are printed. */
 const MOST_LINES = 200;
-/** Code whose list was cut off is likely in an endless loop, which shows in this many lines. */
-const LINES_OF_A_LOOP = 30;
+/** Code whose list was cut off is likely in an endless loop, which shows in this many lines at each end. */
+const LINES_OF_A_LOOP = 15;
 const LONGEST_RANGE = 100;
 const LONGEST_STATEMENT = 140;
 const DEEPEST_INDENT = 8;
@@ -40,6 +40,8 @@ export function sayStatements({ lines, isCut }: EventLines, terminal: Terminal):
   const hidden = lines.length - MOST_LINES;
   if (isCut) {
     lines.slice(0, LINES_OF_A_LOOP).forEach(sayLine);
+    terminal.say(dim('  …'));
+    lines.slice(-LINES_OF_A_LOOP).forEach(sayLine);
     terminal.say(dim(`  … and so on: your code ran more than ${lines.length} statements`));
   } else if (hidden > 0) {
     lines.slice(0, MOST_LINES / 2).forEach(sayLine);

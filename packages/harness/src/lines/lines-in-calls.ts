@@ -1,3 +1,4 @@
+import { callLines } from '../report/calls-text.ts';
 import { CallLog } from '../subject/call-log.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -17,18 +18,35 @@ export interface CallLinesOptions extends ProbedCode {
   readonly subject: Subject;
 }
 
+/** The statements that ran in a call. */
+export interface CallLines extends EventLines {
+  /** The call and its result, a line each. Empty if it did not return, or if its values are too long to read. */
+  readonly told: readonly string[];
+  /** The first lines that it printed with `console`. */
+  readonly printed: readonly string[];
+}
+
+const MOST_PRINTED = 1000;
+
 /**
  * Runs a test of a lab's functions again, and returns the statements that the code's own files ran in some of its calls.
  *
  * @throws {SubjectError}
  */
-export async function linesInCalls(options: CallLinesOptions): Promise<readonly EventLines[]> {
+export async function linesInCalls(options: CallLinesOptions): Promise<readonly CallLines[]> {
   const { test, run, calls, subject } = options;
   const { probed, log } = await loadProbed(options, calls);
+  const seen = new Map(calls.map((n) => [n, { told: [] as string[], printed: [] as string[] }]));
   const followed: Subject = {
     ...subject,
     functions: (callLog = new CallLog()) => {
       log.present = () => callLog.count;
+      callLog.watch = (entry) => {
+        const kept = seen.get(callLog.count);
+        if (kept === undefined) return;
+        if (!('text' in entry)) kept.told = callLines(entry);
+        else if (kept.printed.length < MOST_PRINTED) kept.printed.push(entry.text);
+      };
       return probed.functions(callLog);
     },
   };
@@ -37,5 +55,5 @@ export async function linesInCalls(options: CallLinesOptions): Promise<readonly 
   } catch (thrown) {
     if (!(thrown instanceof LabFailure)) throw thrown;
   }
-  return log.events;
+  return log.events.map((ran) => ({ ...ran, told: [], printed: [], ...seen.get(ran.n) }));
 }

@@ -48,7 +48,12 @@ function inputsOf(node: SyntaxNode, watch: Watch): ShownValues {
   if (node.type === 'ConditionalExpression') {
     return labelled('condition', operandsOf(child(node, 'test'), watch));
   }
-  if (node.type === 'CallExpression') return labelled('called with', argumentsOf(node, watch));
+  if (node.type === 'CallExpression') {
+    const callee = child(node, 'callee');
+    // In `f = (x) => g(1, x)`, the arguments might be taken for those of f.
+    const name = callee?.type === 'Identifier' ? `${String(callee['name'])} ` : '';
+    return labelled(`${name}called with`, argumentsOf(node, watch));
+  }
   return hasOperands(node) ? operandsOf(node, watch) : NOTHING;
 }
 

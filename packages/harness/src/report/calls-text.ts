@@ -5,7 +5,9 @@ import type { Call } from '../subject/call-log.ts';
 export function callLines({ name, json }: Call): string[] {
   if (json === undefined) return [];
   const args = (JSON.parse(json.args) as unknown[]).map(valueText);
-  return [`${name}(${args.join(', ')})`, `returned ${valueText(JSON.parse(json.result))}`];
+  const returned =
+    json.result === undefined ? [] : [`returned ${valueText(JSON.parse(json.result))}`];
+  return [`${name}(${args.join(', ')})`, ...returned];
 }
 
 function valueText(value: unknown): string {

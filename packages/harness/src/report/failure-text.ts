@@ -170,7 +170,14 @@ function whatWasPrinted({ printed, calls }: Omit<FailureReport, 'text'>): string
   const before = calls?.printedBefore ?? printed.length - MOST_PRINTED;
   return [
     indent('Your code printed'),
-    ...(before > 0 ? [indent(`… and ${before} lines before`, 4)] : []),
+    ...(before > 0
+      ? [
+          indent(
+            `… and ${before} lines before${calls === undefined ? '' : '; --lines prints all of a call'}`,
+            4,
+          ),
+        ]
+      : []),
     ...lines.map((line) => indent(line.replaceAll('\n', '\n  '), 4)),
   ];
 }

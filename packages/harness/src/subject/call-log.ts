@@ -2,7 +2,7 @@
 export interface Calls {
   readonly count: number;
   /**
-   * The calls that the failure is about: the one that threw or that the test names, or else all calls if they are few.
+   * The calls that the failure is about: the one that threw, those that the test names, or else all calls if they are few.
    * Empty if the wrong one is unknown.
    */
   readonly marked: readonly Call[];
@@ -17,8 +17,8 @@ export interface Call {
   /** From 1. */
   readonly number: number;
   readonly name: string;
-  /** The arguments and the result. Absent if the call did not return, or if they are too long to read. */
-  readonly json?: { readonly args: string; readonly result: string };
+  /** The arguments and the result. Absent if they are too long to read. A call that did not return has no result. */
+  readonly json?: { readonly args: string; readonly result?: string };
 }
 
 /** A line that a function printed. */
@@ -39,55 +39,71 @@ const LONGEST_LINE = 2000;
 export class CallLog {
   /** The number of calls that have begun. */
   count = 0;
+  /** Gets every call that has returned, and every printed line. */
+  watch: ((entry: Call | PrintedInCall) => void) | undefined;
   #name = '';
-  /** The present call has not returned. */
-  #isOpen = false;
+  /** The arguments of the present call, until it has returned. */
+  #open: readonly unknown[] | undefined;
   readonly #first: Call[] = [];
   readonly #byResult = new WeakMap<object, Call>();
-  #blamed: Call | undefined;
+  #blamed: readonly Call[] = [];
   readonly #printed: PrintedInCall[] = [];
   #printedBefore = 0;
 
   /** Notes that a call begins. */
-  began(name: string): void {
+  began(name: string, args: readonly unknown[]): void {
     this.count += 1;
     this.#name = name;
-    this.#isOpen = true;
+    this.#open = args;
   }
 
   /** Notes a line that the present call printed. */
   readonly print = (line: string): void => {
     const text = line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}…` : line;
-    if (this.#printed.push({ call: this.count, name: this.#name, text }) <= MOST_LINES) return;
+    const printed = { call: this.count, name: this.#name, text };
+    this.watch?.(printed);
+    if (this.#printed.push(printed) <= MOST_LINES) return;
     this.#printed.shift();
     this.#printedBefore += 1;
   };
 
   /** Notes the values of the present call. */
   returned(args: readonly unknown[], result: unknown): void {
-    this.#isOpen = false;
+    this.#open = undefined;
     // The texts are made at once, because the test may change the values.
     const call = { number: this.count, name: this.#name, json: shortJson(args, result) };
+    this.watch?.(call);
     if (this.count <= FEW_CALLS) this.#first.push(call);
     if (typeof result === 'object' && result !== null) this.#byResult.set(result, call);
   }
 
-  /** Marks the call that returned this very object. */
-  blame(result: object): void {
-    this.#blamed = this.#byResult.get(result);
+  /** Marks the call that returned this very object. For a list of such objects, marks all their calls. */
+  blame(wrong: object): void {
+    const results: readonly object[] =
+      Array.isArray(wrong) && !this.#byResult.has(wrong) ? wrong : [wrong];
+    const calls = new Set(results.flatMap((result) => this.#byResult.get(result) ?? []));
+    this.#blamed = [...calls].toSorted((one, other) => one.number - other.number);
   }
 
   /** Undefined before the first call. */
   get calls(): Calls | undefined {
     const { count } = this;
     if (count === 0) return undefined;
-    const wrong = this.#isOpen ? { number: count, name: this.#name } : this.#blamed;
     return {
       count,
-      marked: wrong === undefined ? this.#first.filter(() => count <= FEW_CALLS) : [wrong],
+      marked: this.#marked(),
       printed: [...this.#printed],
       printedBefore: this.#printedBefore,
     };
+  }
+
+  #marked(): readonly Call[] {
+    if (this.#open !== undefined) {
+      const args = shortJson(this.#open, null)?.args;
+      return [{ number: this.count, name: this.#name, json: args === undefined ? args : { args } }];
+    }
+    if (this.#blamed.length > 0) return this.#blamed;
+    return this.count <= FEW_CALLS ? [...this.#first] : [];
   }
 }
 

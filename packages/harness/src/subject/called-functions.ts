@@ -45,7 +45,7 @@ export class CalledFunctions<P extends Protocol = Protocol> {
     name: Name,
     ...args: Parameters<FunctionOf<P, Name>>
   ): ReturnType<FunctionOf<P, Name>> {
-    this.#log.began(name);
+    this.#log.began(name, args);
     try {
       const returned = this.#hosting.guard(() => this.#hosting.call(name, args, this.#log.print));
       const result = this.#values.take(returned, 'result');
@@ -66,7 +66,7 @@ export class CalledFunctions<P extends Protocol = Protocol> {
    * Fails the test unless `condition` holds.
    *
    * @param violated what is wrong, as a sentence in the paper's words with the names of this case
-   * @param wrong the result of the call that is wrong. The report then shows that call.
+   * @param wrong the result that is wrong, or a list of results that disagree. The report then shows their calls.
    * @param advice what to do about this very failure, in place of the test's general advice
    */
   expect(condition: boolean, violated: string, wrong?: object, advice?: string): void {

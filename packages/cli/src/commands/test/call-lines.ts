@@ -1,16 +1,16 @@
 // `netsplit test --lines`: the statements that a student's functions ran in the calls of a failed test.
 
-import type { CallLinesOptions, EventLines, TestResult } from '@netsplit/harness';
+import type { CallLines, CallLinesOptions, TestResult } from '@netsplit/harness';
 import { sayStatements } from '../../runs/statements.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 
 /** Runs the failed test again, and prints the statements of the chosen calls. Without a choice, of the marked ones or the last. */
 export async function sayCallLines(
-  { failure, failedSeed }: TestResult,
+  { id, failure, failedSeed }: TestResult,
   chosen: readonly number[] | true,
   code: Omit<CallLinesOptions, 'calls' | 'run'> & { readonly seed: number },
   terminal: Terminal,
-): Promise<readonly EventLines[]> {
+): Promise<readonly CallLines[]> {
   const { bold, dim, yellow } = terminal.colours;
   terminal.say();
   const count = failure?.calls?.count;
@@ -27,7 +27,9 @@ export async function sayCallLines(
     calls: wanted.filter((n) => n <= count && n >= 1),
   });
   for (const call of calls) {
-    terminal.say(bold(`Call ${call.n} of ${count}`));
+    terminal.say(bold(`${id}, call ${call.n} of ${count}`));
+    for (const line of call.told) terminal.say(`  ${line}`);
+    for (const line of call.printed) terminal.say(`  ${dim('printed')}  ${line}`);
     sayStatements(call, terminal);
     if (call.lines.length === 0)
       terminal.say(dim('  No statement of your files ran in this call.'));
