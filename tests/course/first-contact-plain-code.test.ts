@@ -59,10 +59,33 @@ test.each([
   ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
   ['B3', 'return Math.min(', 'return this.count; Math.min(', /had .*low 1, and the copies .*low 2/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
+  expect(await reportOn(PLAIN.replace(was, now), id)).toMatch(words);
+});
+
+test('an error at a first reply is not put down to a late one', async () => {
+  // One timer sends all requests again, so the retry of each goes back to the first request.
+  const code = PLAIN.replace(
+    'setTimer(String(this.count), 50)',
+    "timerIsSet ||= !this.setTimer('all', 50)",
+  )
+    .replace(/onTimer\(name\) \{[^]*?\n {2}\}/, SENDS_ALL_AGAIN)
+    .replace('if (!open) return;', "if (!open) return; if (n === '2') throw new Error('a slip');");
+  const report = await reportOn(code, 'A6');
+  expect(report).toContain('a slip');
+  expect(report).not.toContain('late reply');
+});
+
+const SENDS_ALL_AGAIN = `onTimer() {
+  for (const [n, { request }] of Object.entries(this.todo)) this.send('s1', { n, request, low: 1 });
+  this.timerIsSet = Object.keys(this.todo).length > 0;
+  if (this.timerIsSet) this.setTimer('all', 50);
+}`;
+
+async function reportOn(code: string, id: string): Promise<string | undefined> {
   const labDir = join(import.meta.dirname, '../../labs/first-contact');
-  const edited = new Map([[join(labDir, 'solution/index.ts'), PLAIN.replace(was, now)]]);
+  const edited = new Map([[join(labDir, 'solution/index.ts'), code]]);
   const subject = await loadSubject({ labDir, source: 'solution', edited });
   const tests = (await testsOf('first-contact')).filter((one) => one.id === id);
   const [result] = await runTests({ tests, subject, twice: false });
-  expect(result?.failure?.text).toMatch(words);
-});
+  return result?.failure?.text;
+}

@@ -4,7 +4,7 @@ import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { requestIn } from './named.ts';
 import { earlierCopyOf, firstAttemptOf, forgottenBetween } from './provenance.ts';
 import { isOfOneKind } from './sent.ts';
-import { fieldsOf, isSame } from './values.ts';
+import { fieldsOf, holds, isSame } from './values.ts';
 
 /** The earlier events that explain an error, the explanation, and what to do. */
 export interface ErrorCause {
@@ -39,7 +39,8 @@ function secondReply(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   const served = end.kind === 'message' ? trace.eventAt(end.cause[0]) : undefined;
   if (served?.kind !== 'message' || served.from !== end.node) return undefined;
   const asked = trace.eventAt(firstAttemptOf(served, trace) ?? 0);
-  if (asked?.kind !== 'request') return undefined;
+  // One timer may send the requests of several calls again.
+  if (asked?.kind !== 'request' || !holds(served.message, asked.request)) return undefined;
   const answer = trace.events.find(
     ({ n, effects }) =>
       n < end.n && effects.some((effect) => effect.do === 'respond' && effect.id === asked.id),

@@ -55,7 +55,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
     };
   }
   const twin = twinThatGets(last, trace);
-  if (twin !== undefined) {
+  if (twin !== undefined && copies.every((copy) => twinThatGets(copy, trace) === twin)) {
     return {
       at: last,
       events: [asked],
