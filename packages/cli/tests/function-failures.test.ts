@@ -92,3 +92,9 @@ test('the command of a property finds a case again that only more runs have foun
   const again = await typed(lab, 'test', 'B1', ...options.split(' '));
   expect(again.stdout).toContain('// 777 === 777 → true');
 });
+
+test('--lines says so if no test has failed', async () => {
+  const { stdout, exitCode } = await typed(labWith(FIVE_CALLS), 'test', 'A1', '--lines');
+  expect(stdout).toContain('none has failed');
+  expect(exitCode).toBe(0);
+});

@@ -231,22 +231,11 @@ async function runOnce(
     for (const result of options.all === true ? failed : [clearest]) {
       if (result !== undefined) sayFailure(result, terminal);
     }
-    const shown = tests.find(({ id }) => id === clearest?.id);
+    const tested = { tests, seed: seed ?? 1, labDir: lab.dir, subject };
     const calls =
-      options.lines === undefined ||
-      clearest === undefined ||
-      shown === undefined ||
-      isProgram(source)
+      options.lines === undefined || isProgram(source)
         ? undefined
-        : await sayCallLines(
-            clearest,
-            options.lines,
-            { test: shown, seed: seed ?? 1, labDir: lab.dir, source, subject },
-            terminal,
-          );
-    if (options.lines !== undefined && clearest === undefined) {
-      terminal.say(dim('\n--lines follows the calls of a failed test, and none has failed.'));
-    }
+        : await sayCallLines(clearest, options.lines, { ...tested, source }, terminal);
     preferTrace(clearest?.failure?.traceFile);
     saySessions(sessions, terminal);
     // The type check takes longest. With --watch, failures must not wait for it.

@@ -4,13 +4,13 @@ import type { Call } from '../subject/call-log.ts';
 /** A call and its result, a line each. Empty if the log does not have their values. */
 export function callLines({ name, json }: Call): string[] {
   if (json === undefined) return [];
-  const args = (JSON.parse(json.args) as unknown[]).map(valueText);
+  const args = (JSON.parse(json.args) as unknown[]).map(wholeText);
   const returned =
-    json.result === undefined ? [] : [`returned ${valueText(JSON.parse(json.result))}`];
+    json.result === undefined ? [] : [`returned ${wholeText(JSON.parse(json.result))}`];
   return [`${name}(${args.join(', ')})`, ...returned];
 }
 
-function valueText(value: unknown): string {
+function wholeText(value: unknown): string {
   return inspect(value, {
     depth: null,
     breakLength: Infinity,

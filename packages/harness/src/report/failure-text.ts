@@ -168,16 +168,10 @@ function whatWasPrinted({ printed, calls }: Omit<FailureReport, 'text'>): string
     printed.slice(-MOST_PRINTED).map(({ n, node, text }) => `#${n}  ${node}  ${text}`);
   if (lines.length === 0) return [];
   const before = calls?.printedBefore ?? printed.length - MOST_PRINTED;
+  const more = calls === undefined ? '' : '; --lines prints those of any call';
   return [
     indent('Your code printed'),
-    ...(before > 0
-      ? [
-          indent(
-            `… and ${before} lines before${calls === undefined ? '' : '; --lines prints all of a call'}`,
-            4,
-          ),
-        ]
-      : []),
+    ...(before > 0 ? [indent(`… and ${before} lines before${more}`, 4)] : []),
     ...lines.map((line) => indent(line.replaceAll('\n', '\n  '), 4)),
   ];
 }

@@ -6,7 +6,7 @@ import type { Operation } from '../contract/operation.ts';
 import type { PlannedOperation, SceneCase } from '../property/arbitrary/scene.ts';
 import type { FailureReport } from './failure-report.ts';
 import { listed } from './listed.ts';
-import { requestWords } from './request-words.ts';
+import { requestText } from './request-text.ts';
 import type { Story } from './narrative.ts';
 import { isQuestion } from './question.ts';
 import type { RecordedFailure } from './record.ts';
@@ -46,11 +46,11 @@ const MOST_EQUAL = 5;
 
 /** A line for all equal requests that are not in the case: `take-snapshot: s1 at 350 ms, s2 at 390 ms`. */
 function addedLines(planned: readonly PlannedOperation[], made: readonly Operation[]): string[] {
-  const inCase = new Set(planned.map(({ atMs, request }) => `${atMs} ${requestWords(request)}`));
+  const inCase = new Set(planned.map(({ atMs, request }) => `${atMs} ${requestText(request)}`));
   const places = new Map<string, string[]>();
   const inOrder = made.toSorted((one, other) => one.invokedAtMs - other.invokedAtMs);
   for (const { node, request, invokedAtMs } of inOrder) {
-    const words = requestWords(request);
+    const words = requestText(request);
     if (inCase.has(`${invokedAtMs} ${words}`)) continue;
     const place = `${node} at ${Math.round(invokedAtMs * 10) / 10} ms`;
     places.set(words, [...(places.get(words) ?? []), place]);
@@ -67,12 +67,10 @@ export function requestLines(
   made: readonly Operation[] = [],
 ): readonly string[] {
   return planned.map(({ atMs, node, request }) => {
-    const words = requestWords(request);
-    const inCase = planned.filter(
-      (one) => one.atMs === atMs && requestWords(one.request) === words,
-    );
+    const words = requestText(request);
+    const inCase = planned.filter((one) => one.atMs === atMs && requestText(one.request) === words);
     const others = made
-      .filter((one) => one.invokedAtMs === atMs && requestWords(one.request) === words)
+      .filter((one) => one.invokedAtMs === atMs && requestText(one.request) === words)
       .map((one) => one.node);
     // The case may ask several nodes for the same at once. Each of these has a line of its own.
     for (const own of inCase) {

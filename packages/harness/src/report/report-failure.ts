@@ -1,6 +1,5 @@
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import { relative, resolve } from 'node:path';
-import type { Calls } from '../subject/call-log.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { type Citation, failureText } from './failure-text.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
@@ -103,12 +102,8 @@ function commandsOfFunctions(
     calls !== undefined && options.program === undefined && subject.isRemote !== true;
   return {
     ...(input !== undefined && { replay: again }),
-    ...(isFollowed && { lines: `${again} --lines ${numbersOf(calls)}` }),
+    ...(isFollowed && { lines: `${again} --lines ${calls.followed.join()}` }),
   };
-}
-
-function numbersOf({ marked, count }: Calls): string {
-  return marked.length === 0 ? `${count}` : marked.map(({ number }) => number).join();
 }
 
 function reworded(

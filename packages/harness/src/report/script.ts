@@ -8,7 +8,7 @@ import { listed } from './listed.ts';
 import { foldedLines, type TimedStep } from './folded-lines.ts';
 import { faultWords, networkSentence } from './planned-fault.ts';
 import { isQuestion } from './question.ts';
-import { requestWords } from './request-words.ts';
+import { requestText } from './request-text.ts';
 import { Separation } from './separation.ts';
 
 /**
@@ -90,7 +90,7 @@ function healsThatEndRules(events: readonly TraceEvent[], trace: Trace): Readonl
 
 function stepOf(event: TraceEvent, separation: Separation, trace: Trace): readonly Step[] {
   if (event.kind === 'request') {
-    return [{ node: event.node, deed: `is asked ${requestWords(event.request)}` }];
+    return [{ node: event.node, deed: `is asked ${requestText(event.request)}` }];
   }
   const fault = trace.faultOf(event);
   if (event.kind !== 'fault' || fault === undefined) return [];

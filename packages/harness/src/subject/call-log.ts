@@ -6,6 +6,8 @@ export interface Calls {
    * Empty if the wrong one is unknown.
    */
   readonly marked: readonly Call[];
+  /** The numbers of the marked calls, or else of the last one. `--lines` follows these by default. */
+  readonly followed: readonly number[];
   /** The last lines that the functions printed with `console`. */
   readonly printed: readonly PrintedInCall[];
   /** The number of earlier lines. */
@@ -89,9 +91,11 @@ export class CallLog {
   get calls(): Calls | undefined {
     const { count } = this;
     if (count === 0) return undefined;
+    const marked = this.#marked();
     return {
       count,
-      marked: this.#marked(),
+      marked,
+      followed: marked.length === 0 ? [count] : marked.map(({ number }) => number),
       printed: [...this.#printed],
       printedBefore: this.#printedBefore,
     };
