@@ -17,7 +17,8 @@ export interface Batch {
 // The answer to a batch is a list of words. For each row it has the number and the row of each successor, and then one of these:
 
 export const COMPLETE = -1;
-/** The limit on messages omitted a successor. */
-export const CUT_SHORT = -2;
-/** The thread lacks a fact. It lists no successor, and the search expands the row itself. */
-export const UNKNOWN = -3;
+/**
+ * The thread lacks a fact, or the limit on messages omits a successor, which the search has to know. The thread lists no
+ * successor, and the search expands the row itself.
+ */
+export const LEFT_OUT = -2;

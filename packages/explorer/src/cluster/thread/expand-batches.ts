@@ -3,7 +3,7 @@
 import { workerData } from 'node:worker_threads';
 import { emptyRow, type Row } from '../../space/row.ts';
 import { Successors } from '../successors.ts';
-import { type Batch, COMPLETE, CUT_SHORT, type ThreadData, UNKNOWN } from './batch.ts';
+import { type Batch, COMPLETE, LEFT_OUT, type ThreadData } from './batch.ts';
 import { CopiedBehaviour } from './copied-behaviour.ts';
 import { WordReader, WordWriter } from './words.ts';
 
@@ -34,12 +34,12 @@ function expand(row: Row): number {
   successors.isCutShort = false;
   try {
     successors.of(row, write);
-    return successors.isCutShort ? CUT_SHORT : COMPLETE;
+    if (!successors.isCutShort) return COMPLETE;
   } catch (error) {
     if (error !== MISSING) throw error;
-    answer.length = before;
-    return UNKNOWN;
   }
+  answer.length = before;
+  return LEFT_OUT;
 }
 
 function write(action: number, row: Row): void {

@@ -4,7 +4,7 @@ import type { Found, LookAhead, RowQueue } from '../../space/space.ts';
 import type { Behaviour } from '../behaviour.ts';
 import type { Rules } from '../rules.ts';
 import { Successors } from '../successors.ts';
-import { type Batch, CUT_SHORT, type ThreadData, UNKNOWN } from './batch.ts';
+import { type Batch, LEFT_OUT, type ThreadData } from './batch.ts';
 import { answerOf, CopiedBehaviour, type Fact } from './copied-behaviour.ts';
 import { WordReader } from './words.ts';
 
@@ -80,8 +80,7 @@ export class SecondThread implements LookAhead {
       answer.row(this.#row);
       found(word, this.#row);
     }
-    if (word === UNKNOWN) return false;
-    if (word === CUT_SHORT) this.#here.isCutShort = true;
+    if (word === LEFT_OUT) return false;
     this.expanded++;
     return true;
   }
