@@ -63,7 +63,9 @@ test('a failure shows both calls whose results disagree', async () => {
 
 test('a failure shows the arguments of a call that throws', async () => {
   const lab = labWith(FIVE_CALLS, { before: "if (n === 4) throw new Error('no');" });
-  expect((await typed(lab, 'test', 'A1')).stdout).toMatch(/Call 4 of 4\n +doubled\(\[ 4 \]\)\n\n/);
+  const { stdout } = await typed(lab, 'test', 'A1');
+  expect(stdout).toMatch(/Call 4 of 4\n +doubled\(\[ 4 \]\)\n\n/);
+  expect(stdout).not.toContain('the test called');
 });
 
 test('the statements of an endless loop end with the loop', async () => {

@@ -97,7 +97,7 @@ describe('a function that does not do what it should', () => {
       "export function total(): number {\n  throw new Error('not yet');\n}",
     );
     expect(text).toContain('total failed: not yet\n  at src/index.ts:2:9');
-    expect(text).toMatch(/When +the test called total\(\[\d+, \d+, \d+\]\)\n/);
+    expect(text).toMatch(/Call 1 of 1\n +total\(\[ 1, 2, 3 \]\)\n/);
   });
 
   test('is stopped if it never returns', async () => {

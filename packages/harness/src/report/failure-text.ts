@@ -59,8 +59,10 @@ function said({ violation }: Omit<FailureReport, 'text'>): string[] {
   return lines;
 }
 
-function when({ violation }: Omit<FailureReport, 'text'>): string[] {
+function when({ violation, calls }: Omit<FailureReport, 'text'>): string[] {
   if (violation.kind !== 'code' || violation.doing === undefined) return [];
+  // A later section shows the call in full.
+  if (calls?.marked[0]?.json !== undefined) return [];
   return [label('When', `the test ${violation.doing}`)];
 }
 
