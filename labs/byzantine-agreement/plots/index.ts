@@ -1,8 +1,8 @@
 import { type Chart, plot } from '@netsplit/harness';
 import type { Mining } from '../contract.ts';
-import { exactChance, poissonChance } from '../tests/chances.ts';
-import { drawLottery } from '../tests/lottery.ts';
-import { race } from '../tests/miners.ts';
+import { exactChance, poissonChance } from '../tests/part-e/chances.ts';
+import { drawLottery } from '../tests/part-e/lottery.ts';
+import { race } from '../tests/part-e/miners.ts';
 
 const CONFIRMATIONS = [1, 2, 3, 4, 5, 6];
 

@@ -18,9 +18,9 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Generals } from '../contract.ts';
 import { COMMANDER, oralDepth, type Order, ROUND_MS, signedDepth } from '../given.ts';
-import type { Cause } from './cause.ts';
-import { oralCause } from './oral-cause.ts';
-import { signedCause } from './signed-cause.ts';
+import type { Cause } from './causes/cause.ts';
+import { oralCause } from './causes/oral-cause.ts';
+import { signedCause } from './causes/signed-cause.ts';
 import { cutOffs, fromLies, isTraitor, mixed, numbered } from './traitors.ts';
 
 type Role = 'general-oral' | 'general-signed';

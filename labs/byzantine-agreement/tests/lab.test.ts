@@ -2,9 +2,9 @@ import { loadSubject, runTests } from '@netsplit/harness';
 import { registerLabTests } from '@netsplit/harness/vitest';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { exactChance } from './chances.ts';
+import { exactChance } from './part-e/chances.ts';
 import { tests } from './index.ts';
-import { fixedLotteries } from './lottery.ts';
+import { fixedLotteries } from './part-e/lottery.ts';
 
 const labDir = join(import.meta.dirname, '..');
 

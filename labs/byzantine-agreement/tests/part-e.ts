@@ -22,10 +22,10 @@ import {
   solve,
 } from '../given.ts';
 import { inAnyOrder } from './any-order.ts';
-import { followsMostWork, settle } from './chain-rules.ts';
-import { exactChance, poissonChance } from './chances.ts';
-import { fixedLotteries } from './lottery.ts';
-import { converge, mine, miners, payeeAt, race, TO_SELF, TO_SHOP } from './miners.ts';
+import { followsMostWork, settle } from './part-e/chain-rules.ts';
+import { exactChance, poissonChance } from './part-e/chances.ts';
+import { fixedLotteries } from './part-e/lottery.ts';
+import { converge, mine, miners, payeeAt, race, TO_SELF, TO_SHOP } from './part-e/miners.ts';
 import { CALCULATIONS, NETWORK, PROOF_OF_WORK } from './readings.ts';
 import { aCutLostAMessage, aLiarSpoke, mixed } from './traitors.ts';
 

@@ -1,29 +1,29 @@
 import type { LabTest } from '@netsplit/harness';
 import { partA } from './part-a.ts';
-import { repeatedKeysAreAnswered } from './part-a-repeats.ts';
+import { repeatedKeysAreAnswered } from './part-a/repeats.ts';
 import { partB } from './part-b.ts';
-import { onlyAMissingZoneIsNone } from './part-b-zones.ts';
+import { onlyAMissingZoneIsNone } from './part-b/zones.ts';
 import { partC } from './part-c.ts';
-import { allAgreeOnMaglev } from './part-c-agreement.ts';
-import { jumpsAtTheEdge } from './part-c-edges.ts';
+import { allAgreeOnMaglev } from './part-c/agreement.ts';
+import { jumpsAtTheEdge } from './part-c/edges.ts';
 import { partD } from './part-d.ts';
-import { oneBoundForAll } from './part-d-bound.ts';
-import { aLooseBoundChangesNothing } from './part-d-weights.ts';
+import { oneBoundForAll } from './part-d/bound.ts';
+import { aLooseBoundChangesNothing } from './part-d/weights.ts';
 import { partE } from './part-e.ts';
-import { aLoneMemberKeepsItsKeys } from './part-e-alone.ts';
-import { emptyTextsAreTexts } from './part-e-empty.ts';
-import { nobodyGivesUp } from './part-e-patience.ts';
-import { aBusyMemberAsksAgain, aRetryAsksTheNewOwner } from './part-e-retries.ts';
+import { aLoneMemberKeepsItsKeys } from './part-e/alone.ts';
+import { emptyTextsAreTexts } from './part-e/empty.ts';
+import { nobodyGivesUp } from './part-e/patience.ts';
+import { aBusyMemberAsksAgain, aRetryAsksTheNewOwner } from './part-e/retries.ts';
 import { partF } from './part-f.ts';
-import { keepersChangeDuringAHandover } from './part-f-changing-keepers.ts';
-import { aContextCoversWhatWasRead, aLateAnswerCountsForNoOther } from './part-f-late.ts';
-import { aWriteReplacesWhatItSaw } from './part-f-names.ts';
-import { aStrictQuorumStaysStrict } from './part-f-strict.ts';
+import { keepersChangeDuringAHandover } from './part-f/changing-keepers.ts';
+import { aContextCoversWhatWasRead, aLateAnswerCountsForNoOther } from './part-f/late.ts';
+import { aWriteReplacesWhatItSaw } from './part-f/names.ts';
+import { aStrictQuorumStaysStrict } from './part-f/strict.ts';
 import { partG } from './part-g.ts';
-import { anyMemberStandsIn } from './part-g-far-hints.ts';
-import { aHintKeepsItsKey } from './part-g-keys.ts';
-import { manyKeysCatchUp } from './part-g-many-keys.ts';
-import { aStandInHoldsOnlyHints } from './part-g-stand-ins.ts';
+import { anyMemberStandsIn } from './part-g/far-hints.ts';
+import { aHintKeepsItsKey } from './part-g/keys.ts';
+import { manyKeysCatchUp } from './part-g/many-keys.ts';
+import { aStandInHoldsOnlyHints } from './part-g/stand-ins.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,

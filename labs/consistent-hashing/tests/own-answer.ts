@@ -1,7 +1,7 @@
 // Waits for a request that needs no other member.
 
 import { type Asked, EVENTUALLY_MS, type Store } from './store.ts';
-import { deed } from './unanswered.ts';
+import { deed } from './causes/unanswered.ts';
 
 const OWN_ANSWER_COUNTS =
   'A member that keeps the key counts its own answer. Respond as soon as you have w or r answers: with stored to a put, and with found to a get.';

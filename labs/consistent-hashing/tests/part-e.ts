@@ -3,7 +3,7 @@ import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing, Request } from '../contract.ts';
 import { FOUNDER } from '../given.ts';
-import { expectArrived } from './missing-value.ts';
+import { expectArrived } from './causes/missing-value.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
 import {
   answered,
@@ -24,7 +24,7 @@ import {
   storeOf,
   type Store,
 } from './store.ts';
-import { whyUnanswered } from './unanswered.ts';
+import { whyUnanswered } from './causes/unanswered.ts';
 
 // Part E: a store on the ring, with one copy of each key. A key is written once.
 

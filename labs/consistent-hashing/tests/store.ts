@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing, Response } from '../contract.ts';
 import { STORE_POINTS } from '../given.ts';
 import { preferencesByDefinition } from './definition.ts';
-import { deed, whyUnanswered } from './unanswered.ts';
+import { deed, whyUnanswered } from './causes/unanswered.ts';
 
 export type Store = Cluster<ConsistentHashing>;
 export type Asked = Operation<ConsistentHashing>;

@@ -4,7 +4,7 @@ import type { Act, Cluster, ClusterSpec, Operation, Subject } from '@netsplit/ha
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../contract.ts';
 import { SERVER } from '../given.ts';
-import { droppedAmongMany, forgotTooEarly, keptNothing } from './stalls.ts';
+import { droppedAmongMany, forgotTooEarly, keptNothing } from './causes/stalls.ts';
 
 export type Exchange = Cluster<FirstContact>;
 export type Asked = Operation<FirstContact>;

@@ -6,7 +6,7 @@ import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
-import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './missing-step.ts';
+import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.

@@ -8,10 +8,10 @@ import { answered, ask, EVENTUALLY_MS, exchange, pageOf, shown } from './exchang
 import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
-import { expectClientsKeptApart, expectNineBeforeTen } from './forgetting.ts';
+import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
-import { firstAnswerIsGone, forgotTooEarly } from './stalls.ts';
+import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
   aPartitionCutAClientOff,

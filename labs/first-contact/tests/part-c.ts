@@ -7,14 +7,14 @@ import { SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
-import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './fields.ts';
+import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
 import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
 import { MOST_REMEMBERED } from './memory.ts';
 import { aClientHadSeveralRequestsOpen, aMessageOvertookAnother } from './needs.ts';
 import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts';
-import { expectEchoInTurn, expectWaitersForgotten } from './waiting-requests.ts';
+import { expectEchoInTurn, expectWaitersForgotten } from './part-c/waiting-requests.ts';
 
 // Part C: a counter store that a partition may stall and never break.
 

@@ -1,7 +1,7 @@
 import { plot, type Series, type Subject } from '@netsplit/harness';
 import type { Gossip } from '../contract.ts';
 import type { Manner } from '../given.ts';
-import { rumours, SITES, TABLE_1, TABLE_2, type Row } from '../tests/part-a-tables.ts';
+import { rumours, SITES, TABLE_1, TABLE_2, type Row } from '../tests/part-a/tables.ts';
 
 interface Variant {
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { broadcast, names, reached, type Group, type GroupAct } from './broadcasts.ts';
-import { sentBack, sentToAStranger, sentWithoutText, textsIn } from './needless-messages.ts';
+import { sentBack, sentToAStranger, sentWithoutText, textsIn } from './causes/needless-messages.ts';
 
 /** Upper limits for a {@link Cost}: messages for each operation, and latencies. */
 export interface Budget {

@@ -1,28 +1,28 @@
 import type { LabTest } from '@netsplit/harness';
-import { awakenings } from './awakenings.ts';
-import { busyNeighbours } from './busy-neighbours.ts';
-import { catchingUp } from './catching-up.ts';
-import { certificates } from './certificates.ts';
-import { contacts } from './contacts.ts';
-import { theCallerDecides } from './direction.ts';
-import { laterTrees } from './later-trees.ts';
-import { longDelays } from './long-delays.ts';
-import { manyKeys } from './many-keys.ts';
-import { eachOldItemAwakens } from './old-items.ts';
+import { awakenings } from './part-b/awakenings.ts';
+import { busyNeighbours } from './part-c/busy-neighbours.ts';
+import { catchingUp } from './part-c/catching-up.ts';
+import { certificates } from './part-b/certificates.ts';
+import { contacts } from './part-a/contacts.ts';
+import { theCallerDecides } from './part-b/direction.ts';
+import { laterTrees } from './part-c/later-trees.ts';
+import { longDelays } from './part-d/long-delays.ts';
+import { manyKeys } from './part-b/many-keys.ts';
+import { eachOldItemAwakens } from './part-b/old-items.ts';
 import { partA } from './part-a.ts';
-import { tablesOfThePaper } from './part-a-tables.ts';
+import { tablesOfThePaper } from './part-a/tables.ts';
 import { partB } from './part-b.ts';
-import { propertiesOfPartB } from './part-b-properties.ts';
-import { recurrencesOfThePaper } from './part-b-recurrences.ts';
+import { propertiesOfPartB } from './part-b/properties.ts';
+import { recurrencesOfThePaper } from './part-b/recurrences.ts';
 import { partC } from './part-c.ts';
-import { partCProperties } from './part-c-properties.ts';
+import { partCProperties } from './part-c/properties.ts';
 import { partD } from './part-d.ts';
-import { partnersOfReplicas, partnersOfRumours } from './partners.ts';
-import { repairUnderLoad } from './repair-under-load.ts';
-import { sharedEntries } from './shared-entries.ts';
-import { smallMasses } from './small-masses.ts';
-import { steadyStream } from './steady-stream.ts';
-import { waitingTransfers } from './waiting-transfers.ts';
+import { partnersOfReplicas, partnersOfRumours } from './several-parts/partners.ts';
+import { repairUnderLoad } from './part-c/repair-under-load.ts';
+import { sharedEntries } from './part-b/shared-entries.ts';
+import { smallMasses } from './part-d/small-masses.ts';
+import { steadyStream } from './part-c/steady-stream.ts';
+import { waitingTransfers } from './part-d/waiting-transfers.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,

@@ -13,7 +13,7 @@ import {
 } from './broadcasts.ts';
 import type { Group } from './broadcasts.ts';
 import { deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered } from './broadcasts.ts';
-import { whyLate, whyMissing } from './missing-text.ts';
+import { whyLate, whyMissing } from './causes/missing-text.ts';
 
 // Part C: broadcast under a budget.
 

@@ -9,7 +9,7 @@ import {
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
-import { whatBecameOf } from './first-attempt.ts';
+import { whatBecameOf } from './causes/first-attempt.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';

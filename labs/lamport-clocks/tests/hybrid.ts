@@ -4,7 +4,7 @@ import type { Cluster, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { HybridClocks } from '../contract.ts';
 import type { HybridTime } from '../given.ts';
-import { blameMissingEvent } from './missing-event.ts';
+import { blameMissingEvent } from './causes/missing-event.ts';
 
 export type HybridStamped = OutputAct<HybridClocks, 'stamped'>;
 

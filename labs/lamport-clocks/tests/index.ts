@@ -1,17 +1,17 @@
 import type { LabTest } from '@netsplit/harness';
-import { messagesDoNotProlongAStay } from './busy-holder.ts';
-import { nothingDueIsHeldBack } from './held-back.ts';
-import { hybridLimits } from './hybrid-limits.ts';
-import { everyMessageMovesTheClock } from './indirect-requests.ts';
-import { lateMarker } from './late-marker.ts';
+import { messagesDoNotProlongAStay } from './part-c/busy-holder.ts';
+import { nothingDueIsHeldBack } from './part-d/held-back.ts';
+import { hybridLimits } from './part-f/hybrid-limits.ts';
+import { everyMessageMovesTheClock } from './part-c/indirect-requests.ts';
+import { lateMarker } from './part-g/late-marker.ts';
 import {
   aBroadcastDoesNotWaitForLaterOnes,
   aRequestDoesNotWaitForLaterOnes,
-} from './later-stamps.ts';
-import { linkBookkeeping } from './link-bookkeeping.ts';
-import { tiesOfBroadcasts, tiesOfRequests } from './many-names.ts';
-import { twelveProcessesAgree } from './many-processes.ts';
-import { businessGoesOn } from './open-bank.ts';
+} from './several-parts/later-stamps.ts';
+import { linkBookkeeping } from './part-b/link-bookkeeping.ts';
+import { tiesOfBroadcasts, tiesOfRequests } from './several-parts/many-names.ts';
+import { twelveProcessesAgree } from './part-a/many-processes.ts';
+import { businessGoesOn } from './part-g/open-bank.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -19,8 +19,8 @@ import { partD } from './part-d.ts';
 import { partE } from './part-e.ts';
 import { partF } from './part-f.ts';
 import { partG } from './part-g.ts';
-import { aSnapshotMayHaveAnyName } from './snapshot-names.ts';
-import { waitingForCauses, waitingForTheirTurn } from './waiting-broadcasts.ts';
+import { aSnapshotMayHaveAnyName } from './part-g/snapshot-names.ts';
+import { waitingForCauses, waitingForTheirTurn } from './several-parts/waiting-broadcasts.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,

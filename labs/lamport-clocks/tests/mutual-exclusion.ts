@@ -4,10 +4,10 @@ import { invariant } from '@netsplit/harness';
 import type { Act, Cluster, OutputAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
-import { ignoredReceipt } from './ignored-receipt.ts';
+import { ignoredReceipt } from './causes/ignored-receipt.ts';
 import { orderOverLinks } from './link-order.ts';
-import { ORDER_OF_THE_QUEUE, passedOver } from './passed-over.ts';
-import { handedOver, transmitted, type Carried } from './payloads.ts';
+import { ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
+import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
 export const atMostOneInside = invariant<Mutex>(

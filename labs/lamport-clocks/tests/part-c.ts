@@ -5,7 +5,7 @@ import fc from 'fast-check';
 import type { Mutex, Use } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
-import { USE_THE_LINKS } from './link-misuse.ts';
+import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import {
   atMostOneInside,
   eachRequestHasItsTime,
@@ -14,8 +14,8 @@ import {
   requestsOf,
 } from './mutual-exclusion.ts';
 import { staysForAsLong, whoEntered } from './mutual-exclusion.ts';
-import { whyNotServed } from './not-served.ts';
-import { entersForItsRequest } from './request-times.ts';
+import { whyNotServed } from './causes/not-served.ts';
+import { entersForItsRequest } from './part-c/request-times.ts';
 
 // Part C: mutual exclusion.
 

@@ -8,9 +8,9 @@ import type { Broadcast, CausalBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
-import { USE_THE_LINKS } from './link-misuse.ts';
-import { ownNotDelivered, whyHeldBack, wrongVector } from './not-delivered.ts';
-import { vectorClocks } from './part-d-clocks.ts';
+import { USE_THE_LINKS } from './causes/link-misuse.ts';
+import { ownNotDelivered, whyHeldBack, wrongVector } from './causes/not-delivered.ts';
+import { vectorClocks } from './part-d/clocks.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
 

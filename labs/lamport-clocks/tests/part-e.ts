@@ -7,10 +7,10 @@ import type { Broadcast, TotalOrderBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
-import { broadcastTimeTooSmall } from './broadcast-times.ts';
-import { deliveredBeforeItsTurn, deliveredOnAGuess } from './early-delivery.ts';
+import { broadcastTimeTooSmall } from './causes/broadcast-times.ts';
+import { deliveredBeforeItsTurn, deliveredOnAGuess } from './causes/early-delivery.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
-import { whyNotSettled } from './not-delivered.ts';
+import { whyNotSettled } from './causes/not-delivered.ts';
 
 // Part E: total order broadcast.
 

@@ -5,8 +5,8 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Bank, Snapshot, Transfer } from '../contract.ts';
 import { linkTimers, OPENING_BALANCE } from '../given.ts';
-import { USE_THE_LINKS } from './link-misuse.ts';
-import { markerOn, whyNotComplete } from './not-complete.ts';
+import { USE_THE_LINKS } from './causes/link-misuse.ts';
+import { markerOn, whyNotComplete } from './causes/not-complete.ts';
 import {
   expectConsistentCut,
   isComplete,
@@ -14,7 +14,7 @@ import {
   recordsOnce,
   snapshotsOf,
 } from './snapshot.ts';
-import { wrongTransfer } from './transfers.ts';
+import { wrongTransfer } from './causes/transfers.ts';
 
 // Part G: consistent cuts.
 

@@ -3,7 +3,7 @@
 import type { Cluster } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { LamportClocks } from '../contract.ts';
-import { blameMissingEvent } from './missing-event.ts';
+import { blameMissingEvent } from './causes/missing-event.ts';
 
 /** Expects that the events of a process have these times, in order, and that there are no further events. */
 export function expectTimes(

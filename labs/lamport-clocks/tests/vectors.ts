@@ -4,7 +4,7 @@ import type { Cluster, Operation, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { VectorClocks } from '../contract.ts';
 import type { Relation, Vector } from '../given.ts';
-import { blameMissingEvent } from './missing-event.ts';
+import { blameMissingEvent } from './causes/missing-event.ts';
 
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 

@@ -1,6 +1,6 @@
 import { type Configuration, groupOf } from '../given.ts';
 import { SHARD } from './one-shard.ts';
-import { whyNotMoved } from './stall.ts';
+import { whyNotMoved } from './causes/stall.ts';
 import { MOVED_WITHIN_MS, type Store } from './store.ts';
 
 /** Runs the cluster until the group that a configuration has moved `SHARD` to serves it. */

@@ -2,7 +2,7 @@ import type { Operation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../contract.ts';
 import type { Command } from '../given.ts';
-import { firstUnanswered } from './stall.ts';
+import { firstUnanswered } from './causes/stall.ts';
 import { ANSWER_WITHIN_MS, type Store } from './store.ts';
 
 /** Keeps clients busy: a client gets its next command as soon as it has answered the last. */

@@ -4,7 +4,7 @@ import { checkLinearizability, kv, type KvInput, type Model, type Value } from '
 import { shardOf } from '../given.ts';
 import type { Store } from './store.ts';
 import { told } from './told.ts';
-import { adviceOnResult, type Commanded } from './wrong-result.ts';
+import { adviceOnResult, type Commanded } from './causes/wrong-result.ts';
 
 const plain = kv();
 

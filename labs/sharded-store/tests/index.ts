@@ -1,47 +1,47 @@
 import type { LabTest } from '@netsplit/harness';
-import { anyDelivery } from './any-delivery.ts';
-import { anyStep } from './any-step.ts';
-import { unusualKeys, unusualKeysMove } from './any-text.ts';
-import { crossingMoves } from './crossing-moves.ts';
-import { farBehind, largeShard, longQueue } from './crowds.ts';
-import { doubledEntry } from './doubled-entry.ts';
-import { everyCommand } from './every-command.ts';
-import { everyMove } from './every-move.ts';
-import { everyOrder } from './every-run.ts';
-import { everyTimer } from './every-timer.ts';
-import { fullRestart } from './full-restart.ts';
-import { idleMoves } from './idle-moves.ts';
-import { idleRequests } from './idle-requests.ts';
-import { lateEntries, outdatedRefusal, steadyRequests } from './lagging-servers.ts';
-import { movingAnswers, twoLateCopies } from './last-answers.ts';
-import { lateAnswer } from './late-answer.ts';
-import { lateDeletion } from './late-deletion.ts';
-import { confirmations, lateCommand, lateShard } from './late-messages.ts';
-import { leftoverCopies, lostDeletion, patientDeletion } from './leftover-copies.ts';
-import { longLeave } from './long-leave.ts';
-import { patientClient, patientGroups, patientMaster } from './long-outages.ts';
-import { longScenes, manyChanges } from './long-scenes.ts';
-import { lostEntries } from './lost-entries.ts';
-import { masterDetails } from './master-details.ts';
-import { mixedChanges } from './mixed-changes.ts';
-import { oldChange } from './old-change.ts';
-import { oldCopy } from './old-copy.ts';
-import { entryOfEarlierMove, overlappingConfirmations } from './overlapping-moves.ts';
+import { anyDelivery } from './part-c/any-delivery.ts';
+import { anyStep } from './part-c/any-step.ts';
+import { unusualKeys, unusualKeysMove } from './several-parts/any-text.ts';
+import { crossingMoves } from './part-c/crossing-moves.ts';
+import { farBehind, largeShard, longQueue } from './several-parts/crowds.ts';
+import { doubledEntry } from './part-b/doubled-entry.ts';
+import { everyCommand } from './part-b/every-command.ts';
+import { everyMove } from './part-c/every-move.ts';
+import { everyOrder } from './part-a/every-run.ts';
+import { everyTimer } from './part-c/every-timer.ts';
+import { fullRestart } from './part-c/full-restart.ts';
+import { idleMoves } from './part-c/idle-moves.ts';
+import { idleRequests } from './part-a/idle-requests.ts';
+import { lateEntries, outdatedRefusal, steadyRequests } from './several-parts/lagging-servers.ts';
+import { movingAnswers, twoLateCopies } from './several-parts/last-answers.ts';
+import { lateAnswer } from './part-b/late-answer.ts';
+import { lateDeletion } from './part-d/late-deletion.ts';
+import { confirmations, lateCommand, lateShard } from './several-parts/late-messages.ts';
+import { leftoverCopies, lostDeletion, patientDeletion } from './part-d/leftover-copies.ts';
+import { longLeave } from './part-a/long-leave.ts';
+import { patientClient, patientGroups, patientMaster } from './several-parts/long-outages.ts';
+import { longScenes, manyChanges } from './several-parts/long-scenes.ts';
+import { lostEntries } from './part-c/lost-entries.ts';
+import { masterDetails } from './part-a/master-details.ts';
+import { mixedChanges } from './part-a/mixed-changes.ts';
+import { oldChange } from './part-a/old-change.ts';
+import { oldCopy } from './part-c/old-copy.ts';
+import { entryOfEarlierMove, overlappingConfirmations } from './several-parts/overlapping-moves.ts';
 import { partA } from './part-a.ts';
-import { partAProperties } from './part-a-properties.ts';
+import { partAProperties } from './part-a/properties.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
-import { partCProperties } from './part-c-properties.ts';
+import { partCProperties } from './part-c/properties.ts';
 import { partD } from './part-d.ts';
-import { partialConfirmation } from './partial-confirmation.ts';
-import { quietLog } from './quiet-log.ts';
+import { partialConfirmation } from './part-d/partial-confirmation.ts';
+import { quietLog } from './part-a/quiet-log.ts';
 import {
   answersTravelOn,
   emptyAnswerMoves,
   repeatedPut,
   retryAmongMany,
-} from './repeated-writes.ts';
-import { confirmationFromNinth, dataOfNinthMove } from './two-digits.ts';
+} from './several-parts/repeated-writes.ts';
+import { confirmationFromNinth, dataOfNinthMove } from './several-parts/two-digits.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,

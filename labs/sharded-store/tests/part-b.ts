@@ -4,9 +4,9 @@ import { clusterProperty, labTest, type LabTest, type Need, scene } from '@netsp
 import type { ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { commandsOf, expectLinearizable } from './history.ts';
-import { theLeaderFailed } from './part-a-properties.ts';
+import { theLeaderFailed } from './part-a/properties.ts';
 import { mastersAgree, oneGroupServes, outputsFitConfigurations } from './rules.ts';
-import { firstUnanswered } from './stall.ts';
+import { firstUnanswered } from './causes/stall.ts';
 import {
   answerTo,
   LOSSY_WITHIN_MS,

@@ -12,8 +12,8 @@ import {
   SHARDS,
   shardOf,
 } from '../given.ts';
-import { whyUnanswered } from './stall.ts';
-import { stuckMove } from './stuck-move.ts';
+import { whyUnanswered } from './causes/stall.ts';
+import { stuckMove } from './causes/stuck-move.ts';
 import { told, toldRequest } from './told.ts';
 
 export type Store = Cluster<ShardedStore>;

@@ -4,7 +4,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../contract.ts';
 import { nodeOf, type MemberId } from '../given.ts';
-import { lastBelief } from './evidence.ts';
+import { lastBelief } from './causes/evidence.ts';
 import { beliefs, live, type Group } from './group.ts';
 
 /** Describes the first wrong belief of a member about another node. Undefined if all members agree. */

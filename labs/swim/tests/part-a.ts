@@ -5,10 +5,10 @@ import { badWeather } from './bad-weather.ts';
 import { allCrashesAreKnown, group, isReport, names, periodAt, periods } from './group.ts';
 import { JUST_BEFORE_MS, probesOf, reportsOf, toldWithinMs, type Group } from './group.ts';
 import { helpersCanHelp, noReportWithoutAReason } from './invariants.ts';
-import { everyProbeIsJudged } from './judgement.ts';
+import { everyProbeIsJudged } from './part-a/judgement.ts';
 import { aMemberCrashed, aPartitionCutAProbeOff, aProbeFailedAtALiveMember } from './needs.ts';
 import { E_OVER_E_MINUS_1, firstDetections, mean, meanFirstDetection } from './statistics.ts';
-import { ackDuring, indirectProbe } from './evidence.ts';
+import { ackDuring, indirectProbe } from './causes/evidence.ts';
 import { expectWholeRounds } from './rounds.ts';
 
 // Part A: the probe.

@@ -3,7 +3,7 @@
 import type { Invariant, SentAct, Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { nodeOf, type MemberId, type Message, type State, type Update } from '../given.ts';
-import { lastBelief } from './evidence.ts';
+import { lastBelief } from './causes/evidence.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, type Group, type GroupAct } from './group.ts';
 
 const DELAY_MS = 5;

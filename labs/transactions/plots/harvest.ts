@@ -3,7 +3,7 @@
 
 import { type Chart, plot, type Series, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
-import { commitOf, mean, SPANNER, transact } from '../tests/measures.ts';
+import { commitOf, mean, SPANNER, transact } from '../tests/part-f/measures.ts';
 import { isolate } from '../tests/run.ts';
 
 const STORES = ['s1', 's2', 's3'];

@@ -8,7 +8,7 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
-import { commitOf, mean, nodesOf, SPANNER, transact } from '../tests/measures.ts';
+import { commitOf, mean, nodesOf, SPANNER, transact } from '../tests/part-f/measures.ts';
 import { answered } from '../tests/run.ts';
 
 const STORES = { 'consistent (part F)': SPANNER, 'highly available': nodesOf({ copy: 2 }) };

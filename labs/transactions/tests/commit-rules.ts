@@ -11,9 +11,9 @@ import {
 import fc from 'fast-check';
 import type { Transactions } from '../contract.ts';
 import { COORDINATOR, participantsOf } from '../given.ts';
-import { lastCrash } from './last-crash.ts';
-import { mentions } from './mentions.ts';
-import { undecidedAlone } from './missing-decision.ts';
+import { lastCrash } from './causes/last-crash.ts';
+import { mentions } from './causes/mentions.ts';
+import { undecidedAlone } from './causes/missing-decision.ts';
 import { owedDecisions } from './owed-decisions.ts';
 import { allAnswered, type Asked, type Run, WITHIN_MS } from './run.ts';
 

@@ -25,7 +25,7 @@ import {
   work,
 } from './commit-rules.ts';
 import { answersOf, eventsOf, everyRun } from './every-run.ts';
-import { decisionsNameTransactions, whyUndecided } from './missing-decision.ts';
+import { decisionsNameTransactions, whyUndecided } from './causes/missing-decision.ts';
 import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 

@@ -11,7 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { ends } from './run.ts';
-import { statementsEnd } from './statement-rules.ts';
+import { statementsEnd } from './part-c/statement-rules.ts';
 import { aMessageWasCut, networkFaults, someEnded, transactions, unreliable } from './weather.ts';
 import { audit, everyAnswer, oneByOne, sideBySide } from './workloads.ts';
 import {
@@ -22,7 +22,7 @@ import {
   type Planned,
   play,
   TEMPTATIONS,
-} from './schedules.ts';
+} from './part-c/schedules.ts';
 
 /** The four tests that both designs have, numbered from `first`. */
 function testsOf(design: Design, first: number): LabTest[] {

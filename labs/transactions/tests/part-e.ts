@@ -13,7 +13,7 @@ import { SAGA } from '../scenarios/clusters.ts';
 import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
 import { answersOf, everyRun } from './every-run.ts';
 import { answered, crashPoints, ends, type Run, spread, WITHIN_MS } from './run.ts';
-import { noneIsHalfDone, sagaOrder } from './saga-rules.ts';
+import { noneIsHalfDone, sagaOrder } from './part-e/saga-rules.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 
 const reading = { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' };

@@ -11,7 +11,7 @@ import { PATIENCE_MS } from '../given.ts';
 import { skew, SPANNER, transact } from '../scenarios/clusters.ts';
 import { isolation } from './history.ts';
 import { answered, isolate, type Run } from './run.ts';
-import { externalConsistency } from './timestamp-rules.ts';
+import { externalConsistency } from './part-f/timestamp-rules.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
 import { audit, commits, contend, everyAnswer, oneByOne, sideBySide } from './workloads.ts';
 

@@ -12,7 +12,7 @@ import { groupOf, MASTER, serversOf } from '../given.ts';
 import { assign, groups, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { isolation } from './history.ts';
-import { type Interruption, movesMidway } from './moves-midway.ts';
+import { type Interruption, movesMidway } from './part-g/moves-midway.ts';
 import { answered, isolate } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
 import { audit, commits, everyAnswer, KEY_OF_SHARD, oneByOne } from './workloads.ts';
@@ -27,7 +27,7 @@ import {
   atEachStep,
   busy,
   lateMove,
-} from './groups.ts';
+} from './part-g/groups.ts';
 
 const reading = { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' };
 const moving = { work: 'corbett-2012', section: '2.2 Directories and Placement' };

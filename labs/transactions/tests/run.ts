@@ -3,8 +3,8 @@
 import type { Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { FaultOf, NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../contract.ts';
-import { endlessCalls } from './row-traffic.ts';
-import { stuckGroups } from './stuck-groups.ts';
+import { endlessCalls } from './causes/row-traffic.ts';
+import { stuckGroups } from './causes/stuck-groups.ts';
 
 export type Run = Cluster<Transactions>;
 export type Asked = Operation<Transactions>;

@@ -4,7 +4,7 @@ import type { Liveness } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
 import { keysOf, PATIENCE_MS, shardOf, SHARDS } from '../given.ts';
 import { transact } from '../scenarios/clusters.ts';
-import { leftLock } from './left-lock.ts';
+import { leftLock } from './causes/left-lock.ts';
 import {
   allAnswered,
   answered,

@@ -1,0 +1,95 @@
+// Repeats SM(m) on each loyal lieutenant's messages, to find its first wrong step.
+
+import type { NodeId } from '@netsplit/simulator';
+import { COMMANDER, DEFAULT_ORDER, type SignedOrder, verify } from '../../given.ts';
+import { type Cause, lateness, type Outcome } from './cause.ts';
+
+export function signedCause(outcome: Outcome): Cause | undefined {
+  for (const search of [wronglyAccepted, notPassedOn, wrongChoice]) {
+    const [first] = outcome.loyal
+      .flatMap((node) => search(outcome, node))
+      .toSorted(([, one], [, other]) => (one?.event ?? 0) - (other?.event ?? 0));
+    if (first) return first;
+  }
+  return undefined;
+}
+
+/** The order of a message, its signers from the innermost, and the reason why it is invalid. */
+function unwrap(message: SignedOrder) {
+  const layers = [message];
+  while (layers[0]?.kind === 'countersigned') layers.unshift(layers[0].inner);
+  const [core] = layers;
+  if (core?.kind !== 'written') return undefined;
+  const signers = layers.map(({ signer }) => signer);
+  const forged = layers.find((layer) => !verify(layer));
+  const twice = signers.find((signer, at) => signers.indexOf(signer) < at);
+  let flaw = twice && `${twice} has signed twice`;
+  if (core.signer !== COMMANDER) flaw = `${core.signer} is not the commander`;
+  if (forged) flaw = `the signature of ${forged.signer} is invalid`;
+  return { order: core.order, signers, flaw };
+}
+
+function inboxOf({ cluster }: Outcome, node: NodeId) {
+  const all = cluster
+    .delivered((act) => act.node === node)
+    .flatMap((act) => {
+      const content = unwrap(act.message as SignedOrder);
+      if (content === undefined) return [];
+      const { order, signers, flaw = lateness(act.atMs, signers.length) } = content;
+      return [
+        {
+          act,
+          order,
+          signers,
+          flaw,
+          words: `${node} got ${order} signed by [${signers.join(', ')}]`,
+        },
+      ];
+    });
+  const firstValid = (order: string) => all.find((one) => one.order === order && !one.flaw);
+  return {
+    /** The first valid message with each order. */
+    accepted: all.filter((one) => firstValid(one.order) === one),
+    /** The invalid messages whose order was new. */
+    refused: all.filter(({ act, order }) => act.event < (firstValid(order)?.act.event ?? Infinity)),
+  };
+}
+
+function wronglyAccepted(outcome: Outcome, node: NodeId): Cause[] {
+  const { accepted, refused } = inboxOf(outcome, node);
+  const due = accepted[0]?.order ?? DEFAULT_ORDER;
+  return refused
+    .filter(
+      ({ act, order }) =>
+        outcome.cluster.sent().some(({ event }) => event === act.event) ||
+        (accepted.length < 2 && order !== due && outcome.decided.get(node) === order),
+    )
+    .map(({ act, words, flaw }) => [`${words}, which must not count: ${flaw}`, act]);
+}
+
+function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {
+  return inboxOf(outcome, node).accepted.flatMap(({ act, order, words }): Cause[] => {
+    const left = outcome.loyal.find((other) =>
+      inboxOf(outcome, other).accepted.every((one) => one.order !== order),
+    );
+    return left
+      ? [[`${words}, but no valid message with that order has reached ${left} in time`, act]]
+      : [];
+  });
+}
+
+function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
+  const [first, second] = inboxOf(outcome, node).accepted;
+  const decision = outcome.decided.get(node);
+  if (first === undefined || decision === undefined) return [];
+  if (second)
+    return [
+      [
+        `${second.words} as its second order. All loyal lieutenants got both orders in time, so each must keep both and make the same choice`,
+        second.act,
+      ],
+    ];
+  return decision === first.order
+    ? []
+    : [[`${first.words}, which is its only valid order`, first.act]];
+}

@@ -1,0 +1,102 @@
+// The rules of OM(m) on every level of the recursion.
+
+import type { LabTest } from '@netsplit/harness';
+import { type Battle, battleTest, expectAllObey, type Move } from '../army.ts';
+import { says } from '../part-a.ts';
+import { ORAL } from '../readings.ts';
+
+const LOYAL = ['g3', 'g4', 'g5'];
+const RELAYED = LOYAL.flatMap((one) =>
+  LOYAL.filter((other) => other !== one).map((other) => ['g1', one, other]),
+);
+const IMPOSSIBLE = [[], ['g1', 'g9', 'g7'], ['g1', 'g2', 'g7'], ['g1', 'g3', 'g4', 'g5', 'g7']];
+
+const falsePaths = battleTest('general-oral', {
+  id: 'A9',
+  title: 'a false path does not count, however long it is and however early it comes',
+  reading: ORAL,
+  guide:
+    'Compare the last name of every path with `from`, the commander’s path too. Ignore a path that the algorithm does not have; it may even be empty.',
+  battles: [
+    // The puppet g1 plays a loyal commander whose messages are slower than those of g4.
+    {
+      generals: 4,
+      traitors: ['g1', 'g4'],
+      moves: ['g2', 'g3'].flatMap((to): Move[] => [
+        [0, 'g4', to, { kind: 'oral', path: ['g1'], order: 'retreat' }],
+        says(['g1'], to, 'attack', 20),
+      ]),
+    },
+    // The next battle without its false paths. Otherwise they would get the blame for a wrong majority.
+    {
+      generals: 7,
+      order: 'attack',
+      traitors: ['g6', 'g7'],
+      advice:
+        'The traitors are only silent here, so look at your majorities. A path has one vote for its own order and one for each extension: a longer path has fewer votes.',
+    },
+    {
+      generals: 7,
+      order: 'attack',
+      traitors: ['g6', 'g7'],
+      moves: [0, 195, 250].flatMap((atMs) =>
+        [...RELAYED, ...IMPOSSIBLE].map((path): Move => [
+          atMs,
+          'g7',
+          'g2',
+          { kind: 'oral', path, order: 'retreat' },
+        ]),
+      ),
+    },
+  ],
+  check: (cluster) => expectAllObey(cluster, 'attack', 'the commander ordered attack'),
+});
+
+/** The decision hangs on the order that g2 counts for the path g1, g7. */
+const BALANCED = [
+  ...['g2', 'g3', 'g4'].map((to) => says(['g1'], to, 'attack')),
+  ...['g3', 'g4'].map((to) => says(['g1', 'g7'], to, 'attack')),
+];
+
+const lateRelays = battleTest('general-oral', {
+  id: 'A10',
+  title: 'a late or second order on a longer path does not split the lieutenants',
+  reading: ORAL,
+  guide:
+    'On every path, a lieutenant must vote with the value that it passed on. Once it has passed on an order or the default, ignore other messages for that path.',
+  battles: [
+    [says(['g1', 'g7'], 'g2', 'retreat'), says(['g1', 'g7'], 'g2', 'attack', 150)],
+    [says(['g1', 'g7'], 'g2', 'attack', 250)],
+  ].map((moves): Battle => ({
+    generals: 7,
+    traitors: ['g1', 'g7'],
+    moves: [...BALANCED, ...moves],
+  })),
+});
+
+/** g2 and g10 are the only lieutenants that run the code under test, which keeps the run short. */
+const PLAYED = ['g1', 'g3', 'g4', 'g5', 'g6', 'g7', 'g8', 'g9'];
+
+const tenGenerals = battleTest('general-oral', {
+  id: 'A11',
+  title: 'ten generals pass an order on three times',
+  reading: ORAL,
+  guide:
+    'Ten generals run OM(3). Take m from oralDepth(), and pass on the order of every path of up to m names.',
+  battles: [{ generals: 10, traitors: PLAYED, moves: [says(['g1', 'g3'], 'g10', 'attack')] }],
+  check: (cluster) => {
+    const relays = cluster.sent(
+      ({ message }) =>
+        message.kind === 'oral' &&
+        message.order === 'attack' &&
+        message.path.join() === 'g1,g3,g10,g2',
+    );
+    cluster.expect(
+      relays.length > 0,
+      'g10 got attack with the path [g1, g3], but that order has not gone on through g2, with the path [g1, g3, g10, g2]',
+      cluster.delivered(({ from }) => from === 'g3').at(-1),
+    );
+  },
+});
+
+export const partADepth: readonly LabTest[] = [falsePaths, lateRelays, tenGenerals];

@@ -1,0 +1,56 @@
+// OM(3) has paths of four names. They can agree in their ends, or in all names, and still be different paths.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Generals } from '../../contract.ts';
+import { COMMANDER, oralDepth, type Order } from '../../given.ts';
+import { armyRules, expectAllObey, fight, type Move } from '../army.ts';
+import { says } from '../part-a.ts';
+import { ORAL } from '../readings.ts';
+
+const GENERALS = Array.from({ length: 10 }, (_, at) => `g${at + 1}`);
+
+/** The only general that runs the code under test, which keeps the run short. */
+const TESTED = 'g2';
+
+/** The messages to {@link TESTED} in a run of OM(3) in which the liars draw each order that they send. */
+function inbox(liars: readonly NodeId[], seed: number): readonly Move[] {
+  let drawn = seed;
+  const lie = (): Order => {
+    // Park and Miller's generator: the runs below depend on its exact numbers.
+    drawn = (drawn * 48_271) % 2_147_483_647;
+    return drawn % 2 === 0 ? 'attack' : 'retreat';
+  };
+  const passOn = (path: readonly NodeId[], heard: Order): Move[] =>
+    GENERALS.filter((to) => !path.includes(to)).flatMap((to) => {
+      const order = liars.includes(path.at(-1) ?? '') ? lie() : heard;
+      if (to === TESTED) return [says(path, to, order)];
+      return path.length > oralDepth(GENERALS.length) ? [] : passOn([...path, to], order);
+    });
+  return passOn([COMMANDER], 'attack');
+}
+
+/** Close decisions, which change if two paths share one entry. `due` is what OM(3) gives each loyal lieutenant. */
+const RUNS: readonly { liars: readonly NodeId[]; seed: number; due: Order }[] = [
+  { liars: ['g1', 'g5', 'g7'], seed: 45, due: 'retreat' },
+  { liars: ['g1', 'g9', 'g10'], seed: 2, due: 'attack' },
+];
+
+const guide =
+  'Make A1 to A11 pass first. Then look at the key under which you keep an order: it needs all names of the path, in their sequence. [g1, g3, g4, g5], [g1, g4, g3, g5] and [g1, g6, g4, g5] are three paths, each with its own order.';
+
+export const longPaths: LabTest = labTest<Generals>({
+  id: 'A12',
+  title: 'one of ten generals keeps the orders of all paths apart while three others lie',
+  reading: ORAL,
+  guide,
+  run: async (subject) => {
+    const puppets = GENERALS.filter((general) => general !== TESTED);
+    for (const { liars, seed, due } of RUNS) {
+      const battle = { generals: GENERALS.length, traitors: puppets, moves: inbox(liars, seed) };
+      const cluster = await fight(subject, 'general-oral', battle, armyRules(guide));
+      const reason = `only ${liars.join(', ')} lied, and OM(3) makes the other lieutenants obey ${due}`;
+      expectAllObey(cluster, due, reason);
+    }
+  },
+});

@@ -1,0 +1,87 @@
+// A client with many requests, a long wait, and unusual replies.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Pbft } from '../../contract.ts';
+import type { ClientRequest, Reply } from '../../given.ts';
+import { CLIENT } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import { signAs } from '../signatures.ts';
+
+/** The request that the client has sent last. */
+function presentRequest(client: Solo): ClientRequest {
+  client.expectSent({ kind: 'request' }, 'it was asked to append', 'First make C1 pass.');
+  return client.sent({ kind: 'request' })?.message as ClientRequest;
+}
+
+function reply(by: NodeId, timestamp: number, result: string): Reply {
+  return signAs(by, { kind: 'reply', view: 0, client: 'c1', timestamp, result });
+}
+
+const TEXTS = 'abbccc'.repeat(6).split('');
+const SILENCE_MS = 25_000;
+
+const longQueue = labTest<Pbft>({
+  id: 'C14',
+  title: 'a client works through a long queue in order, and never gives up',
+  reading: CLIENT,
+  guide:
+    'Queue every request, also one with the same text as another. When you respond, send the oldest request of the queue.',
+  run: async (subject) => {
+    const client = new Solo(subject, 'c1');
+    const asked = TEXTS.map((text, atMs) =>
+      client.cluster.request('c1', { kind: 'append', text }, { atMs }),
+    );
+    await client.cluster.runFor(TEXTS.length + 10);
+    for (const [at, operation] of asked.entries()) {
+      const { timestamp } = presentRequest(client);
+      const result = TEXTS.slice(0, at + 1).join('');
+      await client.gets(reply('s1', timestamp, result), reply('s2', timestamp, result));
+      client.cluster.expect(
+        operation.answered,
+        `c1 has not answered request ${at + 1} of its ${TEXTS.length}, although that is the oldest open one, and two replicas replied to the last one that c1 sent`,
+        client.cluster.delivered().at(-1),
+      );
+    }
+
+    const { cluster } = new Solo(subject, 'c1');
+    cluster.request('c1', { kind: 'append', text: 'a' });
+    // A client may back off.
+    await cluster.runFor(3 * SILENCE_MS);
+    const last = cluster.sent().at(-1);
+    cluster.expect(
+      last !== undefined && last.atMs >= SILENCE_MS,
+      `c1 has no answer, but sent nothing from ${SILENCE_MS} to ${cluster.nowMs} ms`,
+      last,
+      'Repeat the request until it has an answer, however long that takes.',
+    );
+  },
+});
+
+const unusualReplies = labTest<Pbft>({
+  id: 'C15',
+  title: 'a reply counts for its signer and its timestamp, whatever its result',
+  reading: CLIENT,
+  guide:
+    'A result may be any text. The empty one is falsy, and every plain object has the key "constructor": count the replies in a Map.',
+  run: async (subject) => {
+    for (const text of ['', 'constructor']) {
+      const client = new Solo(subject, 'c1');
+      const asked = client.cluster.request('c1', { kind: 'append', text });
+      await client.gets();
+      const { timestamp } = presentRequest(client);
+      // The rules object if the client counts a reply twice, or one for a later request.
+      const first = reply('s1', timestamp, text);
+      await client.gets(reply('s4', timestamp + 1, text), first);
+      await client.getsFrom('s4', first);
+      await client.gets(reply('s2', timestamp, text));
+      client.cluster.expect(
+        asked.answered,
+        `c1 has not answered, although s1 and s2 replied "${text}"`,
+        client.cluster.delivered().at(-1),
+      );
+    }
+  },
+});
+
+export const partCClient: readonly LabTest[] = [longQueue, unusualReplies];

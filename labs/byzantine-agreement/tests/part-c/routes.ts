@@ -1,0 +1,68 @@
+// The receivers of a request, and messages that come from another node than their signer.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { groupOf, RETRY_MS } from '../../given.ts';
+import { CLIENT, NORMAL_CASE } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import { A, forged, prepares, proposal } from '../script.ts';
+
+const receivers = labTest<Pbft>({
+  id: 'C11',
+  title: 'a client asks the primary first, and then all replicas until it has an answer',
+  reading: CLIENT,
+  guide:
+    'Send a new request to the primary at once. Every RETRY_MS, send it to all replicas and set the timer again.',
+  run: async (subject) => {
+    const { cluster } = new Solo(subject, 'c1');
+    const asked = cluster.request('c1', { kind: 'append', text: 'a' });
+    await cluster.runFor(10);
+    cluster.expect(
+      cluster.sent().some(({ to }) => to === 's1'),
+      'c1 has not sent its first request to s1, the primary of view 0',
+      cluster.sent().at(-1) ?? asked,
+    );
+    // A client may back off, but it must not give up.
+    for (const fromMs of [10, 2000]) {
+      await cluster.runFor(fromMs - cluster.nowMs);
+      await cluster.runFor(2 * Math.max(RETRY_MS, fromMs));
+      for (const replica of groupOf(cluster.nodes).replicas) {
+        cluster.expect(
+          cluster.sent().some(({ to, atMs }) => to === replica && atMs >= fromMs),
+          `c1 has no answer, but sent nothing to ${replica} from ${fromMs} to ${cluster.nowMs} ms`,
+          cluster.sent().at(-1),
+        );
+      }
+    }
+  },
+});
+
+const RETURNS = 10;
+
+const passedOn = labTest<Pbft>({
+  id: 'C12',
+  title: 'a passed-on vote counts once, and a passed-on request is checked and does not circle',
+  reading: NORMAL_CASE,
+  guide:
+    'A backup passes a request on to the primary only if `from` is its client. Otherwise two replicas in different views pass it back and forth for ever.',
+  run: async (subject) => {
+    const backup = await new Solo(subject, 's2').gets(A);
+    backup.expectSent({ kind: 'request' }, 'it has one that the primary may have missed');
+    const relays = () => backup.cluster.sent(({ node, to }) => node === 's2' && to === 's1');
+    for (let count = 0; count < RETURNS; count++) await backup.getsFrom('s1', A);
+    backup.cluster.expect(
+      relays().length <= RETURNS,
+      `s2 got the same request ${RETURNS} times from s1, and passed it back each time`,
+      relays().at(-1),
+    );
+
+    // The rules object if the primary gives this request a number.
+    await new Solo(subject, 's1').getsFrom('s4', forged(A));
+
+    const first = proposal(1, A);
+    const ofSeven = await new Solo(subject, 's2', 7).gets(first, ...prepares(first, 's3', 's4'));
+    await ofSeven.getsFrom('s5', ...prepares(first, 's4'));
+  },
+});
+
+export const partCRoutes: readonly LabTest[] = [receivers, passedOn];

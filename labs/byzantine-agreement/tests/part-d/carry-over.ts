@@ -1,0 +1,129 @@
+// Valid view-changes that a plausible shortcut refuses or misreads. s3 gets each set as the new primary, and as a backup.
+
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import type { Certificate, Checkpoint, ClientRequest, PbftMessage } from '../../given.ts';
+import { VIEW_CHANGES } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import {
+  A,
+  B,
+  certificate,
+  checkpoints,
+  letter,
+  newView,
+  nth,
+  phases,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
+
+type Proofs = readonly [certificates?: readonly Certificate[], checkpoint?: readonly Checkpoint[]];
+
+interface Example {
+  /** The messages that s3 gets in view 0. */
+  readonly before?: readonly PbftMessage[];
+  /** The contents of the view-changes of s1, s2 and s4. The primary needs only the first two. */
+  readonly proofs: readonly [Proofs, Proofs?, Proofs?];
+  readonly minS?: number;
+  /** The requests of O. */
+  readonly carried: readonly (ClientRequest | null)[];
+  /** Completes "although …". */
+  readonly although: string;
+  readonly advice: string;
+}
+
+const STABLE = checkpoints(4, 's1', 's2', 's4');
+const FIRST = proposal(1, A);
+
+const EXAMPLES: readonly Example[] = [
+  {
+    before: STABLE,
+    proofs: [[[nth(4), nth(5)].map(certificate)]],
+    carried: [null, null, null, letter(4), letter(5)],
+    although: 'the view-changes are valid; their senders only lack its stable checkpoint 4',
+    advice:
+      'Your own checkpoint has no part in checking a view-change or in computing O. Use only the view-changes. Then skip the numbers of O up to your checkpoint.',
+  },
+  {
+    before: [...[1, 2, 3, 4].map(nth).flatMap(phases), nth(5)],
+    proofs: [
+      [
+        [{ prePrepare: nth(5), prepares: prepares(nth(5), 's2', 's3', 's4') }],
+        checkpoints(4, 's1', 's2', 's3', 's4'),
+      ],
+    ],
+    minS: 4,
+    carried: [letter(5)],
+    although:
+      'the view-changes are valid; that of s1 only has more matching prepares and checkpoint messages than it needs',
+    advice:
+      'A quorum is a lower bound: compare with >=. A correct replica may have collected more messages than it needs.',
+  },
+  {
+    before: [FIRST, ...prepares(FIRST, 's4')],
+    proofs: [[[certificate(FIRST)]], [[certificate(proposal(1, B, 1))]], [[certificate(FIRST)]]],
+    carried: [B],
+    although: 'O is right: one certificate of view 1 beats two of view 0',
+    advice:
+      'For each number, take the certificate with the highest view, however many others name another request.',
+  },
+  {
+    proofs: [[[FIRST, proposal(2, A)].map(certificate)]],
+    carried: [A, A],
+    although: 'O is right: the same request has a certificate for two numbers',
+    advice:
+      'O keeps a request under every number for which it has the latest certificate. Only execution skips a repeated request.',
+  },
+];
+
+function viewChangesOf({ proofs }: Example, view: number) {
+  return ['s1', 's2', 's4'].map((by, at) => viewChange(by, view, ...(proofs[at] ?? [])));
+}
+
+async function asBackup(subject: Subject<Pbft>, example: Example): Promise<void> {
+  const { before = [], minS = 0, carried, although, advice } = example;
+  const view = 3;
+  const prePrepares = carried.map((asked, at) => proposal(minS + 1 + at, asked, view));
+  const backup = await new Solo(subject, 's3').gets(
+    ...before,
+    newView(view, viewChangesOf(example, view), prePrepares),
+  );
+  backup.expectSent({ kind: 'prepare', view, sequence: minS + carried.length }, although, advice);
+}
+
+/** The rules judge the O of its new-view. */
+async function asPrimary(subject: Subject<Pbft>, example: Example): Promise<void> {
+  const { before = [], although, advice } = example;
+  const view = 2;
+  const primary = await new Solo(subject, 's3').gets(
+    ...before,
+    ...viewChangesOf(example, view).slice(0, 2),
+  );
+  primary.expectSent({ kind: 'new-view', view }, although, advice);
+}
+
+export const carryOver = labTest<Pbft>({
+  id: 'D31',
+  title: 'O follows from the view-changes for its view, and from nothing else',
+  reading: VIEW_CHANGES,
+  guide:
+    'Compute O with one function that reads only the view-changes. The primary and the backups both call it.',
+  run: async (subject) => {
+    for (const example of EXAMPLES) {
+      await asBackup(subject, example);
+      await asPrimary(subject, example);
+    }
+
+    // While s3 waits for a third view-change for view 2, a request comes and a checkpoint becomes stable.
+    const primary = await new Solo(subject, 's3').gets(
+      viewChange('s1', 2),
+      viewChange('s2', 3),
+      B,
+      ...STABLE,
+      viewChange('s4', 2, [certificate(nth(5))]),
+    );
+    primary.expectSent({ kind: 'new-view', view: 2 }, 's1 and s4 ask for that view');
+  },
+});

@@ -1,0 +1,160 @@
+// Large numbers, distant views, and lists with several members. s3 is the replica under test.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import {
+  A,
+  amended,
+  B,
+  certificate,
+  checkpoints,
+  letter,
+  newView,
+  nth,
+  phases,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
+
+const OTHERS = ['s1', 's2', 's4'];
+const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
+const stable = (sequence: number) => checkpoints(sequence, ...OTHERS);
+
+const twoDigits = labTest<Pbft>({
+  id: 'D26',
+  title: 'sequence numbers and views keep their order from 9 to 10',
+  reading: VIEW_CHANGES,
+  guide:
+    'Compare numbers as numbers. sort() without a function compares them as text, and the keys of an object are text: there, 10 comes before 9.',
+  run: async (subject) => {
+    const joining = await new Solo(subject, 's3').gets(viewChange('s1', 9), viewChange('s4', 11));
+    joining.expectSent(
+      { kind: 'view-change', view: 9 },
+      'two others ask for views 9 and 11, and 9 is the lowest',
+      'Count a view-change however far ahead its view is. Find the lowest view with Math.min: sort() without a function puts 11 before 9.',
+    );
+
+    // The rules judge the certificates in its view-change, and the O of each new-view.
+    await new Solo(subject, 's3').gets(
+      ...stable(4),
+      ...[9, 10].map(nth).flatMap((one) => [one, ...prepares(one, 's4')]),
+      ...stable(8),
+      ...TWO,
+    );
+    for (const [one, other] of [
+      [
+        viewChange('s1', 14, [9, 10, 11].map(nth).map(certificate), stable(8)),
+        viewChange('s2', 14),
+      ],
+      [
+        viewChange('s1', 14, [], stable(8)),
+        viewChange('s2', 14, [certificate(nth(13))], stable(12)),
+      ],
+      [
+        viewChange('s1', 14, [certificate(proposal(1, A, 9))]),
+        viewChange('s2', 14, [certificate(proposal(1, B, 12))]),
+      ],
+    ] as const) {
+      const primary = await new Solo(subject, 's3').gets(one, other);
+      primary.expectSent(
+        { kind: 'new-view', view: 14 },
+        'it is the primary of that view, and two others ask for it',
+        'First make D5 pass. Then check that your sorts and comparisons treat numbers as numbers, not as text.',
+      );
+      const act = primary.sent({ kind: 'new-view' });
+      if (act?.message.kind !== 'new-view') continue;
+      const numbers = act.message.prePrepares.map(({ sequence }) => sequence);
+      primary.cluster.expect(
+        numbers.every((number, at) => number > (numbers[at - 1] ?? 0)),
+        `s3 sent a new-view whose O has the order ${numbers.join(', ')}, not that of the numbers`,
+        act,
+      );
+    }
+  },
+});
+
+const FAR = 1000;
+const FAR_VIEW = 21;
+
+const farAhead = labTest<Pbft>({
+  id: 'D27',
+  title: 'a replica keeps a message however far ahead its number or its view is',
+  reading: CHECKPOINTS,
+  guide:
+    'Set no limit on early pre-prepares, prepares and commits. They will not come again, and a checkpoint or a new-view may take you to them in one step.',
+  run: async (subject) => {
+    const proof = stable(4).map((one) => amended(one, { sequence: FAR }));
+    const next = proposal(FAR + 1, letter(5));
+    const behind = await new Solo(subject, 's3').gets(...proof, next);
+    behind.expectSent(
+      { kind: 'prepare', sequence: FAR + 1 },
+      `it has three messages for checkpoint ${FAR}`,
+      'A checkpoint is stable with 2f + 1 equal messages, however far ahead it is.',
+    );
+    const overtaken = await new Solo(subject, 's3').gets(...phases(next), ...proof);
+    overtaken.expectSent(
+      { kind: 'reply', result: 'abcde' },
+      `checkpoint ${FAR} is stable, and all messages for number ${FAR + 1} came before it`,
+    );
+
+    const begin = newView(
+      FAR_VIEW,
+      OTHERS.map((by) => viewChange(by, FAR_VIEW)),
+    );
+    const first = proposal(1, A, FAR_VIEW);
+    const unasked = await new Solo(subject, 's3').gets(begin, first);
+    unasked.expectSent(
+      { kind: 'prepare', view: FAR_VIEW },
+      'it has a valid new-view for that view, and a pre-prepare',
+      'Follow a valid new-view for any later view, not only for the next one.',
+    );
+    const early = await new Solo(subject, 's3').gets(...phases(first), begin);
+    early.expectSent(
+      { kind: 'reply', result: 'a' },
+      `view ${FAR_VIEW} has begun, and all its messages for number 1 came before the new-view`,
+    );
+  },
+});
+
+const wholeLists = labTest<Pbft>({
+  id: 'D28',
+  title: 'a replica checks every certificate of a view-change, and every member of O',
+  reading: VIEW_CHANGES,
+  guide:
+    'A view-change is valid if all its certificates are. O is valid if it has exactly the numbers and requests that you compute.',
+  run: async (subject) => {
+    const prepared = [1, 2, 3].map(nth);
+    const carried = [1, 2, 3].map((number) => proposal(number, letter(number), 1));
+    const three = [...TWO, viewChange('s4', 1, prepared.map(certificate))];
+    const backup = await new Solo(subject, 's3').gets(newView(1, three, carried));
+    backup.expectSent(
+      { kind: 'prepare', view: 1, sequence: 3 },
+      'it has a valid new-view with three pre-prepares',
+      'First make D6 pass.',
+    );
+
+    // The rules object to a prepare that follows one of these.
+    for (const invalid of [
+      newView(1, three, [...carried, proposal(4, B, 1)]),
+      newView(1, three, carried.slice(0, 2)),
+      newView(1, three, carried.with(2, proposal(4, letter(3), 1))),
+      newView(1, three, carried.with(1, proposal(2, B, 1))),
+    ]) {
+      await new Solo(subject, 's3').gets(invalid);
+    }
+    for (const unproven of prepared) {
+      const certificates = prepared.map((one) =>
+        one === unproven ? { prePrepare: one, prepares: prepares(one, 's4') } : certificate(one),
+      );
+      await new Solo(subject, 's3').gets(
+        newView(1, [...TWO, viewChange('s4', 1, certificates)], carried),
+      );
+      await new Solo(subject, 's3').gets(viewChange('s4', 2, certificates), viewChange('s1', 2));
+    }
+  },
+});
+
+export const partDLarge: readonly LabTest[] = [twoDigits, farAhead, wholeLists];

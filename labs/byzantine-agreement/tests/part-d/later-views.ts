@@ -1,0 +1,93 @@
+// State that outlasts a view: null requests, a primary's numbers, and messages that came early.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { VIEW_CHANGES } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import { A, B, certificate, newView, phases, prepares, proposal, viewChange } from '../script.ts';
+
+const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
+const EMPTY = newView(1, [...TWO, viewChange('s4', 1)]);
+
+const nullRequests = labTest<Pbft>({
+  id: 'D22',
+  title: 'a null request has a certificate and a checkpoint like any other',
+  reading: VIEW_CHANGES,
+  guide:
+    'A null request leaves the service as it is, and gets no reply. Everywhere else, treat it like a client’s request.',
+  run: async (subject) => {
+    const primary = await new Solo(subject, 's3').gets(
+      viewChange('s1', 2, [certificate(proposal(1, A))]),
+      viewChange('s2', 2, [proposal(1, null, 1), proposal(2, B, 1)].map(certificate)),
+    );
+    primary.expectSent(
+      { kind: 'new-view', view: 2 },
+      'two others ask for that view, and a certificate for the null request is valid',
+    );
+
+    const carried = [null, null, null, null, A].map((asked, at) => proposal(at + 1, asked, 1));
+    const backup = await new Solo(subject, 's3').gets(
+      newView(1, [...TWO, viewChange('s4', 1, [certificate(proposal(5, A))])], carried),
+      ...carried.flatMap((one) => phases(one).slice(1)),
+    );
+    backup.expectSent(
+      { kind: 'checkpoint', sequence: 4 },
+      'numbers 1 to 4 have committed, with null requests',
+    );
+  },
+});
+
+const primaryAgain = labTest<Pbft>({
+  id: 'D23',
+  title: 'a replica that is primary again forgets its proposals that did not prepare',
+  reading: VIEW_CHANGES,
+  guide:
+    'In a new view, only O says which requests have a number. The next number follows min-s and max-s, even if you have given out higher ones before: nothing is executed behind a gap.',
+  run: async (subject) => {
+    const primary = await new Solo(subject, 's1').gets(
+      A,
+      viewChange('s2', 4),
+      viewChange('s3', 4),
+      A,
+    );
+    primary.expectSent(
+      { kind: 'new-view', view: 4 },
+      'it is the primary of that view, and two others ask for it',
+      'First make D5 pass.',
+    );
+    primary.expectSent(
+      { kind: 'pre-prepare', view: 4 },
+      'c1 has repeated its request, whose number from view 0 is not in O',
+    );
+    primary.expectSent({ kind: 'pre-prepare', view: 4, sequence: 1 }, 'min-s is 0 and O is empty');
+  },
+});
+
+const ofLaterViews = labTest<Pbft>({
+  id: 'D24',
+  title: 'a message for a later view is kept, and judged by that view',
+  reading: VIEW_CHANGES,
+  guide:
+    'Keep the messages of later views, also when you enter a view. A prepare counts unless its signer is the primary of the prepare’s own view.',
+  run: async (subject) => {
+    const next = proposal(1, A, 1);
+    const backup = await new Solo(subject, 's3').gets(...prepares(next, 's1'), EMPTY, next);
+    backup.expectSent(
+      { kind: 'commit', view: 1 },
+      'it has its own prepare and an early one of s1, which is a backup in that view',
+    );
+    await new Solo(subject, 's3').gets(...prepares(next, 's2'), EMPTY, next);
+
+    const joining = await new Solo(subject, 's3').gets(
+      viewChange('s1', 3),
+      EMPTY,
+      viewChange('s4', 3),
+    );
+    joining.expectSent(
+      { kind: 'view-change', view: 3 },
+      's1 asked for that view before view 1 began, and s4 afterwards',
+    );
+  },
+});
+
+export const partDLaterViews: readonly LabTest[] = [nullRequests, primaryAgain, ofLaterViews];

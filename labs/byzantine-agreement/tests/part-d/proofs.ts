@@ -1,0 +1,112 @@
+// The messages that a replica collects for its proofs, and those that it must leave out. s3 is the replica under test.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { digestOf } from '../../given.ts';
+import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import {
+  A,
+  amended,
+  B,
+  certificate,
+  checkpoints,
+  forged,
+  newView,
+  nth,
+  phases,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
+
+const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
+const EMPTY = newView(1, [...TWO, viewChange('s4', 1)]);
+const LEAVE = [viewChange('s1', 3), viewChange('s4', 3)];
+const STABLE = checkpoints(4, 's1', 's2', 's4');
+/** The right text, without the last request of its client. */
+const FORGETFUL = checkpoints(4, 's2').map((one) =>
+  amended(one, { state: { ...one.state, last: {} } }),
+);
+
+const wholeProof = labTest<Pbft>({
+  id: 'D20',
+  title: 'a replica collects the proof of a checkpoint at any time, and compares whole states',
+  reading: CHECKPOINTS,
+  guide:
+    'Keep every checkpoint message above your stable one: several of one replica, and during a view change, too.',
+  run: async (subject) => {
+    const overtaken = await new Solo(subject, 's3').gets(
+      ...checkpoints(4, 's1'),
+      ...checkpoints(8, 's1'),
+      ...checkpoints(4, 's2', 's4'),
+      nth(9),
+    );
+    overtaken.expectSent(
+      { kind: 'prepare', sequence: 9 },
+      'it has three messages for checkpoint 4; that of s1 still counts after its message for checkpoint 8',
+    );
+
+    const changing = await new Solo(subject, 's3').gets(
+      ...TWO,
+      ...STABLE,
+      EMPTY,
+      proposal(9, B, 1),
+    );
+    changing.expectSent(
+      { kind: 'prepare', sequence: 9 },
+      'three messages for checkpoint 4 came during its view change',
+    );
+
+    // The rules judge the proof in its own view-change.
+    await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), ...FORGETFUL, ...TWO);
+    await new Solo(subject, 's3').gets(
+      newView(1, [...TWO, viewChange('s4', 1, [], STABLE)]),
+      ...LEAVE,
+    );
+  },
+});
+
+const cleanProofs = labTest<Pbft>({
+  id: 'D21',
+  title: 'no false message slips into a view-change or a new-view',
+  reading: VIEW_CHANGES,
+  guide:
+    'Put only matching messages into a certificate or a proof. Others may ignore a view-change with a false one, so one traitor could block every view change.',
+  run: async (subject) => {
+    const backup = await new Solo(subject, 's3').gets(
+      ...FORGETFUL,
+      ...[1, 2, 3, 4].map(nth).flatMap(phases),
+      ...checkpoints(4, 's1', 's4'),
+      ...prepares(proposal(5, B), 's2'),
+      ...phases(nth(5)),
+      ...TWO,
+    );
+    backup.expectSent({ kind: 'view-change' }, 's1 and s2 ask for view 1', 'First make D9 pass.');
+    const act = backup.sent({ kind: 'view-change' });
+    if (act?.message.kind === 'view-change') {
+      backup.cluster.expect(
+        new Set(act.message.checkpoints.map(({ state }) => digestOf(state))).size <= 1,
+        's3 sent a view-change whose checkpoint messages have different states',
+        act,
+      );
+      for (const { prePrepare, prepares: votes } of act.message.certificates) {
+        const stray = votes.find(({ digest }) => digest !== prePrepare.digest);
+        backup.cluster.expect(
+          stray === undefined,
+          `s3 sent a view-change whose certificate for number ${prePrepare.sequence} has a prepare of ${stray?.signer} with another digest`,
+          act,
+        );
+      }
+    }
+
+    // s3 has checked the true view-change of s4. The primary's copy lacks the certificate.
+    const genuine = viewChange('s4', 1, [certificate(proposal(1, A))]);
+    const emptied = { ...genuine, certificates: [] };
+    for (const copy of [emptied, forged(emptied)]) {
+      await new Solo(subject, 's3').gets(genuine, newView(1, [...TWO, copy]), proposal(1, B, 1));
+    }
+  },
+});
+
+export const partDProofs: readonly LabTest[] = [wholeProof, cleanProofs];

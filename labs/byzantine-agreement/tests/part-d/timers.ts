@@ -1,0 +1,146 @@
+// A backup's timer over several requests and views. Each wait is the handout's bound: twice the timeout.
+
+import { type LabTest, labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { LIVENESS } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import { B, letter, newView, nth, phases, proposal, viewChange } from '../script.ts';
+
+const askFor = (view: number) => ['s1', 's2', 's3'].map((by) => viewChange(by, view));
+
+/** Waits until s4 asks for the view after `view`. */
+async function expectToLeave(backup: Solo, view: number, awaited: string): Promise<void> {
+  const { cluster } = backup;
+  const timeoutMs = VIEW_TIMEOUT_MS * 2 ** view;
+  await cluster.runUntil(() => backup.sent({ kind: 'view-change', view: view + 1 }) !== undefined, {
+    withinMs: 2 * timeoutMs,
+    what: `s4 asks for view ${view + 1}`,
+    cause: () => ({
+      sentence: `s4 has not given up view ${view}, although it has waited ${2 * timeoutMs} ms for ${awaited}, and the timeout is ${timeoutMs} ms`,
+      at: cluster.delivered(({ node }) => node === 's4').at(-1),
+    }),
+  });
+}
+
+async function expectToStay(backup: Solo, although: string): Promise<void> {
+  await backup.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+  const hasty = backup.sent({ kind: 'view-change', view: 2 });
+  backup.cluster.expect(hasty === undefined, `s4 gave up view 1, although ${although}`, hasty);
+}
+
+const noPostponing = labTest<Pbft>({
+  id: 'D17',
+  title: 'neither a busy client nor a traitor can put off a timeout',
+  reading: LIVENESS,
+  guide:
+    'Time requests in the order of their first arrival: a retry keeps its place, and a client’s next request goes to the end.',
+  run: async (subject) => {
+    for (const retries of [[], [B]]) {
+      // s3 lags behind, so each request of c1 comes before it has executed the last one.
+      const backup = await new Solo(subject, 's3').gets(letter(1), B);
+      for (let sequence = 1; sequence <= 4; sequence++) {
+        await backup.gets(letter(sequence + 1), ...retries, ...phases(nth(sequence)));
+        await backup.cluster.runFor(VIEW_TIMEOUT_MS / 2);
+      }
+      backup.expectSent(
+        { kind: 'view-change' },
+        'the request of c2 has been the oldest waiting one for twice VIEW_TIMEOUT_MS',
+      );
+    }
+
+    const backup = await new Solo(subject, 's3').gets(viewChange('s1', 1), viewChange('s4', 1));
+    for (let view = 2; view < 10; view++) {
+      await backup.cluster.runFor(VIEW_TIMEOUT_MS / 2);
+      await backup.gets(viewChange('s2', view));
+    }
+    backup.expectSent(
+      { kind: 'view-change', view: 2 },
+      'it has waited twice its timeout for a new-view, while only s2 sent more view-changes',
+      'Start the timer for a new-view once for each view. Another setTimer replaces the running timer.',
+    );
+
+    const misled = await new Solo(subject, 's4').gets(...askFor(1), newView(1, []));
+    await misled.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+    misled.expectSent(
+      { kind: 'view-change', view: 2 },
+      'it has waited twice its timeout, and the only new-view was invalid',
+      'Check a new-view before you stop the timer. An invalid one changes nothing.',
+    );
+  },
+});
+
+const everyView = labTest<Pbft>({
+  id: 'D18',
+  title: 'each view has a timer of its own, twice as long as the last one',
+  reading: LIVENESS,
+  guide:
+    'Double the timeout once for each view change. Stop the timer when you leave or enter a view. Start it anew with 2f + 1 view-changes, and when you enter a view with a waiting request.',
+  run: async (subject) => {
+    for (const begins of [false, true]) {
+      const backup = await new Solo(subject, 's4').gets(B);
+      for (const view of [1, 2]) {
+        const asking = askFor(view);
+        await backup.gets(...asking, ...(begins ? [newView(view, asking), B] : []));
+        await expectToLeave(backup, view, begins ? 'the request of c2' : 'the new-view');
+      }
+    }
+
+    const first = newView(1, askFor(1));
+    const unasked = await new Solo(subject, 's4').gets(B, first, B);
+    await expectToLeave(unasked, 1, 'the request of c2');
+
+    const few = await new Solo(subject, 's4', 7).gets(B, ...askFor(1));
+    await expectToStay(few, 'only four replicas have asked for it, and 2f + 1 is 5');
+    const idle = await new Solo(subject, 's4').gets(...askFor(1), first);
+    await expectToStay(idle, 'its new-view has come, and no request waits');
+  },
+});
+
+export const fullTime = labTest<Pbft>({
+  id: 'D25',
+  title: 'a backup gives each request and each view its full time',
+  reading: LIVENESS,
+  guide:
+    'Start the timer anew when the next request becomes the oldest. For a new-view, start it only when 2f + 1 different replicas have asked.',
+  run: async (subject) => {
+    const busy = await new Solo(subject, 's3').gets(letter(1), B);
+    for (const next of [nth(1), proposal(2, B)]) {
+      await busy.cluster.runFor(0.8 * VIEW_TIMEOUT_MS);
+      await busy.gets(...phases(next));
+    }
+    busy.expectNoViewChange('no request has been the oldest waiting one for VIEW_TIMEOUT_MS');
+
+    const few = await new Solo(subject, 's4', 7).gets(...askFor(1), viewChange('s1', 2));
+    await expectToStay(few, 'its five view-changes are of only four replicas, and 2f + 1 is 5');
+
+    // Of ten replicas, s10 is the primary of none of these views.
+    const backup = new Solo(subject, 's10', 10);
+    const { cluster } = backup;
+    const advice = 'Double the timeout once for each view change, without a limit.';
+    // View 7 has 64 s, so a limit of 30 s on the timeout fails too.
+    for (const view of [1, 2, 3, 4, 5, 6, 7]) {
+      const fromMs = cluster.nowMs;
+      const timeoutMs = VIEW_TIMEOUT_MS * 2 ** view;
+      await backup.gets(...askFor(view), ...['s4', 's5', 's6'].map((by) => viewChange(by, view)));
+      const next = { kind: 'view-change', view: view + 1 } as const;
+      for (let quarter = 0; quarter < 8 && backup.sent(next) === undefined; quarter++) {
+        await cluster.runFor(timeoutMs / 4);
+      }
+      backup.expectSent(next, `it has waited ${2 * timeoutMs} ms for a new-view`, advice);
+      // The paper begins to double one view later, so half the time is enough.
+      const [hasty] = cluster.sent(
+        ({ message, atMs }) =>
+          message.kind === next.kind && message.view === next.view && atMs < fromMs + timeoutMs / 2,
+      );
+      cluster.expect(
+        hasty === undefined,
+        `s10 gave up view ${view} in less than ${timeoutMs / 2} ms, although its timeout has doubled to ${timeoutMs} ms by that view`,
+        hasty,
+        advice,
+      );
+    }
+  },
+});
+
+export const partDTimers: readonly LabTest[] = [noPostponing, everyView];

@@ -1,0 +1,46 @@
+import { labTest } from '@netsplit/harness';
+import type { Pbft } from '../../contract.ts';
+import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { LIVENESS } from '../readings.ts';
+import { Solo } from '../replicas.ts';
+import { A, B, checkpoints, newView, viewChange } from '../script.ts';
+
+const OTHERS = ['s1', 's2', 's4'];
+
+export const waitingRequests = labTest<Pbft>({
+  id: 'D29',
+  title: 'a waiting request goes to the new primary, and stops waiting when a checkpoint has it',
+  reading: LIVENESS,
+  guide:
+    'A request waits until its timestamp is not above its client’s last one. When you take the state of a checkpoint, drop such requests and stop their timer.',
+  run: async (subject) => {
+    const begin = newView(
+      1,
+      OTHERS.map((by) => viewChange(by, 1)),
+    );
+    const { cluster } = await new Solo(subject, 's3').gets(A, begin, A);
+    cluster.expect(
+      cluster.sent().some(({ to, message }) => to === 's2' && message.kind === 'request'),
+      's3 has not passed the request of c1 on to s2, although c1 has repeated it in view 1, whose primary is s2',
+      cluster.delivered(({ node }) => node === 's3').at(-1),
+      'Pass a request from its client on to the primary of your present view, also if you know the request. That primary may not have it.',
+    );
+
+    const behind = await new Solo(subject, 's3').gets(A, ...checkpoints(4, ...OTHERS));
+    await behind.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+    behind.expectNoViewChange(
+      'its only request has the timestamp 1, and the stable checkpoint 4 has executed those of c1 up to 4',
+    );
+
+    const starved = new Solo(subject, 's3');
+    for (const sequence of [4, 8, 12, 16]) {
+      await starved.gets(B, ...checkpoints(sequence, ...OTHERS));
+      await starved.cluster.runFor(VIEW_TIMEOUT_MS / 2);
+    }
+    starved.expectSent(
+      { kind: 'view-change' },
+      'the request of c2 has waited for twice VIEW_TIMEOUT_MS, and no checkpoint has executed it',
+      'When you take the state of a checkpoint, drop only the requests that it has executed. The others go on waiting, and their timer goes on running.',
+    );
+  },
+});

@@ -1,0 +1,168 @@
+// The rule of part E. It judges a miner by the blocks that the miner has received or made.
+
+import { type Act, type Cluster, invariant } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Mine, Mining } from '../../contract.ts';
+import { type Block, digestOf, GENESIS, hasProof } from '../../given.ts';
+import { misfit } from '../form.ts';
+
+type Objection = readonly [deed: string, advice: string];
+
+const ADVICE = {
+  valid:
+    'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin.',
+  mostWork:
+    "Keep every block with a proof, also before its parent comes. Compare chains by the sum of their work, and output 'adopts' for a new tip.",
+  tie: 'Change the tip only for a chain with strictly more work, summed over its blocks.',
+  mined:
+    'Make the block with solve(), on your tip. Leave the payment out only if the chain of your tip has spent its coin.',
+  receipt:
+    'Search the chain from the present tip back. A payment on another branch does not count.',
+  form: "Send and output blocks as solve() made them. The hash in 'adopts' is digestOf(block).",
+};
+
+const workOf = (chain: readonly Block[]): number => chain.reduce((sum, { work }) => sum + work, 0);
+const placeOf = (coin: string | undefined, chain: readonly Block[]): number =>
+  chain.findIndex((one) => coin !== undefined && one.payment?.coin === coin);
+
+/** The blocks of one miner. */
+class Ledger {
+  readonly #seen = new Map<string, Block>();
+  /** The valid chains by their last block's hash, the oldest block first. */
+  readonly #chains = new Map<string, readonly Block[]>([[GENESIS, []]]);
+  #tip = GENESIS;
+  #mostWork = 0;
+
+  /** Judges all acts of one event together, because their order within a handler is free. */
+  judge(acts: readonly Act<Mining>[]): Objection | undefined {
+    const [first] = acts;
+    if (first?.kind === 'delivered' && first.message?.kind === 'block')
+      this.#learn(first.message.block);
+    if (first?.kind === 'requested' && first.request.kind !== 'send') {
+      const { request } = first;
+      const response = acts.find((act) => act.kind === 'responded')?.response;
+      const wrong =
+        request.kind === 'mine'
+          ? this.#toMined(request, response)
+          : this.#toReceipt(request.coin, response);
+      if (wrong) return wrong;
+    }
+    const last = acts.findLast((act) => act.kind === 'output' && act.output === 'adopts');
+    const wrong = last && this.#toTip(last.data?.hash, last.data?.block);
+    if (wrong || this.#work === this.#mostWork) return wrong;
+    return [
+      `stays on a chain with work ${this.#work}, although it has all blocks of a valid one with work ${this.#mostWork}`,
+      ADVICE.mostWork,
+    ];
+  }
+
+  get #chain(): readonly Block[] {
+    return this.#chains.get(this.#tip) ?? [];
+  }
+
+  get #work(): number {
+    return workOf(this.#chain);
+  }
+
+  #learn(block: Block): void {
+    const hash = digestOf(block);
+    if (this.#chains.has(hash) || misfit(block, 'Block', 'block')) return;
+    this.#seen.set(hash, block);
+    if (this.#flawOf(block) !== undefined) return;
+    const chain = [...(this.#chains.get(block.parent) ?? []), block];
+    this.#chains.set(hash, chain);
+    this.#mostWork = Math.max(this.#mostWork, workOf(chain));
+    for (const other of this.#seen.values()) if (other.parent === hash) this.#learn(other);
+  }
+
+  #flawOf(block: Block | undefined): string | undefined {
+    if (block === undefined) return 'a block that it has never received';
+    if (!hasProof(block)) return `a block that claims the work ${block.work} without a proof`;
+    const before = this.#chains.get(block.parent);
+    if (before === undefined) return this.#flawOf(this.#seen.get(block.parent));
+    const coin = block.payment?.coin;
+    return placeOf(coin, before) === -1 ? undefined : `two payments of the coin ${coin}`;
+  }
+
+  #toTip(hash: string, block: Block): Objection | undefined {
+    if (hash === this.#tip) return undefined;
+    if (hash !== digestOf(block))
+      return ['output a hash that is not that of the block', ADVICE.form];
+    const chain = this.#chains.get(hash);
+    if (chain === undefined)
+      return [`adopted a chain with ${this.#flawOf(this.#seen.get(hash))}`, ADVICE.valid];
+    if (workOf(chain) <= this.#work)
+      return [
+        `left a chain with work ${this.#work} for one with work ${workOf(chain)}`,
+        ADVICE.tie,
+      ];
+    this.#tip = hash;
+    return undefined;
+  }
+
+  #toMined(asked: Mine, response: Mining['response'] | undefined): Objection | undefined {
+    if (response?.kind !== 'mined' || misfit(response.block, 'Block', 'block')) {
+      return ['was asked to mine, and did not respond with a block', ADVICE.mined];
+    }
+    const due = {
+      parent: this.#tip,
+      work: asked.work,
+      payment: placeOf(asked.payment?.coin, this.#chain) === -1 ? asked.payment : null,
+    };
+    const { block } = response;
+    const field = (['parent', 'work', 'payment'] as const).find(
+      (name) => digestOf(block[name]) !== digestOf(due[name]),
+    );
+    if (field)
+      return [
+        `mined a block with the ${field} ${JSON.stringify(block[field])}, not ${JSON.stringify(due[field])}`,
+        ADVICE.mined,
+      ];
+    this.#learn(block);
+    return hasProof(block) ? undefined : ['mined a block without a proof of work', ADVICE.mined];
+  }
+
+  #toReceipt(coin: string, response: Mining['response'] | undefined): Objection | undefined {
+    if (response?.kind !== 'receipt')
+      return [`did not respond with a receipt for ${coin}`, ADVICE.receipt];
+    const at = placeOf(coin, this.#chain);
+    const to = this.#chain[at]?.payment?.to ?? null;
+    const count = at === -1 ? 0 : this.#chain.length - at;
+    if (response.to === to && response.confirmations === count) return undefined;
+    return [
+      `answered that ${JSON.stringify(coin)} went to ${JSON.stringify(response.to)} with ${response.confirmations} confirmations; its chain says ${JSON.stringify(to)} with ${count}`,
+      ADVICE.receipt,
+    ];
+  }
+}
+
+/** An event is judged when the next one begins, so a test ends with {@link settle}. */
+export const followsMostWork = invariant<Mining>(
+  'a miner follows the valid chain with the most work that it knows',
+  (report, cluster) => {
+    const ledgers = new Map<NodeId, Ledger>();
+    let event: Act<Mining>[] = [];
+    return (act) => {
+      const [first] = event;
+      if (first !== undefined && first.event !== act.event) {
+        const ledger = ledgers.get(first.node) ?? new Ledger();
+        ledgers.set(first.node, ledger);
+        const objection = cluster.spec.nodes[first.node] === 'miner' && ledger.judge(event);
+        if (objection) report(`${first.node} ${objection[0]}`, first, objection[1]);
+        event = [];
+      }
+      event.push(act);
+    };
+  },
+  {
+    advice:
+      'Check each block, add up the work along its chain, and change to a chain only if it has more work.',
+  },
+);
+
+/** Causes one more event, so that the rule has judged all others. */
+export async function settle(cluster: Cluster<Mining>): Promise<void> {
+  await cluster.runFor(1);
+  cluster.resume(cluster.nodes[0] ?? '');
+  await cluster.runFor(1);
+}

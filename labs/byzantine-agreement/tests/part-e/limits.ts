@@ -1,0 +1,111 @@
+// Long chains, long waits and unusual names. m1 is the miner under test.
+
+import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
+import type { Mining } from '../../contract.ts';
+import {
+  ANNOUNCE_MS,
+  type Block,
+  digestOf,
+  GENESIS,
+  type MinerMessage,
+  type Payment,
+  solve,
+} from '../../given.ts';
+import { settle } from './chain-rules.ts';
+import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
+import { NETWORK } from '../readings.ts';
+
+const blockOn = (parent: string, payment: Payment | null = null, miner = 'm2'): Block =>
+  solve({ parent, miner, work: 1, payment });
+
+async function tell(cluster: Cluster<Mining>, message: MinerMessage): Promise<void> {
+  cluster.request('m2', { kind: 'send', to: ['m1'], message });
+  await cluster.runFor(2);
+}
+
+const OWN_BLOCKS = 34;
+const RIVAL_BLOCKS = 70;
+
+const longChains = labTest<Mining>({
+  id: 'E10',
+  title: 'a miner changes to a long chain that comes backwards, and knows its oldest payment',
+  reading: NETWORK,
+  guide:
+    'Set no limit on the blocks that wait for their parent, on the depth of a fork, or on the search for a coin.',
+  run: async (subject) => {
+    const cluster = miners(subject, 2, ['m2']);
+    for (let count = 0; count < OWN_BLOCKS; count++) await mine(cluster, 'm1', TO_SHOP);
+
+    let tip = blockOn(GENESIS, TO_SELF);
+    const rival = [tip];
+    while (rival.length < RIVAL_BLOCKS) {
+      tip = blockOn(digestOf(tip));
+      rival.unshift(tip);
+    }
+    for (const block of rival) await tell(cluster, { kind: 'block', block });
+    // The rule judges the tip, the receipt, and two more attempts to spend the coin.
+    await payeeAt(cluster, 'm1');
+    await tell(cluster, { kind: 'block', block: blockOn(digestOf(tip), TO_SHOP) });
+    await mine(cluster, 'm1', TO_SHOP);
+    await settle(cluster);
+  },
+});
+
+const CUT_MS = 40_000;
+const LAST_MS = 10_000;
+
+const longCut = labTest<Mining>({
+  id: 'E11',
+  title: 'a miner never stops announcing its tip, or asking for a missing block',
+  reading: NETWORK,
+  guide:
+    'A cut may last for any time, and lose every message. Announce your tip for ever, and ask for a missing block however often you have asked before.',
+  run: async (subject) => {
+    const cluster = miners(subject, 2, ['m2']);
+    await mine(cluster, 'm1');
+    const block = blockOn(digestOf(blockOn(GENESIS)));
+    while (cluster.nowMs < CUT_MS) {
+      await tell(cluster, { kind: 'block', block });
+      await cluster.runFor(ANNOUNCE_MS);
+    }
+    for (const [kind, deed] of [
+      ['block', 'announced its tip'],
+      ['get-block', 'asked for the missing parent of the block that m2 keeps announcing'],
+    ]) {
+      const last = cluster
+        .sent(({ node, message }) => node === 'm1' && message.kind === kind)
+        .at(-1);
+      cluster.expect(
+        last !== undefined && last.atMs >= CUT_MS - LAST_MS,
+        `from ${CUT_MS - LAST_MS} to ${CUT_MS} ms, m1 has not ${deed}`,
+        last,
+      );
+    }
+  },
+});
+
+const unusualNames = labTest<Mining>({
+  id: 'E12',
+  title: 'any text may name a coin, a payee, a miner or a missing block',
+  reading: NETWORK,
+  guide:
+    'The empty text is falsy, and every plain object has the key "constructor". Keep blocks and coins in a Map or a Set, and compare with null.',
+  run: async (subject) => {
+    const cluster = miners(subject, 2, ['m2']);
+    // A traitor may put any name into a block, which is valid all the same.
+    await tell(cluster, { kind: 'block', block: blockOn(GENESIS, null, 'm1') });
+    for (const name of ['', 'constructor']) {
+      // The rule judges each block and each receipt. The second payment spends the coin again.
+      for (const to of [name, 'shop']) {
+        cluster.request('m1', { kind: 'find-payment', coin: name });
+        await cluster.runFor(1);
+        await mine(cluster, 'm1', { coin: name, to });
+      }
+      await tell(cluster, { kind: 'get-block', hash: name });
+      await tell(cluster, { kind: 'block', block: blockOn(name) });
+    }
+    await settle(cluster);
+  },
+});
+
+export const partELimits: readonly LabTest[] = [longChains, longCut, unusualNames];

@@ -1,0 +1,63 @@
+import { labTest } from '@netsplit/harness';
+import type { Mining } from '../../contract.ts';
+import {
+  ANNOUNCE_MS,
+  type Block,
+  digestOf,
+  GENESIS,
+  type MinerMessage,
+  solve,
+} from '../../given.ts';
+import { miners } from './miners.ts';
+import { NETWORK } from '../readings.ts';
+
+const byM3 = (parent: string, work: number): Block =>
+  solve({ parent, miner: 'm3', work, payment: null });
+
+const ROOT = byM3(GENESIS, 1);
+const LIGHT = byM3(digestOf(ROOT), 1);
+const HEAVY = byM3(digestOf(ROOT), 2);
+
+export const relay = labTest<Mining>({
+  id: 'E9',
+  title: 'blocks spread although their miner has fallen silent',
+  reading: NETWORK,
+  guide:
+    'Ask `from` for a missing block, not the block’s miner. Announce your tip and answer get-block, whoever has mined the block.',
+  run: async (subject) => {
+    // Both children wait for their parent. The rule checks that the heavy one wins.
+    for (const children of [
+      [LIGHT, HEAVY],
+      [HEAVY, LIGHT],
+    ]) {
+      const cluster = miners(subject, 3, ['m2', 'm3']);
+      const exchange = async (messages: MinerMessage[], due: MinerMessage, sentence: string) => {
+        const fromMs = cluster.nowMs;
+        for (const message of messages) {
+          cluster.request('m2', { kind: 'send', to: ['m1'], message });
+          await cluster.runFor(2);
+        }
+        await cluster.runFor(2 * ANNOUNCE_MS);
+        const answers = cluster.sent(({ to, atMs }) => to === 'm2' && atMs >= fromMs);
+        cluster.expect(
+          answers.some(({ message }) => digestOf(message) === digestOf(due)),
+          sentence,
+          cluster.delivered(({ node }) => node === 'm1').at(-1),
+        );
+      };
+      const question = { kind: 'get-block', hash: digestOf(ROOT) } as const;
+      const answer = { kind: 'block', block: ROOT } as const;
+      await exchange(
+        children.map((block) => ({ kind: 'block', block })),
+        question,
+        'm2 sent two blocks whose parent is missing, and m1 has not asked m2 for it',
+      );
+      await exchange(
+        [answer],
+        { kind: 'block', block: HEAVY },
+        'm1 has not sent m2 its tip, a block of m3, within twice ANNOUNCE_MS',
+      );
+      await exchange([question], answer, 'm2 asked for the parent of m1’s tip, and has not got it');
+    }
+  },
+});

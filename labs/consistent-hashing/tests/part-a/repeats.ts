@@ -1,0 +1,30 @@
+import { labTest } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import type { Membership } from '../../given.ts';
+import { ownersByDefinition } from '../definition.ts';
+import { expectOneEach } from '../placement.ts';
+
+const KEYS = ['k3', 'k1', 'k3', 'k3', 'k2', 'k5', 'k4', 'k1'];
+const THREE: Membership = {
+  bits: 53,
+  points: 16,
+  members: [{ name: 'a' }, { name: 'b' }, { name: 'c' }],
+};
+
+export const repeatedKeysAreAnswered = labTest<ConsistentHashing>({
+  id: 'A8',
+  title: 'a key that is asked for several times gets its owner each time',
+  reading: { work: 'karger-1997', section: 'Consistent Hashing' },
+  guide:
+    'First make A1 to A3 pass. Return one owner for each entry of `keys`, at the same index. A Set or a Map of the keys has a repeated key only once.',
+  run: async (subject) => {
+    const functions = subject.functions();
+    const owners = functions.call('ringOwners', THREE, KEYS);
+    expectOneEach(functions, 'ringOwners', owners, KEYS);
+    const expected = ownersByDefinition(THREE, KEYS);
+    functions.expect(
+      expected.every((owner, index) => owners[index] === owner),
+      `the keys ${KEYS.join(', ')} belong to ${expected.join(', ')}, and ringOwners says ${owners.join(', ')}`,
+    );
+  },
+});

@@ -1,0 +1,47 @@
+import { labTest } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import type { Member, Membership } from '../../given.ts';
+import { preferencesByDefinition } from '../definition.ts';
+import { expectOneEach } from '../placement.ts';
+
+const KEYS = Array.from({ length: 40 }, (_, index) => `k${index + 1}`);
+const COPIES = 2;
+
+const CASES: readonly { members: readonly Member[]; rule: string }[] = [
+  {
+    members: [{ name: 'a' }, { name: 'b' }, { name: 'c', zone: 'x' }],
+    rule: 'a and b name no zone, so each is a zone of its own',
+  },
+  {
+    members: [
+      { name: 'a', zone: '' },
+      { name: 'b', zone: '' },
+      { name: 'c', zone: 'x' },
+    ],
+    rule: "a and b share the zone '', which is a name like any other",
+  },
+];
+
+export const onlyAMissingZoneIsNone = labTest<ConsistentHashing>({
+  id: 'B7',
+  title: 'members without a zone share none, and members of the empty zone share one',
+  reading: { work: 'decandia-2007', section: '4.3 Replication' },
+  guide:
+    "First make B2 to B4 pass. Never pass over a member whose zone is undefined. Test that with === undefined: `if (zone)` and `zone ?? ''` both confuse no zone with the zone ''.",
+  run: async (subject) => {
+    const functions = subject.functions();
+    for (const { members, rule } of CASES) {
+      const membership: Membership = { bits: 53, points: 8, members };
+      const lists = functions.call('preferenceLists', membership, COPIES, KEYS);
+      expectOneEach(functions, 'preferenceLists', lists, KEYS);
+      for (const [index, key] of KEYS.entries()) {
+        const expected = JSON.stringify(preferencesByDefinition(membership, COPIES, key));
+        const list = JSON.stringify(lists[index]);
+        functions.expect(
+          list === expected,
+          `${rule}, and c is in the zone x. The list of ${key} is ${expected}, and preferenceLists says ${list}`,
+        );
+      }
+    }
+  },
+});

@@ -1,0 +1,33 @@
+import { labTest } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import type { Membership } from '../../given.ts';
+import { ownersByDefinition } from '../definition.ts';
+import { expectOneEach } from '../placement.ts';
+
+const KEYS = Array.from({ length: 40 }, (_, index) => `k${index + 1}`);
+const WEIGHTED: Membership = {
+  bits: 53,
+  points: 2,
+  members: [{ name: 'a' }, { name: 'b', weight: 3 }, { name: 'c', weight: 5 }],
+};
+/** With three members, the bound is then above the number of keys. */
+const PERCENT = 400;
+
+export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
+  id: 'D5',
+  title: 'while nobody is full, each key has its owner on the ring, with weights too',
+  reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
+  guide:
+    'Walk on the same ring as ringOwners does: a member of weight 3 has three times as many points.',
+  run: async (subject) => {
+    const functions = subject.functions();
+    const owners = functions.call('boundedOwners', WEIGHTED, PERCENT, KEYS);
+    expectOneEach(functions, 'boundedOwners', owners, KEYS);
+    for (const [index, owner] of ownersByDefinition(WEIGHTED, KEYS).entries()) {
+      functions.expect(
+        owners[index] === owner,
+        `a, b and c have the weights 1, 3 and 5, and at ${PERCENT} % nobody is ever full. On the ring ${owner} owns ${KEYS[index]}, and boundedOwners says ${owners[index]}`,
+      );
+    }
+  },
+});

@@ -1,0 +1,32 @@
+import { labTest } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { EVENTUALLY_MS, expectKept, stored, storeOf } from '../store.ts';
+
+export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
+  id: 'F8',
+  title: 'a handover ends when the keeper that it waits for leaves',
+  reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
+  guide:
+    'When the members change, a key may have other keepers. Begin its handover anew in onMembers: if all keepers that are left have confirmed already, no further answer comes to end it.',
+  run: async (subject) => {
+    const store = await storeOf(subject, { nodes: 3, copies: 3 });
+    await stored(store, 'n1', 'k1', 'one', { w: 3 });
+    // n1 confirms the handover of n3, and n2 never gets it.
+    store.cutOneWay('n3', 'n2');
+    const leave = store.request('n3', { kind: 'leave' });
+    await store.runFor(1000);
+    store.request('n2', { kind: 'leave' });
+    await store.runFor(1000);
+    store.heal();
+    await store.runUntil(() => leave.answered, {
+      withinMs: EVENTUALLY_MS,
+      what: 'n3 is asked to leave, and answers',
+      cause: () => ({
+        sentence:
+          'It had to hand k1 to n1 and n2, and could reach only n1. Then n2 left, so n1 is the only keeper',
+        at: leave,
+      }),
+    });
+    await expectKept(store, ['n1'], 3, new Map([['k1', ['one']]]));
+  },
+});

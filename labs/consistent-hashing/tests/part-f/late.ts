@@ -1,0 +1,98 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { answered, firstKeyOf, found, foundBy, get, listed, put } from '../store.ts';
+import { type Store, stored, storeOf } from '../store.ts';
+
+const LATE_MS = 200;
+/** Long enough for every keeper to get a question and send its answer. */
+const ASKED_MS = 30;
+
+export const aLateAnswerCountsForNoOther = labTest<ConsistentHashing>({
+  id: 'F11',
+  title: 'a late answer does not count for the next request of the same key',
+  reading: { work: 'decandia-2007', section: '4.5 Execution of get () and put () operations' },
+  guide:
+    'First make F3 and F4 pass. Give each put and get a number of its own, and let every answer repeat it. Match answers by that number: the key does not say which request an answer belongs to.',
+  run: async (subject) => {
+    await confirmLate(subject);
+    await answerLate(subject);
+  },
+});
+
+export const aContextCoversWhatWasRead = labTest<ConsistentHashing>({
+  id: 'F12',
+  title: 'the context of a read covers no value that the read did not return',
+  reading: { work: 'decandia-2007', section: '4.4 Data Versioning' },
+  guide:
+    'First make F2 pass. Compute the values and the context of a read from the same list of versions. Your own copy may have got a newer version while the read waited.',
+  run: async (subject) => {
+    const store = await storeOf(subject, { nodes: 2, copies: 2 });
+    const key = firstKeyOf('n1', store.nodes);
+    await stored(store, 'n1', key, 'one', { w: 2 });
+    delayAnswersOf(store, 'n2');
+    const read = get(store, 'n1', key, 2);
+    await store.runFor(ASKED_MS);
+    await stored(store, 'n1', key, 'two');
+    await answered(store, read);
+    store.heal();
+    const { values: seen, context } = foundBy(store, read);
+    await stored(store, 'n1', key, 'three', { w: 2, context });
+    const { values } = await found(store, 'n1', key, 2);
+    store.expect(
+      seen.includes('two') || values.includes('two'),
+      `n1 stored two under ${key} while a read waited. That read returned ${listed(seen)}, and three was written with its context. ` +
+        `No writer has seen two, but a read of both keepers now finds ${listed(values)}`,
+      read,
+    );
+  },
+});
+
+function delayAnswersOf(store: Store, from: string): void {
+  store.inject({ kind: 'link', atMs: store.nowMs, from, to: 'n1', delayMs: LATE_MS });
+}
+
+/** Loses every message from or to n1 that is sent from now on. Unlike a partition, it spares those under way. */
+function isolateN1(store: Store): void {
+  const loss = { kind: 'link', atMs: store.nowMs, lossProbability: 1 } as const;
+  for (const other of ['n2', 'n3']) {
+    store.inject({ ...loss, from: 'n1', to: other });
+    store.inject({ ...loss, from: other, to: 'n1' });
+  }
+}
+
+async function confirmLate(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 3 });
+  const key = firstKeyOf('n1', store.nodes);
+  delayAnswersOf(store, 'n3');
+  await stored(store, 'n1', key, 'one', { w: 2 });
+  await store.runFor(ASKED_MS);
+  isolateN1(store);
+  await store.runFor(1);
+  const write = put(store, 'n1', key, 'two', { w: 2 });
+  await store.runFor(2 * LATE_MS);
+  store.expect(
+    write.response?.kind !== 'stored',
+    `n1 said stored to the write of two under ${key} (w = 2), which reached no other keeper. Only n3's answer to the earlier write of one was still under way`,
+    write,
+  );
+}
+
+async function answerLate(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 3 });
+  const key = firstKeyOf('n2', store.nodes);
+  delayAnswersOf(store, 'n3');
+  await found(store, 'n1', key, 2);
+  await store.runFor(ASKED_MS);
+  isolateN1(store);
+  await stored(store, 'n2', key, 'one', { w: 2 });
+  const read = get(store, 'n1', key, 2);
+  await store.runFor(2 * LATE_MS);
+  store.heal();
+  await answered(store, read);
+  const { values } = foundBy(store, read);
+  store.expect(
+    values.includes('one'),
+    `n2 and n3 stored one under ${key} (w = 2). After that n1 read ${key} (r = 2), and found ${listed(values)}. n3's answer to an earlier read was still under way`,
+    read,
+  );
+}

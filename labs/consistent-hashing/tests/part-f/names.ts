@@ -1,0 +1,75 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { answeredAlone, storedAlone } from '../own-answer.ts';
+import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from '../store.ts';
+import { stored, storeOf } from '../store.ts';
+
+const OVERWRITES = 25;
+
+export const aWriteReplacesWhatItSaw = labTest<ConsistentHashing>({
+  id: 'F10',
+  title: 'a write replaces all that its writer has seen, and no other write',
+  reading: { work: 'decandia-2007', section: '4.4 Data Versioning' },
+  guide:
+    'Give each write a name that no other write ever gets. Keep its whole past, and let reconcile alone say what stands.',
+  run: async (subject) => {
+    await writeTheSameValue(subject, 'n1', 'n2');
+    await writeTheSameValue(subject, 'n2', 'n1');
+    await writeAfterComingBack(subject);
+    await missManyWrites(subject);
+  },
+});
+
+async function writeTheSameValue(
+  subject: Subject<ConsistentHashing>,
+  first: string,
+  second: string,
+): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  await stored(store, first, 'k1', 'one', { w: 2 });
+  const { context } = await found(store, first, 'k1', 2);
+  await stored(store, second, 'k1', 'one', { w: 2 });
+  await stored(store, first, 'k1', 'two', { w: 2, context });
+  await expectKept(
+    store,
+    store.nodes,
+    2,
+    new Map([['k1', ['one', 'two']]]),
+    'The value one was written twice, and the writer of two had seen only the first write. So the second one and two both stand. Check that the three writes have three names: a name needs your id and a number, and not the value. Tell versions apart by their names alone, and replace only those that the context names.',
+  );
+}
+
+async function writeAfterComingBack(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  await stored(store, 'n2', 'k1', 'one', { w: 2 });
+  await answered(store, store.request('n2', { kind: 'leave' }));
+  await joinAll(store, store.nodes, 2);
+  await stored(store, 'n2', 'k1', 'two', { w: 2 });
+  // n1 stays a keeper and hands nothing over. So until part G, only a read brings the first value back to n2.
+  const { values } = await found(store, 'n1', 'k1', 2);
+  store.expect(
+    String(values) === 'one,two',
+    `n2 wrote one, left, joined again, and wrote two without a context. A read of both keepers found ${listed(values)}`,
+    store.operations.at(-1),
+    'Neither write replaces the other. If both got the same name, keep counting when you leave or join. If their names differ, find the event in which a keeper dropped a value.',
+  );
+}
+
+async function missManyWrites(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  await stored(store, 'n1', 'k1', 'v0', { w: 2 });
+  store.partition(['n1'], ['n2']);
+  for (let number = 1; number <= OVERWRITES; number++) {
+    const { context } = foundBy(store, await answeredAlone(store, get(store, 'n1', 'k1')));
+    await storedAlone(store, put(store, 'n1', 'k1', `v${number}`, { context }));
+  }
+  await store.runFor(500);
+  store.heal();
+  const { values } = await found(store, 'n1', 'k1', 2);
+  store.expect(
+    values.length > 0 && values.every((value) => value === `v${OVERWRITES}`),
+    `n2 has v0 and missed ${OVERWRITES} writes, of which each replaced the one before. So only v${OVERWRITES} stands, but a read of both keepers gave ${JSON.stringify(values)}`,
+    store.operations.at(-1),
+    'A context names the versions that were read and their whole pasts. Store all of it with the write, however long it is.',
+  );
+}

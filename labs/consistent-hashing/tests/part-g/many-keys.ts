@@ -1,0 +1,34 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { answered, expectKept, put, storeOf } from '../store.ts';
+
+export const manyKeysCatchUp = labTest<ConsistentHashing>({
+  id: 'G9',
+  title: 'a keeper that missed many keys gets them all, from hints and by comparing',
+  reading: {
+    work: 'decandia-2007',
+    section: '4.7 Handling permanent failures: Replica synchronization',
+  },
+  guide:
+    'Keep every hint, however many there are. If you compare only some keys at a time, take others the next time.',
+  run: async (subject) => {
+    // With one copy, n1 stands in for n2. With two, n1 is a keeper, and only comparing repairs n2.
+    await missManyKeys(subject, 1);
+    await missManyKeys(subject, 2);
+  },
+});
+
+async function missManyKeys(subject: Subject<ConsistentHashing>, copies: number): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies });
+  const keys = manyKeysOf('n2', store.nodes, 40);
+  store.partition(['n1'], ['n2']);
+  await answered(
+    store,
+    ...keys.map((key) => put(store, 'n1', key, 'one', { sloppy: copies === 1 })),
+  );
+  await store.runFor(300);
+  store.heal();
+  await store.runFor(600);
+  await expectKept(store, store.nodes, copies, oneUnderEach(keys));
+}

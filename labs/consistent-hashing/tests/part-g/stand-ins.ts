@@ -1,0 +1,70 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { COPIES, FIVE, others, STAND_INS } from '../five.ts';
+import { answered, expectKept, firstKeyOf, found, keepersOf, kept, listed } from '../store.ts';
+import { stored, storeOf, type Store } from '../store.ts';
+
+const [AWAY = '', ASKED = '', , NEXT = ''] = keepersOf(FIVE, FIVE.length, 'k1');
+
+export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
+  id: 'G7',
+  title: 'the next member of the walk stands in, holds only hints, and does not leave with one',
+  reading: { work: 'decandia-2007', section: '4.6 Handling Failures: Hinted Handoff' },
+  guide:
+    'Ask stand-ins in the order of the walk from the key. Begin with the first member after the keepers.',
+  run: async (subject) => {
+    const store = await storeOf(subject, { nodes: 5, copies: COPIES });
+    await stored(store, ASKED, 'k1', 'one', { w: COPIES });
+    store.partition([AWAY], others(AWAY));
+    await found(store, NEXT, 'k1', COPIES, true);
+    await store.runFor(50);
+    for (const node of STAND_INS) {
+      const { values } = await kept(store, node, 'k1');
+      store.expect(
+        values.length === 0,
+        `${node} is no keeper of k1, and after a sloppy read it has ${listed(values)} as its own copy`,
+        store.operations.at(-1),
+        'A read repairs the copies of keepers. A stand-in that answered with less is not stale: it has no copy.',
+      );
+    }
+    await expectNoEmptyHint(store, 'k1');
+    await stored(store, ASKED, 'k1', 'two', { w: COPIES, sloppy: true });
+    const { hints } = await kept(store, NEXT, 'k1');
+    store.expect(
+      hints[AWAY]?.includes('two') === true,
+      `${AWAY} was out of reach when two was written under k1. ${NEXT} is the next member of the walk and can be reached, but has ${listed(hints[AWAY] ?? [])} for ${AWAY}`,
+      store.operations.at(-1),
+    );
+    await expectNoEmptyHint(store, 'k2');
+    await leaveWithOneHint(subject);
+  },
+});
+
+async function expectNoEmptyHint(store: Store, key: string): Promise<void> {
+  const { hints } = await kept(store, NEXT, key);
+  const keeper = Object.keys(hints).find((one) => hints[one]?.length === 0);
+  store.expect(
+    keeper === undefined,
+    `${NEXT} lists a hint of ${key} for ${keeper} that has no value`,
+    store.operations.at(-1),
+    'A read makes no hint. In `hints`, list only the keepers for which you hold a value of this key.',
+  );
+}
+
+async function leaveWithOneHint(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n1', store.nodes);
+  store.partition(['n1'], ['n2']);
+  await stored(store, 'n2', key, 'one', { sloppy: true });
+  const leave = store.request('n2', { kind: 'leave' });
+  await store.runFor(500);
+  store.expect(
+    !leave.answered,
+    `n2 is cut off, and its hint for n1 is the only copy of ${key}. It was asked to leave, and said ${leave.response?.kind}`,
+    leave,
+    'Answer a leave only when you have no key and no hint any more.',
+  );
+  store.heal();
+  await answered(store, leave);
+  await expectKept(store, ['n1'], 1, new Map([[key, ['one']]]));
+}

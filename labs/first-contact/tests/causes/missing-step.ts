@@ -1,0 +1,120 @@
+// Part A. Explains a request without an answer by the first message that is missing, or that had no effect.
+
+import type { StallCause } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { FirstContact } from '../../contract.ts';
+import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
+import type { Asked, Exchange, ExchangeAct } from '../exchange.ts';
+
+type Cause = StallCause<FirstContact>;
+
+const NO_REPLY =
+  'Follow that message through Server.onMessage, and find why it does not reach this.send(from, …). Does the server look ' +
+  'for its kind? If the server takes requests in turn, compare the number in the message with the one that it waits for: ' +
+  'both ends begin with the same number, count up by 1, and keep their count.';
+const WRONG_RECEIVER =
+  'In Server.onMessage, send the answer to the node that asked: this.send(from, …).';
+const NO_RESPONSE =
+  'In Client.onMessage, find the request by the number in the reply, and call this.respond with its id. If your code has ' +
+  'that call, see why it is not reached: compare the kind and the number of the reply with what the client looks for. ' +
+  'If they are wrong in the reply, look at the server.';
+const SEND_AT_ONCE =
+  'In Client.onRequest, send each request at once. The timer is only for a retry.';
+
+const lostId = (id: string): string =>
+  `c1 no longer has the id ${id} in its fields, or never had it. Client.onRequest stores the id under the number of the request. In Client.onMessage, find the request by the number in the reply, call this.respond with its id, and then delete only that entry.`;
+
+function hasId(cluster: Exchange, id: string): boolean {
+  return mentions(cluster.inspect('c1'), id);
+}
+
+function mentions(value: unknown, id: string): boolean {
+  if (typeof value !== 'object' || value === null) return String(value).split(/\W+/).includes(id);
+  const parts =
+    Symbol.iterator in value ? [...(value as Iterable<unknown>)] : Object.entries(value);
+  return parts.some((part) => mentions(part, id));
+}
+
+/** Advice for a server from which no message came back. */
+export function adviceOnSilentServer(cluster: Exchange): string {
+  return cluster.sent(({ node }) => node === SERVER).length === 0 ? NO_REPLY : WRONG_RECEIVER;
+}
+
+/** Finds the node that did not do its part for a request of c1. For a run without faults. */
+export function whyUnanswered(cluster: Exchange, operation: Asked): Cause {
+  const { id } = operation;
+  const reply = arrivalWithout(cluster, 'c1', 'responded');
+  if (reply !== undefined) {
+    const sentence = `a reply of ${SERVER} came to c1, and c1 has not answered ${id}: respond(id, …)`;
+    return { sentence, at: reply, advice: hasId(cluster, id) ? NO_RESPONSE : lostId(id) };
+  }
+  const request = arrivalWithout(cluster, SERVER, 'sent');
+  if (request !== undefined) {
+    const sentence = `${id} has no answer: ${SERVER} got a message of c1 at #${request.event}, and sent nothing back`;
+    return { sentence, at: request, advice: NO_REPLY };
+  }
+  return {
+    sentence: `${id} has no answer, and c1 has stopped sending`,
+    at: operation,
+    advice: `Check that c1 sends every request, also while another one is open, and that ${SERVER} replies to c1 for each.`,
+  };
+}
+
+/** Finds the node that delayed the answer to a request of c1. For a run without faults. */
+export function whyLate(cluster: Exchange, operation: Asked): Cause {
+  const tookMs = (operation.answeredAtMs ?? 0) - operation.invokedAtMs;
+  const late = `nothing was lost, and ${operation.id} was answered after ${tookMs} ms`;
+  const [first] = cluster.sent(({ node }) => node === 'c1');
+  if (first !== undefined && first.atMs > ROUND_TRIP_MS / 2) {
+    const sentence = `${late}: c1 sent its first message at ${first.atMs} ms`;
+    return { sentence, at: first, advice: SEND_AT_ONCE };
+  }
+  const request = arrivalWithout(cluster, SERVER, 'sent');
+  if (request !== undefined) {
+    return {
+      sentence: `${late}: ${SERVER} got a message of c1 at #${request.event}, and sent nothing back in that event`,
+      at: request,
+      advice:
+        'Let the server perform a request and reply in the event in which the request arrives, not only when a copy or another request comes.',
+    };
+  }
+  return {
+    sentence: late,
+    at: operation,
+    advice: `Follow the first message for ${operation.id}. The client sends it at once, the server replies with this.send(from, …), and the client responds to that reply.`,
+  };
+}
+
+/** Advice for a lost request that has no answer while new requests keep coming, and the act to look at. Its sentence continues that of the test. */
+export function whyStarved(cluster: Exchange, first: Asked): Cause {
+  const timers = new Set(
+    cluster.acts.flatMap((act) => (act.kind === 'timer' && act.node === 'c1' ? [act.event] : [])),
+  );
+  if (timers.size === 0) {
+    return {
+      sentence: '',
+      at: first,
+      advice:
+        'No timer of c1 has fired. setTimer replaces a timer of the same name, so a new request must not set the timer of an old one, and its answer must not cancel it. Give each request a timer of its own.',
+    };
+  }
+  const [retry] = cluster.delivered(({ sentBy }) => timers.has(sentBy));
+  return {
+    sentence: retry === undefined ? '' : `. The first retry came to ${SERVER} at #${retry.event}`,
+    at: retry ?? first,
+    advice:
+      retry === undefined
+        ? 'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.'
+        : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy.`,
+  };
+}
+
+/** The first message whose arrival at a node led to no act of this kind in the same event. */
+function arrivalWithout(
+  cluster: Exchange,
+  receiver: NodeId,
+  kind: ExchangeAct['kind'],
+): ExchangeAct | undefined {
+  const events = new Set(cluster.acts.flatMap((act) => (act.kind === kind ? [act.event] : [])));
+  return cluster.delivered(({ node, event }) => node === receiver && !events.has(event))[0];
+}

@@ -1,0 +1,60 @@
+// Part C. Scenes in which a request arrives before an earlier one of its client.
+
+import type { Subject } from '@netsplit/harness';
+import type { FirstContact, Request } from '../../contract.ts';
+import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
+import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
+import { sizeOf } from '../memory.ts';
+
+const ADD: Request = { kind: 'add', counter: 'apples', amount: 1 };
+const ROUNDS = 20;
+/** In characters. A stored request is longer, because it has a kind and a counter. */
+const LESS_THAN_A_REQUEST = 12;
+
+/** Loses the first message about an addition, so that `second` arrives before it. */
+async function overtake(cluster: Exchange, second: Request): Promise<void> {
+  cluster.inject({ ...silence('c1', SERVER, 1), atMs: cluster.nowMs });
+  cluster.request('c1', ADD);
+  await cluster.runFor(2);
+  cluster.request('c1', second);
+}
+
+/** Fails a server that answers an early echo at once, and then loses its place in the order. */
+export async function expectEchoInTurn(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  await overtake(cluster, { kind: 'echo', text: 'early' });
+  await cluster.runFor(2);
+  cluster.request('c1', { kind: 'read', counter: 'apples' });
+  await cluster.runUntil(() => cluster.operations.every(({ answered }) => answered), {
+    withinMs: EVENTUALLY_MS,
+    what: 'an addition, an echo and a reading are answered, though the addition was lost once',
+    cause: () => {
+      const [early] = cluster.delivered(({ node }) => node === SERVER);
+      if (early === undefined || early.atMs >= ROUND_TRIP_MS) return undefined;
+      return {
+        sentence: `The echo came to ${SERVER} at #${early.event}, before the addition`,
+        at: early,
+        advice:
+          'An echo has a number too. The server counts on only for the number that is due, so let an early echo wait for its turn like every other request.',
+      };
+    },
+  });
+}
+
+/** Fails a server that keeps each request that has waited. */
+export async function expectWaitersForgotten(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  const sizes: number[] = [];
+  for (let round = 0; round < 2 * ROUNDS; round++) {
+    await overtake(cluster, ADD);
+    await answeredInTurn(cluster, 'two additions are answered, though the first was lost once');
+    sizes.push(sizeOf(cluster.inspect(SERVER)));
+  }
+  const grownBy = (sizes.at(-1) ?? 0) - (sizes[ROUNDS - 1] ?? 0);
+  cluster.expect(
+    grownBy < ROUNDS * LESS_THAN_A_REQUEST,
+    `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} more requests came early and were answered: something in them is never deleted`,
+    cluster.outputs('added').at(-1),
+    'Look at the field in which early requests wait. Take a request out of it when its turn comes.',
+  );
+}

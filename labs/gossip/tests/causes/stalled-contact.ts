@@ -1,0 +1,43 @@
+// Part B: the step at which a contact of s1 with s2 stopped. This chooses a report and its advice, never a verdict.
+
+import type { StallCause } from '@netsplit/harness';
+import type { AntiEntropy } from '../../contract.ts';
+import type { Direction } from '../../given.ts';
+import type { Replicas } from '../replicas.ts';
+
+/** For two sites whose databases differ, so that s1 has to send an update. Undefined if it has sent one. */
+export function whyNoUpdate(
+  cluster: Replicas,
+  direction: Direction,
+): StallCause<AntiEntropy> | undefined {
+  const arrived = (node: string, kind: string) =>
+    cluster.delivered((act) => act.node === node && act.message.kind === kind)[0];
+  const compare = arrived('s2', 'compare');
+  if (compare === undefined) {
+    return {
+      sentence: 's1 has sent no compare',
+      at: cluster.acts.findLast((act) => act.kind === 'timer' && act.node === 's1'),
+      advice:
+        'Send compare to one peer in each cycle, also if your database is empty. Set the timer in onStart, and again each time it fires.',
+    };
+  }
+  const digest = arrived('s1', 'digest');
+  if (digest === undefined) {
+    return {
+      sentence: 's2 has not answered the compare of s1',
+      at: compare,
+      advice:
+        'Answer a checksum that differs from yours with a digest, also if your database is empty.',
+    };
+  }
+  if ('direction' in digest.message && digest.message.direction !== direction) {
+    return { sentence: `The digest of s2 names ${digest.message.direction}`, at: digest };
+  }
+  if (arrived('s2', 'update') !== undefined) return undefined;
+  return {
+    sentence: 's1 got the digest of s2, and sent no update',
+    at: digest,
+    advice:
+      'Answer a digest with an update if you have newer entries to give (unless you pull) or keys that you want (unless you push). One of the two lists is enough.',
+  };
+}

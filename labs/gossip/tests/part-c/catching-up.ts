@@ -1,0 +1,136 @@
+// Part C: a node gets what it missed, however long it was away and however much it missed.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { TreeBroadcast } from '../../contract.ts';
+import { broadcast, delivered, nodes, reached, type Group } from '../broadcasts.ts';
+import { whyMissing } from '../causes/missing-text.ts';
+
+const REPAIR = { work: 'leitao-2007', section: 'Fault Tolerance and Tree Repair' };
+
+/** The same time as in C5. */
+const CAUGHT_UP_MS = 60_000;
+/** Each of up to four neighbours has had its turn twice by then. */
+const ALL_TURNS_MS = 10_000;
+
+/** If b1 does not deliver its own text, advice about repairs would mislead. */
+function expectDelivered(cluster: Group, text: string): void {
+  cluster.expect(
+    reached(cluster, text).includes('b1'),
+    `b1 was asked to broadcast "${text}", and has not delivered it`,
+    cluster.operations.find(({ request }) => 'text' in request && request.text === text),
+    "A node delivers each text that it broadcasts, even the empty text: output('delivered', { text }).",
+  );
+}
+
+const ASK_THE_NEXT =
+  'Remember each neighbour that announces a missing text. If a graft brings nothing, send the next graft to another of them.';
+
+const theNextIsAsked = labTest<TreeBroadcast>({
+  id: 'C11',
+  title: 'if the neighbour that announced a text first is gone, a node asks the next',
+  reading: REPAIR,
+  guide: ASK_THE_NEXT,
+  run: async (subject, { seed }) => {
+    const cluster = nodes(subject, 4, { seed });
+    cluster.partition(['b1', 'b2', 'b3'], ['b4']);
+    broadcast(cluster, 'b1', 'tea');
+    await cluster.runFor(ALL_TURNS_MS);
+    expectDelivered(cluster, 'tea');
+    // b4 hears b1 and nobody else, and its grafts are lost.
+    cluster.heal();
+    cluster.partition(['b2', 'b3'], ['b4']);
+    cluster.cutOneWay('b4', 'b1');
+    await cluster.runFor(ALL_TURNS_MS);
+    const crashedAtMs = cluster.nowMs;
+    cluster.crash('b1');
+    cluster.heal();
+    const among = ['b2', 'b3', 'b4'];
+    await cluster.runUntil(() => among.every((node) => reached(cluster, 'tea').includes(node)), {
+      withinMs: CAUGHT_UP_MS,
+      what: 'b4 heard only from b1, which has crashed. Now b4 gets "tea" from b2 or b3',
+      cause: () => {
+        const sent = cluster.sent(({ node, atMs }) => node === 'b4' && atMs >= crashedAtMs);
+        const inVain = sent.filter(({ to }) => to === 'b1');
+        // Digests in turn send a third of the messages to b1. More than half means that the grafts go there, too.
+        if (inVain.length <= sent.length / 2) {
+          const cause = whyMissing(cluster, 'tea', { among, withinMs: CAUGHT_UP_MS });
+          return { ...cause, advice: `${ASK_THE_NEXT} ${cause.advice}` };
+        }
+        return {
+          sentence: `since the crash, ${inVain.length} of the ${sent.length} messages of b4 went to b1`,
+          at: inVain.at(-1),
+          advice: ASK_THE_NEXT,
+        };
+      },
+    });
+  },
+});
+
+const LONG_CUT_MS = 600_000;
+
+const aLongCutIsMadeUp = labTest<TreeBroadcast>({
+  id: 'C12',
+  title: 'a node gets a text that it missed ten minutes ago',
+  reading: REPAIR,
+  guide:
+    'A partition may last for any time. Never stop the digests in turn, and never drop an old text or a silent neighbour.',
+  run: async (subject, { seed }) => {
+    const cluster = nodes(subject, 2, { seed });
+    cluster.partition(['b1'], ['b2']);
+    broadcast(cluster, 'b1', 'tea');
+    await cluster.runFor(LONG_CUT_MS);
+    expectDelivered(cluster, 'tea');
+    cluster.heal();
+    await cluster.runUntil(() => reached(cluster, 'tea').includes('b2'), {
+      withinMs: CAUGHT_UP_MS,
+      what: 'a partition of ten minutes has healed, and b2 delivers "tea"',
+      cause: () => {
+        const among = cluster.nodes;
+        const { sentence, at } = whyMissing(cluster, 'tea', { among, withinMs: CAUGHT_UP_MS });
+        return { sentence, at };
+      },
+    });
+  },
+});
+
+const MANY = ['constructor', '', ...Array.from({ length: 1100 }, (_, index) => `text ${index}`)];
+
+const everyTextIsKept = labTest<TreeBroadcast>({
+  id: 'C13',
+  title: 'a node that missed a thousand texts gets all of them, the empty text too',
+  reading: REPAIR,
+  guide:
+    'Keep every text: a neighbour may ask for it at any time. The empty text is a text like any other.',
+  run: async (subject, { seed }) => {
+    const cluster = nodes(subject, 2, { seed });
+    cluster.partition(['b1'], ['b2']);
+    for (const text of MANY) broadcast(cluster, 'b1', text);
+    await cluster.runFor(ALL_TURNS_MS);
+    for (const text of MANY.filter((one) => reached(cluster, one).length === 0)) {
+      expectDelivered(cluster, text);
+    }
+    cluster.heal();
+    await cluster.runUntil(() => delivered(cluster) >= 2 * MANY.length, {
+      withinMs: CAUGHT_UP_MS,
+      what: `a partition has healed, and b2 delivers the ${MANY.length} texts of b1`,
+      cause: () => {
+        const missing = MANY.filter((text) => !reached(cluster, text).includes('b2'));
+        if (missing.length === MANY.length) {
+          return whyMissing(cluster, 'text 0', { among: cluster.nodes, withinMs: CAUGHT_UP_MS });
+        }
+        return {
+          sentence: `b2 lacks ${missing.length} of them, first "${missing[0]}"`,
+          at: cluster.outputs('delivered').at(-1),
+        };
+      },
+    });
+    const missing = MANY.find((text) => !reached(cluster, text).includes('b2'));
+    cluster.expect(
+      missing === undefined,
+      `b2 delivered a text twice, and has not delivered "${missing}"`,
+      cluster.outputs('delivered').at(-1),
+    );
+  },
+});
+
+export const catchingUp: readonly LabTest[] = [theNextIsAsked, aLongCutIsMadeUp, everyTextIsKept];

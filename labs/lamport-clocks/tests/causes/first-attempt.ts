@@ -1,0 +1,45 @@
+// Part B: explains why a text is not delivered, by what became of the messages that were sent for it.
+
+import type { Cluster, RequestedAct, StallCause } from '@netsplit/harness';
+import type { FifoLinks } from '../../contract.ts';
+
+const DUE_AND_IGNORED =
+  "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.";
+const EARLY_AND_FORGOTTEN =
+  'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
+const RETRY_IGNORED =
+  "If that message is a retry of this text, it needs the same number as the first attempt: a number cut out of a timer's name is a string, and '1' !== 1. If it is not, the sender dropped the text too soon: it keeps each text until the receiver has confirmed that number.";
+
+/**
+ * Follows the first message for a text. The result ends a sentence that names the text.
+ * @param dueSince the event in which the link delivered the text before this one
+ * @param hasStopped whether the sender has stopped sending to this receiver
+ */
+export function whatBecameOf(
+  cluster: Cluster<FifoLinks>,
+  { node: from, request: { to }, event }: RequestedAct<FifoLinks>,
+  dueSince: number,
+  hasStopped: boolean,
+): StallCause<FifoLinks> | undefined {
+  const [first] = cluster.sent((act) => act.event === event && act.to === to);
+  if (first === undefined) return undefined;
+  const arrivals = cluster.delivered((act) => act.node === to && act.from === from);
+  const arrival = arrivals.find(({ sentBy }) => sentBy === event);
+  const message = `The message that ${from} sent for it at #${event}`;
+  if (arrival !== undefined && arrival.event > dueSince) {
+    const sentence = `${message} arrived at #${arrival.event}, when all earlier texts were delivered`;
+    return { sentence, at: arrival, advice: DUE_AND_IGNORED };
+  }
+  if (!hasStopped) return undefined;
+  if (arrival !== undefined) {
+    const sentence = `${message} arrived early, at #${arrival.event}. The text is due since #${dueSince}, and ${from} has stopped sending`;
+    return { sentence, at: arrival, advice: EARLY_AND_FORGOTTEN };
+  }
+  const timers = new Set(cluster.acts.flatMap((act) => (act.kind === 'timer' ? [act.event] : [])));
+  const retry = arrivals.find(
+    (act) => act.event > dueSince && act.sentBy > event && timers.has(act.sentBy),
+  );
+  if (retry === undefined) return undefined;
+  const sentence = `${message} was lost. What it sent when a timer fired arrived at #${retry.event}, and ${from} has stopped sending`;
+  return { sentence, at: retry, advice: RETRY_IGNORED };
+}

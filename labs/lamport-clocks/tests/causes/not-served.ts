@@ -1,0 +1,138 @@
+// Explains why a request for the resource is not served.
+
+import type { Cluster, StallCause } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Mutex } from '../../contract.ts';
+import { linksBypassed } from './link-misuse.ts';
+import { requestsOf } from '../mutual-exclusion.ts';
+import { handedOver, transmitted, type Carried } from './payloads.ts';
+import { timeWentBack } from './went-back.ts';
+
+type Cause = StallCause<Mutex> | undefined;
+
+/** Finds the first step that is missing: a leaving, an answer, a word of another process, or an entry. */
+export function whyNotServed(cluster: Cluster<Mutex>): Cause {
+  return linksBypassed(cluster) ?? notLeft(cluster) ?? notAnswered(cluster) ?? notEntered(cluster);
+}
+
+function notLeft(cluster: Cluster<Mutex>): Cause {
+  const entry = cluster.outputs('entered')[cluster.outputs('left').length];
+  if (entry === undefined) return undefined;
+  return {
+    sentence: `${entry.node} entered at #${entry.event}, and has not left`,
+    at: entry,
+    advice:
+      "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.",
+  };
+}
+
+function notAnswered(cluster: Cluster<Mutex>): Cause {
+  for (const node of cluster.nodes) {
+    const answers = cluster.operations.filter((use) => use.node === node && use.answered);
+    const left = cluster.outputs('left').filter((act) => act.node === node)[answers.length];
+    if (left === undefined) continue;
+    return {
+      sentence: `${node} left at #${left.event}, and has not answered its user`,
+      at: left,
+      advice:
+        "Keep the id of each request. When its user has left, call respond(id, { kind: 'used' }).",
+    };
+  }
+  return undefined;
+}
+
+function notEntered(cluster: Cluster<Mutex>): Cause {
+  const waiting = cluster.nodes.flatMap((node) => waitingAt(cluster, node));
+  const time = Math.min(...waiting.map((request) => request.time));
+  const firsts = waiting.filter((request) => request.time === time);
+  const [first] = firsts;
+  if (first === undefined) return undefined;
+  const { node } = first;
+  const waits = `${node} waits with a request of time ${time}, and nobody is inside`;
+  const words = cluster.nodes
+    .filter((peer) => peer !== node)
+    .map((peer) => ({ peer, latest: handedOver(cluster.acts, peer, node).at(-1) }));
+  const silent = words.find(({ latest }) => (latest?.payload.time ?? 0) <= time);
+  if (silent !== undefined) {
+    const back = timeWentBack(cluster.acts, silent.peer, node);
+    if (back !== undefined) return { ...back, sentence: `${waits}. ${back.sentence}` };
+    const told = handedOver(cluster.acts, node, silent.peer).find(
+      ({ payload }) => payload.kind === 'request' && payload.time === time,
+    );
+    if (told === undefined) return undefined;
+    return {
+      sentence: `${waits}. ${silent.peer} got that request at #${told.act.event}, and ${node} has heard nothing later than time ${time} from it`,
+      at: told.act,
+      advice:
+        'Rule 2: acknowledge each request. Move the clock by IR2 first, so that the acknowledgement has a greater time than the request.',
+    };
+  }
+  const unreleased = notReleased(cluster);
+  if (unreleased !== undefined) {
+    return { ...unreleased, sentence: `${waits}. ${unreleased.sentence}` };
+  }
+  const left = cluster.outputs('left').at(-1);
+  const heard = words.flatMap(({ latest }) => (latest === undefined ? [] : [latest.act]));
+  if (left?.node === node) {
+    return {
+      sentence: `${waits}. No waiting request has a smaller time, and ${node} has heard something later from every other process. It left for its previous request at #${left.event}, and has not entered since`,
+      at: left,
+      advice:
+        'When you leave, note that you are no longer inside, and take only the request that was granted out of the queue. Keep what you have heard from the others: it counts for your next request too. Then look at rule 5 again: the next request may be your own, and no message will come to remind you.',
+    };
+  }
+  const tie = firsts.length > 1 ? `, ${firsts.length} have this time` : '';
+  const mayEnter = `${waits}. No waiting request has a smaller time${tie}, and ${node} has heard something later from every other process`;
+  const at = heard.toSorted((a, b) => a.event - b.event).at(-1);
+  if (left === undefined) {
+    return {
+      sentence: `${mayEnter}. Nobody has entered so far`,
+      at,
+      advice:
+        'The messages allow an entry, so try your rule 5 on the fields of that process. (i) Its own request has to be in its queue, with its user, until it leaves: an acknowledgement takes nothing out. All processes order equal times alike. (ii) It has to note the time of each message, and compare that of each of this.peers, not its own, with the time of the request. Look at rule 5 after every message.',
+    };
+  }
+  const release = releasesIn(handedOver(cluster.acts, left.node, node)).at(-1);
+  return {
+    sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
+    at,
+    advice:
+      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside.',
+  };
+}
+
+/** Finds a process that left without sending a release to another one. */
+function notReleased(cluster: Cluster<Mutex>): Cause {
+  for (const node of cluster.nodes) {
+    const leavings = cluster.outputs('left').filter((act) => act.node === node);
+    for (const peer of cluster.nodes) {
+      const left = leavings[releasesIn(transmitted(cluster.acts, node, peer)).length];
+      if (peer === node || left === undefined) continue;
+      return {
+        sentence: `${node} left at #${left.event}, and has sent ${peer} no release for that`,
+        at: left,
+        advice:
+          "Rule 3: when you leave, tell all others with transmitToAll({ kind: 'release', time }). Until then your request stays first in their queues.",
+      };
+    }
+  }
+  return undefined;
+}
+
+function releasesIn(carried: readonly Carried<Mutex>[]): readonly Carried<Mutex>[] {
+  return carried.filter(({ payload }) => payload.kind === 'release');
+}
+
+/** The first request of a process that is not granted, with the time that it told the others. */
+function waitingAt(
+  cluster: Cluster<Mutex>,
+  node: NodeId,
+): readonly { readonly node: NodeId; readonly time: number }[] {
+  const granted = cluster.outputs('entered').filter((act) => act.node === node).length;
+  const peer = cluster.nodes.find((other) => other !== node);
+  if (peer === undefined || granted >= requestsOf(cluster.acts, node).length) return [];
+  const told = transmitted(cluster.acts, node, peer).filter(
+    ({ payload }) => payload.kind === 'request',
+  )[granted];
+  return told === undefined ? [] : [{ node, time: told.payload.time }];
+}

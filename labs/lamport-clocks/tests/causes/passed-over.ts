@@ -1,0 +1,33 @@
+// Explains why a process entered although it had got an earlier request of another process.
+
+import type { Act, OutputAct } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Mutex } from '../../contract.ts';
+import { handedOver } from './payloads.ts';
+
+/** Finds a request of `other` that the entering process had got, that has a smaller time, and that was not released. */
+export function passedOver(
+  acts: readonly Act<Mutex>[],
+  entry: OutputAct<Mutex, 'entered'>,
+  other: NodeId,
+): { readonly why: string; readonly advice: string } | undefined {
+  const { node, event, data } = entry;
+  const heard = handedOver(acts, other, node).filter(({ act }) => act.event <= event);
+  const releases = heard.filter(({ payload }) => payload.kind === 'release');
+  const left = acts.filter(
+    (act) =>
+      act.kind === 'output' && act.output === 'left' && act.node === other && act.event <= event,
+  );
+  const request = heard.filter(({ payload }) => payload.kind === 'request')[left.length];
+  if (request === undefined || request.payload.time >= data.time) return undefined;
+  const why = `${node} had got a request of ${other} with the time ${request.payload.time} at #${request.act.event}, and entered for its own, of time ${data.time}`;
+  const release = releases.findLast(({ act }) => act.event >= request.act.event);
+  if (release === undefined) return { why, advice: ORDER_OF_THE_QUEUE };
+  return {
+    why: `${why}. The release that it got at #${release.act.event} was for an earlier request of ${other}`,
+    advice: `Rule 4: a process may have several requests in the queue, and its release takes out only the earliest of them. ${ORDER_OF_THE_QUEUE}`,
+  };
+}
+
+export const ORDER_OF_THE_QUEUE =
+  "Put each request into the queue under the time in its message and its sender's name. Keep the queue in the total order of part A, and enter only for its first request.";

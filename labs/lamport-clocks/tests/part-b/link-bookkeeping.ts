@@ -1,0 +1,145 @@
+// Part B: what an endpoint has to remember of many texts, of equal texts, of two senders, and after a late acknowledgement.
+
+import { explained, labTest, type Cluster, type Finding, type LabTest } from '@netsplit/harness';
+import type { FifoLinks } from '../../contract.ts';
+import { deliveredTexts, undelivered, whyUndelivered } from '../fifo.ts';
+import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from '../part-b.ts';
+
+/** More than one byte can number. */
+const TEXTS = Array.from({ length: 260 }, (_, index) => `text ${index + 1}`);
+/** More than a buffer of 128 holds. */
+const BUFFERFUL = 140;
+/** Long enough for many attempts. */
+const PATIENCE_MS = 2000;
+
+const manyTextsWait = labTest<FifoLinks>({
+  id: 'B9',
+  title: 'no text is lost, however many wait',
+  reading: ACKNOWLEDGEMENTS,
+  guide:
+    'The sender keeps every text until it is confirmed, however many there are. Compare numbers as numbers: as ' +
+    'texts, 10 is smaller than 9. A receiver that has no room for an early text must not confirm it.',
+  run: async (subject) => {
+    // The first nine texts arrive and are confirmed. All others are lost.
+    const tail = endpoints(subject, {
+      network: CALM,
+      faults: [{ kind: 'link', atMs: 1, from: 'p1', to: 'p2', lossProbability: 1, forMs: 2 }],
+    });
+    transmit(tail, 'p1', 'p2', ...TEXTS.slice(0, 9));
+    await tail.runFor(2);
+    transmit(tail, 'p1', 'p2', ...TEXTS.slice(9, BUFFERFUL));
+    await expectAllDelivered(tail);
+    // Only the first text is lost, so all others come too early.
+    const head = endpoints(subject, {
+      network: CALM,
+      faults: [{ kind: 'link', atMs: 0, from: 'p1', to: 'p2', lossProbability: 1, forMs: 1 }],
+    });
+    transmit(head, 'p1', 'p2', ...TEXTS.slice(0, 1));
+    await head.runFor(2);
+    transmit(head, 'p1', 'p2', ...TEXTS.slice(1));
+    await expectAllDelivered(head);
+  },
+});
+
+/** Finds a text that was delivered in place of one that is a power of two before it. */
+function numbersWrapAround(cluster: Cluster<FifoLinks>): Finding<FifoLinks> | undefined {
+  const texts = deliveredTexts(cluster, 'p1', 'p2');
+  const apart = TEXTS.indexOf(texts.at(-1) ?? '') - (texts.length - 1);
+  if (apart < 16 || !Number.isInteger(Math.log2(apart))) return undefined;
+  return {
+    sentence: `The two texts are ${apart} apart`,
+    advice: `See whether the numbers, or the places of a buffer, begin again after ${apart}. Any number of texts may wait, so never use a number twice on one link.`,
+  };
+}
+
+const sendersAreKeptApart = labTest<FifoLinks>({
+  id: 'B10',
+  title: 'texts of two senders that come too early are not mixed up',
+  reading: IN_ORDER,
+  guide:
+    'Each sender numbers its texts from 1. If you keep texts that came too early, keep them by sender and number.',
+  run: async (subject) => {
+    const senders = ['p1', 'p2'];
+    const cluster = endpoints(subject, {
+      network: CALM,
+      faults: senders.map((from) => ({
+        kind: 'link',
+        atMs: 0,
+        from,
+        to: 'p3',
+        delayMs: 15,
+        forMs: 1,
+      })),
+    });
+    for (const from of senders) transmit(cluster, from, 'p3', `first of ${from}`);
+    await cluster.runFor(2);
+    for (const from of senders) transmit(cluster, from, 'p3', `second of ${from}`);
+    await expectAllDelivered(cluster);
+  },
+});
+
+const aLateAcknowledgementDoesNoHarm = labTest<FifoLinks>({
+  id: 'B11',
+  title: 'an acknowledgement that arrives after a newer one does no harm',
+  reading: ACKNOWLEDGEMENTS,
+  guide:
+    'Acknowledgements may overtake each other too. One that confirms nothing new must change nothing: neither how ' +
+    'far the texts are confirmed, nor the number that the next text gets.',
+  run: async (subject) => {
+    const cluster = endpoints(subject, {
+      network: CALM,
+      faults: [{ kind: 'link', atMs: 0, from: 'p2', to: 'p1', delayMs: 300, forMs: 20 }],
+    });
+    transmit(cluster, 'p1', 'p2', 'a');
+    await cluster.runFor(20);
+    transmit(cluster, 'p1', 'p2', 'b');
+    await cluster.runFor(400);
+    transmit(cluster, 'p1', 'p2', 'c');
+    await expectAllDelivered(cluster);
+  },
+});
+
+const equalTextsAreKeptApart = labTest<FifoLinks>({
+  id: 'B12',
+  title: 'of two equal texts, the one that is lost is sent again',
+  reading: ACKNOWLEDGEMENTS,
+  guide:
+    'Two requests may have the same text, and each is delivered. Keep, confirm and forget a text by its number, ' +
+    'never by what it says. First make B2 pass.',
+  run: async (subject) => {
+    // The second text is lost, and in the next run the first.
+    for (const atMs of [2, 0]) {
+      const cluster = endpoints(subject, {
+        network: CALM,
+        faults: [{ kind: 'link', atMs, from: 'p1', to: 'p2', lossProbability: 1, forMs: 1 }],
+      });
+      transmit(cluster, 'p1', 'p2', 'yes');
+      await cluster.runFor(2.5);
+      transmit(cluster, 'p1', 'p2', 'yes');
+      await expectAllDelivered(cluster);
+    }
+  },
+});
+
+/** Waits for as long as texts are delivered. A sender may send only one text again each time its timer fires. */
+async function expectAllDelivered(cluster: Cluster<FifoLinks>): Promise<void> {
+  for (let before = Infinity; undelivered(cluster) < before;) {
+    before = undelivered(cluster);
+    await cluster.runFor(PATIENCE_MS);
+    if (undelivered(cluster) === 0) return;
+  }
+  const cause = whyUndelivered(cluster);
+  cluster.expect(
+    false,
+    cause?.sentence ??
+      `${undelivered(cluster)} texts are not delivered, and their sender sent nothing`,
+    cause?.at,
+  );
+}
+
+export const linkBookkeeping: readonly LabTest[] = [
+  ...explained([manyTextsWait], numbersWrapAround),
+  sendersAreKeptApart,
+  aLateAcknowledgementDoesNoHarm,
+  equalTextsAreKeptApart,
+];

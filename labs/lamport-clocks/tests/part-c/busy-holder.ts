@@ -1,0 +1,56 @@
+// Part C: a process stays inside no longer than its user asked.
+
+import { labTest, type Cluster, type Subject } from '@netsplit/harness';
+import type { Mutex } from '../../contract.ts';
+import { contenders, everyoneIsServed } from '../part-c.ts';
+
+const STAY_MS = 100;
+
+export const messagesDoNotProlongAStay = labTest<Mutex>({
+  id: 'C10',
+  title: 'a process leaves in time, also if messages arrive while it is inside',
+  reading: { work: 'lamport-1978', section: 'Ordering the Events Totally, rule 3' },
+  guide:
+    'Set the timer once, when you enter, for the forMs of the request that is granted. Rule 5 still holds while you ' +
+    'are inside, and setTimer with the same name begins the timer again.',
+  run: async (subject) => {
+    const cluster = contenders(subject, {});
+    cluster.request('p1', { kind: 'use', forMs: STAY_MS });
+    for (const atMs of [80, 160, 240]) cluster.request('p2', { kind: 'use', forMs: 1 }, { atMs });
+    await cluster.runFor(250);
+    await everyoneIsServed(cluster, 2000);
+    const stayedMs = firstStayMs(cluster);
+    // A process may look at its clock at intervals, and so leave a little late.
+    cluster.expect(
+      stayedMs <= 2 * STAY_MS,
+      `p1 stayed inside for ${stayedMs} ms, and its user asked for ${STAY_MS}. Meanwhile p2 made requests`,
+      cluster.outputs('left')[0],
+    );
+    await expectNoDefaultStay(subject);
+  },
+});
+
+/** Compares two runs, so that a process which always leaves a little late passes. */
+async function expectNoDefaultStay(subject: Subject<Mutex>): Promise<void> {
+  const oneMs = firstStayMs(await usedOnce(subject, 1));
+  const cluster = await usedOnce(subject, 0);
+  cluster.expect(
+    firstStayMs(cluster) <= oneMs,
+    `p1 stayed inside for ${firstStayMs(cluster)} ms, and its user asked for 0. For a user that asks for 1 ms, it stays ${oneMs} ms`,
+    cluster.outputs('left')[0],
+    'A stay of 0 ms is a stay, but `forMs || …` and `if (forMs)` take it for none. Give forMs to setTimer as it is.',
+  );
+}
+
+async function usedOnce(subject: Subject<Mutex>, forMs: number): Promise<Cluster<Mutex>> {
+  const cluster = contenders(subject, {});
+  cluster.request('p1', { kind: 'use', forMs });
+  await everyoneIsServed(cluster, 2000);
+  return cluster;
+}
+
+function firstStayMs(cluster: Cluster<Mutex>): number {
+  const [entry] = cluster.outputs('entered');
+  const [left] = cluster.outputs('left');
+  return Math.round((left?.atMs ?? 0) - (entry?.atMs ?? 0));
+}

@@ -1,0 +1,88 @@
+// Parts C and E: the first of a queue does not wait for those behind it.
+
+import { labTest, type Act, type Cluster } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
+import { contenders, everyoneIsServed } from '../part-c.ts';
+import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
+import { handedOver, transmitted } from '../causes/payloads.ts';
+
+type Queueing = Mutex | TotalOrderBroadcast;
+
+/** The processes that ask later, one in each run. */
+const LATECOMERS = ['p1', 'p2'];
+/** So many that the last one has a greater time than the acknowledgement of p3. */
+const LATER = 6;
+const WAIT_MS = 300;
+
+export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
+  id: 'C11',
+  title: 'a request is granted while later ones still lack their acknowledgements',
+  reading: { work: 'lamport-1978', section: 'Ordering the Events Totally, rule 5 (ii)' },
+  guide:
+    'Rule 5 (ii) compares what you have heard with the time of the first request in your queue: not with a later ' +
+    'request, and not with your clock. Otherwise nobody enters for as long as new requests keep coming.',
+  run: async (subject) => {
+    for (const latecomer of LATECOMERS) {
+      const cluster = contenders(subject, {});
+      await askBehindTheFirst(cluster, latecomer, { kind: 'use', forMs: 1 });
+      const word = lastWordForTheFirst(cluster);
+      cluster.expect(
+        word === undefined || cluster.outputs('entered').length > 0,
+        `the first request of p1 is the earliest of all, and since #${word?.event} p1 has heard something later from every ` +
+          `other process. It has not entered in ${WAIT_MS} ms. Only the later requests of ${latecomer} lack a word of p3`,
+        word,
+      );
+      cluster.heal();
+      await everyoneIsServed(cluster, 2000);
+    }
+  },
+});
+
+export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
+  id: 'E9',
+  title: 'a broadcast is delivered while later ones still lack their acknowledgements',
+  reading: TOTAL_ORDER,
+  guide:
+    'Compare what you have heard with the time of the first broadcast in your queue: not with a later broadcast, and ' +
+    'not with your clock. Otherwise nothing is delivered for as long as new broadcasts keep coming.',
+  run: async (subject) => {
+    for (const latecomer of LATECOMERS) {
+      const cluster = processes(subject, {});
+      await askBehindTheFirst(cluster, latecomer, { kind: 'broadcast', text: 'news' });
+      const word = lastWordForTheFirst(cluster);
+      cluster.expect(
+        word === undefined || cluster.outputs('delivered').some(({ node }) => node === 'p1'),
+        `the first broadcast of p1 is the earliest of all, and since #${word?.event} p1 has heard something later from every ` +
+          `other process. It has not delivered it in ${WAIT_MS} ms. Only the later broadcasts of ${latecomer} lack a word of p3`,
+        word,
+      );
+      cluster.heal();
+      await everythingIsDelivered(cluster, 2000);
+    }
+  },
+});
+
+/** Everyone gets the first request of p1. Before p1 hears from p3, it knows of later requests that do not reach p3. */
+async function askBehindTheFirst<P extends Queueing>(
+  cluster: Cluster<P>,
+  latecomer: NodeId,
+  request: P['request'],
+): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: 0, from: 'p3', to: 'p1', delayMs: 25, forMs: 20 });
+  cluster.request('p1', request);
+  await cluster.runFor(15);
+  cluster.cutOneWay(latecomer, 'p3');
+  for (let count = 1; count <= LATER; count++) cluster.request(latecomer, request);
+  await cluster.runFor(WAIT_MS);
+}
+
+/** The receipt since which p1 has heard, from both others, something later than its first message. */
+function lastWordForTheFirst<P extends Queueing>(cluster: Cluster<P>): Act<P> | undefined {
+  const acts = cluster.acts as readonly Act<Queueing>[];
+  const time = transmitted(acts, 'p1', 'p2')[0]?.payload.time ?? Infinity;
+  const words = ['p2', 'p3'].flatMap(
+    (peer) => handedOver(acts, peer, 'p1').find(({ payload }) => payload.time > time)?.act ?? [],
+  );
+  return words.toSorted((a, b) => a.event - b.event)[1] as Act<P> | undefined;
+}

@@ -1,0 +1,110 @@
+// Parts D and E: many broadcasts that wait, and broadcasts whose texts are equal or empty.
+
+import { labTest, type Cluster, type LabTest, type Subject } from '@netsplit/harness';
+import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
+import { textsDelivered, undeliveredBroadcasts, type Broadcasting } from '../broadcast.ts';
+import { CAUSAL_BROADCAST, CAUSAL_THREE, causalOrder } from '../part-d.ts';
+import { everythingIsDelivered as everythingIsFreed } from '../part-d.ts';
+import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
+
+/** More than a buffer of 64 holds. */
+const MANY = Array.from({ length: 70 }, (_, index) => `no. ${index + 1}`);
+const ANY_TEXT =
+  'Two broadcasts may have the same text, and a text may be empty. Never tell broadcasts apart by their texts, and ' +
+  'do not ask `if (text)`. The links hand over each message once, so there are no copies to drop.';
+
+const manyAnswersWait = labTest<CausalBroadcast>({
+  id: 'D10',
+  title: 'seventy answers wait for the tenth question',
+  reading: CAUSAL_BROADCAST,
+  guide:
+    'Keep every broadcast until its causes are delivered, however many wait. Compare the entries of vectors as ' +
+    'numbers: as texts, 10 is smaller than 9.',
+  run: async (subject) => {
+    await everythingIsFreed(await answersOvertake(subject, 10, MANY), 2000);
+  },
+});
+
+const anyTextIsHeldBack = labTest<CausalBroadcast>({
+  id: 'D11',
+  title: 'broadcasts with equal or empty texts wait, and are delivered like any other',
+  reading: CAUSAL_BROADCAST,
+  guide: ANY_TEXT,
+  run: async (subject) => {
+    // Each case has a run of its own, so that a lost text is the last one and does not show as a wrong order.
+    for (const answers of [['yes', 'yes'], ['']]) {
+      await expectEveryText(await answersOvertake(subject, 1, answers));
+    }
+  },
+});
+
+/** p1 asks questions, and p2 answers. The answers reach p3 before the last question does. */
+async function answersOvertake(
+  subject: Subject<CausalBroadcast>,
+  questions: number,
+  answers: readonly string[],
+): Promise<Cluster<CausalBroadcast>> {
+  const cluster = subject.cluster({
+    nodes: CAUSAL_THREE,
+    network: { delayMs: 5 },
+    invariants: [causalOrder],
+    faults: [{ kind: 'cut', atMs: 20, links: [['p1', 'p3']], forMs: 80 }],
+  });
+  for (let count = 1; count <= questions; count++) {
+    const atMs = count < questions ? 0 : 30;
+    cluster.request('p1', { kind: 'broadcast', text: `question ${count}` }, { atMs });
+  }
+  await cluster.runFor(50);
+  for (const text of answers) cluster.request('p2', { kind: 'broadcast', text });
+  return cluster;
+}
+
+const manyBroadcastsWait = labTest<TotalOrderBroadcast>({
+  id: 'E7',
+  title: 'seventy broadcasts wait for the end of a cut',
+  reading: TOTAL_ORDER,
+  guide: 'Keep every broadcast in the queue until it is settled, however many wait.',
+  run: async (subject) => {
+    await everythingIsDelivered(broadcastsInACut(subject, MANY), 2000);
+  },
+});
+
+const anyTextIsOrdered = labTest<TotalOrderBroadcast>({
+  id: 'E8',
+  title: 'broadcasts with equal or empty texts are delivered like any other',
+  reading: TOTAL_ORDER,
+  guide: `${ANY_TEXT} Only its kind tells a broadcast from an acknowledgement.`,
+  run: async (subject) => {
+    for (const texts of [['yes', 'yes'], ['']])
+      await expectEveryText(broadcastsInACut(subject, texts));
+  },
+});
+
+/** p1 broadcasts these texts while nobody can hear from p3. */
+function broadcastsInACut(
+  subject: Subject<TotalOrderBroadcast>,
+  texts: readonly string[],
+): Cluster<TotalOrderBroadcast> {
+  const cluster = processes(subject, {
+    faults: [{ kind: 'partition', atMs: 0, groups: [['p1', 'p2'], ['p3']], forMs: 30 }],
+  });
+  for (const text of texts) cluster.request('p1', { kind: 'broadcast', text });
+  return cluster;
+}
+
+/** Expects that every process delivers every broadcast, and tells what each has delivered if not. */
+async function expectEveryText<P extends Broadcasting>(cluster: Cluster<P>): Promise<void> {
+  await cluster.runFor(2000);
+  const made = cluster.operations.map(({ request }) => `'${request.text}'`).join(', ');
+  const delivered = cluster.nodes.map(
+    (node) => `${node} delivered ${textsDelivered(cluster, node)}`,
+  );
+  cluster.expect(
+    undeliveredBroadcasts(cluster) === 0,
+    `the broadcasts were ${made}, and ${delivered.join('; ')}`,
+    cluster.operations.at(-1),
+  );
+}
+
+export const waitingForCauses: readonly LabTest[] = [manyAnswersWait, anyTextIsHeldBack];
+export const waitingForTheirTurn: readonly LabTest[] = [manyBroadcastsWait, anyTextIsOrdered];

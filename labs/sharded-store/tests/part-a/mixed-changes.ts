@@ -1,0 +1,35 @@
+import { labTest } from '@netsplit/harness';
+import type { ShardedStore } from '../../contract.ts';
+import { expectGroups, fewestMoves } from '../part-a.ts';
+import { mastersAgree, toldConfiguration } from '../rules.ts';
+import { ask, join, leave, store } from '../store.ts';
+
+export const mixedChanges = labTest<ShardedStore>({
+  id: 'A11',
+  title: 'a join or leave skips the groups that need no change, and moves the fewest shards',
+  reading: { work: 'chang-2006', section: '5.2 Tablet Assignment' },
+  guide:
+    'A join may name a group that is there already, and a leave one that is not. The other groups of the request still join or leave.',
+  run: async (subject) => {
+    const cluster = store(subject, { invariants: [mastersAgree] });
+    let before = await ask(cluster, join('g1', 'g2'));
+    for (const [request, groups] of [
+      [join('g2', 'g3'), ['g1', 'g2', 'g3']],
+      [join('g4'), ['g1', 'g2', 'g3', 'g4']],
+      [leave('g5', 'g1'), ['g2', 'g3', 'g4']],
+    ] as const) {
+      const { shards, number } = before;
+      const after = await ask(cluster, request);
+      expectGroups(cluster, after, number + 1, groups);
+      const moved = after.shards.filter((owner, shard) => owner !== shards[shard]).length;
+      const least = fewestMoves({ shards, groups });
+      cluster.expect(
+        moved <= least,
+        `${moved} shards move, and ${least} would do. Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`,
+        cluster.operations.at(-1),
+        'Make A2 pass, and call assign with the shards of the latest configuration.',
+      );
+      before = after;
+    }
+  },
+});

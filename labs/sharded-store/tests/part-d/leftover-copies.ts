@@ -1,0 +1,150 @@
+// Scenes in which the old group has to delete its copy of a shard, although the confirmation is hard to get.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { ShardedStore } from '../../contract.ts';
+import { serversOf } from '../../given.ts';
+import { sizeOf } from '../memory.ts';
+import {
+  cutFromLog,
+  cutGroups,
+  KEY,
+  moveTo,
+  NEIGHBOUR,
+  SHARD,
+  storeWithShard,
+} from '../one-shard.ts';
+import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from '../outage.ts';
+import { ask, done, leave, move, MOVED_WITHIN_MS, put, type Store } from '../store.ts';
+import { group, keepsToOne } from '../causes/traffic.ts';
+
+const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
+
+const SIZE = 50_000;
+
+/** Makes two groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
+async function storeWithLongValue(subject: Subject<ShardedStore>): Promise<Store> {
+  const cluster = await storeWithShard(subject, ['g1', 'g2']);
+  await done(cluster, put(KEY, 'v'.repeat(SIZE)));
+  // A group may keep the last answer of each client, so that answer has to be short.
+  await done(cluster, put(NEIGHBOUR, '1'));
+  return cluster;
+}
+
+/** Fails unless the servers are rid of the long value within `withinMs`: they keep fewer than `limit` characters. */
+async function expectDeleted(
+  cluster: Store,
+  servers: readonly NodeId[],
+  { story, withinMs, limit = SIZE }: { story: string; withinMs: number; limit?: number },
+): Promise<void> {
+  const keeper = (): NodeId | undefined =>
+    servers.find((server) => sizeOf(cluster.inspect(server)) >= limit);
+  for (let ms = 0; ms < withinMs && keeper() !== undefined; ms += 100) await cluster.runFor(100);
+  const server = keeper();
+  if (server === undefined) return;
+  const [old, next] = [group(cluster, 'g1'), group(cluster, 'g2')];
+  const stubborn = keepsToOne(cluster, old, next) ?? keepsToOne(cluster, next, old);
+  cluster.expect(
+    false,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
+    stubborn?.at ??
+      cluster
+        .outputs('stops')
+        .findLast(({ node, data }) => node === server && data.shard === SHARD),
+    stubborn?.advice,
+  );
+}
+
+const shardComesBack = labTest<ShardedStore>({
+  id: 'D11',
+  title: 'the old copy is deleted although the shard comes back or the other group leaves',
+  reading,
+  guide:
+    'A confirmation is about one past move. Ask for it, give it and follow it, whoever has the shard now and whoever has left since.',
+  run: async (subject) => {
+    for (const [change, what] of [
+      [move(SHARD, 'g1'), 'the shard was moved back to g1'],
+      [leave('g2'), 'g2 left'],
+    ] as const) {
+      const cluster = await storeWithLongValue(subject);
+      await moveTo(cluster, 'g2');
+      cutGroups(cluster, 'g1', 'g2');
+      cutGroups(cluster, 'g2', 'g1');
+      await done(cluster, put(KEY, 'short'));
+      // A group may keep all answers of a client. Then the long one comes back with the shard, and is no old copy.
+      const hasLongAnswer = serversOf('g2', cluster.nodes).every(
+        (server) => sizeOf(cluster.inspect(server)) >= SIZE,
+      );
+      await ask(cluster, change);
+      await cluster.runFor(300);
+      cluster.heal();
+      await expectDeleted(cluster, ['s1', 's2'], {
+        story: `shard ${SHARD} moved from g1 to g2, where its long value was overwritten. While the groups were cut apart, ${what}. Then the network healed`,
+        // The first move has to end, and the second one.
+        withinMs: 2 * MOVED_WITHIN_MS,
+        limit: hasLongAnswer ? 2 * SIZE : SIZE,
+      });
+    }
+  },
+});
+
+const oneServerConfirms = labTest<ShardedStore>({
+  id: 'D12',
+  title: 'a moved shard is deleted while one server of each group is down',
+  reading,
+  guide:
+    'One server of a group is enough for its work. Send the messages about a confirmation to the servers of the other group in turn.',
+  run: async (subject) => {
+    for (const [down, up] of [
+      [['s1', 's3'], 's2'],
+      [['s2', 's4'], 's1'],
+    ] as const) {
+      const cluster = await storeWithLongValue(subject);
+      for (const server of down) cluster.crash(server);
+      await moveTo(cluster, 'g2');
+      await expectDeleted(cluster, [up], {
+        story: `shard ${SHARD} moved from g1 to g2 while ${down.join(' and ')} were down`,
+        withinMs: MOVED_WITHIN_MS,
+      });
+    }
+  },
+});
+
+export const lostDeletion = labTest<ShardedStore>({
+  id: 'D15',
+  title: 'a moved shard is deleted although the entry with the confirmation was lost',
+  reading,
+  guide:
+    'The entry with a confirmation may be lost like any other. Append it again until it comes out of the log.',
+  run: async (subject) => {
+    const cluster = await storeWithLongValue(subject);
+    await moveTo(cluster, 'g2');
+    cutFromLog(cluster, 'g1');
+    await cluster.runFor(400);
+    cluster.heal();
+    await expectDeleted(cluster, ['s1', 's2'], {
+      story: `shard ${SHARD} moved from g1 to g2. Then g1 could not reach its log for 400 ms, and the network healed`,
+      withinMs: MOVED_WITHIN_MS,
+    });
+  },
+});
+
+export const patientDeletion = labTest<ShardedStore>({
+  id: 'D16',
+  title: 'a moved shard is deleted after the groups were cut apart for ten seconds',
+  reading,
+  guide: 'Ask for a confirmation until it comes. Do not limit the number of tries.',
+  run: async (subject) => {
+    const cluster = await storeWithLongValue(subject);
+    await moveTo(cluster, 'g2');
+    cutGroups(cluster, 'g1', 'g2');
+    cutGroups(cluster, 'g2', 'g1');
+    await outage(cluster);
+    await expectDeleted(cluster, ['s1', 's2'], {
+      story: `shard ${SHARD} moved from g1 to g2. Then the groups were cut apart for ${OUTAGE_MS} ms, and the network healed`,
+      withinMs: AFTER_OUTAGE_MS,
+    });
+  },
+});
+
+export const leftoverCopies: readonly LabTest[] = [shardComesBack, oneServerConfirms];

@@ -1,0 +1,69 @@
+// Scenes with more requests, keys or configurations than a small buffer holds.
+
+import { labTest } from '@netsplit/harness';
+import type { ShardedStore } from '../../contract.ts';
+import { shardOf } from '../../given.ts';
+import { arrival } from '../arrival.ts';
+import { KEY, moveTo, SHARD, storeWithShard } from '../one-shard.ts';
+import { answerTo, append, ask, expectValue, done, move, put, start, stop } from '../store.ts';
+
+const MANY = 40;
+const MISSED = 20;
+
+export const longQueue = labTest<ShardedStore>({
+  id: 'B16',
+  title: 'a client answers forty requests that it gets at once',
+  reading: { work: 'lee-2015', section: 'completion record durability' },
+  guide:
+    'A client has to answer all requests, so its queue has no limit. Give each command the next number, and compare those as numbers.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1']);
+    const asked = Array.from({ length: MANY }, () => cluster.request('c1', append(KEY, '2')));
+    for (const [at, one] of asked.entries())
+      await answerTo(cluster, one, `, request ${at + 1} of ${MANY} that it got at once`);
+    await expectValue(cluster, KEY, `1${'2'.repeat(MANY)}`, `c1 appended 2 to it ${MANY} times`);
+  },
+});
+
+export const largeShard = labTest<ShardedStore>({
+  id: 'C31',
+  title: 'a shard with forty keys moves whole',
+  reading: { work: 'chang-2006', section: '5.3 Tablet Serving' },
+  guide:
+    'Send all keys of the shard. If you send them in pieces, serve the shard only when all pieces are in the log.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2']);
+    const keys = Array.from({ length: 20 * MANY }, (_, at) => `k${at}`)
+      .filter((key) => shardOf(key) === SHARD)
+      .slice(0, MANY);
+    for (const key of keys) await done(cluster, put(key, key));
+    await moveTo(cluster, 'g2');
+    // A limit cuts off the oldest keys or the newest.
+    for (const key of [...keys.slice(0, 3), ...keys.slice(-3)])
+      await expectValue(cluster, key, key, `the shard moved to g2 with more than ${MANY} keys`);
+  },
+});
+
+export const farBehind = labTest<ShardedStore>({
+  id: 'C32',
+  title: 'a group gets its shard although it is twenty configurations behind',
+  reading: { work: 'chang-2006', section: '5.2 Tablet Assignment' },
+  guide:
+    'A group may be any number of configurations behind. The masters have to tell it each of them, and the old group has to keep the data until the new group has them.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3']);
+    stop(cluster, 'g2');
+    const moved = await ask(cluster, move(SHARD, 'g2'));
+    const other = moved.shards.indexOf('g3');
+    for (let made = 0; made < MISSED; made++)
+      await ask(cluster, move(other, made % 2 === 0 ? 'g1' : 'g3'));
+    // g1 need not get far: it may put off the next configuration until g2 has the shard.
+    await cluster.runFor(1500);
+    start(cluster, 'g2');
+    await arrival(
+      cluster,
+      moved,
+      `g2 was down when the shard was moved to it, and for ${MISSED} more configurations`,
+    );
+  },
+});

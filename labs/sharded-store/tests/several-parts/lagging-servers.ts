@@ -1,0 +1,101 @@
+// Scenes in which one server of a group is down or lags behind its log, while the other one works.
+
+import { labTest } from '@netsplit/harness';
+import type { ShardedStore } from '../../contract.ts';
+import { LOG, shardOf } from '../../given.ts';
+import { invariants } from '../part-b.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  ask,
+  done,
+  expectValue,
+  get,
+  join,
+  leave,
+  put,
+  settled,
+  store,
+} from '../store.ts';
+
+const reading = { work: 'chang-2006', section: '5.2 Tablet Assignment' };
+
+const REQUEST_EVERY_MS = 15;
+
+export const steadyRequests = labTest<ShardedStore>({
+  id: 'B9',
+  title: 'a client turns to the other server while new requests keep coming',
+  reading: { work: 'lee-2015', section: 'completion record durability' },
+  guide:
+    'Put a new request into the queue, and leave the retry timer alone. A timer that each request sets again never fires.',
+  run: async (subject) => {
+    for (const down of ['s1', 's2']) {
+      const cluster = store(subject, { groups: 1, clients: 1, invariants });
+      await ask(cluster, join('g1'));
+      await done(cluster, put('a', '1'));
+      cluster.crash(down);
+      const first = cluster.request('c1', get('a'));
+      for (let ms = 0; ms < ANSWER_WITHIN_MS && !first.answered; ms += REQUEST_EVERY_MS) {
+        await cluster.runFor(REQUEST_EVERY_MS);
+        cluster.request('c1', get('a'));
+      }
+      cluster.expect(
+        first.answered,
+        `c1 gets a request every ${REQUEST_EVERY_MS} ms, and has not answered the first one after ${ANSWER_WITHIN_MS} ms. ${down} is down, but the other server of g1 is up`,
+        first,
+      );
+    }
+  },
+});
+
+export const outdatedRefusal = labTest<ShardedStore>({
+  id: 'C16',
+  title: 'a client is served although one server or master answers from an old configuration',
+  reading,
+  guide:
+    'A server that is cut off from its log refuses a shard that its group has, and a master names an old owner. Ask the other one after a while, even if this one keeps answering.',
+  run: async (subject) => {
+    for (const lagging of ['s3', 's4', 'm1', 'm2']) {
+      const cluster = store(subject, { groups: 2, clients: 1, invariants });
+      await settled(cluster, await ask(cluster, join('g1')));
+      await done(cluster, put('a', '1'));
+      cluster.partition([lagging], [LOG]);
+      const master = lagging === 'm1' ? 'm2' : 'm1';
+      for (const change of [join('g2'), leave('g1')])
+        await settled(cluster, await ask(cluster, change, { master }));
+      await expectValue(
+        cluster,
+        'a',
+        '1',
+        `g2 serves the shard, and only ${lagging} is cut off from the log`,
+      );
+    }
+  },
+});
+
+export const lateEntries = labTest<ShardedStore>({
+  id: 'C17',
+  title: 'a shard that comes out of the log a second time undoes no write',
+  reading,
+  guide:
+    'Both servers of a group may append the data of a shard, and commands may come between the two entries. Check in onEntry that the group still waits for the shard.',
+  run: async (subject) => {
+    for (const slow of ['s3', 's4']) {
+      const cluster = store(subject, { groups: 2, clients: 1, invariants });
+      await ask(cluster, join('g1'));
+      await done(cluster, put('a', '1'));
+      cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [[slow, LOG]] });
+      for (const change of [join('g2'), leave('g1')])
+        await settled(cluster, await ask(cluster, change));
+      await done(cluster, append('a', '2'));
+      cluster.heal();
+      await cluster.runFor(100);
+      await expectValue(
+        cluster,
+        'a',
+        '12',
+        `the entries that ${slow} appended while shard ${shardOf('a')} moved reached the log only after c1 had appended 2`,
+      );
+    }
+  },
+});

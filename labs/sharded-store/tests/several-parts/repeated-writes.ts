@@ -1,0 +1,137 @@
+// Scenes in which a write arrives again after a later write to its key.
+
+import { labTest, type Operation } from '@netsplit/harness';
+import type { ShardedStore } from '../../contract.ts';
+import { type Append, type Put, serversOf, TICK_MS } from '../../given.ts';
+import { doneWithLateCopy } from './late-copy.ts';
+import { KEY, moveTo, NEIGHBOUR, storeWithShard } from '../one-shard.ts';
+import { answerTo, done, expectValue, get, put, type Store } from '../store.ts';
+
+const LATE_MS = 600;
+
+/**
+ * Lets g1 perform a write whose answer is lost. Then `other` reads the new value and overwrites it with `later`. `hasHappened` is false if `other` never saw
+ * the new value: then the write may still take effect.
+ */
+async function overwritten(
+  cluster: Store,
+  write: Put | Append,
+  { client, other }: { client: string; other: string },
+): Promise<{ asked: Operation<ShardedStore>; hasHappened: boolean }> {
+  const read = (): Promise<string> => done(cluster, get(write.key), { client: other });
+  const before = await read();
+  for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay(server, client);
+  const asked = cluster.request(client, write);
+  let hasHappened = false;
+  for (let tries = 0; tries < 5 && !hasHappened; tries++) {
+    await cluster.runFor(TICK_MS);
+    hasHappened = (await read()) !== before;
+  }
+  await done(cluster, put(write.key, 'later'), { client: other });
+  return { asked, hasHappened };
+}
+
+export const repeatedPut = labTest<ShardedStore>({
+  id: 'B10',
+  title: 'a put that arrives again undoes no later write',
+  reading: { work: 'lee-2015', section: 'completion record durability' },
+  guide:
+    'A second put does harm if somebody has written in between. Compare the number of a put with the last one of its client, as you do for an append. An empty result is an answer, too.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1'], 2);
+    for (const value of ['2', '']) {
+      const clients = { client: 'c1', other: 'c2' };
+      const { asked, hasHappened } = await overwritten(
+        cluster,
+        { kind: 'put', key: KEY, value },
+        clients,
+      );
+      cluster.heal();
+      await answerTo(cluster, asked);
+      const why = `c1 put '${value}', and the answer was lost. c2 read that value and overwrote it. Then c1 repeated its put`;
+      if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+    }
+    await doneWithLateCopy(cluster, put(KEY, '3'), LATE_MS);
+    await done(cluster, put(KEY, '4'));
+    await cluster.runFor(LATE_MS);
+    await expectValue(
+      cluster,
+      KEY,
+      '4',
+      'c1 put 3 and then 4, and a copy of the first put arrived last',
+      'c2',
+    );
+  },
+});
+
+const CLIENTS = 20;
+
+export const retryAmongMany = labTest<ShardedStore>({
+  id: 'B15',
+  title: 'a group recognizes a retry after commands of twenty other clients',
+  reading: { work: 'lee-2015', section: 'completion record durability' },
+  guide:
+    'Keep the last answer of every client, under its whole name. A client may repeat its command at any later time.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1'], CLIENTS + 1);
+    const write = { kind: 'append', key: KEY, value: '2' } as const;
+    const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
+    // A retry now would make c1 the most recent client again.
+    for (const server of serversOf('g1', cluster.nodes)) cluster.cutOneWay('c1', server);
+    const others = Array.from({ length: CLIENTS }, (_, at) =>
+      cluster.request(`c${at + 2}`, put(NEIGHBOUR, '1')),
+    );
+    for (const other of others) await answerTo(cluster, other);
+    cluster.heal();
+    await answerTo(cluster, asked);
+    const why = `c1 appended 2, and the answer was lost. c2 overwrote the key, and ${CLIENTS} clients wrote to the shard. Then c1 repeated its append`;
+    if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+  },
+});
+
+export const emptyAnswerMoves = labTest<ShardedStore>({
+  id: 'C30',
+  title: 'an empty answer moves with its shard',
+  reading: { work: 'lee-2015', section: 'retry rendezvous' },
+  guide: 'First make C4 pass. Send a stored answer with the shard even if it is the empty text.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2'], 2);
+    const write = { kind: 'put', key: KEY, value: '' } as const;
+    const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
+    await moveTo(cluster, 'g2');
+    cluster.heal();
+    await answerTo(cluster, asked);
+    const why =
+      'c1 put the empty text, and the answer was lost. c2 overwrote the key. The shard moved to g2, where c1 repeated its put';
+    if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+  },
+});
+
+export const answersTravelOn = labTest<ShardedStore>({
+  id: 'C26',
+  title: 'a put and an append are not performed again after their shard has moved twice',
+  reading: { work: 'lee-2015', section: 'retry rendezvous' },
+  guide:
+    'Send the stored answers to all writes with the shard: those to puts too, and those that came with the shard from an earlier group.',
+  run: async (subject) => {
+    const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3'], 3);
+    const writes = [
+      ['c1', { kind: 'append', key: KEY, value: '2' }],
+      ['c2', { kind: 'put', key: NEIGHBOUR, value: '2' }],
+    ] as const;
+    const open = [];
+    for (const [client, write] of writes) {
+      open.push({ write, ...(await overwritten(cluster, write, { client, other: 'c3' })) });
+      for (const group of ['g1', 'g2', 'g3'])
+        for (const server of serversOf(group, cluster.nodes)) cluster.cutOneWay(client, server);
+    }
+    await moveTo(cluster, 'g2');
+    await moveTo(cluster, 'g3');
+    cluster.heal();
+    for (const { write, asked, hasHappened } of open) {
+      await answerTo(cluster, asked);
+      const why = `g1 performed the ${write.kind} of ${asked.node}, and the answer was lost. c3 overwrote the key. The shard moved to g2 and on to g3, where ${asked.node} repeated its ${write.kind}`;
+      if (hasHappened) await expectValue(cluster, write.key, 'later', why, 'c3');
+    }
+  },
+});

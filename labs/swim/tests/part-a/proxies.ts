@@ -1,0 +1,142 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Swim } from '../../contract.ts';
+import { ACK_WITHIN_MS } from '../../given.ts';
+import { group, periodAt, periods, type Group, type GroupAct } from '../group.ts';
+import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from '../puppets.ts';
+
+export const proxies = labTest<Swim>({
+  id: 'A9',
+  title: 'a member asks different proxies, and a proxy keeps old and new errands apart',
+  reading: { work: 'das-2002', section: '§3.1, SWIM Failure Detector' },
+  guide:
+    'Keep each errand under the number of your own ping, with a time of its own. Only an ack with that number ends it early.',
+  run: async (subject) => {
+    await askDifferentProxies(subject);
+    await hearALateRequest(subject);
+    await outliveAnOlderErrand(subject);
+    await hearALateAck(subject);
+    for (const pinged of ['as its own probe', 'for m3'] as const) await pingAnew(subject, pinged);
+  },
+});
+
+async function askDifferentProxies(subject: Subject<Swim>): Promise<void> {
+  const cluster = group(subject, 5);
+  cluster.cutOneWay('m1', 'm2');
+  await cluster.runFor(periods(16));
+  const asked = new Set<string>();
+  for (const act of cluster.sent(({ message }) => message.kind === 'ping-req')) {
+    const sentence = `${act.node} asked ${act.to} twice for help in period ${periodAt(act.atMs)}`;
+    cluster.expect(
+      !asked.has(sentence),
+      `${sentence}: both requests take the same way`,
+      act,
+      'Draw different proxies: shuffle the candidates, and take the first PROXIES of them.',
+    );
+    asked.add(sentence);
+  }
+}
+
+function ask(cluster: Group, from: NodeId, number: number, target: NodeId): Promise<GroupAct> {
+  return deliver(cluster, { kind: 'ping-req', from, number, target, updates: [] });
+}
+
+function forwardedAck(cluster: Group, asked: GroupAct, number: number): GroupAct | undefined {
+  return sentSince(cluster, asked, 'ack').find(
+    (ack) => ack.to === 'm2' && numberOf(ack) === number,
+  );
+}
+
+const ANSWER_MS = 200;
+
+/** Runs to the moment of a period at which a member asks its proxies. From then on m4 answers slowly. */
+async function untilAsking(cluster: Group, period: number): Promise<void> {
+  await cluster.runFor(periods(period - 1) + ACK_WITHIN_MS - cluster.nowMs);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'm4', to: 'm1', delayMs: ANSWER_MS });
+}
+
+async function expectForwarded(
+  cluster: Group,
+  asked: GroupAct,
+  story: string,
+  advice: string,
+): Promise<void> {
+  await cluster.runFor(ANSWER_MS + 50);
+  cluster.expect(
+    forwardedAck(cluster, asked, 71) !== undefined,
+    `m2 asked m1 under number 71 to ping m4 (#${asked.event}). ${story}. m4 needs ${ANSWER_MS} ms to answer, and m1 forwarded no ack with that number`,
+    cluster.delivered(({ from, event }) => from === 'm4' && event > asked.event)[0] ?? asked,
+    advice,
+  );
+}
+
+async function hearALateRequest(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  await untilAsking(cluster, 2);
+  const asked = await ask(cluster, 'm2', 71, 'm4');
+  await ask(cluster, 'm2', 70, 'm5');
+  await expectForwarded(
+    cluster,
+    asked,
+    'Then a late request of m2 from the period before arrived',
+    'One member may have two errands with you, because a late request may follow a new one. Keep errands under the number of your own ping, not under the asker.',
+  );
+}
+
+async function outliveAnOlderErrand(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  await cluster.runFor(periods(1) + ACK_WITHIN_MS + ANSWER_MS / 2 - cluster.nowMs);
+  cluster.crash('m5');
+  const older = await ask(cluster, 'm3', 70, 'm5');
+  await untilAsking(cluster, 3);
+  await expectForwarded(
+    cluster,
+    await ask(cluster, 'm2', 71, 'm4'),
+    `Then the time of an older errand (#${older.event}) ran out`,
+    'Keep each errand for a whole period from its own ping-req. When one is over, forget only that one.',
+  );
+}
+
+async function hearALateAck(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  losePings(cluster);
+  const older = await ask(cluster, 'm2', 70, 'm4');
+  const ping = cluster.need(
+    sentSince(cluster, older, 'ping').find(({ to }) => to === 'm4'),
+    'm2 asked m1 to ping m4, and m1 did not ping it',
+  );
+  await cluster.runFor(periods(1));
+  const asked = await ask(cluster, 'm2', 71, 'm4');
+  const number = numberOf(ping);
+  await deliver(cluster, { kind: 'ack', from: 'm4', member: 'm4', number, updates: [] });
+  const forwarded = forwardedAck(cluster, asked, 71);
+  cluster.expect(
+    forwarded === undefined,
+    `m2 asked m1 under number 71 to ping m4 (#${asked.event}). m1 got only a late ack for a ping of the period before (#${ping.event}), and forwarded that under number 71`,
+    forwarded,
+    'Find the errand by the number of the ack, not by its sender. The target may have crashed since it sent a late ack.',
+  );
+}
+
+/** The target has just acked a ping of m1, and crashes before m2 asks for it. */
+async function pingAnew(
+  subject: Subject<Swim>,
+  pinged: 'as its own probe' | 'for m3',
+): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  let probe = await nextSent(cluster, 'ping');
+  for (let turn = 0; turn < 8 && probe.to !== 'm4'; turn++) probe = await nextSent(cluster, 'ping');
+  if (pinged === 'for m3') await cluster.runFor(periods(1));
+  const before = pinged === 'for m3' ? await ask(cluster, 'm3', 70, 'm4') : probe;
+  await cluster.runFor(ACK_WITHIN_MS);
+  cluster.crash('m4');
+  const asked = await ask(cluster, 'm2', 71, 'm4');
+  await cluster.runFor(periods(0.5));
+  const forwarded = forwardedAck(cluster, asked, 71);
+  cluster.expect(
+    forwarded === undefined,
+    `m1 pinged ${pinged === 'for m3' ? 'm4' : probe.to} ${pinged} (#${before.event}). Then m4 crashed, and m2 asked m1 to ping it (#${asked.event}). m1 sent m2 an ack, though m4 had sent none since`,
+    forwarded,
+    'Ping the target for each ping-req, and forward only the ack of that ping. An earlier ack does not show that the target is still up.',
+  );
+}

@@ -1,0 +1,129 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import type { MemberId } from '../../given.ts';
+import { periods, type Group, type GroupAct } from '../group.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  losePings,
+  news,
+  nextSent,
+  numberOf,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+
+export const changingGroup = labTest<Swim>({
+  id: 'D14',
+  title: 'probes, proxies and welcomes stay right while members come and go',
+  reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
+  guide:
+    'The rules of part A hold in a group that changes. Probe one member in each period, ask only members to ping for you, and ping for whoever asks.',
+  run: async (subject) => {
+    await forwardTheNextLife(subject);
+    await pingAStranger(subject);
+    await askOnlyMembers(subject);
+    await probeInEachPeriod(subject);
+    await welcomeWhileLeaving(subject);
+  },
+});
+
+const NUMBER = 70;
+
+/** m2 asks m1 to ping m3, and m3 answers. Returns the request, and the ack that m1 forwards. */
+async function askForM3(
+  cluster: Group,
+): Promise<{ asked: GroupAct; ack: GroupAct | undefined; member: MemberId | undefined }> {
+  const request = { from: 'm2', number: NUMBER, target: 'm3', updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  await cluster.runFor(100);
+  const ack = sentSince(cluster, asked, 'ack').find(
+    (act) => act.to === 'm2' && numberOf(act) === NUMBER,
+  );
+  return { asked, ack, member: ack?.message.kind === 'ack' ? ack.message.member : undefined };
+}
+
+async function forwardTheNextLife(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  await tell(cluster, [news('m3#2', 'alive')], 'm3#2');
+  const { asked, ack, member } = await askForM3(cluster);
+  cluster.expect(
+    member === 'm3#2',
+    `m2 asked m1 to ping m3 (#${asked.event}), which lives as m3#2. m1 forwarded ${member === undefined ? 'no ack' : `an ack of ${member}`}`,
+    ack ?? asked,
+    ack === undefined
+      ? 'Ping the target of a ping-req, and forward its ack (test A3).'
+      : 'Forward the `member` of the ack that you got. The asker compares it with the name that it probed, and the name of the node is only that of its first life.',
+  );
+}
+
+/** The welcome comes from a member that has not heard of m3. */
+async function pingAStranger(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await cluster.runFor(100);
+  await deliver(cluster, { kind: 'welcome', from: 'm2', updates: [news('m2', 'alive')] });
+  const { asked, ack } = await askForM3(cluster);
+  cluster.expect(
+    ack !== undefined,
+    `m1 restarted and has not heard of m3. m2 asked it to ping m3 (#${asked.event}), which is up, and m1 forwarded no ack`,
+    asked,
+    'Ping the target of a ping-req, also if you do not know it. The asker may know more than you, and you may be its only way to the target.',
+  );
+}
+
+async function askOnlyMembers(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 6);
+  const gone = ['m4', 'm5', 'm6'];
+  const heard = await tell(
+    cluster,
+    gone.map((node) => news(node, 'left')),
+  );
+  losePings(cluster);
+  await nextSent(cluster, 'ping-req');
+  const wrong = sentSince(cluster, heard, 'ping-req').find(({ to }) => gone.includes(to));
+  cluster.expect(
+    wrong === undefined,
+    `m1 heard that ${wrong?.to} has left (#${heard.event}), and still sent it a ping-req`,
+    wrong,
+    'Draw the PROXIES from those whom you take for alive or suspect. A member that has left is deaf.',
+  );
+}
+
+/** Less than one of a million runs has no contact to a failed member for so long. */
+const LONG = 70;
+
+async function probeInEachPeriod(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m3');
+  const heard = await tell(cluster, [news('m3', 'confirmed')]);
+  await cluster.runFor(periods(LONG));
+  const pings = sentSince(cluster, heard, 'ping');
+  for (let period = 1; period <= LONG; period++) {
+    const sent = pings.filter(({ atMs }) => atMs >= periods(period) && atMs < periods(period + 1));
+    cluster.expect(
+      sent.some(({ to }) => to === 'm2'),
+      `m1 heard that m3 failed (#${heard.event}). In the period that began at ${periods(period)} ms it did not probe m2, the only other member`,
+      sent[0] ?? heard,
+      'Probe one member in every period. A ping to a failed member comes in addition to that probe.',
+    );
+  }
+}
+
+/** A member that leaves need not answer a hello. */
+async function welcomeWhileLeaving(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(10);
+  const hello = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
+  const [answer] = sentSince(cluster, hello, 'welcome');
+  cluster.expect(
+    answer === undefined || carries(answer, news('m1', 'left')),
+    `m1 is leaving (${leave.id}), and its 'welcome' to m3#2 does not say that m1 has left`,
+    answer,
+    "List yourself in a 'welcome' with your present state: 'left' during a departure. Otherwise the newcomer may never hear of it, and takes you for failed.",
+  );
+}

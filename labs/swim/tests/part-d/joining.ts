@@ -1,0 +1,180 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { identity, spreadRounds } from '../../given.ts';
+import { untilLeft } from './departure.ts';
+import { beliefs, names, periods, probesOf, type Group, type GroupAct } from '../group.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  expectBelief,
+  expectWait,
+  inWords,
+  news,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+import { expectWholeRounds } from '../rounds.ts';
+
+type Return = 'restarted' | 'joined again';
+
+export const joining = labTest<Swim>({
+  id: 'D8',
+  title: 'a new life asks for the group until it is welcomed, and a welcome tells everything',
+  reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
+  guide:
+    "After a restart or a 'join', output and spread your new name, and begin your periods. In each, send 'hello' to a peer drawn at random, until a 'welcome' comes. Believe its updates, and probe the members in it.",
+  run: async (subject) => {
+    for (const how of ['restarted', 'joined again'] as const) {
+      // The wait of a suspicion grows between seven members and eight.
+      for (const members of [7, 8]) await askUntilWelcomed(subject, how, members);
+      await comeBack(await amongPuppets(subject, 1), how);
+    }
+    await welcomeAnother(subject);
+    await countOnlyTheKnown(subject);
+    await keepAllTurns(subject);
+  },
+});
+
+async function comeBack(cluster: Group, how: Return): Promise<void> {
+  if (how === 'restarted') {
+    cluster.crash('m1');
+    await cluster.runFor(100);
+    cluster.restart('m1');
+  } else {
+    await untilLeft(cluster);
+    cluster.request('m1', { kind: 'join' });
+  }
+  await cluster.runFor(100);
+  const began = cluster.acts.findLast(({ kind }) => kind === 'started' || kind === 'requested');
+  expectBelief(cluster, news('m1#2', 'alive'), `m1 ${how}`, began);
+}
+
+/** In so many periods, random draws among seven peers all hit one peer in less than one of a million runs. */
+const UNWELCOME_PERIODS = 10;
+
+const KEEP_THE_DEPARTED =
+  'Record and output that a member left or failed, even if you never knew it. Otherwise a late update that it is alive would bring it back.';
+
+async function askUntilWelcomed(
+  subject: Subject<Swim>,
+  how: Return,
+  members: number,
+): Promise<void> {
+  const cluster = await amongPuppets(subject, members + 1);
+  await comeBack(cluster, how);
+  const pinged = await tell(cluster, []);
+  await cluster.runFor(periods(UNWELCOME_PERIODS));
+  const hellos = sentSince(cluster, pinged, 'hello');
+  const asked = new Set(hellos.map(({ to }) => to));
+  cluster.expect(
+    hellos.length >= UNWELCOME_PERIODS - 1 && asked.size > 1,
+    `m1 ${how} and got a ping, but no welcome. In the next ${UNWELCOME_PERIODS} periods it sent 'hello' ${hellos.length} times, to ${[...asked].join(', ') || 'nobody'}: any of these may be lost, and any peer may be down`,
+    hellos.at(-1) ?? pinged,
+  );
+  const others = names(members).slice(1);
+  const from = others.find((node) => asked.has(node)) ?? 'm2';
+  const updates = [...others.map((node) => news(node, 'alive')), news(`m${members + 1}`, 'left')];
+  const welcome = await deliver(cluster, { kind: 'welcome', from, updates });
+  for (const update of updates) {
+    const advice = update.state === 'left' ? KEEP_THE_DEPARTED : undefined;
+    expectBelief(cluster, update, `m1 ${how} and was welcomed`, welcome, advice);
+  }
+  await cluster.runFor(periods(2 * members));
+  const [needless] = sentSince(cluster, welcome, 'hello');
+  cluster.expect(
+    needless === undefined,
+    `m1 was welcomed (#${welcome.event}), and still sends 'hello'`,
+    needless,
+  );
+  const probes = sentSince(cluster, welcome, 'ping');
+  const missed = others.find((node) => probes.every(({ to }) => to !== node));
+  cluster.expect(
+    missed === undefined,
+    `a welcome told m1 of ${missed}, and m1 did not probe it in the next ${2 * members} periods`,
+    welcome,
+  );
+  await expectWait(cluster, {
+    member: 'm3',
+    since: await tell(cluster, [news('m3', 'suspect')]),
+    least: spreadRounds(members),
+    story: `m1 ${how}, and knows of ${members} members, itself included`,
+    advice:
+      'In every life, the n of spreadRounds(n) counts you and the members that you take for alive or suspect.',
+  });
+}
+
+/** The welcome comes from a member that has restarted itself, and knows of few nodes. */
+async function countOnlyTheKnown(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 8);
+  await comeBack(cluster, 'restarted');
+  await deliver(cluster, {
+    kind: 'welcome',
+    from: 'm2#2',
+    updates: [news('m2#2', 'alive'), news('m3', 'alive')],
+  });
+  const since = await tell(cluster, [news('m3', 'suspect', 0, 'm2#2')], 'm2#2');
+  const members = cluster.nodes.filter((node) => !beliefs(cluster).isOut('m1', node)).length;
+  await expectWait(cluster, {
+    member: 'm3',
+    since,
+    least: spreadRounds(members),
+    story: `m1 restarted, and knows of ${members} members among 8 nodes, itself included`,
+    advice: 'After a restart, a node that you have not heard of is no member, and is no part of n.',
+  });
+}
+
+/**
+ * m8 leaves and joins again and again, at different places of the round of m1. The joins are more than a round apart, so
+ * the second turns that they allow cannot hide lost turns for long.
+ */
+async function keepAllTurns(subject: Subject<Swim>): Promise<void> {
+  const size = 8;
+  const cluster = await amongPuppets(subject, size);
+  const joins: GroupAct[] = [];
+  for (let life = 1; life <= 12; life++) {
+    const next = identity('m8', life + 1);
+    await tell(cluster, [news(identity('m8', life), 'left')]);
+    await cluster.runFor(periods(size));
+    joins.push(await tell(cluster, [news(next, 'alive')], next));
+    await cluster.runFor(periods(size + (life % 3)));
+  }
+  expectWholeRounds(cluster, probesOf(cluster, 'm1'), {
+    staying: names(size - 1).slice(1),
+    joins,
+    story: 'm8 left and joined again',
+    advice:
+      'Two mistakes do this. Removing a member from the list shifts the later ones, so your index skips one. Or you shuffle anew when a member joins or leaves, before the round is over. Put a newcomer at a random place of the list, or take it into the next round. Skip a member that left when its turn comes.',
+  });
+}
+
+async function welcomeAnother(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 9);
+  cluster.crash('m4');
+  await tell(cluster, [
+    news('m1', 'suspect'),
+    news('m3', 'left'),
+    news('m4', 'confirmed'),
+    news('m5', 'alive', 1),
+  ]);
+  // By then m1 has stopped spreading these updates.
+  await cluster.runFor(periods(spreadRounds(9) + 1));
+  const hello = await deliver(cluster, {
+    kind: 'hello',
+    from: 'm9#2',
+    updates: [news('m9#2', 'alive')],
+  });
+  const [welcome] = sentSince(cluster, hello, 'welcome');
+  const advice =
+    "Answer 'hello' with a 'welcome' that has an update for every member that you know of, yourself included.";
+  cluster.expect(welcome?.to === 'm9', "m9 sent m1 'hello', and got no 'welcome'", hello, advice);
+  for (const node of names(8)) {
+    const held = beliefs(cluster).of('m1', node);
+    cluster.expect(
+      held === undefined || carries(welcome, held),
+      `m1 believes ${inWords(held)}, and its welcome does not say so`,
+      welcome,
+      advice,
+    );
+  }
+}

@@ -1,0 +1,67 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { spreadRounds } from '../../given.ts';
+import { untilLeft } from './departure.ts';
+import { periods } from '../group.ts';
+import { amongPuppets, carries, news, sentSince, tell } from '../puppets.ts';
+
+export const lastMembers = labTest<Swim>({
+  id: 'D13',
+  title: 'a member that is left alone ends its departure, or goes on contacting the failed',
+  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  guide:
+    'A departure is over when no other member is left to tell, and a suspect is a member. A member that stays contacts the failed even if it has nobody to probe.',
+  run: async (subject) => {
+    await leaveTogether(subject);
+    await leaveASuspect(subject);
+    await contactWhileAlone(subject);
+  },
+});
+
+async function leaveTogether(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 2);
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(10);
+  const heard = await tell(cluster, [news('m2', 'left')]);
+  const mostPeriods = 3 * spreadRounds(2);
+  await cluster.runFor(periods(mostPeriods));
+  cluster.expect(
+    leave.answered,
+    `m1 was leaving when it heard that its only peer has left, too (#${heard.event}). ${mostPeriods} periods later it has not answered ${leave.id}`,
+    heard,
+    'Look in each period of a departure whether any other member is left to tell, not only when it begins.',
+  );
+}
+
+async function leaveASuspect(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  await tell(cluster, [news('m2', 'suspect', 0, 'm3'), news('m3', 'left')], 'm3');
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await untilLeft(cluster, leave);
+  const times = cluster.sent((act) => carries(act, news('m1', 'left'))).length;
+  // A member that leaves may count itself or not.
+  cluster.expect(
+    times >= spreadRounds(1),
+    `m1 suspects m2, the only other member. It answered that it has left after only ${times} messages with that news`,
+    leave,
+    'A suspect is a member, and may be well. Tell it of your departure, or it will take you for failed.',
+  );
+}
+
+/** Less than one of a million correct runs has no contact for so long. */
+const LONG = 70;
+
+async function contactWhileAlone(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m3');
+  const heard = await tell(cluster, [news('m3', 'confirmed'), news('m2', 'left')]);
+  await cluster.runFor(periods(1));
+  const from = { event: cluster.eventCount + 1 };
+  await cluster.runFor(periods(LONG));
+  cluster.expect(
+    sentSince(cluster, from).some(({ to }) => to === 'm3'),
+    `m1 heard that m2 left and m3 failed (#${heard.event}), and did not contact m3 in ${LONG} periods`,
+    heard,
+    'Go on with your periods when you have nobody to probe, and contact the failed in them. Otherwise two members that took each other for failed stay apart for ever.',
+  );
+}

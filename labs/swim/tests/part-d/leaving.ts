@@ -1,0 +1,151 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { spreadRounds } from '../../given.ts';
+import { untilLeft } from './departure.ts';
+import { beliefs, isReport, names, periods, type Group } from '../group.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  inWords,
+  news,
+  nextSent,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+
+const SIZE = 6;
+const LEFT = news('m1', 'left');
+
+export const leaving = labTest<Swim>({
+  id: 'D9',
+  title: 'a departure is final whatever arrives meanwhile, and leaves nothing unfinished',
+  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  guide:
+    "Spread that you have left. Meanwhile ignore news about yourself and a late 'welcome'. When your departure has been passed on spreadRounds(n) times, respond once, stop your timers, and ignore all messages.",
+  run: async (subject) => {
+    await leaveAmidNews(subject);
+    await leaveTwice(subject);
+    for (const isLeaving of [true, false]) await joinDuringAProbe(subject, isLeaving);
+    await returnWithASuspicion(subject);
+    // The last member has nobody to tell.
+    const pair = await amongPuppets(subject, 2);
+    await tell(pair, [news('m2', 'left')]);
+    await untilLeft(pair);
+  },
+});
+
+async function leaveAmidNews(subject: Subject<Swim>): Promise<void> {
+  for (const size of [2, SIZE]) {
+    const cluster = await amongPuppets(subject, size);
+    const leave = cluster.request('m1', { kind: 'leave' });
+    await cluster.runFor(10);
+    for (const state of ['suspect', 'confirmed'] as const) {
+      const heard = await tell(cluster, [news('m1', state)]);
+      const revival = cluster
+        .outputs('believes')
+        .find(
+          ({ event, data }) =>
+            event === heard.event && (data.member !== 'm1' || data.state !== 'left'),
+        );
+      cluster.expect(
+        revival === undefined,
+        `m1 was leaving, heard that it is ${state}, and answered with ${inWords(revival?.data)}`,
+        revival,
+      );
+    }
+    await untilLeft(cluster, leave);
+    const times = cluster.sent((act) => carries(act, LEFT)).length;
+    // A member that leaves may count itself or not.
+    cluster.expect(
+      times >= spreadRounds(size - 1),
+      `m1 answered that it has left after only ${times} messages with that news, in a group of ${size}`,
+      leave,
+    );
+    await expectDeaf(cluster);
+  }
+}
+
+async function expectDeaf(cluster: Group): Promise<void> {
+  const gone = cluster.eventCount;
+  await tell(cluster, [news('m2', 'alive', 1)]);
+  await cluster.runFor(periods(3));
+  const [late] = sentSince(cluster, { event: gone + 1 });
+  cluster.expect(
+    late === undefined,
+    `m1 has left, and still sent ${late?.to} its ${late?.message.kind}`,
+    late,
+  );
+}
+
+/** A new life leaves before its welcome arrives. The request is repeated during the departure and after it. */
+async function leaveTwice(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  await untilLeft(cluster);
+  cluster.request('m1', { kind: 'join' });
+  const { to } = await nextSent(cluster, 'hello');
+  const first = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(10);
+  await deliver(cluster, {
+    kind: 'welcome',
+    from: to,
+    updates: names(SIZE)
+      .slice(1)
+      .map((node) => news(node, 'alive')),
+  });
+  await untilLeft(cluster);
+  await untilLeft(cluster, first);
+  const last = cluster.request('m1', { kind: 'leave' });
+  await expectDeaf(cluster);
+  await untilLeft(cluster, last);
+  for (const { id } of cluster.operations) {
+    const [, again] = cluster.responses((act) => act.id === id);
+    cluster.expect(again === undefined, `m1 answered ${id} twice`, again);
+  }
+}
+
+async function joinDuringAProbe(subject: Subject<Swim>, isLeaving: boolean): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  const probe = await nextSent(cluster, 'ping');
+  const leave = isLeaving ? cluster.request('m1', { kind: 'leave' }) : undefined;
+  await cluster.runFor(1);
+  cluster.request('m1', { kind: 'join' });
+  await cluster.runFor(periods(2));
+  const wrong = cluster.outputs('believes').find(isReport);
+  cluster.expect(
+    wrong === undefined,
+    `m1 was asked to ${isLeaving ? 'leave and to join again' : 'join, without having left,'} during a probe (#${probe.event}), and reported ${wrong?.data.member}, which acks every ping in time`,
+    wrong,
+    'If a request ends a period early, forget the open probe: its target has not had a whole period to answer.',
+  );
+  if (leave !== undefined) await untilLeft(cluster, leave);
+}
+
+async function returnWithASuspicion(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(periods(3));
+  cluster.crash('m3');
+  const heard = await tell(cluster, [news('m3', 'suspect')]);
+  await untilLeft(cluster, leave);
+  await cluster.runFor(periods(spreadRounds(SIZE)));
+  cluster.request('m1', { kind: 'join' });
+  let hello = await nextSent(cluster, 'hello');
+  for (let tries = 0; hello.to === 'm3' && tries < 20; tries++)
+    hello = await nextSent(cluster, 'hello');
+  const updates = names(SIZE)
+    .slice(1)
+    .map((node) => news(node, node === 'm3' ? 'suspect' : 'alive'));
+  const welcome = await deliver(cluster, {
+    kind: 'welcome',
+    from: hello.to === 'm3' ? 'm2' : hello.to,
+    updates,
+  });
+  await cluster.runFor(periods(2 * SIZE + spreadRounds(SIZE)));
+  cluster.expect(
+    beliefs(cluster).of('m1', 'm3')?.state === 'confirmed',
+    `m1 heard that m3 is suspected (#${heard.event}), left, and joined again. m3 has crashed, and m1 never confirmed it`,
+    welcome,
+    "Leaving stops the timers of your suspicions. On 'join', set them again, or forget your old beliefs: a suspicion that you know already is no news, and starts no timer.",
+  );
+}

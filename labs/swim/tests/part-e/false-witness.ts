@@ -1,0 +1,52 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { periods } from '../group.ts';
+import { amongPuppets, carries, deliver, news, sentSince, tell } from '../puppets.ts';
+
+export const falseWitness = labTest<Swim>({
+  id: 'E11',
+  title: 'a member names itself as a witness only after a failed probe of its own',
+  reading: { work: 'dadgar-2018', section: 'IV-B, Local Health Aware Suspicion' },
+  guide:
+    'Keep the `by` of a suspicion that you hear, and repeat it wherever you tell of that suspicion: in your news, to the suspect, and in a welcome. Put your own name there only if your own probe failed. Otherwise hearsay shortens the wait of the others.',
+  run: async (subject) => {
+    const cluster = await amongPuppets(subject, 6, 'lifeguard');
+    const suspicion = news('m3', 'suspect');
+    const heard = await tell(cluster, [suspicion]);
+    await tell(cluster, [news('m3', 'suspect', 0, 'm4')], 'm4');
+    await tell(cluster, [], 'm3');
+    await deliver(cluster, { kind: 'ping-req', from: 'm5', number: 70, target: 'm3', updates: [] });
+    if (await knowsHello(subject)) {
+      await deliver(cluster, { kind: 'hello', from: 'm6#2', updates: [] });
+    }
+    // m3 has a turn in the rest of this round or in the next.
+    await cluster.runFor(periods(10));
+    const sent = sentSince(cluster, heard);
+    cluster.expect(
+      sent.some((act) => carries(act, suspicion)),
+      'm1 heard that m3 is suspected, and passed that on in no message',
+      heard,
+      'A LifeguardMember spreads a suspicion as a Member does (part C).',
+    );
+    const claim = sent.find(({ message }) =>
+      message.updates.some(
+        ({ member, state, by }) => member === 'm3' && state === 'suspect' && by === 'm1',
+      ),
+    );
+    cluster.expect(
+      claim === undefined,
+      `m1 only heard that m2 and m4 suspect m3 (#${heard.event}), and m3 acks every ping. But the ${claim?.message.kind} of m1 to ${claim?.to} says that m3 is suspected by m1`,
+      claim,
+    );
+  },
+});
+
+/** Part E does not need part D. So only a member that sends a hello has to understand one. */
+async function knowsHello(subject: Subject<Swim>): Promise<boolean> {
+  const cluster = await amongPuppets(subject, 2, 'lifeguard');
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await cluster.runFor(periods(1));
+  return sentSince(cluster, { event: 0 }, 'hello').length > 0;
+}

@@ -1,0 +1,248 @@
+// A member's health follows from its probes, and the length of its period follows from its health.
+
+import { invariant, type Report, type SentAct } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Swim } from '../../contract.ts';
+import { ACK_WITHIN_MS, nodeOf, PERIOD_MS, type MemberId } from '../../given.ts';
+import { FIRST_INCARNATION } from '../group.ts';
+
+const WORST_HEALTH = 8;
+/** A time may be rounded. */
+const TOLERANCE_MS = 1;
+
+/** A way to count failed probes. A member may follow either rule, and keeps to it. */
+interface Rule {
+  readonly name: string;
+  /** The points for a failed probe whose proxies all sent a nack. A silent proxy costs more than that. */
+  readonly nacked: number;
+}
+
+const RULES: readonly Rule[] = [
+  { name: "the paper's rule", nacked: 1 },
+  { name: "memberlist's rule", nacked: 0 },
+];
+
+/**
+ * The range of correct values. Lifeguard leaves open whether three missing nacks count once or three times, and
+ * whether they count after an ack.
+ */
+interface Health {
+  readonly least: number;
+  readonly most: number;
+}
+
+interface Probe {
+  /** The numbers of its pings and ping-reqs. An ack with any of them answers it. */
+  readonly numbers: Set<number>;
+  readonly to: NodeId;
+  /** The name of the target that was known when the probe began. */
+  readonly member: MemberId;
+  readonly sinceMs: number;
+  /** `by another life` of the target: the member may count that as an answer or not. */
+  answered: 'no' | 'by another life' | 'yes';
+  /** The proxies that have sent neither ack nor nack. */
+  readonly silent: Set<NodeId>;
+  asked: number;
+  /** How many suspicions of itself the member refuted in this period. */
+  refuted: number;
+  /** How many new names the member took in this period. Each may keep the health, reset it, or cost a point. */
+  renamed: number;
+}
+
+/** A period that is over, with the health that its length showed. */
+interface Period {
+  readonly health: number;
+  readonly itsProbe: Probe;
+}
+
+interface Patient {
+  /** The rules that fit all its periods so far. */
+  rules: readonly Rule[];
+  last: Period | undefined;
+  probe: Probe | undefined;
+  /** The nodes that this member takes for failed. A ping to one of them is no probe. */
+  readonly failed: Set<NodeId>;
+  /** Node → its latest member name that this member knows. A node in its first life may be missing. */
+  readonly names: Map<NodeId, MemberId>;
+  /** The last event that was not a message. A ping sent in it is the member's own probe. */
+  ownEvent: number;
+}
+
+const COUNT_THE_HEALTH =
+  'When a period ends, subtract 1 from health if the probe was acked. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
+
+const STRETCH_THE_WAIT =
+  'the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.';
+
+export const paceFollowsHealth = invariant<Swim>(
+  'a period lasts (health + 1) times as long, and so may the wait for an ack',
+  (report) => {
+    const patients = new Map<NodeId, Patient>();
+    return (act) => {
+      const { node, event } = act;
+      if (act.kind === 'started') {
+        const fresh = { rules: RULES, last: undefined, probe: undefined, ownEvent: event };
+        patients.set(node, { ...fresh, failed: new Set(), names: new Map() });
+      }
+      const patient = patients.get(node);
+      if (patient === undefined) return;
+      if (act.kind === 'timer') patient.ownEvent = event;
+      if (act.kind === 'output') hear(patient, node, act.data);
+      if (act.kind === 'delivered') answer(patient.probe, act.from, act.message);
+      if (act.kind !== 'sent') return;
+      const { message } = act;
+      if (message.kind === 'ping-req' && message.target === patient.probe?.to) {
+        ask(patient, act, message.number, report);
+      }
+      if (message.kind === 'ping' && event === patient.ownEvent && !patient.failed.has(act.to)) {
+        ping(patient, act, message.number, report);
+      }
+    };
+  },
+  { advice: `${COUNT_THE_HEALTH} Then set the timer to PERIOD_MS times (health + 1).` },
+);
+
+function ask(patient: Patient, act: SentAct<Swim>, number: number, report: Report<Swim>): void {
+  const { probe, last, rules } = patient;
+  if (probe === undefined) return;
+  const waitedMs = act.atMs - probe.sinceMs;
+  const health = healthBy(rules, last);
+  // The paper stretches this wait, and memberlist does not.
+  const shown = healthShown(waitedMs, ACK_WITHIN_MS);
+  if (probe.asked === 0 && shown !== 0 && !isPace(waitedMs, ACK_WITHIN_MS, health)) {
+    report(
+      `${act.node} waited ${Math.round(waitedMs)} ms for the ack of ${probe.to} before it asked others. Before that period, ${story(last)}, so the wait should be ${told(ACK_WITHIN_MS, health)}${health.least === 0 ? '' : `, or ${ACK_WITHIN_MS} ms if it never grows`}`,
+      act,
+      shown === undefined
+        ? `Set ${STRETCH_THE_WAIT}`
+        : `That is the wait for a health of ${shown}. If ${act.node} had another health, set ${STRETCH_THE_WAIT} Otherwise it counts its health wrongly. ${COUNT_THE_HEALTH}`,
+    );
+  }
+  probe.numbers.add(number);
+  probe.asked += 1;
+  probe.silent.add(act.to);
+}
+
+/** A ping of the member's own continues its probe, or begins the next period. */
+function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Report<Swim>): void {
+  const { probe, last, rules } = patient;
+  const { node, to, atMs } = act;
+  if (probe !== undefined) {
+    const lastedMs = atMs - probe.sinceMs;
+    const health = healthBy(rules, last);
+    if (to === probe.to && isRepeat(probe, number, lastedMs, health)) {
+      probe.numbers.add(number);
+      return;
+    }
+    if (lastedMs === 0) return;
+    const fitting = rules.filter((rule) => isPace(lastedMs, PERIOD_MS, healthBy([rule], last)));
+    if (fitting.length === 0) {
+      const isOtherRule = isPace(lastedMs, PERIOD_MS, healthBy(RULES, last));
+      report(
+        `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}`,
+        act,
+      );
+    } else patient.rules = fitting;
+    patient.last = { health: healthShown(lastedMs, PERIOD_MS) ?? health.least, itsProbe: probe };
+  }
+  const fresh = {
+    answered: 'no',
+    silent: new Set<NodeId>(),
+    asked: 0,
+    refuted: 0,
+    renamed: 0,
+  } as const;
+  const member = patient.names.get(to) ?? to;
+  patient.probe = { numbers: new Set([number]), to, member, sinceMs: atMs, ...fresh };
+}
+
+/** The next probe may have the same target. It has a new number, and comes after a multiple of PERIOD_MS. */
+function isRepeat(probe: Probe, number: number, afterMs: number, { most }: Health): boolean {
+  const endMs = PERIOD_MS * (probe.answered === 'yes' ? 1 : most + 1);
+  if (afterMs >= endMs - TOLERANCE_MS) return false;
+  return probe.numbers.has(number) || healthShown(afterMs, PERIOD_MS) === undefined;
+}
+
+function hear(
+  patient: Patient,
+  node: NodeId,
+  { member, state, incarnation }: Swim['outputs']['believes'],
+): void {
+  const other = nodeOf(member);
+  const isNewName = member !== (patient.names.get(other) ?? other);
+  patient.names.set(other, member);
+  if (other === node) {
+    const isRefutation = state === 'alive' && incarnation > FIRST_INCARNATION;
+    if (isRefutation && patient.probe !== undefined) patient.probe.refuted += 1;
+    if (isNewName && patient.probe !== undefined) patient.probe.renamed += 1;
+  } else if (state === 'confirmed') patient.failed.add(other);
+  else patient.failed.delete(other);
+}
+
+function answer(probe: Probe | undefined, from: NodeId, message: Swim['message']): void {
+  if (message.kind !== 'ack' && message.kind !== 'nack') return;
+  if (probe === undefined || !probe.numbers.has(message.number)) return;
+  probe.silent.delete(from);
+  if (message.kind !== 'ack' || probe.answered === 'yes') return;
+  probe.answered = message.member === probe.member ? 'yes' : 'by another life';
+}
+
+/** The health after a period, by any of these rules. */
+function healthBy(rules: readonly Rule[], last: Period | undefined): Health {
+  if (last === undefined) return { least: 0, most: 0 };
+  const { health, itsProbe: probe } = last;
+  const { answered, asked, refuted, renamed } = probe;
+  const missed = probe.silent.size;
+  const failures = rules.flatMap(({ nacked }) => {
+    if (asked === 0) return [1];
+    return missed === 0 ? [nacked] : [nacked + 1, missed + 1];
+  });
+  const within = (value: number): number => Math.min(Math.max(value, 0), WORST_HEALTH);
+  // At either end of the scale it matters whether an ack or a refutation counts first.
+  const values = [
+    ...(answered === 'yes' ? [] : failures.map((points) => health + refuted + points)),
+    ...(answered === 'no'
+      ? []
+      : [within(health + refuted) - 1, within(health - 1) + refuted + missed]),
+  ].map(within);
+  return {
+    least: renamed > 0 ? 0 : Math.min(...values),
+    most: within(Math.max(...values) + renamed),
+  };
+}
+
+/** The events that changed the health last, for the report. */
+function story(last: Period | undefined): string {
+  if (last === undefined) return 'nothing had changed its health';
+  const { to, answered, asked, silent, refuted, renamed } = last.itsProbe;
+  const isNacked = answered === 'no' && asked > 0 && silent.size === 0;
+  return [
+    `its health had been ${last.health}`,
+    answered === 'by another life'
+      ? `only another life of ${to} had answered`
+      : `${to} had ${answered === 'no' ? 'not answered' : 'answered'}`,
+    ...(answered === 'no' && asked === 0 ? ['no proxy had been asked'] : []),
+    ...(isNacked ? ['every proxy had sent a nack'] : []),
+    ...(silent.size === 0
+      ? []
+      : [`${silent.size} of ${asked} proxies had sent neither ack nor nack`]),
+    ...(refuted === 0 ? [] : ['it was suspected itself and had to refute that']),
+    ...(renamed === 0 ? [] : ['it took a new name']),
+  ].join(', ');
+}
+
+/** The health with which `unitMs` is stretched to `ms`; undefined if there is none. */
+function healthShown(ms: number, unitMs: number): number | undefined {
+  const times = Math.round(ms / unitMs);
+  return times > 0 && Math.abs(ms - times * unitMs) <= TOLERANCE_MS ? times - 1 : undefined;
+}
+
+function isPace(ms: number, unitMs: number, { least, most }: Health): boolean {
+  const shown = healthShown(ms, unitMs);
+  return shown !== undefined && shown >= least && shown <= most;
+}
+
+function told(unitMs: number, { least, most }: Health): string {
+  const times = Array.from({ length: most - least + 1 }, (_, step) => unitMs * (least + step + 1));
+  return `${times.join(' or ')} ms`;
+}

@@ -1,0 +1,166 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { ACK_WITHIN_MS, type Message } from '../../given.ts';
+import { JUST_BEFORE_MS, periods, probesOf, type Group } from '../group.ts';
+import { paceFollowsHealth } from './health.ts';
+import {
+  amongPuppets,
+  deliver,
+  losePings,
+  news,
+  nextSent,
+  numberOf,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+
+/** The answer of one proxy. A late one has the number of the probe before. */
+type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack';
+
+const HEALTH =
+  'Subtract 1 for a probe that was acked. A proxy is silent if it sent neither ack nor nack with the number of this probe. For a failed probe, the paper adds 1, and 1 more if a proxy is silent; memberlist adds 1 for each silent proxy, or 1 if there was no proxy. Follow one of the two. Add 1 for each suspicion of yourself that you refute.';
+
+export const nacks = labTest<Swim>({
+  id: 'E7',
+  title: 'each ack, nack and refutation changes the health as the paper or memberlist does',
+  reading: { work: 'dadgar-2018', section: 'IV-A, Local Health Aware Probe' },
+  guide:
+    'A proxy sends a nack only if it has no ack after 80 % of ACK_WITHIN_MS. It forwards the ack in any case, also after a nack.',
+  run: async (subject) => {
+    // The paper's proxy sends its nack after 80 % of the wait, and memberlist's at its end.
+    for (const delayMs of [0.7 * ACK_WITHIN_MS, 1.1 * ACK_WITHIN_MS])
+      await answerAfter(subject, delayMs);
+    for (const answer of ['none', 'ack', 'nack', 'late ack', 'late nack'] as const) {
+      await loseAPing(subject, { size: 3, answer });
+    }
+    await loseAPing(subject, { size: 4, answer: 'nack' });
+    await loseAPing(subject, { size: 3, answer: 'nack', isSuspected: true });
+    await failWithoutProxies(subject);
+    await stayAlone(subject);
+    await hearOfTheNextLife(subject);
+  },
+});
+
+async function answerAfter(subject: Subject<Swim>, delayMs: number): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'lifeguard');
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'm3', to: 'm1', delayMs });
+  const asked = await deliver(cluster, {
+    kind: 'ping-req',
+    from: 'm2',
+    number: 70,
+    target: 'm3',
+    updates: [],
+  });
+  await cluster.runFor(400);
+  const answers = sentSince(cluster, asked).filter(
+    (act) => act.to === 'm2' && numberOf(act) === 70,
+  );
+  const kinds = answers.map(({ message }) => message.kind).join(', then ');
+  const expected = (delayMs < 0.8 * ACK_WITHIN_MS ? ['ack'] : ['nack', 'ack']).join(', then ');
+  cluster.expect(
+    kinds === expected,
+    `m2 asked m1 to ping m3, which needs ${delayMs} ms to answer. m1 sent m2 ${kinds || 'nothing'} instead of ${expected}`,
+    answers.at(-1) ?? asked,
+    kinds === 'nack'
+      ? 'A nack does not end the errand: the asker waits until its period ends. If you drop this ack, the asker suspects a member that answered in time.'
+      : undefined,
+  );
+}
+
+/** In a group of two, m1 has no proxy to ask. Its failed probes cost a point each, by either rule. */
+async function failWithoutProxies(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 2, 'lifeguard', [
+    { ...paceFollowsHealth, advice: HEALTH },
+  ]);
+  losePings(cluster);
+  await cluster.runFor(periods(4));
+}
+
+/** The only peer of m1 leaves during a probe that fails, and returns much later. */
+async function stayAlone(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 2, 'lifeguard');
+  losePings(cluster);
+  const failed = await nextSent(cluster, 'ping');
+  await tell(cluster, [news('m2', 'left')]);
+  await cluster.runFor(periods(10));
+  cluster.heal();
+  await tell(cluster, [news('m2#2', 'alive')], 'm2#2');
+  const first = await nextSent(cluster, 'ping');
+  const second = await nextSent(cluster, 'ping');
+  const lastedMs = Math.round(second.atMs - first.atMs);
+  cluster.expect(
+    lastedMs <= periods(2),
+    `one probe of m1 failed (#${failed.event}), and then it had nobody to probe for a while. Now its period lasts ${lastedMs} ms instead of at most ${periods(2)} ms`,
+    second,
+    'Judge each probe once. A period without a probe does not change your health.',
+  );
+}
+
+/** The probe fails, because another life of the target answers. But the proxy that forwards this ack is not silent. */
+async function hearOfTheNextLife(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'lifeguard');
+  losePings(cluster);
+  const { to: target } = await nextSent(cluster, 'ping');
+  const request = await nextSent(cluster, 'ping-req');
+  const member = `${target}#2`;
+  const number = numberOf(request);
+  const ack = await deliver(cluster, {
+    kind: 'ack',
+    from: request.to,
+    number,
+    member,
+    updates: [],
+  });
+  cluster.heal();
+  const first = await nextSent(cluster, 'ping');
+  const second = await nextSent(cluster, 'ping');
+  const lastedMs = Math.round(second.atMs - first.atMs);
+  cluster.expect(
+    lastedMs <= periods(2),
+    `m1 probed ${target}, and its only proxy forwarded an ack of ${member} (#${ack.event}). The next period of m1 lasted ${lastedMs} ms instead of at most ${periods(2)} ms`,
+    ack,
+    'An ack of another life does not answer your probe, but the proxy that forwards it is not silent. Take a proxy off the silent list for each ack or nack with the number of the probe.',
+  );
+}
+
+/** A probe fails, and every proxy sends a nack. The next period shows which rule m1 follows. Then m1 recovers. */
+async function showTheRule(cluster: Group): Promise<void> {
+  losePings(cluster);
+  const probe = await nextSent(cluster, 'ping');
+  await nextSent(cluster, 'ping-req');
+  for (const request of sentSince(cluster, probe, 'ping-req')) {
+    const number = numberOf(request);
+    await deliver(cluster, { kind: 'nack', from: request.to, number, updates: [] });
+  }
+  await cluster.runFor(Math.max(0, probe.atMs + periods(1) - JUST_BEFORE_MS - cluster.nowMs));
+  cluster.heal();
+  await cluster.runFor(periods(0.5));
+  // A member need not ask a suspect to be its proxy, so the target refutes.
+  await tell(cluster, [news(probe.to, 'alive', 1)], probe.to);
+  await cluster.runFor(periods(3));
+}
+
+/** One more probe of m1 gets no direct ack, and all later ones do. The invariant checks the length of each period. */
+async function loseAPing(
+  subject: Subject<Swim>,
+  { size, answer, isSuspected = false }: { size: number; answer: Answer; isSuspected?: boolean },
+): Promise<void> {
+  const cluster = await amongPuppets(subject, size, 'lifeguard', [
+    { ...paceFollowsHealth, advice: HEALTH },
+  ]);
+  await showTheRule(cluster);
+  const earlier = cluster.need(probesOf(cluster, 'm1').at(-1), 'm1 began no probe');
+  losePings(cluster);
+  const { to: target } = await nextSent(cluster, 'ping');
+  const request = await nextSent(cluster, 'ping-req');
+  const isLate = answer === 'late ack' || answer === 'late nack';
+  const said = { from: request.to, number: numberOf(isLate ? earlier : request), updates: [] };
+  const message: Message =
+    answer === 'ack' || answer === 'late ack'
+      ? { kind: 'ack', ...said, member: isLate ? earlier.to : target }
+      : { kind: 'nack', ...said };
+  if (answer !== 'none') await deliver(cluster, message);
+  if (isSuspected) await tell(cluster, [news('m1', 'suspect')]);
+  cluster.heal();
+  await cluster.runFor(periods(9));
+}

@@ -1,0 +1,85 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { spreadRounds } from '../../given.ts';
+import { periods, type Group, type GroupAct } from '../group.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  expectBelief,
+  losePings,
+  news,
+  nextSent,
+  numberOf,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+
+export const newsWithLifeguard = labTest<Swim>({
+  id: 'E9',
+  title: 'a nack brings and carries news, and Lifeguard tells the failed what a Member tells them',
+  reading: { work: 'dadgar-2018', section: 'IV-A, Local Health Aware Probe' },
+  guide:
+    'A nack is a message like any other. Read its updates first, and send it through the method that adds yours.',
+  run: async (subject) => {
+    await hearANack(subject);
+    await sendANack(subject);
+    await tellTheFailed(subject);
+  },
+});
+
+async function hearANack(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  losePings(cluster);
+  const request = await nextSent(cluster, 'ping-req');
+  const update = news(request.to, 'alive', 1);
+  const said = { from: request.to, number: numberOf(request), updates: [update] };
+  const heard = await deliver(cluster, { kind: 'nack', ...said });
+  expectBelief(cluster, update, `a nack told m1 of a new incarnation of ${request.to}`, heard);
+}
+
+/** m3 asks m1 for a ping that is lost. */
+async function askInVain(cluster: Group): Promise<void> {
+  losePings(cluster);
+  await deliver(cluster, { kind: 'ping-req', from: 'm3', number: 70, target: 'm4', updates: [] });
+}
+
+async function sendANack(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  const update = news('m2', 'alive', 1);
+  const heard = await tell(cluster, [update]);
+  await askInVain(cluster);
+  const answer = await nextSent(cluster, 'nack');
+  cluster.expect(
+    carries(answer, update),
+    `m1 had just heard of a new incarnation of m2 (#${heard.event}), and its nack to m3 does not say so`,
+    answer,
+  );
+}
+
+const FAILURE = news('m3', 'confirmed');
+
+/** m3 pings m1 after m1 has stopped spreading that m3 failed. */
+async function hearOfTheFailed(cluster: Group): Promise<GroupAct> {
+  await tell(cluster, [FAILURE]);
+  for (let ping = 0; ping < spreadRounds(4); ping++) await tell(cluster, []);
+  return tell(cluster, [], 'm3');
+}
+
+/** Part E does not need part D. So the failed must be told only if a `Member` tells them. */
+async function tellTheFailed(subject: Subject<Swim>): Promise<void> {
+  const plain = await amongPuppets(subject, 4);
+  const [told] = sentSince(plain, await hearOfTheFailed(plain));
+  if (!carries(told, FAILURE)) return;
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  const pinged = await hearOfTheFailed(cluster);
+  await askInVain(cluster);
+  await cluster.runFor(periods(0.4));
+  const bare = sentSince(cluster, pinged).find((act) => act.to === 'm3' && !carries(act, FAILURE));
+  cluster.expect(
+    bare === undefined,
+    `m1 takes m3 for failed, and its ${bare?.message.kind} to m3 does not say so`,
+    bare,
+    'Every message to a confirmed member says that it is confirmed, a nack too. The buddy system adds to this rule of part D, and does not replace it.',
+  );
+}

@@ -1,0 +1,145 @@
+import { labTest, type Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { spreadRounds, type Update } from '../../given.ts';
+import { names, periods } from '../group.ts';
+import { amongPuppets, expectWait, news, sentSince, tell } from '../puppets.ts';
+import { expectRefutationRetired } from '../retirement.ts';
+
+/** The wait with 0, 1, 2 and 3 further witnesses, in shortest waits: 6 − 5 log(c + 1) / log 4. */
+const WAITS = [6, 3.5, 2.0376, 1];
+
+const SPREAD =
+  'Each of the first three further witnesses is news. Spread the suspicion again, with that name in `by` and a count of 0. A later witness is no news.';
+
+function waitWith(further: number, size: number): number {
+  return (WAITS[further] ?? 1) * spreadRounds(size);
+}
+
+export const witnesses = labTest<Swim>({
+  id: 'E8',
+  title: 'only new witnesses of the same suspicion shorten its wait, each by the formula',
+  reading: { work: 'dadgar-2018', section: 'IV-B, Local Health Aware Suspicion' },
+  guide:
+    'Keep with each suspicion its beginning and the names in `by`, the first one included. Count a name once, and only for the same member and incarnation. With c further names it lasts max(1, 6 − 5 · ln(c + 1) / ln 4) shortest waits from its beginning.',
+  run: async (subject) => {
+    for (const further of [0, 1, 2, 3, 4]) await share(subject, 7, further);
+    await share(subject, 5, 2);
+    await share(subject, 3, 0);
+    await passAWitnessOn(subject);
+    await expectRefutationRetired(await amongPuppets(subject, 4, 'lifeguard'));
+    await shareLate(subject);
+    await shareInAShrunkenGroup(subject);
+    await shareAnother(subject, news('m7', 'suspect', 1), 'incarnation');
+    await shareAnother(subject, news('m7#2', 'suspect'), 'life');
+    const pair = await amongPuppets(subject, 2, 'lifeguard');
+    pair.crash('m2');
+    await pair.runFor(periods(2));
+    const since = pair.need(pair.outputs('believes')[0], 'm2 crashed, and m1 does not suspect it');
+    await expectWait(pair, {
+      member: 'm2',
+      since,
+      least: spreadRounds(2),
+      most: waitWith(0, 2),
+      story: 'the only peer of m1 crashed',
+      advice:
+        'The shortest wait is spreadRounds(n) times PERIOD_MS, and the longest is six times that. Your health stretches your periods, and not this wait. In a group of two there is no further witness: do not divide by 0.',
+    });
+  },
+});
+
+/** The suspect acks the pings of m1, so m1 is no witness itself. Each witness speaks twice. */
+async function share(subject: Subject<Swim>, size: number, further: number): Promise<void> {
+  const cluster = await amongPuppets(subject, size, 'lifeguard');
+  const member = `m${size}`;
+  const since = await tell(cluster, [news(member, 'suspect')]);
+  for (const [index, by] of names(2 + further)
+    .slice(1)
+    .entries()) {
+    const heard = await tell(cluster, [news(member, 'suspect', 0, by)], by);
+    await cluster.runFor(periods(1));
+    await tell(cluster, [news(member, 'suspect', 0, by)]);
+    const passed = sentSince(cluster, heard).find(({ message }) =>
+      message.updates.some((one) => one.by === by),
+    );
+    const isNews = index < WAITS.length;
+    cluster.expect(
+      (passed !== undefined) === isNews,
+      `m1 heard that ${by} suspects ${member} by a probe of its own, and ${isNews ? 'did not pass that name on' : 'passed that on, though it had three further witnesses already'}`,
+      passed ?? heard,
+      SPREAD,
+    );
+  }
+  const story = `in a group of ${size}, m1 heard repeatedly that ${member} is suspected by ${names(
+    2 + further,
+  )
+    .slice(1)
+    .join(', ')}`;
+  const most = waitWith(further, size);
+  // A group that cannot have three further witnesses may begin with the shortest wait, as in memberlist.
+  const least = size < 5 ? spreadRounds(size) : most;
+  await expectWait(cluster, { member, since, least, most, story });
+}
+
+/** m1 gets so many pings within one period that its acks use up the news of a witness. */
+async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  const times = spreadRounds(7);
+  await tell(cluster, [news('m7', 'suspect')]);
+  const heard = await tell(cluster, [news('m7', 'suspect', 0, 'm3')]);
+  for (let ping = 0; ping < 2 * times; ping++) await tell(cluster, [], 'm4');
+  const carriers = sentSince(cluster, heard).filter(({ message }) =>
+    message.updates.some(({ by }) => by === 'm3'),
+  );
+  cluster.expect(
+    carriers.length === times,
+    `m1 heard that m3 suspects m7, too, and passed that on ${carriers.length} times instead of ${times}`,
+    carriers.at(-1) ?? heard,
+    SPREAD,
+  );
+}
+
+async function shareLate(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  const since = await tell(cluster, [news('m7', 'suspect')]);
+  const least = spreadRounds(7) + 2;
+  await cluster.runFor(periods(least));
+  for (const by of ['m3', 'm4', 'm5']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
+  const story = `three further witnesses came after ${least} periods, when the shortest wait was over`;
+  await expectWait(cluster, { member: 'm7', since, least, story });
+}
+
+/** The suspicion has more witnesses than the group has members left. */
+async function shareInAShrunkenGroup(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 6, 'lifeguard');
+  await tell(cluster, [news('m4', 'left'), news('m5', 'left')]);
+  const since = await tell(cluster, [news('m6', 'suspect')]);
+  for (const by of ['m3', 'm4', 'm5']) await tell(cluster, [news('m6', 'suspect', 0, by)]);
+  const story =
+    'four members are left, and two of three further witnesses are no longer among them';
+  // Witnesses that have left may count or not.
+  await expectWait(cluster, {
+    member: 'm6',
+    since,
+    least: spreadRounds(4),
+    most: waitWith(1, 4),
+    story,
+  });
+}
+
+/** The witnesses of an earlier suspicion speak before the present one begins, and after. */
+async function shareAnother(
+  subject: Subject<Swim>,
+  present: Update,
+  earlier: string,
+): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  const { member, incarnation } = present;
+  for (const by of ['m3', 'm4']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
+  await tell(cluster, [{ member, state: 'alive', incarnation }], member);
+  await cluster.runFor(periods(1));
+  const since = await tell(cluster, [present]);
+  await tell(cluster, [news('m7', 'suspect', 0, 'm5')], 'm5');
+  await tell(cluster, [{ ...present, by: 'm3' }], 'm3');
+  const story = `m2 and m3 suspect ${member}, while m4 and m5 suspected only an earlier ${earlier}`;
+  await expectWait(cluster, { member, since, least: waitWith(1, 7), story });
+}

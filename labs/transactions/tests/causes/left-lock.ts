@@ -1,0 +1,75 @@
+// Part F. A transaction without a rival is aborted. The cause lies with an earlier transaction, whose lock is still there.
+
+import { type Act, nameOf } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { isReadOnly, keysOf, storeOf } from '../../given.ts';
+import { mentions } from './mentions.ts';
+import type { Asked, Run } from '../run.ts';
+
+interface LeftLock {
+  readonly sentence: string;
+  readonly at: Act<Transactions>;
+  readonly advice: string;
+}
+
+/** Finds a writer whose last message to the store of a key is of the same kind as its first one, which asked for the lock. */
+function lockOf(cluster: Run, { id }: Asked, key: string): LeftLock | undefined {
+  const store = storeOf(key);
+  const about = cluster.delivered(({ node, message }) => node === store && mentions(message, id));
+  const [first] = about.filter(({ message }) => mentions(message, key));
+  if (first === undefined) return undefined;
+  const name = nameOf(first.message);
+  const keys = keysOf(
+    cluster.operations.flatMap(({ request }) => (request.kind === 'transact' ? request.steps : [])),
+  );
+  // A message that names no key is about all keys of its transaction.
+  const own = about.filter(
+    ({ message }) => mentions(message, key) || !keys.some((one) => mentions(message, one)),
+  );
+  const at = own.at(-1) ?? first;
+  if (nameOf(at.message) !== name) return undefined;
+  const [answer] = cluster.responses((act) => act.id === id);
+  if (answer === undefined) return undefined;
+  const other = own.findLast(({ message }) => nameOf(message) !== name);
+  if (other === undefined) {
+    const [last] = cluster.delivered(({ event }) => event === answer.event);
+    const isAboutOthers = keys.some((one) => one !== key && mentions(last?.message, one));
+    // The store that refused a lock needs no release.
+    if (answer.response.kind === 'aborted' && last?.from === store && !isAboutOthers)
+      return undefined;
+    return {
+      sentence: `${id} ended in #${answer.event}, but ${store} got nothing about ${id} and ${key} except '${name}', last in #${at.event}`,
+      at: answer.event > at.event ? answer : at,
+      advice: `${id} may still hold the lock on ${key}. A transaction that ends frees all its keys, also those without a reply. Repeat each release until that store has acknowledged it for that key.`,
+    };
+  }
+  return {
+    sentence: `${store} got '${name}' for ${id} and ${key} in #${at.event}, after '${nameOf(other.message)}' in #${other.event}`,
+    at,
+    advice: `This late message may have locked ${key} for ${id}, which has ended. A store remembers each transaction that has ended, also one that had no lock there, and ignores its late messages.`,
+  };
+}
+
+/** Looks only at the keys that the last message before the abort is about. */
+export function leftLock(cluster: Run, aborted: Asked): LeftLock | undefined {
+  const [answer] = cluster.responses(({ id }) => id === aborted.id);
+  const [refusal] = cluster.delivered(({ event }) => event === answer?.event);
+  if (refusal === undefined || aborted.request.kind !== 'transact') return undefined;
+  if (cluster.spec.nodes[refusal.from] !== 'store-spanner') return undefined;
+  const atStore = keysOf(aborted.request.steps).filter((key) => storeOf(key) === refusal.from);
+  const named = atStore.filter((key) => mentions(refusal.message, key));
+  const writers = cluster.operations.filter(
+    ({ id, request }) =>
+      id !== aborted.id && request.kind === 'transact' && !isReadOnly(request.steps),
+  );
+  const found = (named.length > 0 ? named : atStore).flatMap((key) =>
+    writers.flatMap((writer) => {
+      const lock = lockOf(cluster, writer, key);
+      return lock === undefined
+        ? []
+        : [{ lock, isCommitted: writer.response?.kind === 'committed' }];
+    }),
+  );
+  // A committed writer surely had the lock. An aborted one may have been refused.
+  return (found.find(({ isCommitted }) => isCommitted) ?? found[0])?.lock;
+}

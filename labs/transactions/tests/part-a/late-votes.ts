@@ -1,0 +1,55 @@
+// Part A. Votes from before a crash of the coordinator arrive during a repeated request.
+
+import { labTest } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { PATIENCE_MS } from '../../given.ts';
+import { TWO_PHASE } from '../../scenarios/clusters.ts';
+import {
+  agreement,
+  ATOMIC_COMMITMENT as reading,
+  begin,
+  settle,
+  untilPrepared,
+  validity,
+} from '../commit-rules.ts';
+
+const guide =
+  'A restarted coordinator without a record syncs an abort before it tells one. Otherwise a repeated request opens the voting again, and old votes commit it.';
+const VOTERS = ['p1', 'p2', 'p3'];
+const LATE_MS = 4 * PATIENCE_MS;
+
+export const lateVotes = labTest<Transactions>({
+  id: 'A10',
+  title: 'a restarted coordinator keeps to its abort when old votes arrive',
+  reading,
+  guide,
+  run: async (subject) => {
+    for (const crashesAgain of [false, true]) {
+      const cluster = subject.cluster({
+        nodes: TWO_PHASE,
+        invariants: [validity, agreement(guide)],
+        network: { delayMs: 5 },
+      });
+      for (const from of VOTERS)
+        cluster.inject({ kind: 'link', atMs: 0, from, to: 'c1', delayMs: LATE_MS, forMs: 150 });
+      begin(cluster);
+      await untilPrepared(cluster, ...VOTERS);
+      cluster.crash('c1');
+      const crashedAtMs = cluster.nowMs;
+      await cluster.runFor(10);
+      cluster.restart('c1');
+      const hasTold = () =>
+        cluster.sent(({ node, atMs }) => node === 'c1' && atMs > crashedAtMs).length > 0;
+      while (!hasTold() && cluster.nowMs < LATE_MS - 100) await cluster.runFor(5);
+      if (crashesAgain) cluster.crash('c1');
+      await cluster.runFor(Math.max(10, LATE_MS - cluster.nowMs));
+      if (crashesAgain) cluster.restart('c1');
+      await cluster.runFor(1);
+      // No new vote may overtake the old ones.
+      const links = VOTERS.map((to): [string, string] => ['c1', to]);
+      cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links, forMs: 200 });
+      cluster.request('c1', { kind: 'commit', transaction: 't1' });
+      await settle(cluster);
+    }
+  },
+});

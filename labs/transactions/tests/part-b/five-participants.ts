@@ -1,0 +1,59 @@
+// Part B. Three-phase commit with more participants and transactions than the other tests have.
+
+import { labTest } from '@netsplit/harness';
+import type { Fault } from '@netsplit/simulator';
+import type { Transactions } from '../../contract.ts';
+import { nodesOf } from '../../scenarios/clusters.ts';
+import {
+  agreement,
+  ATOMIC_COMMITMENT as reading,
+  begin,
+  settle,
+  validity,
+} from '../commit-rules.ts';
+import { commitsAnEmptyChange } from '../empty-change.ts';
+import { crashPoints, spread, WITHIN_MS } from '../run.ts';
+
+const guide =
+  'Keep the state and the timers of each transaction apart. Each participant needs a turn of its own as the new coordinator, however many there are.';
+const spec = {
+  nodes: nodesOf({ 'coordinator-3pc': 1, 'participant-3pc': 5 }),
+  invariants: [validity, agreement(guide)],
+  network: { delayMs: 5 },
+};
+
+export const fiveParticipants = labTest<Transactions>({
+  id: 'B11',
+  title: 'with three phases, five participants end two open transactions',
+  reading,
+  guide,
+  run: async (subject) => {
+    await commitsAnEmptyChange(subject.cluster(spec));
+    const runWith = async (...faults: readonly Fault[]) => {
+      const cluster = subject.cluster({ ...spec, faults });
+      begin(cluster);
+      await cluster.runFor(1);
+      begin(cluster, 't2');
+      const ended = () => new Set(cluster.outputs('decided').map(({ data }) => data?.transaction));
+      await cluster.runUntil(() => ended().size >= 2, {
+        withinMs: WITHIN_MS,
+        what: 'a participant learns the outcome of t1, and one that of t2',
+        cause: () => {
+          const at = cluster.acts.find(({ kind }) => kind === 'crashed');
+          return at && { sentence: 'c1 crashed while t1 and t2 were open', at, advice: guide };
+        },
+      });
+      await settle(cluster);
+      return cluster;
+    };
+    const calm = await runWith();
+    const votedAtMs = calm.outputs('prepared').at(-1)?.atMs ?? 0;
+    const [announcement] = calm.sent(({ node, atMs }) => node === 'c1' && atMs > votedAtMs);
+    const during = crashPoints(calm, ['c1']).filter(({ atMs }) => atMs === announcement?.atMs);
+    for (const crash of spread(during, 8))
+      await runWith(
+        crash,
+        ...['p1', 'p2'].map((node): Fault => ({ kind: 'crash', node, atMs: crash.atMs + 15 })),
+      );
+  },
+});

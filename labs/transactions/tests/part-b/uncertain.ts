@@ -1,0 +1,59 @@
+// Part B: the rule that makes three-phase commit non-blocking.
+
+import { labTest } from '@netsplit/harness';
+import type { Fault } from '@netsplit/simulator';
+import type { Transactions } from '../../contract.ts';
+import { THREE_PHASE } from '../../scenarios/clusters.ts';
+import {
+  agreement,
+  ATOMIC_COMMITMENT as reading,
+  begin,
+  settle,
+  validity,
+} from '../commit-rules.ts';
+import { crashPoints, type Run, spread } from '../run.ts';
+
+const guide =
+  'Announce that all voted yes, and commit only when every running participant has that message: wait for acknowledgements, or for more than 10 ms. A new coordinator does the same.';
+const invariants = [validity, agreement(guide)];
+
+/** No output shows a participant's state. But a participant that got no message since its vote is uncertain. */
+function expectNobodyUncertain(cluster: Run): void {
+  const { acts } = cluster;
+  const commit = acts.find(
+    (act) =>
+      (act.kind === 'responded' && act.response.kind === 'committed') ||
+      (act.kind === 'output' && act.output === 'decided' && act.data.outcome === 'committed'),
+  );
+  if (commit === undefined) return;
+  for (const { node, event } of cluster.outputs('prepared')) {
+    const hasHeard =
+      node === commit.node ||
+      cluster
+        .delivered((act) => act.node === node)
+        .some((act) => act.event > event && act.atMs <= commit.atMs);
+    cluster.expect(
+      hasHeard,
+      `${commit.node} committed t1 while ${node} was uncertain: ${node} voted yes in #${event}, and had got no message since`,
+      commit,
+    );
+  }
+}
+
+export const nobodyIsUncertain = labTest<Transactions>({
+  id: 'B12',
+  title: 'with three phases, no node commits while a running participant is uncertain',
+  reading,
+  guide,
+  run: async (subject) => {
+    const runWith = async (...faults: readonly Fault[]): Promise<Run> => {
+      const network = { delayMs: 10 };
+      const cluster = subject.cluster({ nodes: THREE_PHASE, network, invariants, faults });
+      begin(cluster);
+      await settle(cluster);
+      expectNobodyUncertain(cluster);
+      return cluster;
+    };
+    for (const crash of spread(crashPoints(await runWith(), ['c1']), 30)) await runWith(crash);
+  },
+});

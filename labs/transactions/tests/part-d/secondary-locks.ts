@@ -1,0 +1,75 @@
+// Part D. A secondary lock comes late, or stays when the primary row has the next lock.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { ORACLE, storeOf } from '../../given.ts';
+import { PERCOLATOR, transact } from '../../scenarios/clusters.ts';
+import { isolation } from '../history.ts';
+import { untilAct, untilLocked } from './row-changes.ts';
+import { answered, type Asked, type Run } from '../run.ts';
+import { audit } from '../workloads.ts';
+
+const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
+
+function scene(subject: Subject<Transactions>, advice: string): Run {
+  const invariants = [isolation('snapshot-isolation', advice)];
+  return subject.cluster({ nodes: PERCOLATOR, invariants, network: { delayMs: 0.5 } });
+}
+
+async function untilNextWrite(cluster: Run, asked: Asked): Promise<void> {
+  await untilAct(
+    cluster,
+    asked,
+    'changes a row',
+    (act) => act.kind === 'wrote' && act.node !== ORACLE,
+  );
+}
+
+export const secondaryLocks: readonly LabTest[] = [
+  labTest<Transactions>({
+    id: 'D18',
+    title: 'a writer commits above a reader that came before its last prewrite',
+    reading,
+    guide: 'First make D2 pass.',
+    run: async (subject) => {
+      // The primary is the first key or the last, so y is a secondary.
+      for (const late of ['z', 'x']) {
+        const cluster = scene(
+          subject,
+          `The prewrite of y was held up. Meanwhile c2 began, and its read of ${late} was held up until after the commit. Get the commit timestamp only when every prewrite has succeeded: then it is above the start of each reader that found no lock.`,
+        );
+        const writer = cluster.request('c1', transact('append x, append y, append z'));
+        await untilNextWrite(cluster, writer);
+        const atMs = cluster.nowMs;
+        cluster.inject({ kind: 'cut', atMs, links: [['c1', storeOf('y')]], forMs: 100 });
+        cluster.inject({ kind: 'cut', atMs, links: [['c2', storeOf(late)]], forMs: 300 });
+        const reader = cluster.request('c2', transact(`read y, read ${late}`), { atMs: atMs + 30 });
+        await answered(cluster, writer, reader);
+      }
+    },
+  }),
+  labTest<Transactions>({
+    id: 'D19',
+    title: 'a lock is rolled forward although its primary row has a new lock',
+    reading,
+    guide: 'First make D4 pass.',
+    run: async (subject) => {
+      // Either key may be the primary.
+      for (const [primary, other] of [
+        ['x', 'y'],
+        ['y', 'x'],
+      ] as const) {
+        const cluster = scene(
+          subject,
+          `c1 crashed after its commit, c2 locked ${primary}, and then c3 cleaned up the lock of c1 on ${other}. Another lock on the primary row says nothing about the outcome. Search the writes of that row for the start timestamp of the lock that you clean up.`,
+        );
+        await untilNextWrite(cluster, await untilLocked(cluster, 'c1', ['x', 'y']));
+        cluster.crash('c1');
+        await untilLocked(cluster, 'c2', [primary]);
+        cluster.crash('c2');
+        await answered(cluster, cluster.request('c3', transact(`read ${other}`)));
+        await audit(cluster, 'c3');
+      }
+    },
+  }),
+];

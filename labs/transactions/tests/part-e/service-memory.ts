@@ -1,0 +1,49 @@
+// Part E. A command reaches a service again after a restart, or after many other sagas.
+
+import { labTest } from '@netsplit/harness';
+import type { Saga, Transactions } from '../../contract.ts';
+import { SAGA } from '../../scenarios/clusters.ts';
+import { answered, type Run, WITHIN_MS } from '../run.ts';
+import { sagaOrder } from './saga-rules.ts';
+
+const spec = { nodes: SAGA, invariants: [sagaOrder], network: { delayMs: 1 } };
+const LATER_SAGAS = 24;
+const LATE_MS = 2000;
+
+const POSSIBLE: Saga = { kind: 'saga', steps: [{ service: 's1', isPossible: true }] };
+const REFUSED: Saga = {
+  kind: 'saga',
+  steps: [...POSSIBLE.steps, { service: 's2', isPossible: false }],
+};
+
+/** The first command of a refused saga arrives long after the end of that saga. */
+function beginWithLateStep(cluster: Run) {
+  cluster.inject({ kind: 'link', atMs: 0, from: 'c1', to: 's1', delayMs: LATE_MS, forMs: 10 });
+  return cluster.request('c1', REFUSED);
+}
+
+export const serviceMemory = labTest<Transactions>({
+  id: 'E7',
+  title: 'a service remembers a compensation after a restart, and after many other sagas',
+  reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
+  guide: 'A service syncs each change of a step, and keeps that record.',
+  run: async (subject) => {
+    const restarted = subject.cluster(spec);
+    const asked = beginWithLateStep(restarted);
+    await restarted.runUntil(() => restarted.outputs('compensated').length > 0 || asked.answered, {
+      withinMs: WITHIN_MS,
+      what: `s1 compensates its step of ${asked.id}`,
+    });
+    // The reply is lost, so the compensation comes again.
+    restarted.inject({ kind: 'cut', atMs: restarted.nowMs, links: [['s1', 'c1']], forMs: 5 });
+    restarted.inject({ kind: 'crash', atMs: restarted.nowMs, node: 's1', forMs: 10 });
+    await answered(restarted, asked);
+    await restarted.runFor(LATE_MS);
+
+    const busy = subject.cluster(spec);
+    await answered(busy, beginWithLateStep(busy));
+    for (let count = 0; count < LATER_SAGAS; count++)
+      await answered(busy, busy.request('c1', POSSIBLE));
+    await busy.runFor(LATE_MS);
+  },
+});

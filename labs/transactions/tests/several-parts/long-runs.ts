@@ -1,0 +1,136 @@
+// Parts D, F and G. A reader, a message or a cut outlasts many transactions or many retries.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { groups, PERCOLATOR, SPANNER, transact } from '../../scenarios/clusters.ts';
+import { isolation } from '../history.ts';
+import { answered, ends, type Run } from '../run.ts';
+import { answeredIn } from '../stalls.ts';
+import { audit, commits } from '../workloads.ts';
+
+const IN_D = {
+  nodes: PERCOLATOR,
+  level: 'snapshot-isolation',
+  reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
+} as const;
+const IN_F = {
+  nodes: SPANNER,
+  level: 'strict-serializable',
+  reading: { work: 'corbett-2012', section: '4.1.3 Serving Reads at a Timestamp' },
+} as const;
+const IN_G = {
+  nodes: groups(1),
+  level: 'strict-serializable',
+  reading: { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' },
+} as const;
+
+type Part = typeof IN_D | typeof IN_F | typeof IN_G;
+
+const WRITER = 'append x, append y';
+const LATER_WRITERS = 20;
+const LATE_MS = 6000;
+const CUT_MS = 12_000;
+
+function clusterOf(subject: Subject<Transactions>, { nodes, level }: Part, advice: string): Run {
+  return subject.cluster({
+    nodes,
+    invariants: [isolation(level, advice)],
+    network: { delayMs: 1 },
+    maxEvents: 1_000_000,
+  });
+}
+
+/** The links between clients, stores and servers. */
+function linksOf({ nodes }: Run): [string, string][] {
+  const own = nodes.filter((node) => /^[cs]/.test(node));
+  return own.flatMap((from) =>
+    own.filter((to) => to !== from).map((to): [string, string] => [from, to]),
+  );
+}
+
+async function laterWriters(cluster: Run): Promise<void> {
+  for (let count = 0; count < LATER_WRITERS; count++) {
+    await answered(cluster, cluster.request('c2', transact(WRITER)));
+    await cluster.runFor(10);
+  }
+}
+
+function slowReader(id: string, part: Part): LabTest {
+  const guide = `${LATER_WRITERS} transactions commit while the reader waits for a store. Keep all versions of a key.`;
+  return labTest<Transactions>({
+    id,
+    title: 'a slow reader keeps its snapshot over many commits',
+    reading: part.reading,
+    guide,
+    run: async (subject) => {
+      const cluster = clusterOf(subject, part, guide);
+      await commits(cluster, 'c1', WRITER);
+      await cluster.runFor(10);
+      cluster.cutOneWay('c1', 's2');
+      const reader = cluster.request('c1', transact('read x, read y'));
+      await cluster.runFor(10);
+      await laterWriters(cluster);
+      cluster.heal();
+      await ends(cluster, reader, 'committed', 'it only reads');
+    },
+  });
+}
+
+function longCut(id: string, part: Part): LabTest {
+  const guide = `The network was cut for ${CUT_MS} ms. Repeat each message until it has its reply, with no limit on the tries. This holds for a read and for the release of a lock too.`;
+  return labTest<Transactions>({
+    id,
+    title: 'transactions outlast a long cut, and leave no lock behind',
+    reading: part.reading,
+    guide,
+    run: async (subject) => {
+      // The cut begins while the writer takes its locks, or at its answer.
+      for (const isEarly of [true, false]) {
+        const cluster = clusterOf(subject, part, guide);
+        const writer = cluster.request('c1', transact(WRITER));
+        await (isEarly ? cluster.runFor(1.5) : answered(cluster, writer));
+        cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: linksOf(cluster) });
+        const reader = cluster.request('c2', transact('read x, read y'));
+        await cluster.runFor(CUT_MS);
+        cluster.heal();
+        for (const asked of [writer, reader])
+          await answeredIn(cluster, asked, 'The cut is over', guide);
+        await ends(cluster, reader, 'committed', 'it only reads', guide);
+        await audit(cluster);
+      }
+    },
+  });
+}
+
+function lateCopies(id: string, part: Part): LabTest {
+  const guide = `The first messages of r1 arrive after ${LATER_WRITERS} later transactions. Remember every transaction that has ended, also at a key that it only read.`;
+  return labTest<Transactions>({
+    id,
+    title: 'messages that arrive many transactions later lock no key',
+    reading: part.reading,
+    guide,
+    run: async (subject) => {
+      const cluster = clusterOf(subject, part, guide);
+      // The servers of part G talk to each other only after a retry of the client.
+      for (const [from, to] of linksOf(cluster))
+        cluster.inject({
+          kind: 'link',
+          atMs: 0,
+          from,
+          to,
+          delayMs: LATE_MS,
+          forMs: from.startsWith('c') ? 20 : 200,
+        });
+      await answered(cluster, cluster.request('c1', transact('append x, read y')));
+      await laterWriters(cluster);
+      await cluster.runFor(Math.max(0, LATE_MS + 300 - cluster.nowMs));
+      const last = cluster.request('c2', transact(`read x, read y, ${WRITER}`));
+      await answeredIn(cluster, last, 'It began after the late messages', guide);
+      await audit(cluster);
+    },
+  });
+}
+
+export const longRunsOfD = [slowReader('D16', IN_D), longCut('D17', IN_D)];
+export const longRunsOfF = [slowReader('F12', IN_F), longCut('F13', IN_F), lateCopies('F14', IN_F)];
+export const longRunsOfG = [longCut('G25', IN_G), lateCopies('G26', IN_G)];
