@@ -106,6 +106,15 @@ test('a long loop is shown by its beginning and its end', async () => {
   expect(stdout).toMatch(/… 303 more statements[^]*500 < 500 → false/);
 });
 
+test('a branch that runs once in the middle of a long loop is shown with its condition', async () => {
+  const loop = 'for (let at = 0; at < 500; at++) {\nif (at === 250)\nword += "";\n}';
+  const { lab, trace } = await recorded(`${loop}\n${ECHO};`);
+  const { stdout } = await typed(lab, 'replay', trace, '--lines', '4');
+  expect(stdout).toMatch(
+    /more statements.*\n.*250 === 250 → true\n.*word \+= "".*\n.*more statements/,
+  );
+});
+
 test('changed code is followed up to the first event that differs', async () => {
   const { lab, trace } = await recorded(`${ECHO};`);
   lab.write('src/index.ts', lab.read('src/index.ts').replace(ECHO, "this.send(from, word + '!')"));

@@ -4,8 +4,8 @@ import type { EventLines, RunLine } from '@netsplit/harness';
 import { InvalidArgumentError } from 'commander';
 import type { Terminal } from '../terminal/terminal.ts';
 
-/** Of a longer list, the first and the last half of this number are printed. */
-const MOST_LINES = 200;
+/** A long list shows this many statements at each end. */
+const LINES_AT_AN_END = 100;
 /** Code whose list was cut off is likely in an endless loop, which shows in this many lines at each end. */
 const LINES_OF_A_LOOP = 15;
 const LONGEST_RANGE = 100;
@@ -37,17 +37,37 @@ export function sayStatements({ lines, isCut }: EventLines, terminal: Terminal):
     const comment = values === undefined ? '' : cyan(`  // ${values}`);
     terminal.say(`  ${dim(placeOf(line).padEnd(width))}  ${indent}${code}${comment}`);
   };
-  const hidden = lines.length - MOST_LINES;
   if (isCut) {
     lines.slice(0, LINES_OF_A_LOOP).forEach(sayLine);
     terminal.say(dim('  …'));
     lines.slice(-LINES_OF_A_LOOP).forEach(sayLine);
     terminal.say(dim(`  … and so on: your code ran more than ${lines.length} statements`));
-  } else if (hidden > 0) {
-    lines.slice(0, MOST_LINES / 2).forEach(sayLine);
-    terminal.say(dim(`  … ${hidden} more statements; --json has them`));
-    lines.slice(-MOST_LINES / 2).forEach(sayLine);
-  } else lines.forEach(sayLine);
+    return;
+  }
+  const isShown = shownOf(lines);
+  let hidden = 0;
+  for (const [at, line] of lines.entries()) {
+    if (!isShown(at)) {
+      hidden += 1;
+      continue;
+    }
+    if (hidden > 0) terminal.say(dim(`  … ${hidden} more statements; --json has them`));
+    hidden = 0;
+    sayLine(line);
+  }
+}
+
+/** Between the ends of a list, only the first run of a statement is shown, with the one before it: often its condition. */
+function shownOf(lines: readonly RunLine[]): (at: number) => boolean {
+  const firstRuns = new Map(
+    lines.map((line, at) => [`${placeOf(line)} ${line.text}`, at] as const).toReversed(),
+  );
+  const firsts = new Set(firstRuns.values());
+  return (at) =>
+    at < LINES_AT_AN_END ||
+    at >= lines.length - LINES_AT_AN_END ||
+    firsts.has(at) ||
+    firsts.has(at + 1);
 }
 
 function placeOf({ file, line }: RunLine): string {
