@@ -58,6 +58,36 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   ],
 ];
 
+const EACH_KEY = 'keys.map((key) => ring.owner(key))';
+
+it.for([
+  [
+    'A1',
+    'ringOwners',
+    ['ring.ts', '(places[index] ?? 0) < place', '(places[index] ?? 0) <= place'],
+  ],
+  [
+    'B2',
+    'preferenceLists',
+    ['index.ts', 'listFor(key, count)', 'listFor(key, count).toReversed()'],
+  ],
+  ['C5', 'jumpOwners', ['index.ts', 'hash64(key), members.length', 'hash64(key), 3']],
+  ['C7', 'maglevOwners', ['index.ts', 'placeOf(key, 53)', 'placeOf(key, 32)']],
+])('%s shows a call of %s with the wrong key alone', async ([id, name, edit]) => {
+  const [failure] = await failuresWith('consistent-hashing', [edit], id);
+  const [key] = /k\d+/.exec(failure.violation.sentence);
+  expect(failure.calls.marked).toMatchObject([
+    { name, json: { args: expect.stringContaining(`["${key}"]`) } },
+  ]);
+});
+
+it('says that an owner depends on the other keys, if it is right for the key alone', async () => {
+  const sorted = ['index.ts', EACH_KEY, EACH_KEY.replace('keys', 'keys.toSorted()')];
+  const [failure] = await failuresWith('consistent-hashing', [sorted], 'A1');
+  expect(failure.violation.sentence).toMatch(/For k\d+ alone, its answer is right$/);
+  expect(failure.advice).toContain('in the order of the keys');
+});
+
 it.for(MISTAKES)('consistent-hashing reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('consistent-hashing', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);

@@ -2,6 +2,7 @@ import { functionProperty, labTest, type LabTest } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
 import { type Membership, placeOf } from '../given.ts';
+import { failForKey } from './causes/wrong-key.ts';
 import { ownersByDefinition, pointsOf } from './definition.ts';
 import { keys, memberships, names, namesOf, reversed, without } from './memberships.ts';
 import { type Called, moves, placed } from './placement.ts';
@@ -292,7 +293,13 @@ function expectByDefinition(
   const expected = ownersByDefinition(membership, asked);
   for (const [index, key] of asked.entries()) {
     const [is, should] = [owners.get(key), expected[index]];
-    functions.expect(is === should, wrongOwner(membership, key, is ?? '', should ?? ''));
+    if (is === should) continue;
+    failForKey(functions, {
+      key,
+      expected: should,
+      sentence: wrongOwner(membership, key, is ?? '', should ?? ''),
+      ask: (alone) => functions.call('ringOwners', membership, alone),
+    });
   }
 }
 

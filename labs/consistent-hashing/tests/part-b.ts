@@ -2,6 +2,7 @@ import { functionProperty, labTest, type LabTest } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
 import type { Membership } from '../given.ts';
+import { failForKey } from './causes/wrong-key.ts';
 import { preferencesByDefinition, walkFrom, zonesOf } from './definition.ts';
 import { drawnKeys, keys, namesOf, reversed, without, zonedMemberships } from './memberships.ts';
 import { type Called, expectOneEach, placed } from './placement.ts';
@@ -249,11 +250,14 @@ function expectPreferences(
     if (String(list) === String(expected)) continue;
     const zones = zonesOf(membership);
     const walk = walkFrom(membership, key).map((name) => `${name} (${zones.get(name)})`);
-    functions.expect(
-      false,
-      `a walk from ${key} meets ${walk.join(', ')}; its ${count} copies belong to ${expected.join(', ')}, and ` +
+    failForKey(functions, {
+      key,
+      expected,
+      sentence:
+        `a walk from ${key} meets ${walk.join(', ')}; its ${count} copies belong to ${expected.join(', ')}, and ` +
         `preferenceLists says ${list.length === 0 ? 'nobody' : list.join(', ')}`,
-    );
+      ask: (alone) => functions.call('preferenceLists', membership, count, alone),
+    });
   }
 }
 

@@ -1,7 +1,15 @@
 import { functionProperty, labTest, type LabTest } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
-import { type Hash64, hash64, MAGLEV_TABLE_SIZE, type Membership, placeOf } from '../given.ts';
+import {
+  type Hash64,
+  hash64,
+  MAGLEV_TABLE_SIZE,
+  type Membership,
+  pairName,
+  placeOf,
+} from '../given.ts';
+import { failForKey } from './causes/wrong-key.ts';
 import {
   jumpByDefinition,
   maglevByDefinition,
@@ -68,10 +76,16 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
     for (const listed of [membership, reversed(membership)]) {
       for (const [key, owner] of placed(functions, 'rendezvousOwners', listed, asked)) {
         const expected = rendezvousByDefinition(membership, key);
-        functions.expect(
-          owner === expected,
-          `the highest score for ${key} is that of ${expected}, and rendezvousOwners says ${owner}`,
+        if (owner === expected) continue;
+        const scores = namesOf(listed).map(
+          (name) => `${name} ${placeOf(pairName(name, key), listed.bits)}`,
         );
+        failForKey(functions, {
+          key,
+          expected,
+          sentence: `the scores for ${key} are ${scores.join(', ')}. So its owner is ${expected}, and rendezvousOwners says ${owner}`,
+          ask: (alone) => functions.call('rendezvousOwners', listed, alone),
+        });
       }
     }
   },
@@ -139,10 +153,11 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
     const functions = subject.functions();
     for (const { hash, buckets } of PUBLISHED) {
       for (const [index, expected] of buckets.entries()) {
-        const [bucket] = bucketsOf(functions, [hash], index + 1);
+        const result = bucketsOf(functions, [hash], index + 1);
         functions.expect(
-          bucket === expected,
-          `for the hash ${hex(hash)} and ${counted(index + 1, 'bucket')} the published code gives ${expected}, and jumpBuckets ${bucket}`,
+          result[0] === expected,
+          `for the hash ${hex(hash)} and ${counted(index + 1, 'bucket')} the published code gives ${expected}, and jumpBuckets ${result[0]}`,
+          result,
         );
       }
     }
@@ -209,10 +224,13 @@ const jumpCountsByTheList = labTest<ConsistentHashing>({
       for (const [key, owner] of placed(functions, 'jumpOwners', listed, KEYS)) {
         const bucket = jumpByDefinition(hash64(key), FOUR.length);
         const expected = listed.members[bucket]?.name;
-        functions.expect(
-          owner === expected,
-          `${key} is in bucket ${bucket}, which is ${expected} in the list ${namesOf(listed).join(', ')}, and jumpOwners says ${owner}`,
-        );
+        if (owner === expected) continue;
+        failForKey(functions, {
+          key,
+          expected,
+          sentence: `${key} is in bucket ${bucket}, which is ${expected} in the list ${namesOf(listed).join(', ')}, and jumpOwners says ${owner}`,
+          ask: (alone) => functions.call('jumpOwners', listed, alone),
+        });
       }
     }
   },
@@ -251,10 +269,13 @@ const keysAreLookedUp = labTest<ConsistentHashing>({
     const table = maglevByDefinition(FOUR, MAGLEV_TABLE_SIZE);
     for (const [key, owner] of placed(functions, 'maglevOwners', membership, KEYS)) {
       const entry = placeOf(key, 53) % MAGLEV_TABLE_SIZE;
-      functions.expect(
-        owner === table[entry],
-        `${key} has entry ${entry}, which is ${table[entry]}’s, and maglevOwners says ${owner}`,
-      );
+      if (owner === table[entry]) continue;
+      failForKey(functions, {
+        key,
+        expected: table[entry],
+        sentence: `${key} has entry ${entry}, which is ${table[entry]}’s, and maglevOwners says ${owner}`,
+        ask: (alone) => functions.call('maglevOwners', membership, alone),
+      });
     }
   },
 });
