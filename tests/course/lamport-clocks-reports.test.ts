@@ -39,6 +39,11 @@ test('the fields of the given links leave room for those of the student', async 
   );
 });
 
+test('an error names onDelivery, and not the onMessage of the given links', async () => {
+  const text = await reportOf('G1', 'branch', 'from, message.amount)', 'from, message.a.b)');
+  expect(text).toMatch(/p2 failed in onDelivery: TypeError/);
+});
+
 test('the report of a search gives the network no delay', async () => {
   const text = await reportOf('B8', 'endpoint', 'number === delivered + 1', 'true');
   expect(text).toContain('What the test did');

@@ -22,13 +22,17 @@ export function codeViolation(
 ): Violation | undefined {
   const { current, eventCount, nowMs } = simulation;
   if (thrown instanceof NodeError) {
-    const { node, event, handler, cause } = thrown;
+    const { node, event, cause } = thrown;
     if (cause instanceof Misuse) {
       const cure = cause.cure === undefined ? {} : { cure: cause.cure };
+      const { handler } = thrown;
       return { kind: 'code', sentence: cause.message, node, handler, event, atMs: nowMs, ...cure };
     }
     if (hosting.contract.given?.[roleOf(node)] !== undefined) return undefined;
-    const { message, ...where } = hosting.explain(thrown.cause);
+    const { message, handler: own, ...where } = hosting.explain(thrown.cause);
+    // A graded report shows this name, so it must be one that the code defines.
+    const isDefined = own !== undefined && hosting.define?.(own, roleOf(node)) !== undefined;
+    const handler = isDefined ? own : thrown.handler;
     const field = thrown.cause instanceof StateError ? fieldOf(thrown.cause) : undefined;
     const definition = field === undefined ? {} : hosting.define?.(field, roleOf(node));
     const sentence =

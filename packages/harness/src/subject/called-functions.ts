@@ -104,6 +104,6 @@ export class CalledFunctions<P extends Protocol = Protocol> {
     }
     const { message, ...explained } = this.#hosting.explain(thrown);
     const sentence = `${name} failed: ${message}`;
-    return new Violated({ kind: 'code', sentence, handler: name, doing, ...explained });
+    return new Violated({ kind: 'code', sentence, doing, ...explained, handler: name });
   }
 }

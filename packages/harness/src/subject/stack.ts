@@ -70,7 +70,13 @@ export class StackMapper {
     const { message, frames, cure } = this.map(thrown);
     const [top] = frames;
     const where = top === undefined ? {} : { place: placeText(top), excerpt: top.codeFrame };
-    return { message, ...where, ...(cure === undefined ? {} : { cure }) };
+    const [handler] = OTHER_HANDLER.exec(frames.at(-1)?.function ?? '') ?? [];
+    return {
+      message,
+      ...where,
+      ...(handler === undefined ? {} : { handler }),
+      ...(cure === undefined ? {} : { cure }),
+    };
   }
 
   /** The student's line at an offset in the bundle; undefined if the code there is not the student's. */
@@ -118,6 +124,9 @@ export class StackMapper {
 
 /** `    at Server.onMessage (file:///lab/src.bundle.js:12:5)`, with or without the name. */
 const FRAME = /^\s+at (?:(.*) \()?(.*):(\d+):(\d+)\)?$/;
+
+/** A method that is named like a handler, and is none of the four that the simulator calls. */
+const OTHER_HANDLER = /(?<=\.)on(?!(?:Start|Message|Timer|Request)$)[A-Z]\w*$/;
 
 function cureFor(name: string, message: string): string | undefined {
   if (name === 'RangeError' && message.includes('call stack')) {
