@@ -33,13 +33,13 @@ export class Server extends Node<Message, Request, Response, Outputs> {
   }
 
   override onRequest(_id: RequestId, _request: Request): void {
-    // Part B: a leader appends the command to its log. Who is no leader answers { kind: 'not-leader', leader: … }.
+    // Part B: a leader appends the command to its log. Any other server answers { kind: 'not-leader', leader: … }.
   }
 }
 
 export class Client extends Node<Message, Request, Response> {
   // Part F. A session name that no other client has, and no other life of this one; the number of the present request; what is
-  // asked for and not yet answered; who might be the leader.
+  // asked for and not yet answered; the server that might be the leader.
 
   override onRequest(_id: RequestId, _request: Request): void {
     // F.1: remember it; if nothing is under way, begin: the next number, and to some server of firstMembers(this.peers)
