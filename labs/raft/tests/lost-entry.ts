@@ -1,10 +1,11 @@
 // Explains how a server without a committed entry came to lead.
 
 import type { NodeId } from '@netsplit/simulator';
-import { type Entry, majority } from '../given.ts';
-import { told } from './commands.ts';
+import { type Command, type Entry, majority } from '../given.ts';
+import { commandOf, told } from './commands.ts';
 import { acknowledgedIn, type Explanation, indexesOf, stateLosses } from './evidence.ts';
-import { type RaftCluster, serversOf } from './raft-cluster.ts';
+import { type RaftAct, type RaftCluster, serversOf } from './raft-cluster.ts';
+import { actsOf, sentIn } from './steps.ts';
 
 /** The `applied` output that made an entry count as committed. */
 interface Applied {
@@ -32,10 +33,8 @@ export function wrongTermInOutput(
 }
 
 /** A leader that applied an entry of its own term before a majority had it on their disks. */
-function committedTooEarly(
-  cluster: RaftCluster,
-  { server, event, index, term, by }: Applied,
-): Explanation | undefined {
+function committedTooEarly(cluster: RaftCluster, applied: Applied): Explanation | undefined {
+  const { server, event, index, term, by } = applied;
   const leads = cluster
     .outputs('elected')
     .some((act) => act.node === server && act.data.term === by);
@@ -61,11 +60,13 @@ function committedTooEarly(
         'Commit an index only when majority(…) of all servers have it, the leader among them. matchIndex begins at 0 after each election, and grows only with a successful reply of your term. If you sort the indexes, sort them as numbers: sort() puts 10 before 9.',
     };
   }
-  const own = cluster.acts.filter(({ node }) => node === server);
-  const write = own.findLast((act) => act.kind === 'wrote' && act.event <= event);
-  if (write === undefined || followers.length >= majority(servers)) return undefined;
-  const end = own
-    .slice(own.indexOf(write))
+  if (followers.length >= majority(servers)) return undefined;
+  const since = actsSinceTheCommand(cluster, applied);
+  // Later writes may stay unsynced without harm: a commit index, or the deletion of old records.
+  const write = since.find((act) => act.kind === 'wrote' && act.value !== undefined);
+  if (write === undefined) return undefined;
+  const end = since
+    .slice(since.indexOf(write))
     .find(({ kind }) => kind === 'synced' || kind === 'crashed');
   if (end?.kind !== 'crashed') return undefined;
   return {
@@ -73,6 +74,31 @@ function committedTooEarly(
     advice:
       'A leader counts itself for an entry only when that entry is synced on its own disk. Sync before you commit.',
   };
+}
+
+/** The acts of a leader from the arrival of the command that became this entry. */
+function actsSinceTheCommand(
+  cluster: RaftCluster,
+  { server, event, index, term, text }: Applied,
+): readonly RaftAct[] {
+  const { acts } = actsOf(cluster, server);
+  // An equal command that arrives after the entry was sent is a retry, or becomes another entry.
+  const sent = sentIn({ acts }, 'AppendEntries').find(
+    ({ message }) =>
+      message.term === term && message.prevLogIndex + message.entries.length >= index,
+  );
+  const arrival = acts.findLastIndex((act) => {
+    const command = act.event <= (sent?.event ?? event) ? commandIn(act) : undefined;
+    return command !== undefined && told(command) === text;
+  });
+  return arrival === -1 ? [] : acts.slice(arrival);
+}
+
+function commandIn(act: RaftAct): Command | undefined {
+  if (act.kind === 'requested') return commandOf(act.request);
+  return act.kind === 'delivered' && act.message.kind === 'ClientCommand'
+    ? act.message.command
+    : undefined;
 }
 
 /**

@@ -38,6 +38,11 @@ export function stepsOf(cluster: RaftCluster): readonly Step[] {
   return steps;
 }
 
+/** The acts of one node from an event on. */
+export function actsOf(cluster: RaftCluster, node: NodeId, from = 0): Pick<Step, 'acts'> {
+  return { acts: cluster.acts.filter((act) => act.node === node && act.event >= from) };
+}
+
 /** The messages of one kind that were sent in a step, or in a whole run. */
 export function sentIn<Kind extends Message['kind']>(
   { acts }: Pick<Step, 'acts'>,
