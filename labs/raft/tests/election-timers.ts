@@ -2,7 +2,7 @@
 // receiving AppendEntries RPC from current leader or granting vote to candidate". The rules hold only if no clock is
 // wrong and no server is paused.
 
-import { invariant } from '@netsplit/harness';
+import { type DeliveredAct, invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, type Message } from '../given.ts';
@@ -18,10 +18,10 @@ interface Waiting {
   term: number;
   /** The event that last reset its election timer. */
   heard?: { readonly atMs: number; readonly event: number; readonly what: string };
-  /** The time of the last event that may reset the election timer. */
-  sinceMs: number;
-  /** The last message that must not reset the election timer. */
-  ignorable?: string;
+  /** The last event that may reset the election timer. */
+  reset?: RaftAct;
+  /** The messages since then. None of them may reset it. */
+  ignorable: DeliveredAct<Raft>[];
   /** Terms that it has asked for votes in, and terms that it has voted in. */
   readonly asked: Set<number>;
   readonly voted: Set<number>;
@@ -51,24 +51,29 @@ function watchWaiting(
   const of = (node: NodeId): Waiting => {
     const known = servers.get(node);
     if (known !== undefined) return known;
-    const fresh = { term: 0, sinceMs: 0, asked: new Set<number>(), voted: new Set<number>() };
+    const fresh: Waiting = { term: 0, ignorable: [], asked: new Set(), voted: new Set() };
     servers.set(node, fresh);
     return fresh;
+  };
+  const mayReset = (act: RaftAct): void => {
+    const server = of(act.node);
+    server.reset = act;
+    server.ignorable = [];
   };
   return (act) => {
     look(act, of);
     if (act.kind === 'started') {
       servers.delete(act.node);
-      of(act.node).sinceMs = act.atMs;
+      mayReset(act);
     } else if (act.kind === 'delivered') {
       const { message, from, node, atMs, event } = act;
       const server = of(node);
       const term = termOf(message);
       if (isOfALeader(message) && term >= server.term) {
         server.heard = { atMs, event, what: `heard ${from}, the leader of term ${term}` };
-        server.sinceMs = atMs;
-      } else if (term > server.term) server.sinceMs = atMs;
-      else server.ignorable = `the ${messageWords(message)} from ${from} (#${event})`;
+        mayReset(act);
+      } else if (term > server.term) mayReset(act);
+      else server.ignorable.push(act);
       server.term = Math.max(server.term, term);
     } else if (act.kind === 'sent') {
       const { message, node, to, atMs, event } = act;
@@ -76,9 +81,9 @@ function watchWaiting(
       const term = termOf(message);
       server.term = Math.max(server.term, term);
       if (message.kind === 'RequestVote') server.asked.add(message.term);
-      if (message.kind === 'RequestVote' || isOfALeader(message)) server.sinceMs = atMs;
+      if (message.kind === 'RequestVote' || isOfALeader(message)) mayReset(act);
       if (message.kind !== 'RequestVoteReply' || !message.voteGranted || message.preVote) return;
-      server.sinceMs = atMs;
+      mayReset(act);
       // A server that repeats its vote for the same candidate need not reset its timer.
       if (server.voted.has(term)) return;
       server.voted.add(term);
@@ -116,36 +121,64 @@ export const whoHearsOrVotesWaits = invariant<Raft>(
   },
 );
 
+const RESET_ONLY =
+  'Reset the election timer only for a message from the leader of your term, a vote that you grant (not a pre-vote), and your own candidacy.';
+const DRAW_AT_MOST = 'Draw an election timeout of at most ELECTION_TIMEOUT_MAX_MS.';
+
 export const whoHearsNobodyStands = invariant<Raft>(
   'a server that hears no leader, and gives no vote, stands for election',
   (report, cluster) =>
     watchWaiting((act, of) => {
       for (const node of serversOf(cluster)) {
-        const { sinceMs, ignorable } = of(node);
-        const waitedMs = act.atMs - sinceMs;
+        const server = of(node);
+        const waitedMs = act.atMs - (server.reset?.atMs ?? 0);
         if (waitedMs <= ELECTION_TIMEOUT_MAX_MS + SLACK_MS || !cluster.isUp(node)) continue;
+        const { sentence, at, advice } = whyNot(cluster, node, server, act);
         report(
-          `${node} has heard no leader and given no vote for ${Math.round(waitedMs)} ms, and did not stand for election within ${ELECTION_TIMEOUT_MAX_MS} ms: ` +
-            whyNot(cluster, node, ignorable, act),
+          `${node} has heard no leader and given no vote for ${Math.round(waitedMs)} ms, and did not stand for election within ${ELECTION_TIMEOUT_MAX_MS} ms: ${sentence}`,
+          at,
+          advice,
         );
       }
     }),
-  {
-    advice:
-      'Reset the election timer only for a message from the leader of your term, a vote that you grant (not a pre-vote), and your own candidacy. Draw at most ELECTION_TIMEOUT_MAX_MS. A leader that steps down needs the timer again.',
-  },
+  { advice: `${RESET_ONLY} ${DRAW_AT_MOST}` },
 );
 
+/** Blames one event only if a pending timer shows it. A server that counts ticks shows none. */
 function whyNot(
   cluster: RaftCluster,
   node: NodeId,
-  ignorable: string | undefined,
+  { reset, ignorable }: Waiting,
   present: RaftAct,
-): string {
+): { readonly sentence: string; readonly at?: RaftAct; readonly advice?: string } {
   const timers = cluster.pending().filter((one) => one.kind === 'timer' && one.node === node);
-  const firesNow = present.kind === 'timer' && present.node === node;
-  if (timers.length === 0 && !firesNow) return 'it has no timer, so nothing will ever make it';
-  const got =
-    ignorable === undefined ? '' : `. The last message that must not reset it is ${ignorable}`;
-  return `${firesNow ? 'a timer fires only now. Its' : 'its'} election timeout is too long, or another event has reset the timer${got}`;
+  if (timers.length === 0 && !(present.kind === 'timer' && present.node === node)) {
+    return {
+      sentence: 'it has no timer, so nothing will ever make it',
+      advice:
+        'Every server that does not lead has an election timer. Set it in onStart, each time it fires, and when a leader steps down.',
+    };
+  }
+  const hasSetATimer = ({ event }: RaftAct): boolean => timers.some(({ cause }) => cause === event);
+  if (reset !== undefined && hasSetATimer(reset)) {
+    const sentence = `the timer that it set at #${reset.event} has not fired yet`;
+    return { sentence, at: reset, advice: DRAW_AT_MOST };
+  }
+  const named = ({ message, from, event }: DeliveredAct<Raft>): string =>
+    `the ${messageWords(message)} from ${from} (#${event})`;
+  const culprit = ignorable.findLast(hasSetATimer);
+  if (culprit !== undefined) {
+    return { sentence: `it set a timer for ${named(culprit)}`, at: culprit, advice: RESET_ONLY };
+  }
+  // Messages of one kind and term take the same way through the code, so the last one stands for all.
+  const suspects = new Map(ignorable.map((act) => [messageWords(act.message), named(act)]));
+  if (suspects.size === 0) {
+    return {
+      sentence: 'no message has reached it in that time',
+      advice: `${DRAW_AT_MOST} When it is over, a follower or a candidate sends RequestVote.`,
+    };
+  }
+  return {
+    sentence: `its election timeout is too long, or it has reset the timer for ${[...suspects.values()].join(', or for ')}`,
+  };
 }
