@@ -139,7 +139,7 @@ export const electedByAMajority = invariant<Raft>(
 /** §5.1: the current term "increases monotonically over time". A pre-vote names a future term, so it is ignored. */
 export const termsNeverGoBack = invariant<Raft>(
   'the current term of a server increases monotonically over time',
-  (report) => {
+  (report, cluster) => {
     const terms = new Map<NodeId, { readonly term: number; readonly event: number }>();
     return (act) => {
       if (act.kind !== 'sent' || !isOfServers(act.message)) return;
@@ -149,17 +149,23 @@ export const termsNeverGoBack = invariant<Raft>(
       if (before === undefined || message.term > before.term) {
         terms.set(act.node, { term: message.term, event });
       } else if (message.term < before.term) {
+        const { crash, snapshot, words } = stateLosses(cluster, act.node, before.event, event);
         report(
-          `${act.node} sent ${message.kind} in term ${message.term}, after it was in term ${before.term} (#${before.event})`,
+          `${act.node} sent ${message.kind} in term ${message.term}, after it was in term ${before.term} (#${before.event})${words}`,
+          act,
+          (crash ?? snapshot) && TERM_IS_KEPT,
         );
       }
     };
   },
   {
     advice:
-      'Take a term from a message only if it is later than yours. If the server restarted in between, its term was not on the disk when it first sent it.',
+      'Take a term from a message only if it is later than yours. Every message carries currentTerm, a reply too. Only a message with preVote: true may name another term.',
   },
 );
+
+const TERM_IS_KEPT =
+  'Write and sync currentTerm before a message names it, keep it with a snapshot, and read it in onStart. Take a term from a message only if it is later than yours.';
 
 /**
  * §5.1: "if one server's current term is smaller than the other's, then it updates its current term to the larger

@@ -48,12 +48,12 @@ export const eachTakesEffectOnce = invariant<Raft>(
   },
   {
     advice:
-      'Each server keeps, for each client, the highest sequence number that took effect, and its result. When it applies an entry, it skips a command with that number or a lower one. A snapshot holds these sessions: restore them after a restart and on InstallSnapshot.',
+      'The leader puts the session into the entry. Each server keeps, for each client, the highest sequence number that took effect, and its result. When it applies an entry, it skips a command with that number or a lower one. A snapshot holds these sessions: restore them after a restart and on InstallSnapshot.',
   },
 );
 
 const RETRY_IS_THE_SAME =
-  'The client sent this command under more than one sequence number or name. A retry must be the same message: the same client and the same sequence number.';
+  'The client sent this command under more than one sequence number or name. A retry must be the same message: the same client and the same sequence number. After its reply, the request leaves the queue.';
 
 /** How many different pairs of client and sequence number a command was sent with. */
 function sessionsOf(cluster: RaftCluster, command: string): number {
