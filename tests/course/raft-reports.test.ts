@@ -11,7 +11,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
-// Each case makes one mistake with Figure 2, and reads the report of the first example that fails.
+// Each case makes one mistake, and reads the report of the first example that fails.
 
 const NO_PRE_VOTE: Edit = [
   'election.ts',
@@ -264,6 +264,233 @@ const MISTAKES: readonly (readonly [
     /which never arrived/,
     /^The network may lose an InstallSnapshot/,
   ],
+  [
+    'a granted pre-vote whose term is taken',
+    'A1',
+    [['server.ts', 'if (!isGrantedPreVote) meetTerm', 'meetTerm']],
+    /knows only from a granted pre-vote/,
+    /^A request for a pre-vote/,
+  ],
+  [
+    'a pre-vote that is granted without its flag',
+    'E1.1',
+    [['election.ts', 'term, voteGranted, preVote: true }', 'term, voteGranted }']],
+    /granted it without preVote: true/,
+    /^A reply that grants/,
+  ],
+  [
+    'an election without pre-votes',
+    'E1.1',
+    [['election.ts', "state.times.asksFirst ? 'pre-vote' : 'election'", "'election'"]],
+    /without the pre-votes of a majority/,
+    /^At every election timeout/,
+  ],
+  [
+    'a refused candidate whose term is taken',
+    'E1.9',
+    [['server.ts', '!isRefused && message.preVote', 'message.preVote']],
+    /had just heard the leader of term 1/,
+    /keeps its own term/,
+  ],
+  [
+    'a follower that believes in its leader for ever',
+    'E1.3',
+    [
+      ['election.ts', '  state.refusesVotesUntilMs = nowMs;', ''],
+      ['terms.ts', 'nowMs + state.times.electionTimeoutMs[0]', '1e12'],
+    ],
+    /had heard no leader for \d+ ms/,
+    /ELECTION_TIMEOUT_MIN_MS only/,
+  ],
+  [
+    'replies that CheckQuorum does not note',
+    'E1.1',
+    [['leader.ts', '  progress.isActive = true;\n  progress.round', '  progress.round']],
+    /sent its last heartbeat of term 1, although/,
+    /^Note each follower/,
+  ],
+  [
+    'replies that CheckQuorum never forgets',
+    'E1.3',
+    [['leader.ts', 'progress.isActive = false', 'void progress']],
+    /still sends heartbeats/,
+    /clears its notes/,
+  ],
+  [
+    'a newcomer that gets no entries',
+    'E2.1',
+    [['membership.ts', 'if (leader.followers.has(member)) continue;', 'continue;']],
+    /was asked to add n1 \(#\d+\), and has sent it no/,
+    /give it a nextIndex/,
+  ],
+  [
+    'a configuration without its output',
+    'E2.1',
+    [
+      [
+        'commit.ts',
+        "effects.push({ kind: 'output', output: 'reconfigured', data: { index, members } });",
+        '',
+      ],
+    ],
+    /at index 3 is committed$/,
+    /output\('reconfigured'/,
+  ],
+  [
+    'a removed leader that stays',
+    'E2.3',
+    [
+      [
+        'commit.ts',
+        'if (!isMember(state) && state.membersIndex <= state.commitIndex) becomeFollower(step, null);',
+        '',
+      ],
+    ],
+    /applied a configuration without itself/,
+    /becomes a follower/,
+  ],
+  [
+    'a newcomer that never stands',
+    'E2.6',
+    [
+      [
+        'election.ts',
+        'return isMember(state) || state.membersIndex > state.commitIndex;',
+        "return state.id.startsWith('s') && (isMember(state) || state.membersIndex > state.commitIndex);",
+      ],
+    ],
+    /n1 has acknowledged .* asks for no votes/,
+    /a newcomer too/,
+  ],
+  [
+    'a transfer election without its flag',
+    'E3.1',
+    [['election.ts', "campaign(step, 'transfer')", "campaign(step, 'election')"]],
+    /asked for votes without transfer: true/,
+    /^On TimeoutNow/,
+  ],
+  [
+    'a transfer that is given up at once',
+    'E3.1',
+    [['transfer.ts', 'delayMs: ELECTION_TIMEOUT_MIN_MS', 'delayMs: 10']],
+    /answered 'refused' .* after 10 ms/,
+    /an election timeout is over/,
+  ],
+  [
+    'a TimeoutNow that waits for no reply',
+    'E3.2',
+    [['leader.ts', '  goOnWithTransfer(step, leader);', '']],
+    /has sent no TimeoutNow$/,
+    /after each reply of the target/,
+  ],
+  [
+    'a transfer to no member without an answer',
+    'E3.3',
+    [
+      [
+        'transfer.ts',
+        "return respond(step, id, { kind: 'refused', why: `${to} is no other member` });",
+        'return;',
+      ],
+    ],
+    /the transfer to n1$/,
+    /if the target is no member/,
+  ],
+  [
+    'a redirect without the leader',
+    'F.1',
+    [['step.ts', "response.kind === 'not-leader' ? response.leader : null", 'null']],
+    /a ClientRedirect with leader null/,
+    /^Remember the sender/,
+  ],
+  [
+    'one session name for all clients',
+    'F.1',
+    [['client.ts', '`${this.id}/${this.random.integer(0, 0xff_ff_ff_ff)}`', "'me'"]],
+    /servers take it for a retry/,
+    /^Each client needs/,
+  ],
+  [
+    'a client without a retry timer',
+    'F.3',
+    [['client.ts', "this.setTimer('retry', RETRY_AFTER_MS);", '']],
+    /has not asked again/,
+    /a retry timer/,
+  ],
+  [
+    'a retry without an answer',
+    'F.3',
+    [['server.ts', 'if (served.sequence !== session.sequence) return;', 'return;']],
+    /got it again, and sent no ClientReply/,
+    /^The first reply may be lost/,
+  ],
+  [
+    'a retry with another result',
+    'F.3',
+    [['server.ts', 'result: served.result }', "result: '' }"]],
+    /replied '' to .* which gave/,
+    /^A ClientReply has the result/,
+  ],
+  [
+    'a reply without its round',
+    'F2.1',
+    [['follower.ts', 'matchIndex, round }', 'matchIndex }']],
+    /replied without a round/,
+    /^A follower copies round/,
+  ],
+  [
+    'a follower that keeps reads waiting',
+    'F2.2',
+    [
+      [
+        'server.ts',
+        "    case 'read':\n",
+        "    case 'read':\n      if (state.role.kind !== 'leader') return;\n",
+      ],
+    ],
+    /came after it had stepped down/,
+    /^A server that does not lead/,
+  ],
+  [
+    'a follower that serves reads',
+    'F2.2',
+    [
+      [
+        'server.ts',
+        "    case 'read':\n",
+        "    case 'read':\n      if (state.role.kind !== 'leader') return respond(step, id, { kind: 'applied', index: 0, result: state.machine.store.get(request.key) ?? '' });\n",
+      ],
+    ],
+    /no majority had replied to it/,
+    /or does not lead/,
+  ],
+  [
+    'a leader that does not sync its own entries',
+    'C5',
+    [
+      [
+        'server.ts',
+        'if (step.records.length > 0) this',
+        "if (step.records.length > 0 && this.state.role.kind !== 'leader') this",
+      ],
+    ],
+    /before it had synced its own write/,
+    /^A leader counts itself/,
+  ],
+  [
+    'a refused vote that resets the timer, in a property',
+    'A9',
+    [
+      [
+        'election.ts',
+        '  if (voteGranted) {',
+        "  effects.push({ kind: 'election timer' });\n  if (voteGranted) {",
+      ],
+      ['election.ts', "state.times.asksFirst ? 'pre-vote' : 'election'", "'election'"],
+    ],
+    /it set a timer for the RequestVote/,
+    /^Reset the election timer only/,
+  ],
 ];
 
 test.each(MISTAKES)(
@@ -294,7 +521,7 @@ interface Explained {
   readonly ORDINARY_SCENES: readonly string[];
   readonly wrongOrMissingStep: (
     cluster: Cluster,
-    part: string,
+    scene: LabTest,
   ) => { readonly sentence: string } | undefined;
 }
 
@@ -314,7 +541,7 @@ test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', a
       return made;
     };
     await scene.run({ ...subject, cluster }, { seed: 1, runs: 1 });
-    const found = clusters.flatMap((one) => wrongOrMissingStep(one, scene.part) ?? []);
+    const found = clusters.flatMap((one) => wrongOrMissingStep(one, scene) ?? []);
     expect(found.map(({ sentence }) => `${scene.id}: ${sentence}`)).toEqual([]);
   }
 });

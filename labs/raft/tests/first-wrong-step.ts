@@ -1,21 +1,25 @@
-// Finds the first step of a run that breaks a rule of Figure 2. A test often notices such a step much later, by another rule.
+// Finds the first step of a run that breaks a rule of the handout. A test often notices such a step much later, by another rule.
 
+import type { LabTest } from '@netsplit/harness';
+import { replySteps, sessionSteps } from './client-steps.ts';
 import { commitSteps } from './commit-steps.ts';
 import { LateSyncs } from './late-sync.ts';
 import { LogSteps } from './log-steps.ts';
+import { wrongConfiguration } from './membership-steps.ts';
+import { heardLeaderSteps, preVoteSteps, unaskedElection } from './pre-vote-steps.ts';
+import { needlessStepDown } from './quorum-steps.ts';
 import type { RaftCluster } from './raft-cluster.ts';
+import { unconfirmedRead } from './read-steps.ts';
 import { refusalSteps } from './refusal-steps.ts';
 import { sentIn, type StepCheck, stepsOf, type WrongStep } from './steps.ts';
 import { termSteps } from './term-steps.ts';
 import { timerSteps } from './timer-steps.ts';
+import { transferSteps } from './transfer-steps.ts';
 
-/** @param part the part of the test, from A to D: the checks do not know changes of members */
-export function firstWrongStep(cluster: RaftCluster, part: string): WrongStep | undefined {
-  const checks = [
-    termSteps(cluster),
-    ...(part === 'A' ? timerSteps(cluster) : []),
-    ...(usesLogs(cluster) ? replicationChecks(cluster) : []),
-  ];
+export type Scene = Pick<LabTest, 'id' | 'part'>;
+
+export function firstWrongStep(cluster: RaftCluster, scene: Scene): WrongStep | undefined {
+  const checks = checksOf(cluster, scene);
   const syncs = new LateSyncs();
   for (const step of stepsOf(cluster)) {
     for (const act of step.acts) syncs.see(act);
@@ -27,6 +31,35 @@ export function firstWrongStep(cluster: RaftCluster, part: string): WrongStep | 
     }
   }
   return undefined;
+}
+
+function checksOf(cluster: RaftCluster, { id, part }: Scene): readonly StepCheck[] {
+  switch (part) {
+    case 'E1':
+      // Code that lacks one rule of this part may pass the scenes of the other rules.
+      return [
+        preVoteSteps(cluster),
+        needlessStepDown(cluster),
+        ...(id === 'E1.1' || id === 'E1.2' ? [unaskedElection(cluster)] : []),
+        ...(id === 'E1.2' || id === 'E1.9' ? [heardLeaderSteps()] : []),
+      ];
+    case 'E2':
+      return [wrongConfiguration(cluster)];
+    case 'E3':
+      return [transferSteps(cluster)];
+    case 'F':
+      return [sessionSteps(), replySteps(cluster)];
+    case 'F2':
+      return [sessionSteps(), unconfirmedRead(cluster)];
+    default:
+      // These checks do not know changes of members, transfers or clients.
+      return [
+        preVoteSteps(cluster),
+        termSteps(cluster),
+        ...(part === 'A' ? timerSteps(cluster) : []),
+        ...(usesLogs(cluster) ? replicationChecks(cluster) : []),
+      ];
+  }
 }
 
 /** Code for part A alone may put any numbers into the fields for the log. */

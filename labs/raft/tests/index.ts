@@ -22,16 +22,10 @@ import { latestConfiguration } from './latest-configuration.ts';
 import { aNewcomerLeads } from './newcomer-leads.ts';
 import { aVoteIsNoPreVote, oldRequests } from './old-elections.ts';
 import { anOpenOutcome } from './open-outcome.ts';
-import { explainedParts } from './ordinary-scenes.ts';
 import { outdatedMembers } from './outdated-members.ts';
 import { anOwnVoteSurvives } from './own-vote.ts';
 import { aRefusalBringsATerm, aSnapshotReplyBringsATerm } from './later-terms.ts';
 import { aSnapshotHasAllKeys } from './many-keys.ts';
-import { partE1 } from './part-e1.ts';
-import { partE2 } from './part-e2.ts';
-import { partE3 } from './part-e3.ts';
-import { partF } from './part-f.ts';
-import { partF2 } from './part-f2.ts';
 import { pendingConfigurations } from './pending-configurations.ts';
 import { promiseEffects } from './promise-effects.ts';
 import { proposalAnswers } from './proposal-answers.ts';
@@ -60,14 +54,14 @@ import { aVoteAfterASnapshot, aVoteAfterItsTerm } from './vote-after-term.ts';
 import { aLongOutage } from './waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
-  ...explainedParts.A,
+  ...explainedScenes.A,
   ...everyRun.A,
   termNumbers,
   oldRequests,
   freshTimeouts,
   aRefusalBringsATerm,
   ...rivalCandidates,
-  ...explainedParts.B,
+  ...explainedScenes.B,
   ...everyRun.B,
   aConflictDeletesTheRest,
   ...explainedScenes.catchingUp,
@@ -78,7 +72,7 @@ export const tests: readonly LabTest[] = [
   ...proposalAnswers,
   matchIndexBeginsAtZero,
   ...explainedScenes.lostBurst,
-  ...explainedParts.C,
+  ...explainedScenes.C,
   ...everyRun.C,
   aTermWithoutAVote,
   replacedEntries,
@@ -87,7 +81,7 @@ export const tests: readonly LabTest[] = [
   twoCrashes,
   theLastVoteCounts,
   aVoteAfterItsTerm,
-  ...explainedParts.D,
+  ...explainedScenes.D,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,
@@ -103,12 +97,12 @@ export const tests: readonly LabTest[] = [
   aSnapshotHasAllKeys,
   aCopyIsASignOfLife,
   aVoteAfterASnapshot,
-  ...partE1,
+  ...explainedScenes.E1,
   aBareMajority,
   aVoteIsNoPreVote,
   standsAfterCheckQuorum,
   ...promiseEffects,
-  ...partE2,
+  ...explainedScenes.E2,
   ...changeLimits,
   ...latestConfiguration,
   ...pendingConfigurations,
@@ -117,16 +111,16 @@ export const tests: readonly LabTest[] = [
   ...changeRequests,
   ...outdatedMembers,
   refusalsCount,
-  ...partE3,
+  ...explainedScenes.E3,
   failedTransfers,
   aTargetFallsBehind,
   ...transferElections,
   ...transferLimits.E3,
-  ...partF,
+  ...explainedScenes.F,
   aClientMovesOn,
   ...lateRetries,
   aLongOutage,
-  ...partF2,
+  ...explainedScenes.F2,
   ...readMajorities,
   aLateHeartbeat,
   aReadDuringAChange,

@@ -3,12 +3,12 @@
 import type { Finding } from '@netsplit/harness';
 import type { Raft } from '../contract.ts';
 import type { RaftCluster } from './raft-cluster.ts';
-import { sentIn } from './steps.ts';
+import { actsOf, sentIn } from './steps.ts';
 import { missingIn } from './unsent-entries.ts';
 
 export function lostSnapshot(cluster: RaftCluster): Finding<Raft> | undefined {
   for (const { node, event, data } of cluster.outputs('snapshot-installed')) {
-    const acts = cluster.acts.filter((act) => act.node === node && act.event >= event);
+    const { acts } = actsOf(cluster, node, event);
     const crash = acts.find(({ kind }) => kind === 'crashed');
     const ack = sentIn({ acts }, 'InstallSnapshotReply').find(
       ({ message }) => message.matchIndex >= data.index,

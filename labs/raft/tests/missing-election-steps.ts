@@ -30,12 +30,14 @@ function unansweredCandidate(cluster: RaftCluster): Found {
   };
 }
 
-/** A candidate that gets a majority before it hears of a later term or asks again. */
-function unusedMajority(cluster: RaftCluster): Found {
+/** A candidate that gets a majority after the last election, before it hears of a leader or a later term, or asks again. */
+export function unusedMajority(cluster: RaftCluster): Found {
+  const lastElection = cluster.outputs('elected').at(-1)?.event ?? -1;
+  const acts = cluster.acts.filter(({ event }) => event > lastElection);
   const needed = majority(serversOf(cluster).length);
-  const hasRealElections = sentIn(cluster, 'RequestVote').some(({ message }) => !message.preVote);
+  const hasRealElections = sentIn({ acts }, 'RequestVote').some(({ message }) => !message.preVote);
   const elections = new Map<NodeId, { request: RequestVote; voters: Set<NodeId> }>();
-  for (const act of cluster.acts) {
+  for (const act of acts) {
     const { node } = act;
     if (act.kind === 'crashed') elections.delete(node);
     if (act.kind === 'sent' && act.message.kind === 'RequestVote') {
@@ -45,7 +47,7 @@ function unusedMajority(cluster: RaftCluster): Found {
     if (act.kind !== 'delivered' || !('term' in act.message) || election === undefined) continue;
     const { message } = act;
     const { request, voters } = election;
-    if (message.term > request.term) elections.delete(node);
+    if (message.term > request.term || message.kind === 'AppendEntries') elections.delete(node);
     if (message.kind !== 'RequestVoteReply' || !message.voteGranted) continue;
     if (message.term !== request.term || message.preVote !== request.preVote) continue;
     if (voters.add(act.from).size < needed || (request.preVote && hasRealElections)) continue;

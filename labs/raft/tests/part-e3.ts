@@ -40,23 +40,6 @@ const theTargetLeads = labTest<Raft>({
       // Time for TimeoutNow and the votes. It is much shorter than any election timeout.
       withinMs: ELECTION_TIMEOUT_MIN_MS / 2,
       what: `${target}, which ${leader} wants to be leader, is elected`,
-      cause: () => {
-        const [order] = cluster.delivered(({ message }) => message.kind === 'TimeoutNow');
-        const [refusal] = cluster.sent(
-          ({ to, atMs, message }) =>
-            to === target &&
-            atMs > transfer.invokedAtMs &&
-            message.kind === 'RequestVoteReply' &&
-            !message.voteGranted,
-        );
-        const refused = refusal === undefined ? '' : `, and ${refusal.node} refused its vote`;
-        return (
-          order && {
-            sentence: `${order.node} got TimeoutNow (#${order.event})${refused}`,
-            at: refusal ?? order,
-          }
-        );
-      },
     });
     await cluster.runUntil(() => transfer.answered, {
       withinMs: ELECTION_TIMEOUT_MAX_MS,

@@ -22,6 +22,7 @@ import { ask, latestLeader, leaderOf } from './cluster-scenes.ts';
 import { append, get, put } from './commands.ts';
 import { expectLinearizable } from './history.ts';
 import { safetyInvariants } from './invariants.ts';
+import { slowRedirect } from './missing-client-steps.ts';
 import {
   aCommandWasAskedForAgain,
   aCopyWasInTheLog,
@@ -31,7 +32,6 @@ import {
 } from './needs.ts';
 import { eachTakesEffectOnce } from './once.ts';
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
-import { reusedSession } from './stall-causes.ts';
 
 const invariants = [...safetyInvariants, eachTakesEffectOnce];
 
@@ -44,6 +44,7 @@ const aClientGetsThingsDone = labTest<Raft>({
     "does not lead answers with ClientRedirect; the leader appends the command, and sends ClientReply when it has applied it. Then the client responds { kind: 'done', result }.",
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 5, clients: 5, invariants });
+    const leader = await leaderOf(cluster);
     const expectResult = async (
       [client, command]: readonly [NodeId, Command],
       right: string,
@@ -57,15 +58,16 @@ const aClientGetsThingsDone = labTest<Raft>({
         'The client responds with the result in the ClientReply: the value of the key after the command.',
       );
       const tookMs = cluster.nowMs - askedAtMs;
+      if (tookMs < ELECTION_TIMEOUT_MIN_MS) return;
+      const cause = slowRedirect(cluster, client, leader);
       cluster.expect(
-        tookMs < ELECTION_TIMEOUT_MIN_MS,
-        `${client} took ${Math.round(tookMs)} ms for its first command, while a leader was there and a message takes 5 ms: every other ` +
-          'server names the leader in its ClientRedirect',
-        cluster.operations.at(-1),
-        'If a ClientRedirect names a leader, send the command there at once. Do not wait for the retry timer.',
+        false,
+        `${client} took ${Math.round(tookMs)} ms for its first command, while a leader was there and a message takes 5 ms${cause ? `. ${cause.sentence}` : ''}`,
+        cause?.at ?? cluster.operations.at(-1),
+        cause?.advice ??
+          'A client sends a command as soon as it is asked. The leader replicates it, and sends ClientReply as soon as it has applied it.',
       );
     };
-    await leaderOf(cluster);
     await expectResult(['c1', put('x', 'a')], 'a');
     await expectResult(['c2', append('x', 'b')], 'ab');
     await expectResult(['c3', get('x')], 'ab');
@@ -511,7 +513,6 @@ async function appliedBySomebody(cluster: RaftCluster, command: Command): Promis
   await cluster.runUntil(() => Chronicle.of(cluster).appliersOf(command).size > 0, {
     withinMs: 5000,
     what: 'the leader applies what the client asks for',
-    cause: () => reusedSession(cluster),
   });
 }
 

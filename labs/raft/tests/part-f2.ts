@@ -16,7 +16,6 @@ import {
   type SceneCase,
   slowNodes,
   swarm,
-  type StallCause,
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
@@ -142,16 +141,38 @@ const aDeposedLeader = labTest<Raft>({
       cluster.heal();
       await agreeOn(cluster, put('y', value));
       expectLinearizable(cluster);
-      const waiting = reads.filter(({ answered }) => !answered);
-      cluster.expect(
-        waiting.length === 0,
-        `${old} no longer leads, and has left ${waiting.length} reads unanswered, the first of them ${waiting[0]?.id}`,
-        firstActAsFollower(cluster, old) ?? waiting[0],
-        "When a leader steps down, it answers every waiting read with { kind: 'not-leader', leader: null }.",
-      );
+      expectAllAnswered(cluster, old, reads);
     }
   },
 });
+
+/** Fails if a leader that has stepped down has left a read unanswered. */
+function expectAllAnswered(cluster: RaftCluster, old: NodeId, reads: readonly Asked[]): void {
+  const waiting = reads.filter(({ answered }) => !answered);
+  const [first] = waiting;
+  if (first === undefined) return;
+  const left = `${old} no longer leads, and has left ${waiting.length} reads unanswered, the first of them ${first.id}`;
+  // A read that waited and then got its answer shows the step down.
+  const released = reads.find(({ answeredAtMs = 0, invokedAtMs }) => answeredAtMs > invokedAtMs);
+  cluster.expect(
+    released !== undefined,
+    left,
+    firstActAsFollower(cluster, old) ?? first,
+    "When a leader steps down, it answers every waiting read with { kind: 'not-leader', leader: null }.",
+  );
+  cluster.expect(
+    first.invokedAtMs < (released?.answeredAtMs ?? 0),
+    `${left}, which came after it had stepped down`,
+    first,
+    "A server that does not lead answers a read at once, with { kind: 'not-leader', leader }.",
+  );
+  cluster.expect(
+    false,
+    `${left}. It has answered ${released?.id}, which had waited, too`,
+    released,
+    'Several reads may wait at once. Keep them in a list, and answer all of them when you step down.',
+  );
+}
 
 const justElected = labTest<Raft>({
   id: 'F2.3',
@@ -182,7 +203,6 @@ const justElected = labTest<Raft>({
       await cluster.runUntil(() => reads.every(({ answered }) => answered), {
         withinMs: 5000,
         what: `${next} answers three reads that came at the moment of its election`,
-        cause: () => unansweredReads(cluster, reads),
       });
       for (const asked of reads) {
         const { response } = asked;
@@ -199,26 +219,6 @@ const justElected = labTest<Raft>({
     expectLinearizable(cluster);
   },
 });
-
-/** Explains reads that a new leader has left waiting. */
-function unansweredReads(cluster: RaftCluster, reads: readonly Asked[]): StallCause<Raft> {
-  const answered = reads.find((asked) => asked.answered);
-  if (answered === undefined) {
-    return {
-      sentence: 'It has answered none of them',
-      at: cluster.outputs('elected').at(-1),
-      advice:
-        'A read waits until the leader has committed an entry of its own term. So append a no-op when you are elected, and check the waiting reads whenever a reply arrives.',
-    };
-  }
-  const waiting = reads.filter((asked) => !asked.answered).map(({ id }) => id);
-  return {
-    sentence: `It answered ${answered.id}, but not ${waiting.join(' and ')}`,
-    at: answered,
-    advice:
-      'Several reads may wait at once. Keep them in a list, and answer all that are confirmed.',
-  };
-}
 
 const aLease = labTest<Raft>({
   id: 'F2.4',

@@ -34,7 +34,7 @@ export async function changeMembers(
     if (!isDone(cluster, change)) await cluster.runFor(20);
     cluster.expect(
       isDone(cluster, change) || cluster.nowMs < untilMs,
-      `for ${CHANGED_WITHIN_MS} ms the test asked for '${change.kind} ${change.server}' again and again, and no leader has committed it`,
+      `for ${CHANGED_WITHIN_MS} ms the test asked for '${change.kind} ${change.server}' again and again, and no server has said that it is committed`,
       operation,
       'Look at the answer of the leader. It may refuse a change only until the last one is committed, and an entry of its own term.',
     );

@@ -8,7 +8,7 @@ import { ELECTION_TIMEOUT_MAX_MS, majority } from '../given.ts';
 import { Chronicle, type Reign } from './chronicle.ts';
 import { acknowledgedIn, stateLosses } from './evidence.ts';
 import type { RaftAct, RaftCluster } from './raft-cluster.ts';
-import { carries, told } from './commands.ts';
+import { carries } from './commands.ts';
 
 type Cause = StallCause<Raft> | undefined;
 
@@ -105,6 +105,14 @@ function leftOut(cluster: RaftCluster, { leader, term, election }: Reign, follow
   // If a server was removed and added again, the leader's earlier messages to it do not count.
   const since = change.request.kind === 'add-server' ? change.event : 0;
   if (sent.some(({ to, event }) => to === follower && event >= since)) return undefined;
+  if (change.node === leader && since > election.event) {
+    return {
+      sentence: `${leader} was asked to add ${follower} (#${change.event}), and has sent it no AppendEntries since`,
+      at: change,
+      advice:
+        'The members are those of the latest configuration in the log, from the moment when it is appended. The leader then sends to the new member, too: give it a nextIndex and a matchIndex, also if it was a member before.',
+    };
+  }
   const { words } = stateLosses(cluster, leader, change.event, election.event);
   return {
     sentence: `${leader} leads term ${term} (#${election.event}) and sends no AppendEntries to ${follower}, as if that were no member. The last request to add or remove ${follower} was #${change.event}${words}`,
@@ -209,24 +217,4 @@ function brokenPromise(
     advice:
       'A follower must hold the leader’s entries when it acknowledges them, and keep them. If an entry conflicts (same index, another term), delete it and all after it. Delete nothing else: a late message may end before your log does.',
   };
-}
-
-/** A client that has sent two different commands under one name and sequence number. */
-export function reusedSession(cluster: RaftCluster): Cause {
-  const used = new Map<string, { readonly text: string; readonly event: number }>();
-  for (const act of cluster.sent()) {
-    if (act.message.kind !== 'ClientCommand') continue;
-    const { session, command } = act.message;
-    const name = `${session.client} with sequence number ${session.sequence}`;
-    const first = used.get(name) ?? { text: told(command), event: act.event };
-    used.set(name, first);
-    if (first.text === told(command)) continue;
-    return {
-      sentence: `${act.node} sent ${told(command)} as client ${name}, as it had sent ${first.text} (#${first.event}), so servers take it for a retry`,
-      at: act,
-      advice:
-        'Give each command the next sequence number. The numbers begin again after a restart, so draw a new name for the session in onStart.',
-    };
-  }
-  return undefined;
 }
