@@ -24,6 +24,9 @@ import { crown } from './reigns.ts';
 
 const invariants = [...safetyInvariants, aHeardLeaderKeepsItsVotes];
 
+const KEEP_THE_REQUEST =
+  "Keep the request after you step down. Answer { kind: 'transferred', to } when you hear that the target leads.";
+
 const theTargetLeads = labTest<Raft>({
   id: 'E3.1',
   title: 'the target of a transfer is elected at once, though all hear their leader',
@@ -44,12 +47,21 @@ const theTargetLeads = labTest<Raft>({
     await cluster.runUntil(() => transfer.answered, {
       withinMs: ELECTION_TIMEOUT_MAX_MS,
       what: `${leader} answers that ${target} leads`,
+      cause: () => {
+        const [at] = cluster.delivered(
+          ({ node, from, message }) =>
+            node === leader && from === target && message.kind === 'AppendEntries',
+        );
+        return (
+          at && { sentence: `${leader} has heard ${target} lead`, at, advice: KEEP_THE_REQUEST }
+        );
+      },
     });
     cluster.expect(
       transfer.response?.kind === 'transferred' && transfer.response.to === target,
       `${leader} answers ${JSON.stringify(transfer.response)}, and it is { kind: 'transferred', to: '${target}' }`,
       transfer,
-      "Keep the request after you step down. Answer { kind: 'transferred', to } when you hear that the target leads.",
+      KEEP_THE_REQUEST,
     );
     await agreeOn(cluster, put('x', 2));
   },

@@ -109,6 +109,12 @@ const aReadLeavesNoTrace = labTest<Raft>({
     await alone.runUntil(() => read.answered, {
       withinMs: 4 * HEARTBEAT_MS,
       what: 's1, the only server of its cluster and so a majority, answers a read',
+      cause: () => ({
+        sentence: 'It has no follower, so no reply will come',
+        at: read,
+        advice:
+          'The leader counts itself for each round. Check the waiting reads when a round begins, too, and not only when a reply arrives.',
+      }),
     });
   },
 });
