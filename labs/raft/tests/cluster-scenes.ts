@@ -10,8 +10,8 @@ import { ELECTION_TIMEOUT_MAX_MS, majority } from '../given.ts';
 import { Chronicle } from './chronicle.ts';
 import { told } from './commands.ts';
 import { type Asked, type RaftCluster, serversOf } from './raft-cluster.ts';
-import { noElection } from './election-causes.ts';
-import { stuckFollower, missedCommit } from './stall-causes.ts';
+import { noElection } from './causes/election-causes.ts';
+import { stuckFollower, missedCommit } from './causes/stall-causes.ts';
 
 /**
  * Time limit for an election in a healthy cluster. An election takes up to 300 ms, and less than one in three is split. So

@@ -13,12 +13,12 @@ import {
   type ServerMessage,
 } from '../given.ts';
 import { told } from './commands.ts';
-import { CountedCopies } from './counted-copies.ts';
-import { whyTheyDiffer } from './different-entries.ts';
+import { CountedCopies } from './causes/counted-copies.ts';
+import { whyTheyDiffer } from './causes/different-entries.ts';
 import { type Application, type RaftAct, serversOf } from './raft-cluster.ts';
-import { stateLosses } from './evidence.ts';
+import { stateLosses } from './causes/evidence.ts';
 import { LateSyncs } from './late-sync.ts';
-import { howItWasLost, wrongTermInOutput } from './lost-entry.ts';
+import { howItWasLost, wrongTermInOutput } from './causes/lost-entry.ts';
 
 const LEADS_ITS_OWN_TERM =
   'A leader leads only in the term that it was elected in. When it learns of a later term, from any message, it becomes a follower and sends no more AppendEntries.';

@@ -4,7 +4,7 @@ import { invariant } from '@netsplit/harness';
 import type { Raft } from '../contract.ts';
 import { commandOf, told } from './commands.ts';
 import type { RaftCluster } from './raft-cluster.ts';
-import { stateLosses } from './evidence.ts';
+import { stateLosses } from './causes/evidence.ts';
 
 /**
  * §8: "if the leader crashes after committing the log entry but before responding to the client, the client will retry

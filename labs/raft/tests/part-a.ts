@@ -16,7 +16,7 @@ import { Chronicle } from './chronicle.ts';
 import { allFollowOne, LEADER_WITHIN_MS, leaderOf } from './cluster-scenes.ts';
 import { electionInvariants } from './invariants.ts';
 import { whoHearsNobodyStands, whoHearsOrVotesWaits } from './election-timers.ts';
-import { lateVotes } from './late-votes.ts';
+import { lateVotes } from './part-a/late-votes.ts';
 import {
   aLeaderWasCutOff,
   aLeaderWasReplaced,
@@ -33,7 +33,7 @@ import {
   serversOf,
   type RaftAct,
 } from './raft-cluster.ts';
-import { timerScenes } from './timer-scenes.ts';
+import { timerScenes } from './part-a/timer-scenes.ts';
 
 /** Long enough for several elections, if a server wrongly stands for one. */
 const A_WHILE_MS = 2000;

@@ -16,14 +16,14 @@ import {
   propose,
 } from './cluster-scenes.ts';
 import { append, put, told } from './commands.ts';
-import { figure7 } from './figure-7.ts';
+import { figure7 } from './part-b/figure-7.ts';
 import { safetyInvariants } from './invariants.ts';
-import { logProperties } from './log-properties.ts';
+import { logProperties } from './part-b/log-properties.ts';
 import { aLeaderWasCutOff, aLeaderWasReplaced } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
-import { aReplyOfAnEarlierTerm } from './stale-replies.ts';
-import { firstApplication } from './evidence.ts';
-import { ignoredTerm, voteForAnOldLog } from './election-causes.ts';
+import { aReplyOfAnEarlierTerm } from './several-parts/stale-replies.ts';
+import { firstApplication } from './causes/evidence.ts';
+import { ignoredTerm, voteForAnOldLog } from './causes/election-causes.ts';
 import { votesGoToTheUpToDate } from './vote-rules.ts';
 
 const invariants = safetyInvariants;

@@ -14,7 +14,7 @@ import {
 import fc from 'fast-check';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft, Request } from '../contract.ts';
-import { aloneAndCrashed } from './alone.ts';
+import { aloneAndCrashed } from './part-c/alone.ts';
 import { agreeOn, allFollowOne, askEverybody, leaderOf } from './cluster-scenes.ts';
 import { append, put } from './commands.ts';
 import { replicate } from './entries.ts';
@@ -23,7 +23,7 @@ import { aCrashFollowedAnAnswer, aLeaderCrashed, aLeaderWasReplaced } from './ne
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
 import { connect } from './reigns.ts';
 import { gone, loseLeaders, reaches } from './steering.ts';
-import { askTwice } from './timer-scenes.ts';
+import { askTwice } from './part-a/timer-scenes.ts';
 
 const allRestart = labTest<Raft>({
   id: 'C1',

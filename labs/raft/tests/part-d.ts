@@ -20,10 +20,10 @@ import type { Raft, Request } from '../contract.ts';
 import { HEARTBEAT_MS, SNAPSHOT_AFTER_ENTRIES } from '../given.ts';
 import { agreeOn, allFollowOne, ask, askEverybody, leaderOf } from './cluster-scenes.ts';
 import { append, put } from './commands.ts';
-import { compactedLogs } from './compacted-logs.ts';
+import { compactedLogs } from './part-d/compacted-logs.ts';
 import { discardEntries } from './discarded-entries.ts';
 import { mostOnDisk } from './disk-use.ts';
-import { aSnapshotInTheMiddle } from './late-snapshot.ts';
+import { aSnapshotInTheMiddle } from './part-d/late-snapshot.ts';
 import { safetyInvariants } from './invariants.ts';
 import {
   aLeaderCrashed,
@@ -32,8 +32,8 @@ import {
   aSnapshotWasLost,
 } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
-import { keptEntries } from './snapshot-causes.ts';
-import { crashesInASnapshot } from './snapshot-crashes.ts';
+import { keptEntries } from './causes/snapshot-causes.ts';
+import { crashesInASnapshot } from './part-d/snapshot-crashes.ts';
 import { snapshotInvariants } from './snapshot-rules.ts';
 
 const theLogStaysSmall = labTest<Raft>({

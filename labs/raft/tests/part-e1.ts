@@ -25,8 +25,8 @@ import { safetyInvariants } from './invariants.ts';
 import { aLeaderWasCutOff, aLeaderWasReplaced, aVoteWasAskedForBesideALeader } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { stopClock, untilItStands } from './stopped-clocks.ts';
-import { askTwice } from './timer-scenes.ts';
-import { lastHeartbeat, firstActAsFollower } from './evidence.ts';
+import { askTwice } from './part-a/timer-scenes.ts';
+import { lastHeartbeat, firstActAsFollower } from './causes/evidence.ts';
 
 /** Long enough for many elections, if a server wrongly stands for one. */
 const LONG_MS = 10 * ELECTION_TIMEOUT_MAX_MS;
@@ -62,7 +62,7 @@ const aServerThatCannotHearDeposesNobody = labTest<Raft>({
   reading: { work: 'ongaro-2014', section: '§4.2.3' },
   guide:
     'A server that has heard of its leader within ELECTION_TIMEOUT_MIN_MS does not grant a vote, and does not take the term of ' +
-    'the one who asks. The leader itself is such a server.',
+    'the candidate. The leader itself is such a server.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 5, invariants });
     const leader = await agreeOn(cluster, put('x', 1));

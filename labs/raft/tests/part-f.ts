@@ -22,7 +22,7 @@ import { ask, latestLeader, leaderOf } from './cluster-scenes.ts';
 import { append, get, put } from './commands.ts';
 import { expectLinearizable } from './history.ts';
 import { safetyInvariants } from './invariants.ts';
-import { slowRedirect } from './missing-client-steps.ts';
+import { slowRedirect } from './causes/missing-client-steps.ts';
 import {
   aCommandWasAskedForAgain,
   aCopyWasInTheLog,
@@ -382,7 +382,7 @@ const linearizable = clusterProperty<Raft>({
 
 const retries = clusterProperty<Raft>({
   id: 'F.10',
-  title: 'a command takes effect once, whoever fails between its first try and its last',
+  title: 'a command takes effect once, whichever node fails between its first try and its last',
   reading: { work: 'ongaro-ousterhout-2014', section: '§8' },
   guide:
     'Each server must know of each client what it has applied for it: also one that has just been elected, that has just restarted, or that was sent a snapshot.',

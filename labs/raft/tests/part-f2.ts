@@ -32,7 +32,7 @@ import { agreeOn, ask, latestLeader, leaderOf, propose } from './cluster-scenes.
 import { get, put } from './commands.ts';
 import { expectLinearizable } from './history.ts';
 import { safetyInvariants } from './invariants.ts';
-import { leases } from './leases.ts';
+import { leases } from './part-f2/leases.ts';
 import { aDeposedLeaderWasRead, aLeaderCrashed } from './needs.ts';
 import { eachTakesEffectOnce } from './once.ts';
 import {
@@ -43,8 +43,8 @@ import {
   type RaftCluster,
   serversOf,
 } from './raft-cluster.ts';
-import { aRoundOfAnEarlierTerm } from './stale-replies.ts';
-import { firstActAsFollower } from './evidence.ts';
+import { aRoundOfAnEarlierTerm } from './several-parts/stale-replies.ts';
+import { firstActAsFollower } from './causes/evidence.ts';
 
 const invariants = [...safetyInvariants, eachTakesEffectOnce];
 

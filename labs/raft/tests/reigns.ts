@@ -3,7 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
 import { Chronicle } from './chronicle.ts';
-import { notCrowned } from './election-causes.ts';
+import { notCrowned } from './causes/election-causes.ts';
 import { LEADER_WITHIN_MS } from './cluster-scenes.ts';
 import { type RaftCluster, serversOf } from './raft-cluster.ts';
 

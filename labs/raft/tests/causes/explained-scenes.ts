@@ -1,0 +1,36 @@
+// Tests with the explainers of their failures. They are joined here, so that a changed explainer makes the mutants' record stale
+// for these examples only: not for the properties of their modules, nor for all of index.ts.
+
+import { explained } from '@netsplit/harness';
+import { catchingUp } from '../part-b/catching-up.ts';
+import { firstMisstep } from './explained.ts';
+import { aVoteOutlivesAnInstallation } from '../part-d/installed-vote.ts';
+import { aLostBurst } from '../part-b/lost-burst.ts';
+import { lostSnapshot } from './lost-snapshot.ts';
+import { partA } from '../part-a.ts';
+import { partB } from '../part-b.ts';
+import { partC } from '../part-c.ts';
+import { partD } from '../part-d.ts';
+import { partE1 } from '../part-e1.ts';
+import { partE2 } from '../part-e2.ts';
+import { partE3 } from '../part-e3.ts';
+import { partF } from '../part-f.ts';
+import { partF2 } from '../part-f2.ts';
+import { snapshotSenders } from '../part-d/snapshot-senders.ts';
+import { unsentEntry } from './unsent-entries.ts';
+
+export const explainedScenes = {
+  A: explained(partA, firstMisstep),
+  B: explained(partB, firstMisstep),
+  C: explained(partC, firstMisstep),
+  D: explained(partD, firstMisstep, lostSnapshot),
+  E1: explained(partE1, firstMisstep),
+  E2: explained(partE2, firstMisstep),
+  E3: explained(partE3, firstMisstep),
+  F: explained(partF, firstMisstep),
+  F2: explained(partF2, firstMisstep),
+  catchingUp: explained(catchingUp, unsentEntry),
+  lostBurst: explained([aLostBurst], unsentEntry),
+  installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
+  snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry),
+};

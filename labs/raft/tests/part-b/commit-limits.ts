@@ -1,0 +1,76 @@
+// Scenes of part B in which a leader has many copies of an entry, and still may not commit it (§5.3, §5.4.2).
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
+import { put, told } from '../commands.ts';
+import { firstApplication } from '../causes/evidence.ts';
+import { safetyInvariants } from '../invariants.ts';
+import { cutOff, except, raftCluster, scatter } from '../raft-cluster.ts';
+import { crown, depose } from '../reigns.ts';
+
+/** More entries than a leader with a limit of 64 sends in one message. */
+const BACKLOG = 70;
+
+const oldEntriesInSeveralMessages = labTest<Raft>({
+  id: 'B23',
+  title: 'old entries that need several messages are not committed by counting their copies',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§5.4.2' },
+  guide:
+    'Check the term of the entry at the index that a majority has: log[N].term === currentTerm. A no-op at the end of your log does not replace this check, because a message may end before the no-op.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    const [follower = ''] = except(cluster, leader);
+    scatter(cluster);
+    for (let count = 0; count < BACKLOG; count++) propose(cluster, leader, put('old', count));
+    await depose(cluster, leader, follower);
+    await crown(cluster, leader, [follower]);
+    const request = cluster
+      .sent(({ node, message }) => node === leader && message.kind === 'RequestVote')
+      .at(-1);
+    const lastOld = request?.message.kind === 'RequestVote' ? request.message.lastLogIndex : 0;
+    await agreeOn(cluster, put('x', 2), { by: [leader] });
+    const applied = cluster.need(
+      firstApplication(cluster, put('old', 0)),
+      `${leader} has not applied ${told(put('old', 0))}, which was in its log when it was elected`,
+    );
+    const replies = cluster.delivered(
+      ({ node, event }) => node === leader && event <= applied.event,
+    );
+    const acknowledged = Math.max(
+      ...replies.map(({ message }) => ('matchIndex' in message ? message.matchIndex : 0)),
+    );
+    cluster.expect(
+      acknowledged > lastOld,
+      `${leader} committed an entry of an earlier term when ${follower} had acknowledged index ${acknowledged}, and the entries of its own term begin at index ${lastOld + 1}`,
+      applied,
+    );
+  },
+});
+
+const halfOfFour = labTest<Raft>({
+  id: 'B24',
+  title: 'two of four servers commit nothing',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
+  guide:
+    'A majority of four servers is three. If you sort the matchIndex of all servers, the highest first, take the one at majority(…) - 1. An even number has two values in the middle, and only the lower one is on a majority.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { servers: 4, invariants: safetyInvariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    const [follower = ''] = except(cluster, leader);
+    cutOff(cluster, leader, follower);
+    const command = put('x', 2);
+    propose(cluster, leader, command);
+    await cluster.runFor(4 * HEARTBEAT_MS);
+    const applied = firstApplication(cluster, command);
+    cluster.expect(
+      applied === undefined,
+      `${leader} committed ${told(command)}, which only it and ${follower} have: two of four servers`,
+      applied,
+    );
+  },
+});
+
+export const commitLimits: readonly LabTest[] = [oldEntriesInSeveralMessages, halfOfFour];

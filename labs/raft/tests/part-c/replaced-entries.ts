@@ -1,0 +1,36 @@
+// A scene of part C: a server restarts after a leader has replaced its last entries, by more, as many, or fewer.
+
+import { labTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import { safetyInvariants } from '../invariants.ts';
+import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+
+/** One more than the entries of the next leader: a no-op, perhaps, and a command. */
+const MOST_LOST = 3;
+
+export const replacedEntries = labTest<Raft>({
+  id: 'C12',
+  title: 'entries that replace others are on the disk, even if the log does not grow',
+  reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
+  guide:
+    'Write every change of the log. Its length does not tell whether it has changed: an entry may have replaced another one.',
+  run: async (subject) => {
+    for (let lost = 1; lost <= MOST_LOST; lost++) {
+      const cluster = raftCluster(subject, { invariants: safetyInvariants });
+      const old = await agreeOn(cluster, put('x', 1));
+      cutOff(cluster, old);
+      for (let count = 1; count <= lost; count++) propose(cluster, old, put('x', `lost ${count}`));
+      await agreeOn(cluster, put('x', 2), { by: except(cluster, old) });
+      cluster.heal();
+      await cluster.runFor(4 * HEARTBEAT_MS);
+      // After this entry, the leader has no reason to send the earlier ones again.
+      await agreeOn(cluster, put('x', 3));
+      cluster.crash(old);
+      cluster.restart(old);
+      await agreeOn(cluster, put('x', 4));
+    }
+  },
+});

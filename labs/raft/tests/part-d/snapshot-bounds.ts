@@ -1,0 +1,44 @@
+// A scene of part D that checks when a snapshot is taken, and how far it goes (§7).
+
+import { labTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS, SNAPSHOT_AFTER_ENTRIES } from '../../given.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { agreeOn, ask, propose } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import { except, raftCluster } from '../raft-cluster.ts';
+
+export const snapshotBounds = labTest<Raft>({
+  id: 'D17',
+  title:
+    'a snapshot covers nothing at first, and the next is due after SNAPSHOT_AFTER_ENTRIES entries',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
+  guide:
+    'lastApplied begins at 0, and a snapshot ends there. Take one as soon as lastApplied - snapshotIndex is SNAPSHOT_AFTER_ENTRIES or more.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const early = await ask(cluster, 's1', { kind: 'take-snapshot' });
+    const index = early.response?.kind === 'snapshot-taken' ? early.response.index : 0;
+    cluster.expect(
+      index === 0,
+      `s1 has an empty log, and answers that its snapshot goes up to index ${index}`,
+      early,
+    );
+    // The leader never hears from s3, so its nextIndex for s3 may fall behind the snapshot.
+    cluster.crash('s3');
+    const by = except(cluster, 's3');
+    await agreeOn(cluster, put('x', 'first'), { by });
+    const leader = await agreeOn(cluster, put('x', 'second'), { by });
+    await ask(cluster, leader, { kind: 'take-snapshot' });
+    const taken = cluster.eventCount;
+    for (let number = 1; number < SNAPSHOT_AFTER_ENTRIES; number++)
+      propose(cluster, leader, put('x', number));
+    await agreeOn(cluster, put('x', 'last'), { by });
+    await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
+    cluster.expect(
+      cluster.outputs('snapshot-taken').some(({ node, event }) => node === leader && event > taken),
+      `${leader} has applied ${SNAPSHOT_AFTER_ENTRIES} commands since its last snapshot (#${taken}), and has not taken another`,
+      cluster.outputs('applied').findLast(({ node }) => node === leader),
+    );
+  },
+});

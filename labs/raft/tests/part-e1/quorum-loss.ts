@@ -1,0 +1,43 @@
+// A scene of part E1: a leader steps down in its own term, and no other server can win the next election.
+
+import { labTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { agreeOn, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import { firstActAsFollower } from '../causes/evidence.ts';
+import { cutOff, except, raftCluster, scatter } from '../raft-cluster.ts';
+
+export const standsAfterCheckQuorum = labTest<Raft>({
+  id: 'E1.12',
+  title: 'a leader that has lost its majority stands for election again',
+  reading: { work: 'ongaro-2014', section: '§6.2' },
+  guide:
+    'Set the election timer when CheckQuorum makes you a follower. Do not wait for a message of a later term: none may come.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const old = await agreeOn(cluster, put('x', 1));
+    const [near = '', far = ''] = except(cluster, old);
+    scatter(cluster);
+    // With this entry, the old leader refuses its vote to both others.
+    propose(cluster, old, put('x', 2));
+    await cluster.runFor(4 * ELECTION_TIMEOUT_MAX_MS);
+    cluster.heal();
+    cutOff(cluster, far);
+    const before = cluster.eventCount;
+    await cluster.runUntil(() => cluster.outputs('elected').some(({ event }) => event > before), {
+      withinMs: LEADER_WITHIN_MS,
+      what: `${old}, which has stepped down and has a longer log than ${near}, is elected again`,
+      cause: () => {
+        const hasStood = cluster
+          .sent(({ node, event }) => node === old && event > before)
+          .some(({ message }) => message.kind === 'RequestVote');
+        const at = firstActAsFollower(cluster, old);
+        if (hasStood || at === undefined) return undefined;
+        return { sentence: `${old} sends no heartbeats, and asks for no votes`, at };
+      },
+    });
+    await agreeOn(cluster, put('x', 3), { by: [old, near] });
+  },
+});

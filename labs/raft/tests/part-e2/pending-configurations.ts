@@ -1,0 +1,66 @@
+// Scenes of part E2 in which the latest configuration is not the committed one.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { agreeOn, ask } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import { nextSent } from '../next-message.ts';
+import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { changeMembers, membershipInvariants } from '../reconfiguration.ts';
+import { noSnapshot } from '../causes/snapshot-causes.ts';
+
+const invariants = [...contractInvariants, ...membershipInvariants];
+
+const notInTheSnapshot = labTest<Raft>({
+  id: 'E2.18',
+  title: 'InstallSnapshot has the members of the snapshot, and no later ones',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
+  guide:
+    'Send the configuration at lastIncludedIndex. A later one may be overwritten, and then the follower needs the one before it.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants });
+    await cluster.runFor(1);
+    cluster.crash('s3');
+    const leader = await agreeOn(cluster, put('x', 1), { by: except(cluster, 's3') });
+    const [removed = ''] = except(cluster, leader, 's3');
+    for (const server of [leader, removed]) await ask(cluster, server, { kind: 'take-snapshot' });
+    // This change cannot be committed before s3 has the snapshot.
+    cluster.request(leader, { kind: 'remove-server', server: removed });
+    await cluster.runFor(10);
+    cluster.restart('s3');
+    const sent = await nextSent(
+      cluster,
+      leader,
+      'InstallSnapshot',
+      `${leader} sends its snapshot to s3`,
+      () => noSnapshot(cluster, leader, 's3'),
+    );
+    const { members = [], lastIncludedIndex } = sent.message;
+    cluster.expect(
+      members.includes(removed),
+      `${leader} sent a snapshot up to index ${lastIncludedIndex} with the members [${members.join(', ')}]: at that index, ${removed} was still a member`,
+      sent,
+    );
+  },
+});
+
+const addedLater = labTest<Raft>({
+  id: 'E2.19',
+  title: 'a new member stands for election, though an earlier configuration does not have it',
+  reading: { work: 'ongaro-2014', section: '§4.1' },
+  guide:
+    'A newcomer applies configurations from before it was added. They do not remove it: only the latest one in its log counts.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { servers: 2, newcomers: 1, invariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    const [removed = ''] = except(cluster, leader);
+    await changeMembers(cluster, { kind: 'remove-server', server: removed });
+    await changeMembers(cluster, { kind: 'add-server', server: 'n1' });
+    // The leader needed n1 to commit this. So n1 has the configuration, and does not learn that it is committed.
+    cutOff(cluster, 'n1');
+    await nextSent(cluster, 'n1', 'RequestVote', 'n1, a member that hears nobody, asks for votes');
+  },
+});
+
+export const pendingConfigurations: readonly LabTest[] = [notInTheSnapshot, addedLater];

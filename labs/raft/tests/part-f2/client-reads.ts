@@ -1,0 +1,46 @@
+// A scene of part F2: a client reads between its writes.
+
+import { labTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { doneWith, getDone } from '../client-scenes.ts';
+import { append, get } from '../commands.ts';
+import { raftCluster } from '../raft-cluster.ts';
+
+export const aClientReads = labTest<Raft>({
+  id: 'F2.26',
+  title: "a client's read by index waits for a round, and its next command takes effect",
+  reading: { work: 'ongaro-2014', section: '§6.4' },
+  guide:
+    "The client copies key and by into its ClientRead. The server handles that message like the request 'read'.",
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { clients: 1, invariants: contractInvariants });
+    let right = '';
+    for (const letter of ['a', 'b', 'c']) {
+      right += letter;
+      const written = await getDone(cluster, 'c1', append('x', letter));
+      cluster.expect(
+        written === right,
+        `c1 appended ${letter} to x, and answered '${written}' where it is '${right}'`,
+        cluster.operations.at(-1),
+        'A read uses a sequence number and is not in the log, so the numbers in the log have gaps. Apply a command whose number is greater than the last one of its client.',
+      );
+      const began = cluster.eventCount;
+      const asked = cluster.request('c1', { kind: 'read', key: 'x', by: 'index' });
+      const read = await doneWith(cluster, asked, get('x'));
+      cluster.expect(read === right, `x holds '${right}', and c1 read '${read}'`, asked);
+      const [reply] = cluster.sent(
+        ({ event, message }) => event > began && message.kind === 'ClientReply',
+      );
+      const [arrival] = cluster.delivered(
+        ({ event, node, message }) =>
+          event > began && node === reply?.node && message.kind === 'ClientRead',
+      );
+      cluster.expect(
+        reply === undefined || arrival === undefined || reply.atMs > arrival.atMs,
+        `c1 was asked to read by index, and ${reply?.node} answered at once, without a round of heartbeats`,
+        reply,
+      );
+    }
+  },
+});

@@ -1,0 +1,165 @@
+// Scenes of parts C and D: a server acknowledges an entry and restarts. Its next RequestVote shows which log it has read
+// from its disk. No leader reaches the server before that, because a leader would repair the log.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Command, Raft } from '../../contract.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
+import { put, told } from '../commands.ts';
+import { replicate, runUntilSeen } from '../entries.ts';
+import { lose, nextSent } from '../next-message.ts';
+import { cutOff, except, type RaftAct, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+
+/** The place of an entry in a log. */
+interface Place {
+  readonly index: number;
+  readonly term: number;
+}
+
+/** A server's promise to keep an entry. */
+interface Acknowledgement extends Place {
+  readonly server: NodeId;
+  readonly event: number;
+}
+
+/** The place of a command in the latest AppendEntries that had it. */
+function placeOf(cluster: RaftCluster, command: Command): Place {
+  const places = cluster.acts.flatMap((act) => {
+    if (act.kind !== 'sent' || act.message.kind !== 'AppendEntries') return [];
+    const { prevLogIndex, entries } = act.message;
+    return entries.flatMap((entry, at) =>
+      entry.kind === 'command' && told(entry.command) === told(command)
+        ? [{ index: prevLogIndex + 1 + at, term: entry.term }]
+        : [],
+    );
+  });
+  return cluster.need(places.at(-1), `no AppendEntries had ${told(command)}`);
+}
+
+/** Lets time pass until a server has acknowledged a command, as an entry or in a snapshot. */
+async function untilAcknowledged(
+  cluster: RaftCluster,
+  server: NodeId,
+  command: Command,
+): Promise<Acknowledgement> {
+  const place = placeOf(cluster, command);
+  const acknowledges = (act: RaftAct): boolean =>
+    act.kind === 'sent' &&
+    act.node === server &&
+    'matchIndex' in act.message &&
+    act.message.term >= place.term &&
+    act.message.matchIndex >= place.index;
+  const what = `${server} acknowledges ${told(command)}`;
+  if (!cluster.acts.some(acknowledges)) {
+    await runUntilSeen(cluster, acknowledges, { withinMs: LEADER_WITHIN_MS, what });
+  }
+  const { event } = cluster.need(cluster.acts.find(acknowledges), what);
+  return { ...place, server, event };
+}
+
+/** Restarts a server alone. Its log must be at least as up-to-date as the entry that it has acknowledged (§5.4.1). */
+async function expectAfterRestart(
+  cluster: RaftCluster,
+  { server, event, index, term }: Acknowledgement,
+): Promise<void> {
+  cutOff(cluster, server);
+  cluster.crash(server, { disk: 'synced' });
+  // Messages to the server may still be under way.
+  await cluster.runFor(10);
+  cluster.restart(server);
+  const what = `${server}, which is cut off, asks for votes`;
+  const request = await nextSent(cluster, server, 'RequestVote', what);
+  const { lastLogIndex, lastLogTerm } = request.message;
+  cluster.expect(
+    lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index),
+    `${server} acknowledged an entry of term ${term} at index ${index} (#${event}), restarted, and now says that its log ends with an entry of term ${lastLogTerm} at index ${lastLogIndex}` +
+      (lastLogIndex > index
+        ? ': it has kept entries that conflict, or the restart has brought them back'
+        : ''),
+    request,
+  );
+}
+
+/** Cuts a leader off with more entries than the others append, while these commit `command`. Returns that leader. */
+async function leaveWithOldEntries(cluster: RaftCluster, command: Command): Promise<NodeId> {
+  const old = await agreeOn(cluster, put('x', 1));
+  cutOff(cluster, old);
+  for (let count = 0; count < 8; count++) propose(cluster, old, put('lost', count));
+  await agreeOn(cluster, command, { by: except(cluster, old) });
+  return old;
+}
+
+const afterAConflict = labTest<Raft>({
+  id: 'C13',
+  title: 'entries that a follower has deleted do not come back with a restart',
+  reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
+  guide:
+    'Write the deletion, too, and repeat it in onStart: an entry that replaces another one deletes all entries after it. With the old entries at its end, a log looks older than it is, and the server votes for a candidate that lacks committed entries.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const old = await leaveWithOldEntries(cluster, put('x', 2));
+    cluster.heal();
+    await expectAfterRestart(cluster, await untilAcknowledged(cluster, old, put('x', 2)));
+  },
+});
+
+const afterACopy = labTest<Raft>({
+  id: 'C14',
+  title: 'a follower that gets an entry twice acknowledges neither copy before the sync',
+  reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
+  guide:
+    'Acknowledge an entry only when it is synced. If you sync later than you write, a message that writes nothing may still name entries that wait for the sync: its reply has to wait, too.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    const [follower = ''] = except(cluster, leader);
+    const twice = { message: 'AppendEntries', to: follower, verdict: 'duplicate' } as const;
+    cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...twice });
+    await replicate(cluster, leader, put('x', 2), [follower]);
+    await expectAfterRestart(cluster, await untilAcknowledged(cluster, follower, put('x', 2)));
+  },
+});
+
+const afterItsOwnSnapshot = labTest<Raft>({
+  id: 'D23',
+  title: 'a server that takes a snapshot keeps the entries after it on its disk',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
+  guide:
+    'restartJournal(…) deletes all earlier records, also those of entries that are not applied yet. Write the entries after lastApplied into the record of the snapshot.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    const [follower = ''] = except(cluster, leader);
+    await replicate(cluster, leader, put('x', 2), [follower]);
+    // The follower does not learn that the entry is committed.
+    lose(cluster, { to: follower });
+    const acknowledgement = await untilAcknowledged(cluster, follower, put('x', 2));
+    await ask(cluster, follower, { kind: 'take-snapshot' });
+    await expectAfterRestart(cluster, acknowledgement);
+  },
+});
+
+const afterAnInstallation = labTest<Raft>({
+  id: 'D24',
+  title: 'entries that conflict with a snapshot do not come back with a restart',
+  reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 13' },
+  guide:
+    'If your entry at lastIncludedIndex has another term, discard the whole log: in memory and on the disk. Write only the entries that you keep into the record of the snapshot.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const old = await leaveWithOldEntries(cluster, put('x', 2));
+    for (const server of except(cluster, old)) {
+      await ask(cluster, server, { kind: 'take-snapshot' });
+    }
+    // Messages with the entry may still be under way.
+    await cluster.runFor(10);
+    cluster.heal();
+    await expectAfterRestart(cluster, await untilAcknowledged(cluster, old, put('x', 2)));
+  },
+});
+
+export const restartedLogs: Readonly<Record<'C' | 'D', readonly LabTest[]>> = {
+  C: [afterAConflict, afterACopy],
+  D: [afterItsOwnSnapshot, afterAnInstallation],
+};
