@@ -1,5 +1,6 @@
 import type { LabTest } from '@netsplit/harness';
 import { aBareMajority } from './part-e1/bare-majority.ts';
+import { changedSize } from './part-e2/changed-size.ts';
 import { changeLimits } from './part-e2/change-limits.ts';
 import { changeRequests } from './part-e2/change-requests.ts';
 import { aClientReads } from './part-f2/client-reads.ts';
@@ -114,6 +115,7 @@ export const tests: readonly LabTest[] = [
   ...changeRequests,
   ...outdatedMembers,
   refusalsCount,
+  ...changedSize,
   ...explainedScenes.E3,
   failedTransfers,
   aTargetFallsBehind,

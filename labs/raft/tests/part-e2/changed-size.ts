@@ -1,0 +1,88 @@
+// Scenes of part E2 after several changes: the size of a majority, and the index that each change is told with.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { contractInvariants } from '../append-rules.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import { cutOff, except, raftCluster, serversOf } from '../raft-cluster.ts';
+import { changeMembers, membershipInvariants } from '../reconfiguration.ts';
+
+const invariants = [...contractInvariants, ...membershipInvariants];
+const NOTICED_WITHIN_MS = 5 * ELECTION_TIMEOUT_MAX_MS;
+
+const quorumOfTheLatest = labTest<Raft>({
+  id: 'E2.29',
+  title: 'CheckQuorum needs a majority of the latest configuration',
+  reading: { work: 'ongaro-2014', section: '§6.2' },
+  guide:
+    'In CheckQuorum, take the size of a majority from the latest configuration in the log: not from the first members, and not from the snapshot. A leader that steps down answers its waiting commands.',
+  run: async (subject) => {
+    const grown = raftCluster(subject, { newcomers: 1, invariants });
+    await agreeOn(grown, put('x', 1));
+    await changeMembers(grown, { kind: 'add-server', server: 'n1' });
+    const leader = await agreeOn(grown, put('x', 2), { by: [...serversOf(grown), 'n1'] });
+    const [near = ''] = except(grown, leader);
+    cutOff(grown, leader, near);
+    const stuck = propose(grown, leader, put('x', 3));
+    await grown.runFor(NOTICED_WITHIN_MS);
+    grown.expect(
+      stuck.answered,
+      `${leader} has heard only ${near} for ${NOTICED_WITHIN_MS} ms. They are two of four members, and ${leader} has not stepped down and answered its command`,
+      stuck,
+    );
+
+    const shrunk = raftCluster(subject, { servers: 4, invariants });
+    const first = await agreeOn(shrunk, put('x', 1));
+    const [removed = ''] = except(shrunk, first);
+    await changeMembers(shrunk, { kind: 'remove-server', server: removed });
+    shrunk.crash(removed);
+    const last = await agreeOn(shrunk, put('x', 2), { by: except(shrunk, removed) });
+    const [down = '', up = ''] = except(shrunk, last, removed);
+    shrunk.crash(down);
+    const crashed = shrunk.eventCount;
+    await shrunk.runFor(NOTICED_WITHIN_MS);
+    const election = shrunk.outputs('elected').find(({ event }) => event > crashed);
+    shrunk.expect(
+      election === undefined,
+      `${last} and ${up} are two of three members since the removal of ${removed}. They hear each other, and yet there was another election`,
+      election,
+    );
+  },
+});
+
+const indexOfTheEntry = labTest<Raft>({
+  id: 'E2.30',
+  title: "output('reconfigured', …) has the index of the configuration's entry",
+  reading: { work: 'ongaro-2014', section: '§4.1' },
+  guide:
+    'Output the index of the entry that you apply: not commitIndex, and not the last index of the log.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { newcomers: 1, invariants: contractInvariants });
+    const leader = await agreeOn(cluster, put('x', 1));
+    // The commands may be committed together with the change.
+    cluster.request(leader, { kind: 'add-server', server: 'n1' });
+    propose(cluster, leader, put('x', 2));
+    await agreeOn(cluster, put('x', 3), { by: [...serversOf(cluster), 'n1'] });
+    const indexes = cluster
+      .sent()
+      .flatMap(({ message }) =>
+        message.kind === 'AppendEntries'
+          ? message.entries.flatMap(({ kind }, at) =>
+              kind === 'members' ? [message.prevLogIndex + 1 + at] : [],
+            )
+          : [],
+      );
+    for (const act of cluster.outputs('reconfigured')) {
+      if (!act.data.members.includes('n1')) continue;
+      cluster.expect(
+        indexes.includes(act.data.index),
+        `${act.node} output reconfigured with index ${act.data.index}, and AppendEntries had the configuration at index ${[...new Set(indexes)].join(' and ')}`,
+        act,
+      );
+    }
+  },
+});
+
+export const changedSize: readonly LabTest[] = [quorumOfTheLatest, indexOfTheEntry];
