@@ -1,13 +1,29 @@
 // The examples that most mistakes fail first, with the explanations that fit their part.
 
+import { explained as explainedWithRules } from '@netsplit/harness';
+import { chainPlaces } from './chain-places.ts';
 import { explained, inTests } from './explained.ts';
+import {
+  copyWithoutOutput,
+  missedAsBackup,
+  readAfterTheLease,
+  readWithoutState,
+} from './missing-writes.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partD } from './part-d.ts';
 import { missedRead, stuckRound, tooFewServers } from './register-rounds.ts';
 import { firstWrongAnswer, restartedPrimary, wayOfTheAnswer } from './scripted-answers.ts';
-import { lostBetweenServers, noFirstLineUp, stuckCommand, stuckLineUp } from './stall-advice.ts';
+import { secondServers } from './second-servers.ts';
+import {
+  lostBetweenServers,
+  noFirstLineUp,
+  stuckCommand,
+  stuckLineUp,
+  stuckQueue,
+} from './stall-advice.ts';
+import { lostState } from './state-transfer.ts';
 
 export const explainedA = explained(
   partA,
@@ -17,20 +33,25 @@ export const explainedA = explained(
 );
 
 export const explainedB = explained(
-  partB,
+  [...explainedWithRules(partB, inTests(['B2'], copyWithoutOutput)), lostState],
   stuckLineUp,
   stuckCommand,
+  stuckQueue,
   inTests(['B1'], firstWrongAnswer),
+  inTests(['B2', 'B3'], missedAsBackup),
 );
 
 export const explainedC = explained(
-  partC,
+  [...partC, ...chainPlaces, ...secondServers.C],
   noFirstLineUp,
   inTests(['C3'], lostBetweenServers),
   stuckLineUp,
   stuckCommand,
+  stuckQueue,
   inTests(['C1'], firstWrongAnswer),
   inTests(['C2'], wayOfTheAnswer),
+  inTests(['C11'], readAfterTheLease),
+  readWithoutState,
 );
 
 export const explainedD = explained(

@@ -1,5 +1,4 @@
 import type { LabTest } from '@netsplit/harness';
-import { chainPlaces } from './chain-places.ts';
 import { chainTimes } from './chain-times.ts';
 import { changingMajorities } from './changing-majorities.ts';
 import { competingWrites } from './competing-writes.ts';
@@ -23,11 +22,13 @@ import { repeatedCommands } from './repeated-commands.ts';
 import { secondServers } from './second-servers.ts';
 import { repeatedRead, shortcuts } from './shortcuts.ts';
 import { similarWrites } from './similar-writes.ts';
+import { returningServers } from './state-transfer.ts';
 import { twoFailures } from './two-failures.ts';
 import { twoNewcomers } from './two-newcomers.ts';
 import { unconfirmedWrites } from './unconfirmed-writes.ts';
 import { wholeLease } from './whole-lease.ts';
 import { writeNumbers } from './write-numbers.ts';
+import { writerClocks } from './writer-clocks.ts';
 
 export const tests: readonly LabTest[] = [
   ...explainedA,
@@ -50,9 +51,9 @@ export const tests: readonly LabTest[] = [
   ...shortcuts.B,
   ...newBackups,
   repeatedRead,
+  returningServers.B,
   ...explainedC,
   ...partCProperties,
-  ...chainPlaces,
   ...chainTimes,
   ...progress.C,
   latePing,
@@ -60,13 +61,13 @@ export const tests: readonly LabTest[] = [
   ...unconfirmedWrites.C,
   ...repeatedCommands.C,
   ...formerLeaders.C,
-  ...secondServers.C,
   wholeLease,
   twoNewcomers,
   ...longCuts.C,
   queuedReads.C,
   ...crowds.C,
   ...shortcuts.C,
+  returningServers.C,
   ...explainedD,
   ...competingWrites,
   ...progress.D,
@@ -77,4 +78,5 @@ export const tests: readonly LabTest[] = [
   queuedReads.D,
   ...crowds.D,
   ...changingMajorities,
+  writerClocks,
 ];

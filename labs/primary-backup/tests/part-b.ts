@@ -194,7 +194,7 @@ const onceAcrossAFailOver = labTest<PrimaryBackup>({
   title: 'a command whose answer was lost with the primary takes effect once',
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide:
-    'The client cannot know whether its command was done, and sends it again, now to the new primary. What was answered is part of the state: the backup must ' +
+    'The client cannot know whether its command was done, and sends it again with the same number, now to the new primary. What was answered is part of the state: the backup must ' +
     'have it from the copy, and add to it with each command.',
   run: async (subject) => {
     const cluster = service(subject, { servers: 3, clients: 1, invariants });

@@ -35,6 +35,10 @@ export function firstWrongAnswer(cluster: Service, { kind }: Violation): Finding
     const right = perform(store, request);
     if (response?.result !== right) {
       const sentence = `The first wrong answer is that to ${told(request)} at #${answer.event}: '${right}' is due`;
+      if (!store.has(request.key) && [...store.values()].includes(response?.result ?? '')) {
+        const advice = `Nobody has written ${request.key}, and that answer is the value of another key. A server keeps each key apart, and a client keeps no value or answer from one command to the next.`;
+        return { sentence, at: answer, advice };
+      }
       const isOld = before?.node === node && before.response.result === response?.result;
       return { sentence, at: answer, advice: adviceOn(cluster, request.kind === 'get', isOld) };
     }
@@ -74,6 +78,21 @@ export function wayOfTheAnswer(cluster: Service, violation: Violation): Finding 
       sentence: `The command waited for a timer of ${timer.node}, at #${timer.event}`,
       advice:
         'Pass a write on in the handler that applies it, and answer at once at the tail. A timer only sends again what was lost.',
+    };
+  }
+  const last = hops.at(-1);
+  if (timer && last && asked.request.kind !== 'get' && last.from !== chain.at(-1)) {
+    const next = chain[chain.indexOf(last.from) + 1];
+    const confirmation = cluster
+      .delivered((act) => act.from === next && act.node === last.from)
+      .findLast(({ event }) => event > asked.event && event <= last.sentBy);
+    const heard = confirmation
+      ? `after a message that ${next} sent at #${confirmation.sentBy}`
+      : `and had not heard from ${next} since the request`;
+    return {
+      sentence: `${last.from} is not the tail. It answered a retry at #${last.sentBy}, ${heard}`,
+      advice:
+        'A write is done only when the tail has it. Until then, no other server may answer it or confirm it to the server before, also when the write comes a second time. The tail answers the first attempt at once.',
     };
   }
   if (way !== due.join(' → ')) {

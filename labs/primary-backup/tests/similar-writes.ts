@@ -70,7 +70,7 @@ const sameNumberOrValue = labTest<PrimaryBackup>({
   title: 'a reader tells unfinished writes apart that have the same number or the same value',
   reading,
   guide:
-    'First make D7 and D9 pass. A reader writes a value back with the number and the writer that it came with. It may leave that out only if a majority has answered with this number and this writer.',
+    'First make D7 and D9 pass. Among answers with the same number, a reader chooses by the writer, as a server does. It writes the value back with the number and the writer that it came with. It may leave that out only if a majority has answered with this number and this writer.',
   run: async (subject) => {
     for (const [one, other] of [
       ['s3', 's1'],

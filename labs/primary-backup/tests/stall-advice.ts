@@ -75,6 +75,22 @@ export function lostBetweenServers(cluster: Service, { kind }: Violation): Findi
   };
 }
 
+/** Finds a client that has answered one request, and has not begun the next one of its queue. */
+export function stuckQueue(cluster: Service, { kind }: Violation): Finding | undefined {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (kind !== 'stalled' || open === undefined) return undefined;
+  const answer = cluster.responses(({ node }) => node === open.node).at(-1);
+  if (answer === undefined || answer.atMs <= open.invokedAtMs) return undefined;
+  if (cluster.sent(({ node, event }) => node === open.node && event >= answer.event).length > 0)
+    return undefined;
+  return {
+    sentence: `${open.node} answered another request at #${answer.event}, and has sent nothing since`,
+    at: answer,
+    advice:
+      'When a client has answered a request, it sends the next command of its queue, and sets its timer for that one.',
+  };
+}
+
 /** Advice for a wait in which no view or chain has begun at all. */
 export function stuckLineUp(
   cluster: Service,
