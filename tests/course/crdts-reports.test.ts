@@ -59,6 +59,70 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /a cached token was counted again/,
     ['handoff.ts', 'own.slots = own.slots.filter((slot) => slot !== filled);', ''],
   ],
+  [
+    'a write that covers only one sibling',
+    'A5',
+    /has kept "\w+".*If none covers that of "\w+", mend update/,
+    [
+      'registers.ts',
+      'siblings.map(({ version }) => version)',
+      'siblings.slice(0, 1).map(({ version }) => version)',
+    ],
+  ],
+  [
+    'versions that are compared by their common entries',
+    'A5',
+    /has dropped a write of.*a missing entry is 0/,
+    ['vector.ts', '(one[replica] ?? 0) >= entry', '(one[replica] ?? entry) >= entry'],
+  ],
+  [
+    'a merge that keeps the older dots of an element',
+    'B7',
+    /The state of b grew/,
+    [
+      'dot-store.ts',
+      '!hasRemoved(other, entry));',
+      '!hasRemoved(other, entry) || (other.loose.length === 0 && other.entries.some(({ item }) => item === entry.item)));',
+    ],
+  ],
+  [
+    'an insert that loses its character',
+    'E1',
+    /An inserted character is missing/,
+    [
+      'text.ts',
+      'integrate(document, parent, operation);',
+      "integrate(document, parent, [side, operation[1], id, '']);",
+    ],
+  ],
+  [
+    'a request that is kept and not served',
+    'F2',
+    /r1 has no label, so it has nothing to wait for/,
+    ['todo-device.ts', 'this.serve();', ''],
+  ],
+  [
+    'a message that replaces the tentative writes',
+    'F2',
+    /t\d forgot it when it handled a message/,
+    [
+      'todo-device.ts',
+      'this.log.tentative.push(...newerThan(this.version(), message.tentative));',
+      'this.log.tentative = [...message.tentative];',
+    ],
+  ],
+  [
+    'a count without an answer',
+    'D1',
+    /p1 output its value in #\d+, and did not answer r1/,
+    ['handoff-counter.ts', "this.respond(id, { kind: 'done' });", ''],
+  ],
+  [
+    'a plan without an effect',
+    'F1',
+    /after write 1 \(t\d plans.*compare your `plan`/,
+    ['todo-list.ts', 'tasks.some(({ title })', 'tasks.every(({ title })'],
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {

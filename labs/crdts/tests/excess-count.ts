@@ -7,9 +7,9 @@ import type { Replicas } from './replicas.ts';
 import { unsavedChange } from './unsaved-change.ts';
 
 export const FILLED_TWICE =
-  'A token may fill only a slot with its source and both of its clocks, and that slot goes. A token takes its amount out of the held count of its source.';
+  'A token may fill only a slot at its own destination, with its source and both of its clocks, and that slot goes. A token takes its amount out of the held count of its source.';
 
-const SAVE_FIRST =
+export const SAVE_FIRST =
   'Write and sync the whole state before you send it, also if only a clock, a slot or a token has changed. Read it in onStart.';
 
 export function adviceOnExcess(cluster: Replicas, shows: Act<Crdts>): string {
@@ -34,7 +34,7 @@ function adviceOnStep(cluster: Replicas, { node, event }: Act<Crdts>): string {
   if (tierOf(from) > tierOf(node))
     return `${rose} Only a token may add to the held count. ${FILLED_TWICE}`;
   if (tierOf(from) < tierOf(node))
-    return `${rose} \`below\` is the greatest value of a lower tier, and the value is \`below\` plus the held count, without tokens. If that is so, two nodes hold the same count. ${FILLED_TWICE}`;
+    return `${rose} \`below\` is the greatest value of a lower tier, never of a higher one, and the value is \`below\` plus the held count, without tokens. If that is so at both nodes, two nodes hold the same count. ${FILLED_TWICE}`;
   if (tierOf(node) === 0)
     return `${rose} A hub keeps the greatest held count of each hub, and shows their sum. If that is so, a count is held twice. ${FILLED_TWICE}`;
   return `${rose} If the held count of ${node} rose, a cached token was counted again. ${FILLED_TWICE} If it did not: take only \`below\` from another gateway, never its value or its held count.`;

@@ -10,8 +10,8 @@ import {
 import fc from 'fast-check';
 import type { Crdts } from '../contract.ts';
 import type { Call, Result, Writer } from '../given.ts';
-import { type Made, type Specification, told, type Update } from './specifications.ts';
-import { flawOf } from './wrong-values.ts';
+import { type Made, MV_REGISTER, type Specification, told, type Update } from './specifications.ts';
+import { adviceOnSiblings, flawOf } from './wrong-values.ts';
 
 /** An update, or a merge of the state that was made `back` steps before the previous one. An old state is a late or repeated message. */
 export type Step = UpdateStep | { readonly replica: string; readonly back: number };
@@ -87,6 +87,7 @@ export class History {
       false,
       `${name} has the value ${told(value)} instead of ${allowed.map(told).join(' or ')}: ${why}${place}`,
       result,
+      this.#type === MV_REGISTER ? adviceOnSiblings(value, allowed[0], last) : undefined,
     );
   }
 

@@ -1,8 +1,10 @@
-import type { LabTest } from '@netsplit/harness';
+import { explained, type LabTest } from '@netsplit/harness';
+import { forgetsWhileRunning, lateAnswer } from './causes.ts';
 import { copiesOfCountersAndRegisters, copiesOfSets } from './copies.ts';
 import { equalWrites } from './equal-writes.ts';
 import { stateAfterRestart, stateWithSameValue } from './hidden-news.ts';
 import { inheritedNames } from './inherited-names.ts';
+import { largeCounters, largeHandoff } from './large-counts.ts';
 import { lateBound, lateDelta } from './late-messages.ts';
 import { countersApart, deltasApart, devicesApart, phoneApart } from './long-partitions.ts';
 import { oldContext, repeatedAdds } from './old-dots.ts';
@@ -18,7 +20,7 @@ import { leftoversAtHubs } from './part-d-leftovers.ts';
 import { oldStates } from './part-d-old-states.ts';
 import { outagesOfHandoffs } from './part-d-outages.ts';
 import { partE } from './part-e.ts';
-import { longIds, longWait } from './part-e-many.ts';
+import { longIds, longWait, sharedWait } from './part-e-many.ts';
 import { editsEverywhere } from './part-e-positions.ts';
 import { besideTombstones } from './part-e-tombstones.ts';
 import { partF } from './part-f.ts';
@@ -27,13 +29,14 @@ import { tentativeWrites } from './part-f-tentative.ts';
 import { waitingRequests } from './part-f-waiting.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './unusual-values.ts';
 
-export const tests: readonly LabTest[] = [
+const plain: readonly LabTest[] = [
   ...partA,
   copiesOfCountersAndRegisters,
   tenthWrite,
   countersApart,
   stateAfterRestart,
   equalWrites,
+  largeCounters,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -55,14 +58,18 @@ export const tests: readonly LabTest[] = [
   manyHandoffs,
   phoneApart,
   ...oldStates,
+  largeHandoff,
   ...partE,
   editsEverywhere,
   longWait,
   longIds,
   besideTombstones,
+  sharedWait,
   ...partF,
   ...outagesOfDevices,
   waitingRequests,
   devicesApart,
   ...tentativeWrites,
 ];
+
+export const tests = explained(plain, lateAnswer, forgetsWhileRunning);

@@ -18,7 +18,7 @@ import {
 } from './specifications.ts';
 
 const invariants = [updatesAreLocal];
-const [red, blue, green] = [assign('red'), assign('blue'), assign('green')];
+const [red, blue, green, pink] = [assign('red'), assign('blue'), assign('green'), assign('pink')];
 
 export const partA: readonly LabTest[] = [
   lawsOf(G_COUNTER, {
@@ -33,7 +33,7 @@ export const partA: readonly LabTest[] = [
     title: 'the PN-counter obeys the laws of merge, and loses no decrement',
     reading: COUNTERS,
     guide:
-      'A maximum undoes a number that fell. Count increments and decrements apart, so that both only grow.',
+      'Count increments and decrements apart, each by its full amount, and let value subtract the two sums. Both only grow, because the maximum of a merge undoes a number that fell.',
   }),
   examplesOf(
     LWW_REGISTER,
@@ -81,6 +81,42 @@ export const partA: readonly LabTest[] = [
         merges('c'),
         at('b', green),
         merges('c'),
+      ],
+      [
+        at('a', red),
+        at('b', blue),
+        at('c', green),
+        merges('a'),
+        merges('a', 2),
+        at('a', pink),
+        merges('b'),
+        merges('c', 1),
+      ],
+      // Both siblings have an entry for the first writer. The write of c must cover the greater one, whichever sibling has it.
+      ...(
+        [
+          ['a', 'b'],
+          ['b', 'a'],
+        ] as const
+      ).map(([first, second]) => [
+        at(first, red),
+        merges(second),
+        at(second, blue),
+        at(first, green),
+        merges('c'),
+        merges('c', 2),
+        at('c', pink),
+        merges(first),
+      ]),
+      [
+        at('a', red),
+        merges('b'),
+        at('a', green),
+        at('b', blue),
+        merges('c'),
+        merges('c', 2),
+        at('c', pink),
+        merges('a'),
       ],
     ],
   ),

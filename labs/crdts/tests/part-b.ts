@@ -152,12 +152,15 @@ export const partB: readonly LabTest[] = [
             ? 'in each of 40 rounds, a adds milk under home and tea under a new key of setMap, and b clears the new key'
             : 'in each of 40 rounds, a adds milk and a new item to addWinsSet, and b removes the item';
         history.expectRight(history.after(-1), `${story}. The last state`);
-        const [early, last] = [history.after(10).state, history.after(-1).state];
-        const growth = jsonLength(last) - jsonLength(early);
-        functions.expect(
-          growth <= 100,
-          `${story}. The state grew by ${growth} characters after the second round; 100 are allowed${leftoversIn(early, last)}`,
-        );
+        // Only merges can rid b of the older dots of milk.
+        for (const [back, replica] of ['a', 'b'].entries()) {
+          const [early, last] = [history.after(10 - back).state, history.after(-1 - back).state];
+          const growth = jsonLength(last) - jsonLength(early);
+          functions.expect(
+            growth <= 100,
+            `${story}. The state of ${replica} grew by ${growth} characters after the second round; 100 are allowed${leftoversIn(early, last)}`,
+          );
+        }
       }
     },
   }),

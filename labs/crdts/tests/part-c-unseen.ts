@@ -12,7 +12,7 @@ export const unseenDelta = labTest<Crdts>({
   title: 'a delta that changes only dots is merged and passed on',
   reading: INTERVALS,
   guide:
-    'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot.',
+    'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not.',
   run: async (subject) => {
     const cluster = replicas(subject, { delta: 3 }, setRules);
     cut(cluster, ['d1', 'd3']);

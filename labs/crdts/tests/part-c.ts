@@ -150,7 +150,7 @@ export const partC: readonly LabTest[] = [
     title: 'an acknowledgement stays true when its sender or its receiver restarts',
     reading: INTERVALS,
     guide:
-      'Save a received delta before you acknowledge it. Save the sequence number with the state, so that an old acknowledgement cannot stand for a new delta.',
+      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state.',
     run: async (subject) => {
       for (const restarted of ['d2', 'd1']) {
         const cluster = replicas(subject, { delta: 2 }, setRules);
@@ -226,6 +226,7 @@ export const partC: readonly LabTest[] = [
     id: 'C8',
     title: 'in every short run, no delta overtakes an earlier one',
     reading: INTERVALS,
-    guide: 'Each message must begin at the first delta that its receiver has not acknowledged.',
+    guide:
+      'Each message must begin at the first delta that its receiver has not acknowledged. A restart must not change the number of a delta: save the number with the state, and send the whole state if the buffer does not reach back far enough.',
   }),
 ];

@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
-import { SETTLE_MS } from '../given.ts';
+import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
 import { handlerCrashes } from './handler-crashes.ts';
 import { CHAIN, expectHandedOff, invariants, runToMessage } from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
@@ -60,6 +60,20 @@ async function switchInBothTiers(cluster: Replicas): Promise<void> {
   cluster.heal();
   cut(cluster, ['p1', 'g1'], ['g2', 'h1']);
   await expectHandedOff(cluster);
+}
+
+/** Each state of the phone brings a token and a new count, so each reply has the next slot already. */
+async function countWithoutPause(cluster: Replicas): Promise<void> {
+  await cluster.runFor(GOSSIP_MS / 2);
+  const expectNoTokens = watchGrowth(cluster);
+  for (let round = 0; round < 50; round++) {
+    await ask(cluster, 'p1', count(1));
+    await cluster.runFor(GOSSIP_MS / 2);
+  }
+  expectNoTokens(
+    'while p1 counted without a pause',
+    'Discard a token as soon as its own slot is gone, even if the destination has a newer slot for the same source.',
+  );
 }
 
 async function expectSteadyTraffic(cluster: Replicas): Promise<void> {
@@ -168,6 +182,8 @@ export const outagesOfHandoffs: readonly LabTest[] = [
         'in 15 increments, while each gateway reached only one hub',
         'Cache a token only if the sender is its source, and is of a higher tier. You may never hear from the destination of any other token, so you could never drop it.',
       );
+
+      await countWithoutPause(replicas(subject, CHAIN, invariants));
     },
   }),
 ];

@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
 import { convergence, everyRun } from './convergence.ts';
+import { SAVE_FIRST } from './excess-count.ts';
 import { grownField } from './growth.ts';
 import {
   CHAIN,
@@ -13,7 +14,7 @@ import {
   runToMessage,
 } from './handoff-rules.ts';
 import { HANDOFF } from './readings.ts';
-import { ask, cut, reboot, replicas, type Replicas, settle } from './replicas.ts';
+import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
 import { jsonLength, storedBy } from './sizes.ts';
 import { count, increments, told } from './specifications.ts';
@@ -21,6 +22,9 @@ import { stuckCount } from './stuck-count.ts';
 
 /** A handoff takes four messages. Tests disturb it after each of them, and after two more. */
 const MOMENTS = [1, 2, 3, 4, 5, 6];
+
+const LATE_LOSSES =
+  'A late message can lose a count in four ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, an old token uses up a new slot, or an old state makes the destination drop or replace an open slot. Compare the clocks in each of these steps.';
 
 /** Each phone counts 1 over a link that delays and repeats, and retires. Returns the size of each hub and gateway afterwards. */
 export async function sizesAfter(
@@ -66,6 +70,19 @@ function adviceOnGrowth(node: string, few: Replicas, many: Replicas): string {
   return `Look at the ${isOnDisk ? 'disk' : field} of ${node} at the end of the run: most of the growth is there. Keep nothing for each phone or each handoff but open slots and tokens. A slot goes when the source clock has passed it, and a cached token when its destination has used the slot.`;
 }
 
+/** The judge of D7. A shrunk run has a crash only if the failure needs it. */
+function lostCount(cluster: Replicas): Objection | undefined {
+  const objection = wrongCount(cluster);
+  const crash = cluster.acts.findLast(({ kind }) => kind === 'crashed');
+  if (objection === undefined || objection.advice !== undefined || crash === undefined)
+    return objection;
+  return {
+    ...objection,
+    sentence: `${objection.sentence}. ${crash.node} crashed in #${crash.event}`,
+    advice: `Compare the state of ${crash.node} before its crash and after its restart. ${SAVE_FIRST} If the crash lost nothing, look for a late message. ${LATE_LOSSES}`,
+  };
+}
+
 export const partD: readonly LabTest[] = [
   labTest<Crdts>({
     id: 'D1',
@@ -88,8 +105,7 @@ export const partD: readonly LabTest[] = [
     id: 'D2',
     title: 'late messages neither repeat nor lose a handoff',
     reading: HANDOFF,
-    guide:
-      'First make D1 pass. A late message can lose a count in four ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, an old token uses up a new slot, or an old state makes the destination drop or replace an open slot. Compare the clocks in each of these steps.',
+    guide: `First make D1 pass. ${LATE_LOSSES}`,
     run: async (subject) => {
       for (const [from, to] of [
         ['p1', 'g1'],
@@ -215,20 +231,19 @@ export const partD: readonly LabTest[] = [
     id: 'D7',
     title: 'the handoff counter is exact after loss, copies, partitions and crashes',
     reading: HANDOFF,
-    guide:
-      'At every moment, a count is either held by one node, or in a token whose slot is open. Find the event after which the missing count is in neither place.',
+    guide: `At every moment, a count is either held by one node, or in a token whose slot is open. Find the event after which the missing count is in neither place. ${LATE_LOSSES}`,
     nodes: { hub: [1, 2], gateway: [1, 2], phone: [1, 2] },
     to: 'phone',
     request: increments,
     invariants,
-    judge: wrongCount,
+    judge: lostCount,
   }),
   everyRun({
     id: 'D8',
     title: 'in every short run, a handoff counts at most once',
     reading: HANDOFF,
     guide:
-      'First make D1 pass. A copy of an old message can open a second slot, and the old token must not fit into it. So the destination clock never goes back, even in a restart.',
+      'First make D1 pass. A copy of an old message can open a second slot, and the old token must not fit into it. So compare both clocks of a token with those of the slot, and advance the destination clock with each slot. That clock never goes back, even in a restart.',
     violates: neverTooMuch.rule,
     roles: CHAIN,
     updates: [['p1', count(1)]],

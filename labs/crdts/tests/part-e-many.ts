@@ -53,3 +53,27 @@ export const longIds = labTest<Crdts>({
     ]);
   },
 });
+
+export const sharedWait = labTest<Crdts>({
+  id: 'E15',
+  title: 'several changes wait for one character, and one change waits for several',
+  reading: FUGUE,
+  guide:
+    'First make E3 pass. Keep a list of the early changes that need a character, and not only the latest one. A remove must reach each of its characters, whichever arrives last.',
+  run: async (subject) => {
+    const functions = subject.functions();
+    const start = [edits('e1', 0, 'a'), ...gets('e2', 0), edits('e2', 1, 'x')];
+    expectRightSession(functions, [
+      ...start,
+      edits('e1', 1, 'b'),
+      edits('e1', 0, '', 1),
+      ...gets('e3', 1, 2, 3, 0),
+    ]);
+    expectRightSession(functions, [
+      ...start,
+      ...gets('e1', 1),
+      edits('e1', 0, '', 2),
+      ...gets('e3', 0, 2, 1),
+    ]);
+  },
+});

@@ -27,6 +27,13 @@ const plans = fc
   .map(([title, hours]) => plan(title, ...hours));
 const updates = fc.oneof(plans, plans, titles.map(finish), fc.constant(UNDO));
 
+const ADVICE_ON_UPDATES = {
+  plan: 'In todo-list.ts, compare your `plan` with the table of the handout. It appends a task unless the list has its title, and tries the hours in their order. The hour 0 is an hour, too.',
+  finish:
+    'In todo-list.ts, let `finish` remove only the task with its title. Other tasks keep their hours and their order.',
+  undo: 'In todo-list.ts, first take out each undo together with the latest write of the same device that is not cancelled yet, if there is one. Then execute the other writes in order.',
+};
+
 function answerOf(cluster: Replicas, operation: Operation<Crdts>): Listed {
   const { node, response } = operation;
   const answer = response?.kind === 'listed' && response.label !== undefined ? response : undefined;
@@ -46,7 +53,7 @@ async function expectOwnWriteInLabel(cluster: Replicas, writer: string): Promise
     !read.answered,
     `t3 answered without the write that plans shop, although the request has the label with which ${writer} answered that write`,
     read,
-    'Make the label after the write, from committed and tentative writes. A request waits for every write of its label.',
+    'Make the label after the write, from committed and tentative writes. If it still equals the label before the write, the write has an old timestamp: take the next one from committed writes, too. A request waits for every write of its label.',
   );
   cluster.heal();
   await cluster.runUntil(() => read.answered, {
@@ -70,14 +77,26 @@ export const partF: readonly LabTest[] = [
     }),
     told: (writes) => writes.map(toldWrite),
     check: (functions, writes) => {
-      const tasks = toldTasks(
-        functions.call(
-          'todoList',
-          writes.map((write) => ({ ...write })),
-        ),
-      );
-      const expected = toldTasks(expectedTasks(writes));
-      functions.expect(tasks === expected, `the list is ${tasks} instead of ${expected}`);
+      const listAfter = (length: number): string =>
+        toldTasks(
+          functions.call(
+            'todoList',
+            writes.slice(0, length).map((write) => ({ ...write })),
+          ),
+        );
+      const rightAfter = (length: number): string =>
+        toldTasks(expectedTasks(writes.slice(0, length)));
+      if (listAfter(writes.length) === rightAfter(writes.length)) return;
+      // The first write that makes the list wrong tells which of the three rules is broken.
+      for (const [index, write] of writes.entries()) {
+        const [tasks, expected] = [listAfter(index + 1), rightAfter(index + 1)];
+        functions.expect(
+          tasks === expected,
+          `after write ${index + 1} (${toldWrite(write)}), the list is ${tasks} instead of ${expected}`,
+          undefined,
+          ADVICE_ON_UPDATES[write.update.kind],
+        );
+      }
     },
     needs: [
       {

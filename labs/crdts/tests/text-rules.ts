@@ -61,7 +61,7 @@ export function expectRightSession(
       got.add(change);
       if (text !== edited(before, edit))
         fail(
-          `${has} after its own edit, instead of "${edited(before, edit)}". Check which ids the edit removes, and which parent and side it chooses: tombstones count as children`,
+          `${has} after its own edit, instead of "${edited(before, edit)}". ${suspectsOfEdit(text, edit)}`,
         );
     } else {
       story.push(`${toldStep(step, changes.length)} → "${text}"`);
@@ -81,6 +81,12 @@ export function expectRightSession(
   const broken = words.find((word) => !texts.at(-1)?.includes(word));
   if (broken !== undefined)
     fail(`the word "${broken}" is interleaved with another one in "${texts.at(-1)}"`);
+}
+
+function suspectsOfEdit(text: string, { insert }: Edit): string {
+  return insert.split('').every((one) => text.includes(one))
+    ? 'Check which ids the edit removes, and which parent and side it chooses: tombstones count as children'
+    : 'An inserted character is missing. Check that each character gets an id that no other has, that the edit puts it into the tree, and that the walk reaches it';
 }
 
 function wrongCharacters(

@@ -130,7 +130,7 @@ const listFollowsLog = logRule(
   },
 );
 
-const logsOnlyGrow = logRule(
+export const logsOnlyGrow = logRule(
   'a device forgets no write and no commit that it has listed',
   'Write and sync the log before you output it. A late message may know less than you do, and an undo is a new write that leaves the old one in the log.',
   (cluster) => (node, listing, before) => {
