@@ -27,7 +27,7 @@ const WAITS_FOR_CONFIRMATIONS: readonly Edit[] = [
 
 test.each([
   ['C37 C38', 'one table keeps the newer answers', oneTable('!own || own.number < answer.number')],
-  ['C39 D17', 'a group waits for its confirmations before it goes on', WAITS_FOR_CONFIRMATIONS],
+  ['C39 D17 D18', 'a group waits for its confirmations before it goes on', WAITS_FOR_CONFIRMATIONS],
 ])('%s pass if %s', SLOW, async (ids, _how, edits) => {
   expect(sentencesOf(await failuresWith('sharded-store', edits, ids))).toEqual([]);
 });
@@ -117,6 +117,47 @@ const MISTAKES: readonly Mistake[] = [
     ],
     sentence: /s2 sends to s3, which it does not reach, and not to s4/,
     advice: /Ask the servers of g2 in turn/,
+  },
+  {
+    mistake: 'a retry is answered with the present value',
+    id: 'B8',
+    edits: [[SERVER, "(before?.result ?? '')", "(shard.store.get(command.key) ?? '')"]],
+    sentence: /^c1 was asked .* a \+ 4, and answered '12345'/,
+    advice: /ends with its own value/,
+  },
+  {
+    mistake: 'the shard of a group that has left begins empty',
+    id: 'C2',
+    edits: [[SERVER, 'if (last === null)', 'if (last === null || !next.groups.includes(last))']],
+    sentence: /before any later message of g1 had reached g2/,
+    advice: /begins empty only/,
+  },
+  {
+    mistake: 'a group that has left asks for no configuration',
+    id: 'C2',
+    edits: [[SERVER, 'if (this.awaited.size === 0', '$& && (number < 2 || this.shards.size > 0)']],
+    sentence: /g1 does not know that configuration/,
+    advice: /its group has left/,
+  },
+  {
+    mistake: 'a group sends shards unasked, but not while it waits for one',
+    id: 'C5',
+    edits: [
+      [SERVER, "this.sendTo(group, { kind: 'give', number, shard });", 'void [shard, group];'],
+      [
+        SERVER,
+        'shard, to } of this.leaving) {',
+        "shard, to, data } of this.leaving) { if (this.awaited.size === 0) this.sendTo(to, { kind: 'given', number: left, shard, data });",
+      ],
+    ],
+    sentence: /and (g\d) has not output 'serves'.*(still sends|has sent nothing) to \1/,
+    advice: /waits for a shard itself/,
+  },
+  {
+    mistake: 'a group deletes no copy',
+    id: 'D3',
+    edits: [[SERVER, '!isSame(one, entry)', 'one !== undefined']],
+    sentence: /largest field is 'leaving'/,
   },
 ];
 

@@ -9,14 +9,16 @@ import { everyCommand } from './part-b/every-command.ts';
 import { everyMove } from './part-c/every-move.ts';
 import { everyOrder } from './part-a/every-run.ts';
 import { everyTimer } from './part-c/every-timer.ts';
+import { explainedB, explainedC } from './explained-examples.ts';
 import { fullRestart } from './part-c/full-restart.ts';
 import { idleMoves } from './part-c/idle-moves.ts';
 import { idleRequests } from './part-a/idle-requests.ts';
+import { independentMoves } from './part-d/independent-moves.ts';
 import { lateEntries, outdatedRefusal, steadyRequests } from './several-parts/lagging-servers.ts';
 import { movingAnswers, twoLateCopies } from './several-parts/last-answers.ts';
 import { lateAnswer } from './part-b/late-answer.ts';
 import { lateDeletion } from './part-d/late-deletion.ts';
-import { confirmations, lateCommand, lateShard } from './several-parts/late-messages.ts';
+import { confirmations, lateShard } from './several-parts/late-messages.ts';
 import { leftoverCopies, lostDeletion, patientDeletion } from './part-d/leftover-copies.ts';
 import { longLeave } from './part-a/long-leave.ts';
 import { patientClient, patientGroups, patientMaster } from './several-parts/long-outages.ts';
@@ -30,7 +32,6 @@ import { entryOfEarlierMove, overlappingConfirmations } from './several-parts/ov
 import { partA } from './part-a.ts';
 import { partAProperties } from './part-a/properties.ts';
 import { partB } from './part-b.ts';
-import { partC } from './part-c.ts';
 import { partCProperties } from './part-c/properties.ts';
 import { partD } from './part-d.ts';
 import { partialConfirmation } from './part-d/partial-confirmation.ts';
@@ -57,7 +58,7 @@ export const tests: readonly LabTest[] = [
   ...masterDetails,
   ...partB,
   everyCommand,
-  lateCommand,
+  ...explainedB,
   steadyRequests,
   repeatedPut,
   lateAnswer,
@@ -67,7 +68,7 @@ export const tests: readonly LabTest[] = [
   retryAmongMany,
   longQueue,
   twoLateCopies,
-  ...partC,
+  ...explainedC,
   ...partCProperties,
   ...longScenes,
   lateShard,
@@ -100,4 +101,5 @@ export const tests: readonly LabTest[] = [
   lostDeletion,
   patientDeletion,
   partialConfirmation,
+  independentMoves,
 ];

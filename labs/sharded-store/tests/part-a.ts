@@ -209,7 +209,7 @@ const oldConfigurations = labTest<ShardedStore>({
   title: 'old configurations can be asked for, also of a master that has restarted',
   reading: machines,
   guide:
-    'Keep all configurations. A group that was down for a while has to go through each of them. A restarted master gets the whole log again.',
+    'Keep all configurations. A group that was down for a while has to go through each of them. A restarted master has them only when it has got the log again, so it answers a query when that comes out of the log.',
   run: async (subject) => {
     const cluster = store(subject, { invariants });
     const all = [await ask(cluster, query())];
@@ -225,6 +225,7 @@ const oldConfigurations = labTest<ShardedStore>({
         cluster.expect(
           told.number === known.number && toldConfiguration(told) === toldConfiguration(known),
           `${master} says that configuration ${known.number} was ${toldConfiguration(told) || 'empty'}. It was ${toldConfiguration(known) || 'empty'}`,
+          cluster.operations.at(-1),
         );
       }
     }

@@ -87,7 +87,7 @@ const aGroupLeaves = labTest<ShardedStore>({
 });
 
 const APPENDED_TWICE =
-  'An append took effect twice. The client has to keep the number of its command, also after a refusal or a new configuration. The answers have to move with the shard.';
+  'An append took effect twice. The client has to keep the number of its command, also after a refusal or a new configuration. The answers have to move with the shard. Each place that performs a command has to look at them first, and to store its answer.';
 
 const backAndForth = labTest<ShardedStore>({
   id: 'C3',

@@ -107,11 +107,29 @@ const noPause = labTest<ShardedStore>({
   },
 });
 
+/** One server of each group. */
+function measured(cluster: Store, groups: readonly string[]): readonly string[] {
+  return groups.map((group) => serversOf(group, cluster.nodes)[0] ?? '');
+}
+
 /** The characters that one server of each group keeps. */
 function kept(cluster: Store, groups: readonly string[]): number {
-  return groups
-    .map((group) => sizeOf(cluster.inspect(serversOf(group, cluster.nodes)[0] ?? '')))
-    .reduce((sum, size) => sum + size, 0);
+  return sizeOf(measured(cluster, groups).map((server) => cluster.inspect(server)));
+}
+
+function largestField(
+  cluster: Store,
+  servers: readonly string[],
+): { server: string; name: string; size: number } {
+  return servers
+    .flatMap((server) =>
+      Object.entries(cluster.inspect(server) ?? {}).map(([name, value]) => ({
+        server,
+        name,
+        size: sizeOf(value),
+      })),
+    )
+    .reduce((one, other) => (other.size > one.size ? other : one));
 }
 
 const VALUE = 'v'.repeat(2000);
@@ -121,7 +139,7 @@ const movedIsDeleted = labTest<ShardedStore>({
   title: 'data that have moved are deleted where they were',
   reading: moving,
   guide:
-    'When may the old group delete a shard? Not when it has sent the data, but when it knows that the new group has them. And all servers of the group have to delete them.',
+    'Look at what that field holds. All servers of the old group delete a shard when they know that the new group has it. No other field may keep the data, such as a list of old messages or entries.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 3, clients: 1, invariants });
     const groups = ['g1', 'g2', 'g3'];
@@ -137,10 +155,14 @@ const movedIsDeleted = labTest<ShardedStore>({
     await settled(cluster, await ask(cluster, join('g2')));
     await cluster.runFor(1000);
     const after = kept(cluster, groups);
-    cluster.expect(
-      after <= 1.3 * before,
-      `the store has ${KEYS.length} values of ${VALUE.length} characters. One server of each group kept ${before} characters in all before the shards moved, and ${after} afterwards`,
-    );
+    if (after > 1.3 * before) {
+      const { server, name, size } = largestField(cluster, measured(cluster, groups));
+      cluster.expect(
+        false,
+        `the store has ${KEYS.length} values of ${VALUE.length} characters. One server of each group kept ${before} characters in all before the shards moved, and ${after} afterwards. The largest field is '${name}' of ${server}, with ${size}`,
+        cluster.outputs('stops').findLast(({ node }) => node === server),
+      );
+    }
     for (const key of KEYS) await expectValue(cluster, key, VALUE, 'nobody has written since');
   },
 });

@@ -24,7 +24,7 @@ export interface Finding extends StallCause<ShardedStore> {
 }
 
 /** A configuration gives a shard to another group. */
-interface Move {
+export interface Move {
   readonly shard: number;
   readonly number: number;
   /** `null`: the shard had no group before. */
@@ -65,7 +65,7 @@ export function stuckMove(cluster: Store, shard: number): Finding | undefined {
 }
 
 /** The moves after which no group has begun to serve the shard, the earliest first. */
-function unfinishedMoves(cluster: Store): readonly Move[] {
+export function unfinishedMoves(cluster: Store): readonly Move[] {
   const served = cluster.outputs('serves');
   const moves: Move[] = [];
   let before: { readonly number: number; readonly shards: readonly (string | null)[] } = {
@@ -85,14 +85,14 @@ function unfinishedMoves(cluster: Store): readonly Move[] {
   return moves;
 }
 
-function stopOf(cluster: Store, { shard, number }: Move): Act<ShardedStore> | undefined {
+export function stopOf(cluster: Store, { shard, number }: Move): Act<ShardedStore> | undefined {
   return cluster
     .outputs('stops')
     .find(({ data }) => data.shard === shard && data.number === number);
 }
 
 /** A group takes no configuration before it has all shards of the earlier ones. So one stuck move holds up others. */
-function firstOfChain(cluster: Store, move: Move, open: readonly Move[]): Move {
+export function firstOfChain(cluster: Store, move: Move, open: readonly Move[]): Move {
   const due = stopOf(cluster, move) === undefined ? (move.from ?? move.to) : move.to;
   const earlier = open.find(({ to, number }) => to === due && number < move.number);
   return earlier === undefined ? move : firstOfChain(cluster, earlier, open);
