@@ -259,7 +259,7 @@ it('a script says when a rule ends, and how fast a fast clock runs', async () =>
 it.each([
   ['proposer.ts', 'this.send(acceptor, message);', ';', 'A1', /It has sent no message since$/],
   ['client.ts', 'this.tryAnother();', ';', 'B2', /sent \d+ messages, all to r1, and has got none$/],
-  ['flexible-proposer.ts', 'quorums.some(', 'quorums.every(', 'C2', /got was Accepted from a2/],
+  ['proposer.ts', 'this.acceptances.add(from);', '', 'F12', /got was Accepted from a1/],
 ])('a stall without a cause tells the traffic of the waiting node: %s', async (...row) => {
   const [file, was, now, id, said] = row;
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);

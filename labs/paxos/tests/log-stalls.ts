@@ -5,6 +5,8 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../contract.ts';
 import { majority, replicasOf } from '../given.ts';
 import { type Asked, type LogCluster, told } from './log-cluster.ts';
+import { crashBetween } from './restarts.ts';
+import { membersOf } from './slot-members.ts';
 import { valueText } from './vote-count.ts';
 
 type Cause = Finding<ReplicatedLog>;
@@ -12,7 +14,7 @@ type Cause = Finding<ReplicatedLog>;
 /** A client that still tries has sent something in this time. */
 const RECENT_MS = 1000;
 
-/** Part B. Follows the command that the test waits for from the leader to its answer. */
+/** Parts B and D. Follows the command that the test waits for from the leader to its answer. */
 export function whereItStops(cluster: LogCluster, violation: Violation): Cause | undefined {
   const asked = awaitedIn(cluster, violation);
   if (asked === undefined) return undefined;
@@ -25,9 +27,17 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
     .outputs()
     .filter(({ atMs }) => atMs >= asked.invokedAtMs)
     .filter(({ data }) => valueText(data.command) === told(asked.request));
-  const [applied, chosen, accepted] = (['applied', 'chosen', 'accepted'] as const).map((kind) =>
+  const [applied, chosen] = (['applied', 'chosen'] as const).map((kind) =>
     said.find(({ output }) => output === kind),
   );
+  if (applied !== undefined && asked.request.kind === 'members') {
+    return {
+      sentence: `${applied.node} applied that change at ${Math.round(applied.atMs)} ms. ${stateOfMembers(cluster)}`,
+      at: applied,
+      advice:
+        'Some replica has to lead, with the promises of a majority of the present members. It answers each copy of a change once a majority of the present members has the log up to the latest change. Check what both counts are compared with, and that the members say how far they are.',
+    };
+  }
   if (applied !== undefined) {
     return {
       sentence: `${applied.node} applied that command at ${Math.round(applied.atMs)} ms, and ${asked.node} still sends to ${namesOf(tries.map(({ to }) => to))}`,
@@ -35,21 +45,36 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
     };
   }
   if (chosen !== undefined) return notApplied(cluster, chosen.data.slot);
+  const accepted = said.findLast(({ output }) => output === 'accepted');
   if (accepted === undefined) {
     const isSearching = new Set(tries.map(({ to }) => to)).size > 1;
     return silentReplicas(cluster) ?? (isSearching ? notProposed(cluster, asked) : undefined);
   }
   const { slot } = accepted.data;
   const voters = new Set(said.filter(({ data }) => data.slot === slot).map(({ node }) => node));
-  if (cluster.outputs('chosen').some(({ data }) => data.slot === slot)) return undefined;
+  const rival = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
+  if (rival !== undefined) {
+    return {
+      sentence: `${namesOf([...voters])} accepted that command for slot ${slot}, where ${valueText(rival.data.command)} is chosen. No replica has accepted it since`,
+      advice:
+        'The command needs another slot. A replaced leader has to find out and stop: refuse its messages, name your promise, and do not take them for a sign of your leader. The next leader proposes the command when the client asks again, unless it has been applied.',
+    };
+  }
+  const members = membersOf(cluster, slot);
   const sentence = `${namesOf([...voters])} accepted that command for slot ${slot}, and no replica has output 'chosen' for that slot`;
   return {
     sentence,
     advice:
-      voters.size < majority(replicasOf(cluster.nodes).length)
-        ? 'That is no majority. The leader asks all replicas to accept, and asks again until they answer. A replica accepts each ballot that is not below its promise. A new leader proposes the slot again.'
+      members.filter((member) => voters.has(member)).length < majority(members.length)
+        ? `That is no majority of ${members.join(' ')}. The leader asks all replicas to accept, and asks again until they answer. A replica accepts each ballot that is not below its promise, and refuses the others, so that a replaced leader stops. A new leader proposes the slot again.`
         : "That is a majority. Check that each replica answers the leader, also when it is asked again, and that the leader counts these answers and its own vote. Then it says output('chosen', …). A new leader proposes the slot again.",
   };
+}
+
+function stateOfMembers(cluster: LogCluster): string {
+  const members = membersOf(cluster, Infinity);
+  const down = members.filter((member) => !cluster.isUp(member));
+  return `The present members are ${members.join(' ')}${down.length === 0 ? '' : ` (down: ${down.join(' ')})`}`;
 }
 
 function notApplied(cluster: LogCluster, slot: number): Cause {
@@ -76,7 +101,7 @@ function notProposed(cluster: LogCluster, { node }: Asked): Cause | undefined {
   // Code that shows no votes may have come further.
   if (cluster.outputs('accepted').length === 0) return undefined;
   return {
-    sentence: "No replica has output 'accepted' for that command",
+    sentence: `No replica has output 'accepted' for that command${cluster.nodesOf('replica').length > 0 ? '' : `. ${stateOfMembers(cluster)}`}`,
     advice: `No leader proposes it. If no replica leads, check that each begins a ballot after its time-out, above all that it has promised or heard of, and leads with a majority of promises. If one leads, check that ${node} gets to it, and that it does not take the command for a copy.`,
   };
 }
@@ -124,8 +149,18 @@ export function laggardAmong(cluster: LogCluster, replicas: readonly NodeId[]): 
       .reduce((most, { data }) => Math.max(most, data.slot), -Infinity);
     const missed = applied.find(({ data }) => data.slot > last);
     if (missed === undefined) continue;
+    const sentence = `${missed.node} applied slot ${missed.data.slot} at ${Math.round(missed.atMs)} ms, and ${replica} has applied neither that slot nor a later one`;
+    const isForgotten = applied
+      .filter(({ data }) => data.slot === missed.data.slot)
+      .every(({ node, event }) => crashBetween(cluster, node, event, Infinity) !== undefined);
+    if (isForgotten) {
+      return {
+        sentence: `${sentence}. Each replica that applied it has crashed since, and none has applied it again`,
+        advice: `After a restart, a replica applies the chosen slots on its disk that its store lacks, and a new leader finishes the others. It keeps them until ${replica} has applied them, and sends them when ${replica} says how far it is.`,
+      };
+    }
     return {
-      sentence: `${missed.node} applied slot ${missed.data.slot} at ${Math.round(missed.atMs)} ms, and ${replica} has applied neither that slot nor a later one`,
+      sentence,
       advice: `Every replica has to learn each chosen value. The message that tells ${replica} may be lost, so ${replica} says again and again how far it has applied without a gap, and gets the slots after that. If the events show that it gets them, check why it does not apply them.`,
     };
   }

@@ -75,4 +75,27 @@ const onlyProposer = labTest<Synod>({
   },
 });
 
+export const clockSetBack: LabTest = labTest<Synod>({
+  id: 'A28',
+  title: 'a proposer whose clock is set back does not use its old ballot again',
+  reading: { work: 'lamport-2001', section: '§2.5' },
+  guide: 'A clock may show the same time twice, so it does not replace a saved ballot.',
+  run: async (subject) => {
+    const cluster = synod(subject, { invariants });
+    lose(cluster, 'Accept', { to: 'a2' });
+    cutOff(cluster, 'a3');
+    // Both requests come 1 ms after a start, and p1's clock shows the same time at both.
+    await cluster.runFor(1);
+    propose(cluster, 'p1', 'red');
+    await acceptedBy(cluster, 'red', 'a1');
+    cluster.crash('p1');
+    cluster.heal();
+    cutOff(cluster, 'a1');
+    const atMs = cluster.nowMs;
+    cluster.inject({ kind: 'clock', atMs, node: 'p1', jumpMs: -atMs });
+    await restart(cluster, 'p1');
+    await chosenFor(cluster, propose(cluster, 'p1', 'blue'));
+  },
+});
+
 export const ownBallots: readonly LabTest[] = [lateRefusal, onlyProposer];

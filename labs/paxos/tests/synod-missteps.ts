@@ -1,9 +1,23 @@
-// Explains a failure of part A by the first message that breaks a step of the handout.
+// Explains a failure of part A or C by the first message that breaks a step of the handout.
 
-import type { Act, DeliveredAct, Finding, SentAct, Violation } from '@netsplit/harness';
+import type {
+  Act,
+  DeliveredAct,
+  Finding,
+  RespondedAct,
+  SentAct,
+  Violation,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { Synod } from '../contract.ts';
-import { acceptorsOf, type Ballot, majority, type Proposal, ROUND_TRIP_MS } from '../given.ts';
+import type { ProposeWith, Synod } from '../contract.ts';
+import {
+  acceptorsOf,
+  type Ballot,
+  majority,
+  type Proposal,
+  type Quorums,
+  ROUND_TRIP_MS,
+} from '../given.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 import type { SynodCluster } from './synod.ts';
 
@@ -22,10 +36,15 @@ export function firstMisstep(
     // A missing message can stop a run, but it cannot make a second value chosen.
     const found =
       act.kind === 'sent'
-        ? (wrongBallot(cluster, act) ?? secondValue(cluster, act) ?? wrongProposal(cluster, act))
-        : act.kind === 'delivered' && kind === 'stalled' && !mayLackEffects(cluster)
-          ? (missingVote(cluster, act) ?? ignoredMajority(cluster, act))
-          : undefined;
+        ? (wrongBallot(cluster, act) ??
+          secondValue(cluster, act) ??
+          wrongProposal(cluster, act) ??
+          (kind === 'stalled' ? tooFewAsked(cluster, act) : undefined))
+        : act.kind === 'responded'
+          ? earlyAnswer(cluster, act)
+          : act.kind === 'delivered' && kind === 'stalled' && !mayLackEffects(cluster)
+            ? (missingVote(cluster, act) ?? ignoredMajority(cluster, act))
+            : undefined;
     if (found !== undefined) return { ...found, at: act };
   }
   return undefined;
@@ -71,7 +90,7 @@ function secondValue(cluster: SynodCluster, act: SentAct<Synod>): Misstep | unde
   return {
     sentence: `${node} sent Accept for that ballot at #${first.event}, and again with another value at #${event}`,
     advice:
-      'A ballot has one value. Once Accept is sent, ignore further promises for that ballot. Each new attempt needs a higher ballot.',
+      'A ballot has one value. Once Accept is sent, neither a further promise nor a new request may change it. Each new attempt needs a higher ballot.',
   };
 }
 
@@ -87,17 +106,20 @@ function wrongProposal(cluster: SynodCluster, act: SentAct<Synod>): Misstep | un
       promises.set(one.from, one.message.accepted ?? null);
   }
   const sent = `${node} sent Accept for '${value}' in ballot ${ballot} at #${event}`;
-  const needed = neededIn(cluster);
-  if (promises.size < needed) {
+  const quorum = quorumOf(cluster, 'Promised');
+  if (!quorum.isAmong([...promises.keys()])) {
     return {
-      sentence: `${sent}. It needs ${needed} promises for that ballot, and had ${promises.size}`,
-      advice:
-        'Send Accept when a majority of all acceptors has promised this very ballot. Keep their names, ignore promises for other ballots, and forget the old ones when a ballot begins.',
+      sentence: `${sent}. It had promises for that ballot from ${[...promises.keys()].join(', ') || 'nobody'}, and needs ${quorum.needs}`,
+      advice: `Send Accept when ${quorum.name} has promised this very ballot. Keep their names, ignore promises for other ballots, and forget the old ones when a ballot begins.`,
     };
   }
   const named = [...promises.values()];
   const mayBeHighest = (one: Proposal | null): boolean =>
-    named.filter((other) => (other?.ballot ?? 0) <= (one?.ballot ?? 0)).length >= needed;
+    quorum.isAmong(
+      [...promises]
+        .filter(([, other]) => (other?.ballot ?? 0) <= (one?.ballot ?? 0))
+        .map(([from]) => from),
+    );
   if (named.some((one) => (one === null || one.value === value) && mayBeHighest(one)))
     return undefined;
   const told = [...promises].flatMap(([from, one]) =>
@@ -107,6 +129,42 @@ function wrongProposal(cluster: SynodCluster, act: SentAct<Synod>): Misstep | un
     sentence: `${sent}, although ${told.join(', and ')}`,
     advice:
       'Among the proposals that the promises name, take the value of the one with the highest ballot. Take your own value only if they name none.',
+  };
+}
+
+/** Part C. No quorum of phase 2 is ever asked to accept. */
+function tooFewAsked(
+  cluster: SynodCluster,
+  { node, message, event }: SentAct<Synod>,
+): Misstep | undefined {
+  if (message.kind !== 'Accept' || quorumsIn(cluster) === undefined) return undefined;
+  const asked = cluster.sent((one) => isAbout(one, 'Accept', message.ballot)).map(({ to }) => to);
+  const quorum = quorumOf(cluster, 'Accepted');
+  if (quorum.isAmong(asked)) return undefined;
+  return {
+    sentence: `${node} sent Accept for ballot ${message.ballot} at #${event}, only to ${[...new Set(asked)].join(', ')}. It needs ${quorum.needs}`,
+    advice:
+      'The acceptors that have promised may contain no quorum of phase 2. Send Accept to all acceptors.',
+  };
+}
+
+/** Part C. A proposer answers although no quorum of phase 2 has accepted. */
+function earlyAnswer(
+  cluster: SynodCluster,
+  { node, event }: RespondedAct<Synod>,
+): Misstep | undefined {
+  const last = cluster.delivered((one) => one.event === event)[0]?.message;
+  if (last?.kind !== 'Accepted' || quorumsIn(cluster) === undefined) return undefined;
+  const heard = arrivals(cluster, node, event).filter((one) =>
+    isAbout(one, 'Accepted', last.ballot),
+  );
+  const voters = [...new Set(heard.map(({ from }) => from))];
+  const quorum = quorumOf(cluster, 'Accepted');
+  if (quorum.isAmong(voters)) return undefined;
+  return {
+    sentence: `At #${event}, ${node} had Accepted for ballot ${last.ballot} from ${voters.join(', ')}, and needs ${quorum.needs}`,
+    advice:
+      'In phase 2, ask only quorums.acceptances, and count only Accepted for this ballot: no promises. Compare whole names. A number of acceptors says nothing here.',
   };
 }
 
@@ -141,24 +199,23 @@ function ignoredMajority(cluster: SynodCluster, act: DeliveredAct<Synod>): Misst
   if (!waits || atMs > cluster.nowMs - ROUND_TRIP_MS) return undefined;
   const heard = arrivals(cluster, node, event);
   const voters = new Set(heard.filter((one) => isAbout(one, kind, ballot)).map((one) => one.from));
-  if (voters.size < neededIn(cluster) || heard.some((one) => isAbout(one, 'Refused', ballot)))
+  const quorum = quorumOf(cluster, kind);
+  if (!quorum.isAmong([...voters]) || heard.some((one) => isAbout(one, 'Refused', ballot)))
     return undefined;
   const sent = cluster.sent((one) => one.node === node);
   const latest = sent.findLast((one) => one.event < event && one.message.kind === 'Prepare');
   if (latest === undefined || !isAbout(latest, 'Prepare', ballot)) return undefined;
-  const had = `At #${event}, ${node} had ${kind} for its present ballot ${ballot} from ${[...voters].join(', ')}. That is a majority`;
+  const had = `At #${event}, ${node} had ${kind} for its present ballot ${ballot} from ${[...voters].join(', ')}. That is ${quorum.name}`;
   if (kind === 'Accepted') {
     return {
       sentence: `${had}, and it did not answer`,
-      advice:
-        "Count the acceptors that have accepted the present ballot. With a majority, respond { kind: 'chosen', value } to every request that waits.",
+      advice: `Keep the acceptors that have accepted the present ballot. With ${quorum.name}, respond { kind: 'chosen', value } to every request that waits.`,
     };
   }
   if (sent.some((one) => isAbout(one, 'Accept', ballot))) return undefined;
   return {
     sentence: `${had}, and it sent no Accept for that ballot`,
-    advice:
-      'Count the acceptors that have promised the present ballot, and send Accept as soon as they are a majority. Each ballot begins anew: without promises, and without a value.',
+    advice: `Keep the acceptors that have promised the present ballot, and send Accept as soon as ${quorum.name} is among them. Each ballot begins anew: without promises, and without a value.`,
   };
 }
 
@@ -210,6 +267,36 @@ function crashesSoon(cluster: SynodCluster, { node, event, atMs }: Act<Synod>): 
   );
 }
 
-function neededIn(cluster: SynodCluster): number {
-  return majority(acceptorsOf(cluster.nodes).length);
+function quorumsIn(cluster: SynodCluster): Quorums | undefined {
+  return (cluster.operations[0]?.request as Partial<ProposeWith> | undefined)?.quorums;
+}
+
+/** More quorums than these are not listed in a report. */
+const MOST_LISTED = 6;
+
+/** The acceptors whose answers of this kind are enough: a majority in part A, and a given quorum in part C. */
+function quorumOf(
+  cluster: SynodCluster,
+  kind: 'Promised' | 'Accepted',
+): {
+  readonly name: string;
+  readonly needs: string;
+  isAmong(acceptors: readonly NodeId[]): boolean;
+} {
+  const sets = quorumsIn(cluster)?.[kind === 'Promised' ? 'promises' : 'acceptances'];
+  if (sets === undefined) {
+    const needed = majority(acceptorsOf(cluster.nodes).length);
+    return {
+      name: 'a majority of all acceptors',
+      needs: `${needed}`,
+      isAmong: ({ length }) => length >= needed,
+    };
+  }
+  const name = `a quorum of phase ${kind === 'Promised' ? 1 : 2}`;
+  const listed = sets.slice(0, MOST_LISTED).map((set) => `{${set.join(' ')}}`);
+  return {
+    name,
+    needs: `${name}: ${listed.join(' or ')}${sets.length > MOST_LISTED ? ' …' : ''}`,
+    isAmong: (acceptors) => sets.some((set) => set.every((one) => acceptors.includes(one))),
+  };
 }

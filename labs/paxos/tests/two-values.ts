@@ -1,4 +1,4 @@
-// Explains how a slot of part B came to have two values. Only outputs show votes, so the ballots stay unknown.
+// Explains how a slot of part B or D came to have two values. Only outputs show votes, so the ballots stay unknown.
 
 import type { Finding, OutputAct, Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
@@ -6,6 +6,7 @@ import type { ReplicatedLog } from '../contract.ts';
 import { majority } from '../given.ts';
 import type { LogCluster } from './log-cluster.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
+import { membersOf } from './slot-members.ts';
 import { valueText } from './vote-count.ts';
 
 type Said = OutputAct<ReplicatedLog>;
@@ -24,8 +25,9 @@ export function whyTwoValues(
 ): Finding<ReplicatedLog> | undefined {
   if (kind !== 'invariant' || mayLackEffects(cluster)) return undefined;
   const said = cluster.outputs().filter((act) => act.event <= event);
-  const needed = majority(cluster.nodesOf('replica').length);
   for (const { data } of said.filter((act) => act.event === event)) {
+    const members = membersOf(cluster, data.slot);
+    const needed = majority(members.length);
     const inSlot = said.filter((act) => act.data.slot === data.slot);
     const votes = inSlot.filter(({ output }) => output === 'accepted');
     const claims = inSlot.filter(({ output }) => output === 'chosen' || output === 'applied');
@@ -34,7 +36,11 @@ export function whyTwoValues(
     const rival = claims.find((one) => valueOf(one) !== valueOf(claim));
     // A replica that calls a value chosen holds it, too.
     const holders = (one: Said): ReadonlySet<NodeId> =>
-      new Set([one, ...votes.filter((vote) => valueOf(vote) === valueOf(one))].map((x) => x.node));
+      new Set(
+        [one, ...votes.filter((vote) => valueOf(vote) === valueOf(one))]
+          .map((x) => x.node)
+          .filter((node) => members.includes(node)),
+      );
     if (rival === undefined) {
       const change = changeOfVote(cluster, inSlot, claim);
       const latest = new Map(votes.map((vote) => [vote.node, valueOf(vote)]));
@@ -45,10 +51,13 @@ export function whyTwoValues(
       const advice = `${change.advice} Also count only the acceptances of one ballot together.`;
       return { ...change, advice };
     }
-    if (holders(claim).size < needed) return tooEarly(claim, [...holders(claim)], needed);
+    if (holders(claim).size < needed) return tooEarly(cluster, claim, [...holders(claim)]);
     // A replica that knows the chosen value may confirm another one without the output `accepted`.
-    const voters = new Set([...holders(rival), ...claims.map(({ node }) => node)]);
-    if (voters.size < needed) return tooEarly(rival, [...holders(rival)], needed);
+    const silent = members.includes(replierTo(cluster, rival) ?? '')
+      ? claims.map(({ node }) => node)
+      : [];
+    const voters = new Set([...holders(rival), ...silent.filter((node) => members.includes(node))]);
+    if (voters.size < needed) return tooEarly(cluster, rival, [...holders(rival)]);
     const change =
       changeOfVote(cluster, inSlot, claim, rival) ?? secondProposal(cluster, inSlot, claim, rival);
     if (change !== undefined) return { ...change, rule: RULE };
@@ -56,12 +65,23 @@ export function whyTwoValues(
   return undefined;
 }
 
-function tooEarly(claim: Said, holders: readonly NodeId[], needed: number): Finding<ReplicatedLog> {
+/** The sender of the message that led to an output, if that message was a reply to this replica. */
+function replierTo(cluster: LogCluster, { node, event }: Said): NodeId | undefined {
+  const [reply] = cluster.delivered((act) => act.event === event);
+  return cluster.delivered((act) => act.event === reply?.sentBy && act.from === node)[0]?.node;
+}
+
+function tooEarly(
+  cluster: LogCluster,
+  claim: Said,
+  holders: readonly NodeId[],
+): Finding<ReplicatedLog> {
+  const members = membersOf(cluster, claim.data.slot);
   return {
-    sentence: `${claim.node} took ${valueOf(claim)} for chosen at #${claim.event}. That needs ${needed} replicas, and only ${holders.join(' and ')} accepted it`,
+    sentence: `${claim.node} took ${valueOf(claim)} for chosen at #${claim.event}. That needs ${majority(members.length)} of ${members.join(' ')}, and ${holders.length === 0 ? 'none of them' : `only ${holders.join(' and ')}`} accepted it`,
     at: claim,
     advice:
-      'A value is chosen when a majority has accepted it for this slot in one ballot. Count each replica once, and only for that slot and ballot. A replica that hears of a chosen slot may hold an older value in it.',
+      'A value is chosen when a majority has accepted it for this slot in one ballot. Count each member once, and only for that slot and ballot. A replica that hears that a slot is chosen may hold an older value in it: its own vote tells the value only if it is of the ballot that chose it.',
   };
 }
 
@@ -123,7 +143,10 @@ function toldChange(
 ): Finding<ReplicatedLog> {
   const [voter, old, next] = [after.node, valueOf(before), valueOf(after)];
   // A leader accepts its own value first. If the sender of the message has not done so, the voter is the leader.
-  const [asked] = cluster.delivered(({ event }) => event === after.event);
+  // A voter that turns to several replicas at a reply has got a promise, and is the leader too.
+  const receivers = new Set(cluster.sent(({ event }) => event === after.event).map(({ to }) => to));
+  const leads = receivers.size > 1 && replierTo(cluster, after) !== undefined;
+  const [asked] = cluster.delivered(({ event }) => event === after.event && !leads);
   const proposal =
     inSlot.findLast(
       (one) =>

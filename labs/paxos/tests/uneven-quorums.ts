@@ -1,10 +1,14 @@
-// Part C: the quorums of one phase have different sizes.
+// Part C: quorums of different sizes, and a quorum of phase 1 that contains none of phase 2.
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { FlexibleSynod } from '../contract.ts';
 import { CHOSEN_WITHIN_MS } from './synod.ts';
 
 const ACCEPTORS = ['a1', 'a2', 'a3', 'a4'];
+const NODES = {
+  ...Object.fromEntries(ACCEPTORS.map((acceptor) => [acceptor, 'acceptor'])),
+  p1: 'proposer-with-quorums',
+};
 
 /** a1 counts twice, and three votes are enough. */
 const WEIGHTED = [
@@ -21,13 +25,9 @@ export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
   guide:
     'The quorums of one phase may have different sizes. After each answer, ask of every quorum whether all of its acceptors have answered.',
   run: async (subject) => {
-    const nodes = {
-      ...Object.fromEntries(ACCEPTORS.map((acceptor) => [acceptor, 'acceptor'])),
-      p1: 'proposer-with-quorums',
-    };
     const quorums = { promises: WEIGHTED, acceptances: WEIGHTED };
     for (const quorum of WEIGHTED) {
-      const cluster = subject.cluster({ nodes, network: { delayMs: 5 } });
+      const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
       for (const acceptor of ACCEPTORS) if (!quorum.includes(acceptor)) cluster.crash(acceptor);
       const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums });
       await cluster.runUntil(() => asked.answered, {
@@ -35,5 +35,35 @@ export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
         what: `p1 answers which value is chosen: it reaches {${quorum.join(' ')}}, a quorum of both phases`,
       });
     }
+  },
+});
+
+/** A grid of two rows and two columns. */
+const GRID = {
+  promises: [
+    ['a1', 'a3'],
+    ['a2', 'a4'],
+  ],
+  acceptances: [
+    ['a1', 'a2'],
+    ['a3', 'a4'],
+  ],
+};
+
+export const fastColumn: LabTest = labTest<FlexibleSynod>({
+  id: 'C9',
+  title: 'a row accepts, though only a column has promised',
+  reading: { work: 'howard-2016', section: 'Flexible Paxos' },
+  guide:
+    'An acceptor may accept a ballot that it has not promised. Send Accept to all acceptors, and count each Accepted.',
+  run: async (subject) => {
+    const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+    for (const to of ['a2', 'a4'])
+      cluster.inject({ kind: 'rule', atMs: 0, message: 'Prepare', to, verdict: 'drop' });
+    const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums: GRID });
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: CHOSEN_WITHIN_MS,
+      what: 'p1 answers which value is chosen: the column {a1 a3} promises, and all acceptors can accept',
+    });
   },
 });

@@ -72,7 +72,7 @@ export function wrongAnswer(
 ): Finding<ReplicatedLog> | undefined {
   const applied = cluster.outputs('applied');
   if (kind !== 'expectation' || applied.length === 0 || mayLackEffects(cluster)) return undefined;
-  for (const answer of cluster.responses((act) => act.event <= event)) {
+  for (const answer of cluster.responses()) {
     const asked = cluster.operations.find(({ id }) => id === answer.id);
     if (asked === undefined) continue;
     const name = told(asked.request);
@@ -98,7 +98,7 @@ export function wrongAnswer(
       sentence: `${answer.node} answered ${name} at #${answer.event}, before any replica had applied it`,
       at: answer,
       advice:
-        'The leader answers when it applies the command, and a get takes a slot too. Each new command of a client needs a new number: otherwise it gets the answer of an earlier one.',
+        'The leader answers when it applies the command, and a get takes a slot too. Each new command of a client needs a new number: otherwise it gets the answer of an earlier one. A client takes only the reply with the number of its present command.',
     };
   }
   return undefined;
