@@ -32,11 +32,11 @@ const join = scenario<ConsistentHashing>({
     'n1 and n2 are the ring, with one copy of each key. Eight keys are written; then n3 joins.',
     {
       when: asked('n3', 'join'),
-      say: 'n3 becomes a member, by its own word. So far it alone knows.',
+      say: 'n3 makes itself a member. No other node knows that yet.',
     },
     {
       when: sends('n3', 'n1'),
-      say: 'It tells the founder. Whoever hears of it finds keys that are not its own any more: those that come before a point of n3, and no others.',
+      say: 'It tells the founder. Each member that hears of it finds the keys that n3 owns now: those just before a point of n3, and no others.',
     },
     {
       when: sends('n1', 'n3'),
@@ -44,10 +44,10 @@ const join = scenario<ConsistentHashing>({
     },
     {
       when: sends('n3', 'n1'),
-      say: 'n3 says that it has them. Only now n1 lets go.',
+      say: 'n3 confirms the keys. Only now does n1 delete them.',
     },
-    { when: asked('n2', 'get'), say: 'n2 is asked for a key, and asks whom the ring names.' },
-    { when: says('n2', 'found'), say: 'Whoever that is: it is found.' },
+    { when: asked('n2', 'get'), say: 'n2 is asked for a key, and asks its owner on the ring.' },
+    { when: says('n2', 'found'), say: 'The owner has the key, and n2 answers.' },
   ],
   run: async (subject) => {
     const store = subject.cluster({
@@ -94,7 +94,7 @@ const strict = scenario<ConsistentHashing>({
     },
     {
       when: (act) => act.kind === 'responded' && act.response.kind === 'found',
-      say: 'a read finds both, side by side. Who writes next with its context replaces both.',
+      say: 'a read finds both, side by side. The next write with its context replaces both.',
     },
   ],
   run: async (subject) => {
@@ -132,7 +132,7 @@ const sloppy = scenario<ConsistentHashing>({
     {
       // In the reference, only the retry timer of a request has a colon in its name.
       when: (act) => act.kind === 'timer' && act.node === 'n5' && act.name.includes(':'),
-      say: 'After a while n5 asks the next member of the walk to stand in, and says for whom.',
+      say: 'After a while n5 asks the next member of the walk to stand in, and names the keeper.',
     },
     {
       when: says('n5', 'stored'),

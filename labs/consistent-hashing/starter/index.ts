@@ -6,13 +6,13 @@ import type { Hash64, Membership } from '../given.ts';
 export { Member } from './member.ts';
 
 /**
- * Part A. Who owns each key?
+ * Part A. The owner of each key.
  *
  * Step 1: put every point of every member on the ring, and sort them clockwise. Point 3 of n1 is at
  *   placeOf(pointName('n1', 3), membership.bits)
  * Step 2: a key is at placeOf(key, membership.bits). Its owner is the member of the first point at that
  *   place or after it. And if no point comes after it?
- * Step 3: two points may be at the same place. Then the smaller name owns, whoever was listed first.
+ * Step 3: two points may be at the same place. Then the smaller name owns, in any order of the list.
  * Step 4: sort once for all keys, and do not look at every point for every key.
  * Part B: a member of weight 3 has three times as many points.
  */
@@ -21,11 +21,11 @@ export function ringOwners(_membership: Membership, _keys: readonly string[]): r
 }
 
 /**
- * Part B. Who keeps a copy of each key? Walk clockwise from the key, and
+ * Part B. The keepers of each key. Walk clockwise from the key, and
  *
  * Step 1: leave out points of members that you have met already.
  * Step 2: pass over a member whose zone has a copy, as long as there is a zone that has none.
- * Step 3: when all zones have one, take those whom you passed over, the first one first.
+ * Step 3: when all zones have one, take the members that you passed over, in their order.
  */
 export function preferenceLists(
   _membership: Membership,
@@ -35,7 +35,7 @@ export function preferenceLists(
   return [];
 }
 
-/** Part C. No ring: every member bids placeOf(pairName(member, key), bits), and the highest bid wins. */
+/** Part C. No ring: a member's score is placeOf(pairName(member, key), bits), and the highest wins. */
 export function rendezvousOwners(
   _membership: Membership,
   _keys: readonly string[],
@@ -55,7 +55,7 @@ export function jumpOwners(_membership: Membership, _keys: readonly string[]): r
 
 /**
  * Part C. Members take turns in the order of their names. In its turn, each takes the first entry on its
- * list that is free: permutationOf(member, size) says where the list begins, and how far each next one is.
+ * list that is free: permutationOf(member, size) says where the list begins, and the step to the next entry.
  */
 export function maglevTable(_members: readonly string[], _size: number): readonly string[] {
   return [];

@@ -8,7 +8,7 @@ type Message =
   | { readonly kind: 'stored'; readonly key: string };
 
 /**
- * Parts E to G. A member of the store. Who is in the ring it knows from GossipingNode:
+ * Parts E to G. A member of the store. GossipingNode tells it the members of the ring:
  *   this.membersNow()       the members, as far as this node knows
  *   this.isMember()         whether it is one
  *   this.setMember(isIn)    become one, or stop being one
@@ -28,13 +28,13 @@ export class Member extends GossipingNode<Message, Request, unknown, object> {
         return;
       case 'put':
         // Step E1: keep the value, respond with { kind: 'stored' }.
-        // Step E2: who owns the key, on the ring of this.membersNow()? Send it there, and respond when it is there.
+        // Step E2: find the owner on the ring of this.membersNow(). Send it the value, and respond when it confirms.
         // Step F1: not one owner but as many keepers as `copies` says. Step F3: respond when `w` of them have it.
         // Step G1: if some are silent and the request is sloppy, ask others to stand in.
         return;
       case 'get':
-        // Step E1: { kind: 'found', values, context }. Step E2: ask the owner. Step F2: all values that stand, and
-        // contextOf them. Step F5: whoever answered with less is told the rest.
+        // Step E1: { kind: 'found', values, context }. Step E2: ask the owner. Step F2: all current values, and
+        // contextOf them. Step F5: repair each keeper that lacks a version.
         return;
       case 'look':
         // The node's own values: { kind: 'kept', values, hints: {}, members: this.membersNow() }.
@@ -51,6 +51,6 @@ export class Member extends GossipingNode<Message, Request, unknown, object> {
   }
 
   override onMembers(): void {
-    // Step E3: which of the keys here belong to somebody else now?
+    // Step E3: which of the keys here have another owner now?
   }
 }

@@ -124,7 +124,7 @@ const onlyTheNewcomerGains = functionProperty<ConsistentHashing, Joining>({
     .filter(({ membership, newcomer }) => !namesOf(membership).includes(newcomer)),
   told: (one) => [
     ...toldMembership(withNewcomer(one)),
-    `who joins: ${one.newcomer}`,
+    `joining member: ${one.newcomer}`,
     toldKeys(one.keys, one.membership.bits),
   ],
   check: (functions, one) => {
@@ -134,7 +134,7 @@ const onlyTheNewcomerGains = functionProperty<ConsistentHashing, Joining>({
     for (const { key, from, to } of moves(before, after)) {
       functions.expect(
         to === one.newcomer,
-        `${one.newcomer} joined, and ${key} moved from ${from} to ${to}, who were both there before`,
+        `${one.newcomer} joined, and ${key} moved from ${from} to ${to}, which were both members before`,
       );
     }
     const left = placed(functions, 'ringOwners', without(joined, [one.newcomer]), one.keys);
@@ -233,7 +233,7 @@ const A_KEY_FOR_EVERY_PLACE = Array.from({ length: 2 ** EVERYONE.bits }, (_, pla
 
 const everyMembership = labTest<ConsistentHashing>({
   id: 'A7',
-  title: 'on every ring of up to six members, for a key at every place; whoever leaves',
+  title: 'on every ring of up to six members, every key has the right owner, also after a leave',
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
     'These are all 63 memberships of six members, on a ring of sixteen places: one of them has the case ' +
@@ -250,7 +250,7 @@ const everyMembership = labTest<ConsistentHashing>({
         functions.expect(
           wrong === undefined,
           `of ${namesOf(membership).join(', ')} the member ${leaver} left, and ${wrong?.key} moved ` +
-            `from ${wrong?.from} to ${wrong?.to}, who both stayed`,
+            `from ${wrong?.from} to ${wrong?.to}, which both stayed`,
         );
       }
     }

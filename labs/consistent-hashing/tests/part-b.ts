@@ -96,7 +96,7 @@ const replicasAreInDifferentZones = labTest<ConsistentHashing>({
   title: 'while a zone has no copy yet, a member of a zone that has one is passed over',
   reading: { work: 'decandia-2007', section: '4.6 Handling Failures: Hinted Handoff' },
   guide:
-    'Keep the zones of those that are in the list. Pass over who is in one of them, for now. A member without a zone shares none, not even one that is called as it is.',
+    'Keep a set of the zones in the list. For now, pass over each member of such a zone. A member without a zone shares none, not even a zone with its own name.',
   run: async (subject) => {
     const functions = subject.functions();
     expectPreferences(functions, ZONED, 2, KEYS);
@@ -110,7 +110,7 @@ const thePassedOverComeNext = labTest<ConsistentHashing>({
   title: 'when all zones have a copy, those passed over come next, in the order of the walk',
   reading: { work: 'decandia-2007', section: '4.3 Replication' },
   guide:
-    'Three copies in two zones: the third is in a zone that has one already. Take whom you passed over first.',
+    'Three copies in two zones: the third is in a zone that has one already. Take the first member that you passed over.',
   run: async (subject) => {
     for (const count of [3, 4, 9]) expectPreferences(subject.functions(), ZONED, count, KEYS);
   },
@@ -151,7 +151,7 @@ const anyPreferences = functionProperty<ConsistentHashing, Listing>({
   },
   needs: [
     {
-      mark: 'somebody was passed over for the sake of a zone',
+      mark: 'a member was passed over because of its zone',
       when: ({ membership, count, keys: asked }) =>
         asked.some(
           (key) =>
@@ -172,18 +172,18 @@ interface Leaving extends Listing {
 
 const whoStaysKeepsItsCopies = functionProperty<ConsistentHashing, Leaving>({
   id: 'B6',
-  title: 'whoever leaves, those who stay keep every copy that they have',
+  title: 'when members leave, the other members keep all their copies',
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
-    'Is somebody dropped from a list because another one left? Then the walk depends on more than the points ' +
-    'of those who are there.',
-  violates: 'removing any set of members takes no copy from one who stays',
+    'Is a member dropped from a list because another one left? Then the walk depends on more than the points ' +
+    'of the current members.',
+  violates: 'removing any set of members takes no copy from a member that stays',
   cases: listing.chain((one) =>
     fc
       .subarray([...namesOf(one.membership)], { maxLength: one.membership.members.length - 1 })
       .map((gone) => ({ ...one, gone })),
   ),
-  told: (one) => [...tellListing(one), `who leaves: ${one.gone.join(', ') || 'nobody'}`],
+  told: (one) => [...tellListing(one), `leaving members: ${one.gone.join(', ') || 'none'}`],
   check: (functions, { membership, count, keys: asked, gone }) => {
     const before = listsFor(functions, membership, count, asked);
     const after = listsFor(functions, without(membership, gone), count, asked);
@@ -205,7 +205,7 @@ const whoStaysKeepsItsCopies = functionProperty<ConsistentHashing, Leaving>({
   },
   needs: [
     {
-      mark: 'somebody left who had a copy',
+      mark: 'a member with a copy left',
       when: ({ membership, count, keys: asked, gone }) =>
         asked.some((key) =>
           preferencesByDefinition(membership, count, key).some((name) => gone.includes(name)),

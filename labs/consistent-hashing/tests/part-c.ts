@@ -106,14 +106,14 @@ const leaving = fc
 
 const rendezvousIsMonotone = functionProperty<ConsistentHashing, Leaving>({
   id: 'C2',
-  title: 'rendezvous: who leaves moves its own keys, and nobody else’s',
+  title: 'rendezvous: when a member leaves, only its own keys move',
   reading: { work: 'thaler-1998', section: 'the algorithm, highest random weight' },
   guide: 'A score must depend on the member and the key, and on nothing else.',
   violates: 'monotonicity: no key moves from one old member to another',
   cases: leaving,
   told: (one) => [
     ...toldMembership(one.membership),
-    `who leaves: ${one.leaver}`,
+    `leaving member: ${one.leaver}`,
     `keys: ${one.keys.join(', ')}`,
   ],
   check: (functions, { membership, keys: asked, leaver }) => {
@@ -122,13 +122,13 @@ const rendezvousIsMonotone = functionProperty<ConsistentHashing, Leaving>({
     for (const { key, from, to } of moves(before, after)) {
       functions.expect(
         from === leaver,
-        `${leaver} left, and ${key} moved from ${from}, who is still there, to ${to}`,
+        `${leaver} left, and ${key} moved from ${from}, which is still a member, to ${to}`,
       );
     }
   },
   needs: [
     {
-      mark: 'who left had a key',
+      mark: 'the member that left had a key',
       when: ({ membership, keys: asked, leaver }) =>
         asked.some((key) => rendezvousByDefinition(membership, key) === leaver),
     },
@@ -293,7 +293,7 @@ interface Table {
 
 const maglevIsEvenAndNearlyMonotone = functionProperty<ConsistentHashing, Table>({
   id: 'C8',
-  title: 'Maglev: entries are even to one, and who leaves disturbs few of the others’',
+  title: 'Maglev: shares differ by at most one entry, and a leave moves few entries of others',
   reading: { work: 'eisenbud-2016', section: '5.3 Consistent Hashing' },
   guide:
     'Shares differ by one at most because members take turns. Little disruption comes from each member having an order of its own: ' +
@@ -305,7 +305,7 @@ const maglevIsEvenAndNearlyMonotone = functionProperty<ConsistentHashing, Table>
       { minLength: 2, maxLength: 16 },
     )
     .chain((names) => fc.constantFrom(...names).map((leaver) => ({ names, leaver }))),
-  told: ({ names, leaver }) => [`members: ${names.join(', ')}`, `who leaves: ${leaver}`],
+  told: ({ names, leaver }) => [`members: ${names.join(', ')}`, `leaving member: ${leaver}`],
   check: (functions, { names, leaver }) => {
     const before = tableOf(functions, names, MAGLEV_TABLE_SIZE);
     const counts = names.map((name) => before.filter((owner) => owner === name).length);

@@ -57,7 +57,7 @@ interface Placing {
 
 const nobodyIsAboveTheBound = functionProperty<ConsistentHashing, Placing>({
   id: 'D3',
-  title: 'nobody takes more than the bound, and no key goes further than it must',
+  title: 'no member takes more than the bound, and no key goes further than it must',
   reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
   guide:
     'Compare the case with the walk that D1 describes, key by key, in the order in which they are listed.',
@@ -111,7 +111,7 @@ const fewKeysMove = labTest<ConsistentHashing>({
   title: 'when a member leaves, few keys move, and they are mostly its own',
   reading: { work: 'mirrokni-2018', section: 'the theorem on the moves of an update' },
   guide:
-    'Who finds no room must go on along the ring, and nowhere else: a key that goes to whoever has least ' +
+    'A key whose owner is full must go on along the ring: a key that goes to the least loaded member ' +
     'goes somewhere else as soon as anything changes.',
   run: async (subject, { seed }) => {
     const functions = subject.functions();
@@ -128,7 +128,7 @@ const fewKeysMove = labTest<ConsistentHashing>({
     functions.expect(
       shares > 0 && shares <= MOST_SHARES,
       `one of ${MOVED_MEMBERS} members left, and ${Math.round(shares * 100) / 100} even shares of the keys moved, in the mean ` +
-        `over ${DRAWS} memberships: at ${PERCENT} % at most ${MOST_SHARES} should, and its own have to`,
+        `over ${DRAWS} memberships: at ${PERCENT} % at most ${MOST_SHARES} should, and its own keys have to`,
     );
   },
 });

@@ -38,7 +38,7 @@ const OF_ANOTHER =
 
 const aMemberKeepsWhatItIsGiven = labTest<ConsistentHashing>({
   id: 'E1',
-  title: 'a member that is alone keeps what it is given',
+  title: 'a member that is alone stores and returns values',
   reading: { work: 'decandia-2007', section: '4.5 Execution of get () and put () operations' },
   guide:
     'On join: this.setMember(true), and respond. On put: keep the value, respond with stored. On get: found, with the values. ' +
@@ -94,7 +94,7 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
     await store.runFor(1000);
     store.expect(
       !early.answered,
-      `${OF_ANOTHER} belongs to ${owner}, whom nothing reaches, and n1 said ${early.response?.kind}: stored means that the owner has it`,
+      `${OF_ANOTHER} belongs to ${owner}, which is cut off, and n1 said ${early.response?.kind}: stored means that the owner has it`,
       early,
     );
     store.heal();
@@ -104,11 +104,11 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
 
 const whoJoinsIsGivenItsKeys = labTest<ConsistentHashing>({
   id: 'E3',
-  title: 'who joins is given its keys, and those who had them keep them no longer',
+  title: 'a member that joins gets its keys, and the old owners delete them',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'In onMembers, and now and then by a timer: of each key that you keep, ask the ring who owns it now. If that is another ' +
-    'member, send it there, and let go of it when that member has said that it has it. A key may be any text, also `constructor`, ' +
+    'In onMembers, and now and then by a timer: for each key that you keep, ask the ring for its owner. If that is another ' +
+    'member, send it there, and delete it when that member has confirmed it. A key may be any text, also `constructor`, ' +
     'which every plain object seems to have: use a Map, or Object.hasOwn.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 4, members: 2, copies: 1 });
@@ -137,7 +137,7 @@ async function keepKeysThatObjectsInherit(subject: Subject<ConsistentHashing>): 
 
 const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
   id: 'E4',
-  title: 'who leaves gives its keys away first, and is done when it has none',
+  title: 'a member that leaves hands its keys over first, and is done when it has none',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
     'To leave is to be no member any more: this.setMember(false). Then nothing that you keep is yours, and the handover that you ' +
@@ -183,11 +183,11 @@ async function writeToAMemberThatLeft(subject: Subject<ConsistentHashing>): Prom
 
 const keptUntilConfirmed = labTest<ConsistentHashing>({
   id: 'E5',
-  title: 'a key is let go of when the new owner has said that it has it, and not before',
+  title: 'a member deletes a key only when the new owner has confirmed it',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'A message may be lost: to have sent a key is not to have handed it over. Keep it, send it again now and then, and delete it ' +
-    'when the answer says that exactly this is kept there.',
+    'A message may be lost: a key that was sent may not have arrived. Keep it, send it again now and then, and delete it ' +
+    'when the new owner confirms exactly the values that you have.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 3, members: 2, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
@@ -213,7 +213,8 @@ const keptUntilConfirmed = labTest<ConsistentHashing>({
       await store.runFor(300);
       await expectSomewhere(
         store,
-        (key) => `was to go to ${keepersOf(store.nodes, 1, key)[0]}, whom little reaches just now`,
+        (key) =>
+          `was to go to ${keepersOf(store.nodes, 1, key)[0]}, over links that lose most messages`,
       );
     }
     await expectKept(store, namesUpTo(3), 1, VALUES);
@@ -247,8 +248,8 @@ const noAcknowledgedWriteIsLost = clusterProperty<ConsistentHashing>({
   title: 'members come and go on a bad network, and no acknowledged write is lost',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'Find the key in the trace: who had it last? Two members may disagree about who owns it. So each node, also one that has left, keeps ' +
-    'what it is sent, and hands what is not its own to the owner that it knows of, until that confirms.',
+    'Find the key in the trace: which node had it last? Two members may disagree about its owner. So each node, also one that has left, keeps ' +
+    'the keys that it gets, and sends each misplaced key to the owner in its view, until that owner confirms.',
   violates: 'no acknowledged write is lost when members join and leave',
   scene: scene({
     nodes: { node: [2, 5] },
@@ -306,10 +307,10 @@ const WITHOUT_NEWS_MS = 1500;
 
 const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
   id: 'E7',
-  title: 'a key is let go of for an answer to this very handover, and for no earlier one',
+  title: 'a confirmation of an earlier handover does not make a member delete a key',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'To say that you have a key is a promise: the other one lets go of it because of that. So an answer to what you sent before counts no ' +
+    'When you confirm a key, its sender deletes it. So an answer to your own earlier handover of that key counts no ' +
     'more, even if you had the key all the time: send it again under a new number, and wait for the answer to that number.',
   run: async (subject) => {
     await handEachOtherTheSameKeys(subject);

@@ -15,7 +15,7 @@ const PERCENT = 400;
 
 export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
   id: 'D5',
-  title: 'while nobody is full, each key has its owner on the ring, with weights too',
+  title: 'while no member is full, each key has its owner on the ring, with weights too',
   reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
   guide:
     'Walk on the same ring as ringOwners does: a member of weight 3 has three times as many points.',
@@ -26,7 +26,7 @@ export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
     for (const [index, owner] of ownersByDefinition(WEIGHTED, KEYS).entries()) {
       functions.expect(
         owners[index] === owner,
-        `a, b and c have the weights 1, 3 and 5, and at ${PERCENT} % nobody is ever full. On the ring ${owner} owns ${KEYS[index]}, and boundedOwners says ${owners[index]}`,
+        `a, b and c have the weights 1, 3 and 5, and at ${PERCENT} % no member is ever full. On the ring ${owner} owns ${KEYS[index]}, and boundedOwners says ${owners[index]}`,
       );
     }
   },

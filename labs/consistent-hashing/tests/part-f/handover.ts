@@ -18,10 +18,10 @@ import {
 export const copiesFollowTheRing = labTest<ConsistentHashing>({
   id: 'F7',
   title:
-    'when members come and go, there are N copies again of all that stands, and of nothing else',
+    'after joins and leaves, each current value has N copies again, and replaced values have none',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'Who is no keeper of a key any more sends it to all who are, and lets go when all of them have said that they have it. It sends whole ' +
+    'A former keeper of a key sends it to all current keepers, and deletes it when all of them have confirmed it. It sends whole ' +
     'versions, with their pasts; and a write has a name that no write ever had, also where the key has been gone meanwhile. What is written to it during the ' +
     'handover has to be handed over, too.',
   run: async (subject) => {
@@ -115,7 +115,7 @@ async function leaveWhileAKeeperIsAway(subject: Subject<ConsistentHashing>): Pro
     !leave.answered,
     `n3 was asked to leave and said ${leave.response?.kind}, while n2, which is to keep ${ofOthers} in its place, could not be reached: of two copies only that of n1 is left`,
     leave,
-    'Let go of a key when all of its keepers have said that they have it. The first confirmation is not enough, nor are two of one keeper: keep the names of those that have confirmed.',
+    'Delete a key when all of its keepers have confirmed it. The first confirmation is not enough, nor are two of one keeper: keep the names of those that have confirmed.',
   );
   store.heal();
   await answered(store, leave);
