@@ -53,7 +53,7 @@ export class Server extends Node<Message, never, never, Outputs> {
   override onMessage(_from: NodeId, _message: Message): void {
     // Part A, step 1: answer an 'echo' with { kind: 'echoed', text }, sent back to where it came from:
     //   this.send(from, { kind: 'reply', number: message.number, response });
-    // Part B: what has been printed must not be printed again, and yet the answer may be needed again.
+    // Part B: a line must not be printed twice, and yet its answer may be needed again.
     // Part C: a client's requests take effect in the order in which the client made them.
   }
 }
