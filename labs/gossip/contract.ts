@@ -109,8 +109,8 @@ export interface AntiEntropy {
   outputs: ReplicaOutputs;
 }
 
-// Part C: broadcast under a budget. Classes Broadcaster and ThriftyBroadcaster. What they send each other is
-// yours to design.
+// Part C: broadcast under a budget. Classes Broadcaster and ThriftyBroadcaster. You design
+// their messages.
 
 /** The requests to a node. It answers at once. */
 export type BroadcastRequest = Broadcast | ReadTexts;

@@ -7,8 +7,8 @@ const FEW = 4;
 
 /**
  * The neighbours of a node. The nodes fill a square grid row by row, in the order of their names. The neighbours are all
- * other nodes in the same row and in the same column: 8 in a group of 25. So any two nodes are at most two links apart
- * (three, if the last row is not full), and no node is the only way to another.
+ * other nodes in the same row and in the same column: 8 in a group of 25. So any two nodes are at most two links apart,
+ * also if the last row is not full, and no node is the only way to another.
  *
  * @param peers all other nodes, as `this.peers` has them
  */

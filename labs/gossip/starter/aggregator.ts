@@ -4,7 +4,7 @@ import type { AggregatorMessage } from '../given.ts';
 
 // Ten lines at a time: run `npx netsplit test gossip D` after each step and read what it says.
 
-/** Part D: a node that learns the average of what all measure. */
+/** Part D: a node that learns the average of all measurements. */
 export class Aggregator extends Node<
   AggregatorMessage,
   Estimate,
@@ -20,7 +20,7 @@ export class Aggregator extends Node<
     // Step 1: your mass is measurement(this.id), with weight 1. Whenever it changes, and now:
     //   this.output('holds', { epoch, sum, weight });
     // The first round: this.setTimer('round', untilNextCycle(this.now()));
-    // Step 3: was there an epoch before? this.disk.read('epoch') knows what a crash does not take away.
+    // Step 3: was there an epoch before? this.disk.read('epoch') survives a crash.
   }
 
   override onRequest(_id: RequestId, _request: Estimate): void {
@@ -31,7 +31,7 @@ export class Aggregator extends Node<
     // Step 1: a round begins. Keep half of your mass, and send the other half to one of this.peers:
     //   this.send(to, { kind: 'transfer', epoch, number, sum, weight });
     // and set the timer again.
-    // Step 2: first send again what was not acknowledged.
+    // Step 2: first send again each transfer without a receipt.
   }
 
   override onMessage(_from: NodeId, _message: AggregatorMessage): void {

@@ -1,10 +1,10 @@
 import { Node, type NodeId, type RequestId, type TimerName } from '@netsplit/simulator/node';
 import type { BroadcastOutputs, BroadcastRequest, BroadcastResponse } from '../contract.ts';
 
-/** Part C: what nodes send each other. It is yours to design: the paper has four kinds. */
+/** Part C: the messages between nodes. You design them: the paper has four kinds. */
 export type TreeMessage = { readonly kind: 'gossip' };
 
-/** Part C: a node that sends texts along a tree, and mends the tree out of what it hears beside it. */
+/** Part C: a node that sends texts along a tree, and repairs the tree with the other links. */
 export class Broadcaster extends Node<
   TreeMessage,
   BroadcastRequest,
@@ -16,7 +16,7 @@ export class Broadcaster extends Node<
   // Step 2: which links are of the tree. At first all are: new Set(neighboursOf(this.id, this.peers)).
 
   override onStart(): void {
-    // Step 3: set a timer, to tell the neighbours from time to time what is here.
+    // Step 3: set a timer, to tell the neighbours from time to time which texts are here.
   }
 
   override onRequest(_id: RequestId, _request: BroadcastRequest): void {
@@ -28,18 +28,18 @@ export class Broadcaster extends Node<
   override onMessage(_from: NodeId, _message: TreeMessage): void {
     // Step 1: a text. If keep(…) says that it is new, deliver it and pass it on; not to where it came from.
     // Step 2: if it is not: this link brings nothing. Say so to its sender, and both leave it out of the tree.
-    // Step 3: word of texts, as a digest. Is something missing here? It may be on its way: wait for a while.
-    // Step 4: somebody asks for what is missing there: send it, and the link is of the tree again.
+    // Step 3: a digest announces texts. Is one missing here? It may be on its way: wait for a while.
+    // Step 4: a neighbour asks for texts that it lacks: send them, and put the link back into the tree.
   }
 
   override onTimer(_timer: TimerName): void {
     // Step 3: send digestOf(this.texts) along the links that are not of the tree.
-    // Step 4: what you waited for did not come: ask the neighbour that told you of it; after a while, the next.
+    // Step 4: a missing text did not come: ask the neighbour that announced it; after a while, the next.
     // Step 5: one neighbour in turn hears from you even without news.
   }
 }
 
 /** Part C, at the end: a node that lets texts wait for each other, so that many go in one message. */
 export class ThriftyBroadcaster extends Broadcaster {
-  // Step 7: instead of sending a text at once, put it to those that wait. When a timer fires, send them all.
+  // Step 7: instead of sending a text at once, add it to a batch. When a timer fires, send the batch.
 }

@@ -18,12 +18,12 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
   override onRequest(_id: RequestId, _request: ReplicaRequest): void {
     // Step 1, by request.kind:
     //   'write': an entry { kind: 'item', key, value, stamp }. The stamp is { time, site: this.id }, and greater
-    //     than that of what it replaces. this.respond(id, { kind: 'written', stamp });
+    //     than that of the replaced entry. this.respond(id, { kind: 'written', stamp });
     //   'read': this.respond(id, { kind: 'found', value });
     //   'resolve': remember the direction. this.respond(id, { kind: 'resolving' });
     //   'delete' (step 4): an entry too, a death certificate, with RETENTION_SITES sites drawn to retain it.
     //     this.respond(id, { kind: 'deleted', stamp, retainedBy });
-    // Whenever you have another version of a key than before, whoever brought it:
+    // Whenever you have another version of a key than before, from any source:
     //   this.output('changed', { key, value, stamp });
   }
 
@@ -36,9 +36,9 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
   override onMessage(_from: NodeId, _message: ReplicaMessage): void {
     // Step 2: 'compare': the same checksum? Then there is nothing to do. Otherwise
     //   this.send(from, { kind: 'digest', direction: message.direction, versions });
-    // Step 3: 'digest': you began this contact, and see both lists. What do you give, what do you want?
+    // Step 3: 'digest': you began this contact, and see both lists. Which entries do you give, which do you want?
     //   this.send(from, { kind: 'update', entries, wanted });
-    // 'update': take what is newer than what you have now, and answer with what is wanted.
+    // 'update': take the entries that are newer than yours, and answer with the wanted ones.
     // Step 5: an old item that meets a sleeping certificate awakens it:
     //   this.output('awakened', { key, stamp });
   }

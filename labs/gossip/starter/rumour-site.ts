@@ -26,7 +26,7 @@ export class RumourSite extends Node<RumourMessage, Tell, Response, Outputs> {
   }
 
   override onMessage(_from: NodeId, _message: RumourMessage): void {
-    // Step 1: a rumour that you hear for the first time you learn as if you had been told.
+    // Step 1: learn a rumour that you hear for the first time, as in onRequest.
     // Step 2: answer every rumour: did you know it when that cycle began?
     //   this.send(from, { kind: 'feedback', rumour, cycle, knew });
     // Step 3: feedback tells what came of the contact of this cycle.
