@@ -14,7 +14,7 @@ interface Probe {
 export class Member extends Node<Message, Request, Response, Outputs> {
   lastNumber = 0;
   probe: Probe | undefined = undefined;
-  // Part A, step 4: the order of this round, and how far it has come.
+  // Part A, step 5: the order of this round, and how far it has come.
   // Part B: the news that is going round, and how often each piece was passed on.
   // Part C: what is known of each member (an Update), and this member's own incarnation.
 
@@ -38,7 +38,7 @@ export class Member extends Node<Message, Request, Response, Outputs> {
     // 'ping': answer it.
     //   this.send(from, { kind: 'ack', number: message.number, member: this.id, from: this.id, updates: [] });
     // 'ack': is it the answer to this.probe, or to a ping that you sent for another?
-    // 'ping-req' (step 3): ping message.target under a number of your own; remember who asked, and its number.
+    // 'ping-req' (step 3): ping message.target under a number of your own; remember the asker and its number.
   }
 
   override onRequest(_id: RequestId, _request: Request): void {
@@ -48,5 +48,5 @@ export class Member extends Node<Message, Request, Response, Outputs> {
   }
 }
 
-/** Part E: a member that reckons with being the slow one itself. */
+/** Part E: a member that asks whether it is the slow one. */
 export class LifeguardMember extends Member {}
