@@ -7,14 +7,14 @@ export class CausalProcess extends LinkedNode<CausalMessage, Broadcast, never, B
   delivered: Vector = {};
 
   override onRequest(_id: RequestId, _request: Broadcast): void {
-    // Step 5: which broadcasts may be causes of this one? Send them along, as a vector that counts this
+    // Step 6: which broadcasts may be causes of this one? Send them along, as a vector that counts this
     // one, too, and deliver it here at once:
     //   this.transmitToAll({ vector, text: request.text });
     //   this.output('delivered', { from: this.id, number: …, text: request.text });
   }
 
   override onDelivery(_from: NodeId, _message: CausalMessage): void {
-    // Step 6: is there a broadcast that this one may have been caused by, and that is not delivered here?
-    // Then hold this one back. And look again at what you hold back whenever you deliver something.
+    // Step 7: is a possible cause of this broadcast not delivered here yet?
+    // Then hold this one back. And look again at all waiting broadcasts whenever you deliver something.
   }
 }

@@ -10,7 +10,7 @@ export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs>
   /** The requests known here that are not released. */
   queue: Stamp[] = [];
   // For rule 5 you have to know what you have heard of each other process. What exactly?
-  // And of your own users: who waits, for how long each wants to stay, and whether one is inside.
+  // And of your own users: which wait, for how long each wants to stay, and whether one is inside.
 
   override onRequest(_id: RequestId, _request: Use): void {
     // Step 1, rule 1: an event. Tell all others, and remember it yourself:
@@ -19,7 +19,7 @@ export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs>
   }
 
   override onDelivery(_from: NodeId, _message: MutexMessage): void {
-    // Every message moves the clock (part A), and tells how late it is at its sender.
+    // Every message moves the clock (part A), and tells its sender's time.
     // Step 2, rule 2: a request is put into the queue and acknowledged:
     //   this.transmit(from, { kind: 'acknowledge', time: this.time });
     // Step 4, rule 4: a release takes the request out.
@@ -29,7 +29,7 @@ export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs>
   }
 
   override onAlarm(_name: TimerName): void {
-    // Step 4, rule 3: the user is done. Tell the others, and the world, and the user:
+    // Step 4, rule 3: the user is done. Tell the others, output it, and respond:
     //   this.output('left', { time: … });   // the same time as in 'entered'
     //   this.respond(id, { kind: 'used' });
   }

@@ -15,7 +15,7 @@ interface Data {
   readonly text: string;
 }
 
-/** The receiver's word. What does it have to say, so that a lost one does no harm? */
+/** An acknowledgement. What does it have to say, so that a lost one does no harm? */
 interface Ack {
   readonly kind: 'ack';
 }
@@ -34,14 +34,14 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
   }
 
   override onMessage(_from: NodeId, _message: Message): void {
-    // Step 1: hand a text on to the world:
+    // Step 1: deliver a text:
     //   this.output('delivered', { from, text: message.text });
     // Step 2: only if it is the one that is due. What else may have come?
-    // Step 4: say what has arrived; and when such a word comes, forget what needs no resending.
+    // Step 4: acknowledge the texts that have arrived. When an ack comes, forget the confirmed texts.
   }
 
   override onTimer(_to: TimerName): void {
-    // Step 3: send again what may be lost, and set the timer again:
+    // Step 3: resend the unconfirmed texts, and set the timer again:
     //   this.setTimer(to, RESEND_AFTER_MS);
   }
 }

@@ -15,10 +15,10 @@ export class TotalProcess extends LinkedNode<TotalMessage, Broadcast, never, Bro
   }
 
   override onDelivery(_from: NodeId, _message: TotalMessage): void {
-    // Every message moves the clock, and tells how late it is at its sender.
-    // Step 2: a broadcast waits, and is acknowledged. To whom?
+    // Every message moves the clock, and tells its sender's time.
+    // Step 2: a broadcast waits, and is acknowledged. To which processes?
     //   this.transmitToAll({ kind: 'acknowledge', time: this.time });
-    // Step 3: after each message, deliver what is settled, the first in the total order first:
+    // Step 3: after each message, deliver the settled broadcasts, in the total order:
     //   this.output('delivered', { from, number, text });   // number: how many of its sender, 1 for the first
     // A broadcast is settled when nothing that comes before it can arrive any more. How do you know?
   }
