@@ -589,7 +589,12 @@ export const PLACES: readonly Place[] = [
   },
   {
     where: 'tests/bench/text.ts',
-    may: ['tests/bench/**', 'labs/crdts/given.ts', 'labs/crdts/tests/long-session.ts', 'node:**'],
+    may: [
+      'tests/bench/**',
+      'labs/crdts/given.ts',
+      'labs/crdts/tests/part-e/long-session.ts',
+      'node:**',
+    ],
     packages: 'any',
     why: 'it plays the session of a lab’s test on the lab’s code and on a published package',
   },

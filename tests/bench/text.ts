@@ -10,7 +10,7 @@
 import { parseArgs } from 'node:util';
 import { applyUpdate, Doc } from 'yjs';
 import { BACKSPACE, type SessionResult, type SessionStep } from '../../labs/crdts/given.ts';
-import { longSession } from '../../labs/crdts/tests/long-session.ts';
+import { longSession } from '../../labs/crdts/tests/part-e/long-session.ts';
 import { median } from './rounds.ts';
 import { table } from './table.ts';
 import { sized } from './size.ts';

@@ -60,7 +60,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
 
 const EACH_KEY = 'keys.map((key) => ring.owner(key))';
 
-it.for([
+it.for<[id: string, call: string, edit: Edit]>([
   [
     'A1',
     'ringOwners',
@@ -75,17 +75,17 @@ it.for([
   ['C7', 'maglevOwners', ['index.ts', 'placeOf(key, 53)', 'placeOf(key, 32)']],
 ])('%s shows a call of %s with the wrong key alone', async ([id, name, edit]) => {
   const [failure] = await failuresWith('consistent-hashing', [edit], id);
-  const [key] = /k\d+/.exec(failure.violation.sentence);
-  expect(failure.calls.marked).toMatchObject([
+  const key = /k\d+/.exec(failure?.violation.sentence ?? '')?.[0];
+  expect(failure?.calls?.marked).toMatchObject([
     { name, json: { args: expect.stringContaining(`["${key}"]`) } },
   ]);
 });
 
 it('says that an owner depends on the other keys, if it is right for the key alone', async () => {
-  const sorted = ['index.ts', EACH_KEY, EACH_KEY.replace('keys', 'keys.toSorted()')];
+  const sorted: Edit = ['index.ts', EACH_KEY, EACH_KEY.replace('keys', 'keys.toSorted()')];
   const [failure] = await failuresWith('consistent-hashing', [sorted], 'A1');
-  expect(failure.violation.sentence).toMatch(/For k\d+ alone, its answer is right$/);
-  expect(failure.advice).toContain('in the order of the keys');
+  expect(failure?.violation.sentence).toMatch(/For k\d+ alone, its answer is right$/);
+  expect(failure?.advice).toContain('in the order of the keys');
 });
 
 it.for(MISTAKES)('consistent-hashing reports %s in %s', async ([, id, said, ...edits]) => {

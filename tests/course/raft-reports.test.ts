@@ -528,7 +528,7 @@ interface Explained {
 test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', async (source) => {
   const labDir = join(import.meta.dirname, '../../labs/raft');
   const { ORDINARY_SCENES, wrongOrMissingStep } = (await import(
-    join(labDir, 'tests/explained.ts')
+    join(labDir, 'tests/causes/explained.ts')
   )) as Explained;
   const subject = await loadSubject({ labDir, source });
   const scenes = (await testsOf('raft')).filter(({ id }) => ORDINARY_SCENES.includes(id));

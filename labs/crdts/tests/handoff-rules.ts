@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS, SETTLE_MS, tierOf } from '../given.ts';
 import { changesOfDisks } from './disk-changes.ts';
-import { adviceOnExcess, FILLED_TWICE } from './excess-count.ts';
+import { adviceOnExcess, FILLED_TWICE } from './causes/excess-count.ts';
 import { type Objection, type Replicas, settle } from './replicas.ts';
 import { updatesAreLocal, wrongCount } from './rules.ts';
 import { told } from './specifications.ts';

@@ -11,7 +11,7 @@ import fc from 'fast-check';
 import type { Crdts } from '../contract.ts';
 import type { Call, Result, Writer } from '../given.ts';
 import { type Made, MV_REGISTER, type Specification, told, type Update } from './specifications.ts';
-import { adviceOnSiblings, flawOf } from './wrong-values.ts';
+import { adviceOnSiblings, flawOf } from './causes/wrong-values.ts';
 
 /** An update, or a merge of the state that was made `back` steps before the previous one. An old state is a late or repeated message. */
 export type Step = UpdateStep | { readonly replica: string; readonly back: number };

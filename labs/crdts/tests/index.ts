@@ -1,33 +1,38 @@
 import { explained, type LabTest } from '@netsplit/harness';
-import { forgetsWhileRunning, lateAnswer } from './causes.ts';
-import { copiesOfCountersAndRegisters, copiesOfSets } from './copies.ts';
-import { equalWrites } from './equal-writes.ts';
-import { stateAfterRestart, stateWithSameValue } from './hidden-news.ts';
-import { inheritedNames } from './inherited-names.ts';
-import { largeCounters, largeHandoff } from './large-counts.ts';
-import { lateBound, lateDelta } from './late-messages.ts';
-import { countersApart, deltasApart, devicesApart, phoneApart } from './long-partitions.ts';
-import { oldContext, repeatedAdds } from './old-dots.ts';
+import { forgetsWhileRunning, lateAnswer } from './causes/explained.ts';
+import { copiesOfCountersAndRegisters, copiesOfSets } from './several-parts/copies.ts';
+import { equalWrites } from './part-a/equal-writes.ts';
+import { stateAfterRestart, stateWithSameValue } from './several-parts/hidden-news.ts';
+import { inheritedNames } from './part-b/inherited-names.ts';
+import { largeCounters, largeHandoff } from './several-parts/large-counts.ts';
+import { lateBound, lateDelta } from './several-parts/late-messages.ts';
+import {
+  countersApart,
+  deltasApart,
+  devicesApart,
+  phoneApart,
+} from './several-parts/long-partitions.ts';
+import { oldContext, repeatedAdds } from './several-parts/old-dots.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
-import { acknowledgements } from './part-c-acknowledgements.ts';
-import { limitsOfDeltas } from './part-c-limits.ts';
-import { unseenDelta } from './part-c-unseen.ts';
+import { acknowledgements } from './part-c/acknowledgements.ts';
+import { limitsOfDeltas } from './part-c/limits.ts';
+import { unseenDelta } from './part-c/unseen.ts';
 import { partD } from './part-d.ts';
-import { manyHandoffs } from './part-d-clocks.ts';
-import { leftoversAtHubs } from './part-d-leftovers.ts';
-import { oldStates } from './part-d-old-states.ts';
-import { outagesOfHandoffs } from './part-d-outages.ts';
+import { manyHandoffs } from './part-d/clocks.ts';
+import { leftoversAtHubs } from './part-d/leftovers.ts';
+import { oldStates } from './part-d/old-states.ts';
+import { outagesOfHandoffs } from './part-d/outages.ts';
 import { partE } from './part-e.ts';
-import { longIds, longWait, sharedWait } from './part-e-many.ts';
-import { editsEverywhere } from './part-e-positions.ts';
-import { besideTombstones } from './part-e-tombstones.ts';
+import { longIds, longWait, sharedWait } from './part-e/many.ts';
+import { editsEverywhere } from './part-e/positions.ts';
+import { besideTombstones } from './part-e/tombstones.ts';
 import { partF } from './part-f.ts';
-import { outagesOfDevices } from './part-f-outages.ts';
-import { tentativeWrites } from './part-f-tentative.ts';
-import { waitingRequests } from './part-f-waiting.ts';
-import { tenthWrite, unusualDeltas, unusualElements } from './unusual-values.ts';
+import { outagesOfDevices } from './part-f/outages.ts';
+import { tentativeWrites } from './part-f/tentative.ts';
+import { waitingRequests } from './part-f/waiting.ts';
+import { tenthWrite, unusualDeltas, unusualElements } from './several-parts/unusual-values.ts';
 
 const plain: readonly LabTest[] = [
   ...partA,

@@ -1,6 +1,6 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
-import { leftoversIn } from './growth.ts';
+import { leftoversIn } from './causes/growth.ts';
 import { at, examplesOf, History, lawsOf, merges, type Step } from './history.ts';
 import { SETS } from './readings.ts';
 import { addWinsAcrossACut, setsConverge, setsInEveryRun } from './set-replicas.ts';

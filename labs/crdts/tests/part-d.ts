@@ -2,8 +2,8 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
 import { convergence, everyRun } from './convergence.ts';
-import { SAVE_FIRST } from './excess-count.ts';
-import { grownField } from './growth.ts';
+import { SAVE_FIRST } from './causes/excess-count.ts';
+import { grownField } from './causes/growth.ts';
 import {
   CHAIN,
   expectHandedOff,
@@ -18,7 +18,7 @@ import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } fro
 import { wrongCount } from './rules.ts';
 import { jsonLength, storedBy } from './sizes.ts';
 import { count, increments, told } from './specifications.ts';
-import { stuckCount } from './stuck-count.ts';
+import { stuckCount } from './causes/stuck-count.ts';
 
 /** A handoff takes four messages. Tests disturb it after each of them, and after two more. */
 const MOMENTS = [1, 2, 3, 4, 5, 6];

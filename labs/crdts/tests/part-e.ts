@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import type { Crdts } from '../contract.ts';
 import { convergence, everyRun } from './convergence.ts';
 import { play } from './isolated-session.ts';
-import { longSession } from './long-session.ts';
+import { longSession } from './part-e/long-session.ts';
 import { FUGUE, INTERLEAVING } from './readings.ts';
 import { ask, divergence, expectSettled, replicas, settle, shownBy } from './replicas.ts';
 import { updatesAreLocal, wrongText } from './rules.ts';
 import { told } from './specifications.ts';
-import { edit, edits, gets, lettered, sessions, toldSession, types } from './text-cases.ts';
+import { edit, edits, gets, lettered, sessions, toldSession, types } from './part-e/text-cases.ts';
 import { expectRightSession, SYNC_ALL, type TextStep, WRITERS } from './text-rules.ts';
 
 /** Even code that walks its whole tree for each keystroke stays far below the time limit of a call. Only the benchmark measures speed. */

@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../given.ts';
 import { told } from './specifications.ts';
-import { unheardBy } from './unheard.ts';
+import { unheardBy } from './causes/unheard.ts';
 
 export type Replicas = Cluster<Crdts>;
 export type Request = Crdts['request'];

@@ -7,7 +7,7 @@ import { expectPassedOn } from './passed-on.ts';
 import { ask, reboot, replicas, shownBy } from './replicas.ts';
 import { causalConsistency, updatesAreLocal, wrongSet } from './rules.ts';
 import { add, remove, setUpdates, told } from './specifications.ts';
-import { ACKNOWLEDGED_TOO_EARLY } from './unheard.ts';
+import { ACKNOWLEDGED_TOO_EARLY } from './causes/unheard.ts';
 
 type Role = 'set' | 'delta';
 

@@ -1,10 +1,10 @@
 import type { LabTest } from '@netsplit/harness';
-import { explainedA } from './explained-a.ts';
-import { explainedB } from './explained-b.ts';
-import { explainedC } from './explained-c.ts';
-import { explainedD } from './explained-d.ts';
-import { explainedE } from './explained-e.ts';
-import { explainedF } from './explained-f.ts';
+import { explainedA } from './part-a/explained.ts';
+import { explainedB } from './part-b/explained.ts';
+import { explainedC } from './part-c/explained.ts';
+import { explainedD } from './part-d/explained.ts';
+import { explainedE } from './part-e/explained.ts';
+import { explainedF } from './part-f/explained.ts';
 
 export const tests: readonly LabTest[] = [
   ...explainedA,

@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Synod } from '../contract.ts';
 import { ROUND_TRIP_MS } from '../given.ts';
-import { everyBallot } from './every-ballot.ts';
+import { everyBallot } from './part-a/every-ballot.ts';
 import {
   acceptedBy,
   chosenFor,
@@ -14,9 +14,9 @@ import {
   restart,
   synod,
 } from './synod.ts';
-import { lateAndTorn } from './late-and-torn.ts';
+import { lateAndTorn } from './part-a/late-and-torn.ts';
 import { synodLaws } from './synod-laws.ts';
-import { synodProperties } from './synod-properties.ts';
+import { synodProperties } from './part-a/synod-properties.ts';
 
 const invariants = synodLaws;
 

@@ -3,7 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../contract.ts';
 import { HEARTBEAT_MS } from '../given.ts';
-import { everyLog } from './every-log.ts';
+import { everyLog } from './part-b/every-log.ts';
 import {
   append,
   appliersOf,
@@ -19,11 +19,11 @@ import {
   restart,
 } from './log-cluster.ts';
 import { expectLinearizable, logLaws } from './log-laws.ts';
-import { leaderChanges } from './leader-changes.ts';
-import { logProperties } from './log-properties.ts';
-import { laggardAmong } from './log-stalls.ts';
-import { longScenes } from './long-scenes.ts';
-import { onDisk, sizeOf } from './memory.ts';
+import { leaderChanges } from './part-b/leader-changes.ts';
+import { logProperties } from './part-b/log-properties.ts';
+import { laggardAmong } from './causes/log-stalls.ts';
+import { longScenes } from './part-b/long-scenes.ts';
+import { onDisk, sizeOf } from './part-b/memory.ts';
 
 const invariants = logLaws;
 

@@ -19,8 +19,8 @@ import {
 } from './log-cluster.ts';
 import { expectLinearizable } from './log-laws.ts';
 import { COORDINATED as reading, DELAY_MS, turnCluster } from './turn-laws.ts';
-import { turnMajorities } from './turn-majorities.ts';
-import { turnProperties } from './turn-properties.ts';
+import { turnMajorities } from './part-e/turn-majorities.ts';
+import { turnProperties } from './part-e/turn-properties.ts';
 
 async function appliedByAll(cluster: LogCluster, command: Command): Promise<void> {
   await cluster.runUntil(() => appliersOf(cluster, command).size === cluster.nodes.length, {

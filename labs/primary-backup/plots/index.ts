@@ -1,6 +1,6 @@
 import { plot } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
-import { expectedReadMs, expectedUpdateMs, measuredMs } from '../tests/latency.ts';
+import { expectedReadMs, expectedUpdateMs, measuredMs } from '../tests/part-c/latency.ts';
 import { replicationLag } from './lag.ts';
 
 type Point = readonly [servers: number, ms: number];

@@ -4,9 +4,9 @@ import type { ClusterSpec, OutputAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../given.ts';
-import { lineUpOf, toldLineUp } from './line-up.ts';
+import { lineUpOf, toldLineUp } from './causes/line-up.ts';
 import { NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
-import { whyNoChange } from './stall.ts';
+import { whyNoChange } from './causes/stall.ts';
 
 export type ChainAct = OutputAct<PrimaryBackup, 'chain'>;
 

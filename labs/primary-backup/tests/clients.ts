@@ -2,7 +2,7 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { type Command, DEAD_AFTER_MS, PING_EVERY_MS } from '../given.ts';
-import { firstUnanswered, whyUnanswered } from './stall.ts';
+import { firstUnanswered, whyUnanswered } from './causes/stall.ts';
 import { told } from './told.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
 

@@ -3,7 +3,7 @@
 import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
 import type { Service } from './service.ts';
 import { told } from './told.ts';
-import { lacksItsValue, whyWrong } from './wrong-answer.ts';
+import { lacksItsValue, whyWrong } from './causes/wrong-answer.ts';
 
 const plain = kv();
 

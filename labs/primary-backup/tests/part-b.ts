@@ -7,7 +7,7 @@ import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { answerTo, append, done, expectValue, get, put, Workers } from './clients.ts';
 import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
-import { expectSameValue } from './same-value.ts';
+import { expectSameValue } from './part-b/same-value.ts';
 import {
   cutOff,
   latestView,

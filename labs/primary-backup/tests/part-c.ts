@@ -7,7 +7,7 @@ import { chainRules } from './chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from './chain.ts';
 import { answerTo, append, done, expectValue, get, put } from './clients.ts';
 import { expectLinearizable } from './history.ts';
-import { expectedReadMs, expectedUpdateMs, measuredMs } from './latency.ts';
+import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.ts';
 import type { Asked } from './service.ts';
 
 const invariants = chainRules;

@@ -4,8 +4,8 @@ import type { ClusterSpec, OutputAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
-import { lineUpOf, toldLineUp } from './line-up.ts';
-import { whyNoChange } from './stall.ts';
+import { lineUpOf, toldLineUp } from './causes/line-up.ts';
+import { whyNoChange } from './causes/stall.ts';
 import type { Asked, Service } from './service-types.ts';
 
 export type { Asked, Service };

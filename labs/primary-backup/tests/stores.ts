@@ -6,7 +6,7 @@ import { ANSWER_WITHIN_MS } from './clients.ts';
 import { both, type Pair, pairOfB, pairOfC } from './pair.ts';
 import { registers } from './part-d.ts';
 import type { Asked, Service } from './service.ts';
-import { whyUnanswered } from './stall.ts';
+import { whyUnanswered } from './causes/stall.ts';
 import { told } from './told.ts';
 
 export interface AnyStore {

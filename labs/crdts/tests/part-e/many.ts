@@ -1,0 +1,79 @@
+// Part E: a writer has more characters than a random session gives it.
+
+import { labTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { play, type TestStep } from '../isolated-session.ts';
+import { FUGUE } from '../readings.ts';
+import { told } from '../specifications.ts';
+import { edits, gets } from './text-cases.ts';
+import { expectRightSession } from '../text-rules.ts';
+
+const LINE = 'abcdefghijklmnopqrstuvwxy'.repeat(4);
+const TWELVE = LINE.slice(0, 12);
+
+export const longWait = labTest<Crdts>({
+  id: 'E12',
+  title: 'a hundred changes arrive from the last to the first',
+  reading: FUGUE,
+  guide:
+    'First make E3 pass. Keep every early change. Each change that you apply may free another one, so go on until none is free.',
+  run: async (subject) => {
+    const functions = subject.functions();
+    const steps: readonly TestStep[] = [
+      { kind: 'type', replica: 'e1', at: 0, keys: LINE },
+      ...gets('e2', ...Array.from({ length: LINE.length }, (_, index) => index).toReversed()),
+      { kind: 'read', replica: 'e2' },
+    ];
+    const [text = ''] = play(functions, steps).texts;
+    functions.expect(
+      text === LINE,
+      `e1 types ${LINE.length} letters, and e2 gets the changes from the last to the first. e2 has ${told(text)} instead of ${told(LINE)}`,
+    );
+  },
+});
+
+export const longIds = labTest<Crdts>({
+  id: 'E13',
+  title: 'ids stay unique when numbers and names have two digits',
+  reading: FUGUE,
+  guide:
+    'First make E4 pass. Compare the numbers of ids as numbers: as text, 10 sorts before 9. Keep the name and the number apart: e1 with 11 is not e11 with 1.',
+  run: async (subject) => {
+    expectRightSession(subject.functions(), [
+      edits('e1', 0, TWELVE),
+      { kind: 'restart', replica: 'e1' },
+      edits('e1', 1, 'xy'),
+      { kind: 'sync', replica: 'e2' },
+    ]);
+    expectRightSession(subject.functions(), [
+      edits('e1', 0, TWELVE),
+      edits('e11', 0, 'xy'),
+      { kind: 'sync', replica: 'e1' },
+      { kind: 'sync', replica: 'e11' },
+    ]);
+  },
+});
+
+export const sharedWait = labTest<Crdts>({
+  id: 'E15',
+  title: 'several changes wait for one character, and one change waits for several',
+  reading: FUGUE,
+  guide:
+    'First make E3 pass. Keep a list of the early changes that need a character, and not only the latest one. A remove must reach each of its characters, whichever arrives last.',
+  run: async (subject) => {
+    const functions = subject.functions();
+    const start = [edits('e1', 0, 'a'), ...gets('e2', 0), edits('e2', 1, 'x')];
+    expectRightSession(functions, [
+      ...start,
+      edits('e1', 1, 'b'),
+      edits('e1', 0, '', 1),
+      ...gets('e3', 1, 2, 3, 0),
+    ]);
+    expectRightSession(functions, [
+      ...start,
+      ...gets('e1', 1),
+      edits('e1', 0, '', 2),
+      ...gets('e3', 0, 2, 1),
+    ]);
+  },
+});

@@ -1,0 +1,53 @@
+// Part F: a device crashes inside a handler, or must catch up without the primary.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { SETTLE_MS } from '../../given.ts';
+import { handlerCrashes } from '../handler-crashes.ts';
+import { COMMITMENT } from '../readings.ts';
+import { ask, replicas } from '../replicas.ts';
+import { expectListed, plan, todoRules, uncommitted } from '../todo-rules.ts';
+
+export const outagesOfDevices: readonly LabTest[] = [
+  handlerCrashes({
+    id: 'F8',
+    title: 'a crash inside a handler loses no write or commit that was listed',
+    reading: COMMITMENT,
+    guide: 'Write and sync the log first. Only then output it, answer, or send it.',
+    roles: { todo: 2 },
+    invariants: todoRules,
+    judge: uncommitted,
+    writer: 't2',
+    reader: 't1',
+    updates: [plan('shop', 9), plan('cook', 9, 10)],
+  }),
+  labTest<Crdts>({
+    id: 'F9',
+    title: 'a device passes on committed and tentative writes while the primary is away',
+    reading: COMMITMENT,
+    guide:
+      'Send a peer both the commits and the tentative writes that it lacks, whichever device made them.',
+    run: async (subject) => {
+      const cluster = replicas(subject, { todo: 4 }, todoRules);
+      cluster.partition(['t1', 't2'], ['t3'], ['t4']);
+      await ask(cluster, 't1', plan('shop', 9));
+      await ask(cluster, 't3', plan('cook', 9, 10));
+      await cluster.runFor(SETTLE_MS);
+      for (const [near, far] of [
+        ['t3', 't4'],
+        ['t4', 't3'],
+      ] as const) {
+        cluster.heal();
+        cluster.partition(['t1'], ['t2', near], [far]);
+        await cluster.runFor(SETTLE_MS);
+        for (const node of ['t2', near])
+          expectListed(
+            cluster,
+            node,
+            '[shop at 9, cook at 10]',
+            `t1 committed shop, t3 planned cook, and t2 has met both and now reaches ${near}`,
+          );
+      }
+    },
+  }),
+];

@@ -1,0 +1,49 @@
+// Part F: the log of tentative writes gets long, or gets writes without an effect.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { GOSSIP_MS } from '../../given.ts';
+import { COMMITMENT, CONFLICTS } from '../readings.ts';
+import { ask, cut, replicas, settle } from '../replicas.ts';
+import { expectListed, plan, todoRules, uncommitted } from '../todo-rules.ts';
+
+export const tentativeWrites: readonly LabTest[] = [
+  labTest<Crdts>({
+    id: 'F12',
+    title: 'a dozen tentative writes of two devices keep their order when they commit',
+    reading: COMMITMENT,
+    guide:
+      'First make F3 pass. Compare timestamps as numbers, and commit the writes of one message in the order of their timestamps.',
+    run: async (subject) => {
+      const cluster = replicas(subject, { todo: 3 }, todoRules);
+      cluster.partition(['t1'], ['t2', 't3']);
+      for (const [turn, device] of ['t2', 't3', 't2'].entries()) {
+        for (let number = 4 * turn + 1; number <= 4 * turn + 4; number++)
+          await ask(cluster, device, plan(`task${number}`, number));
+        await cluster.runFor(3 * GOSSIP_MS);
+      }
+      // All writes reach the primary together.
+      cluster.heal();
+      cut(cluster, ['t1', 't3']);
+      await settle(cluster, uncommitted);
+    },
+  }),
+  labTest<Crdts>({
+    id: 'F13',
+    title: 'an update without an effect is a write, and an undo cancels it',
+    reading: CONFLICTS,
+    guide:
+      'First make F1 pass. Append every update to the log. It may get an effect when the order of the log changes.',
+    run: async (subject) => {
+      const cluster = replicas(subject, { todo: 2 }, todoRules);
+      await ask(cluster, 't2', { kind: 'undo' });
+      await ask(cluster, 't2', plan('shop', 9));
+      for (const update of [plan('shop', 10), { kind: 'finish', title: 'cook' } as const]) {
+        await ask(cluster, 't2', update);
+        await ask(cluster, 't2', { kind: 'undo' });
+      }
+      await settle(cluster, uncommitted);
+      expectListed(cluster, 't1', '[shop at 9]', 't2 has undone only writes without an effect');
+    },
+  }),
+];

@@ -1,0 +1,29 @@
+// The tests of part A, with the explanations of their failures.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { withGuide } from '../causes/guides.ts';
+import { sameValue } from '../several-parts/kept-ballots.ts';
+import { laterBallots } from './later-ballots.ts';
+import { lonelyProposer } from '../several-parts/long-outages.ts';
+import { emptyValue } from '../several-parts/odd-values.ts';
+import { clockSetBack, ownBallots } from './own-ballots.ts';
+import { partA } from '../part-a.ts';
+import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
+import { waitingRequests } from './waiting-requests.ts';
+
+const causes = [firstMisstep, tooLow];
+
+const specialCases = [
+  ...ownBallots,
+  lonelyProposer,
+  sameValue,
+  ...laterBallots,
+  emptyValue,
+  waitingRequests,
+  clockSetBack,
+];
+
+export const explainedA: readonly LabTest[] = [
+  ...explained(partA, ...causes),
+  ...explained(specialCases, ...causes.map(withGuide)),
+];

@@ -1,0 +1,143 @@
+// Scenes of part A that random networks seldom reach: answers that belong to an old ballot, and crashes between two
+// effects.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { Synod } from '../../contract.ts';
+import { acceptedBy, chosenFor, cutOff, lose, propose, restart, synod } from '../synod.ts';
+import { synodLaws } from '../synod-laws.ts';
+
+const invariants = synodLaws;
+
+/** The delay of a late message. Meanwhile its proposer begins other ballots. */
+const LATE_MS = 1500;
+
+const aLatePromise = labTest<Synod>({
+  id: 'A15',
+  title: 'a promise of an old ballot does not count for the present one',
+  reading: { work: 'lamport-2001', section: '§2.2' },
+  guide:
+    'What an acceptor had accepted when it promised ballot 1 says nothing about what it accepted since. Compare the ballot of each Promised with the present one.',
+  run: async (subject) => {
+    const cluster = synod(subject, { invariants });
+    const late = { kind: 'rule', atMs: 0, message: 'Promised', verdict: 'delay' } as const;
+    cluster.inject({ ...late, from: 'a2', to: 'p1', byMs: LATE_MS, forMs: 20 });
+    cluster.cutOneWay('p1', 'a3');
+    const first = propose(cluster, 'p1', 'red');
+    // By then a2 has promised the first ballot. Its answer is late.
+    await cluster.runFor(8);
+    // From now on p1 reaches a1 alone, and tries again and again. The other two choose a value.
+    cluster.cutOneWay('p1', 'a2');
+    cluster.cutOneWay('p2', 'a1');
+    await chosenFor(cluster, propose(cluster, 'p2', 'blue'));
+    await cluster.runFor(LATE_MS + 500);
+    cluster.heal();
+    const value = await chosenFor(cluster, first);
+    cluster.expect(value === 'blue', `'blue' was chosen, and p1 answered that '${value}' is`);
+    await promiseBeforeTheOthers(subject);
+    await refuseAfterAPromise(subject);
+  },
+});
+
+/** As above, with many late promises. At least one of them arrives before the first promise of the present ballot. */
+async function promiseBeforeTheOthers(subject: Subject<Synod>): Promise<void> {
+  const cluster = synod(subject, { invariants });
+  const late = { kind: 'rule', atMs: 0, message: 'Promised', verdict: 'delay' } as const;
+  cluster.inject({ ...late, from: 'a2', to: 'p1', byMs: LATE_MS, forMs: 800 });
+  const slow = { kind: 'link', atMs: 0, from: 'a1', to: 'p1', delayMs: 30 } as const;
+  cluster.inject({ ...slow, forMs: 2 * LATE_MS });
+  cluster.cutOneWay('p1', 'a3');
+  const first = propose(cluster, 'p1', 'red');
+  await cluster.runFor(800);
+  cluster.cutOneWay('p1', 'a2');
+  cluster.cutOneWay('p2', 'a1');
+  const chosen = await chosenFor(cluster, propose(cluster, 'p2', 'blue'));
+  await cluster.runFor(2 * LATE_MS);
+  cluster.heal();
+  const value = await chosenFor(cluster, first);
+  cluster.expect(value === chosen, `'${chosen}' was chosen, and p1 answered that '${value}' is`);
+}
+
+/**
+ * a1 promises the first ballot of p1, and a2 refuses it. Meanwhile p2 gets a value chosen by both. Then p1 begins another ballot, and
+ * a3 is the first to answer: a3 and the old promise of a1 are no majority.
+ */
+async function refuseAfterAPromise(subject: Subject<Synod>): Promise<void> {
+  const cluster = synod(subject, { invariants });
+  const first = { kind: 'rule', atMs: 0, message: 'Prepare', from: 'p1', forMs: 1 } as const;
+  cluster.inject({ ...first, to: 'a2', verdict: 'delay', byMs: 10 });
+  cluster.inject({ ...first, to: 'a3', verdict: 'drop' });
+  cluster.cutOneWay('p2', 'a3');
+  const asked = propose(cluster, 'p1', 'red');
+  await cluster.runFor(1);
+  const other = propose(cluster, 'p2', 'blue');
+  await cluster.runFor(15);
+  for (const to of ['a1', 'a2']) {
+    cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'p1', to, delayMs: 300, forMs: 200 });
+  }
+  const values = [await chosenFor(cluster, other), await chosenFor(cluster, asked)];
+  cluster.expect(
+    values[0] === values[1],
+    `p2 answered that '${values[0]}' is chosen, and p1 that '${values[1]}' is`,
+  );
+}
+
+const aLateAcceptance = labTest<Synod>({
+  id: 'A16',
+  title: 'acceptances of different ballots do not make a majority together',
+  reading: { work: 'lamport-2001', section: '§2.3' },
+  guide:
+    'A value is chosen when a majority has accepted one and the same proposal. Begin to count anew with each ballot, and compare the ballot of each Accepted.',
+  run: async (subject) => {
+    const cluster = synod(subject, { invariants });
+    // In the first ballot, only a1 accepts the value, and its answer is late. In a later ballot, only a2 accepts it.
+    const late = { kind: 'rule', atMs: 0, message: 'Accepted', verdict: 'delay' } as const;
+    cluster.inject({ ...late, from: 'a1', byMs: LATE_MS, forMs: 40 });
+    cutOff(cluster, 'a3');
+    lose(cluster, 'Accept', { to: 'a2' });
+    const asked = propose(cluster, 'p1', 'red');
+    await acceptedBy(cluster, 'red', 'a1');
+    cluster.heal();
+    cutOff(cluster, 'a3');
+    lose(cluster, 'Accept', { to: 'a1' });
+    await acceptedBy(cluster, 'red', 'a2');
+    await cluster.runFor(LATE_MS + 200);
+    cluster.heal();
+    await chosenFor(cluster, asked);
+  },
+});
+
+/** More effects than an acceptor needs to handle a message: writes, a sync, deletions and the answer. */
+const MOST_EFFECTS = 6;
+
+const savedBeforeSaid = labTest<Synod>({
+  id: 'A17',
+  title: 'an acceptor that crashes while it answers has not said more than it remembers',
+  reading: { work: 'lamport-2001', section: '§2.5' },
+  guide:
+    'First write and sync, then send. If it is the other way round, a crash in between leaves an answer that the acceptor knows nothing about.',
+  run: async (subject) => {
+    for (let effects = 1; effects <= MOST_EFFECTS; effects++) {
+      const cluster = synod(subject, { invariants });
+      cutOff(cluster, 'a3');
+      const asked = propose(cluster, 'p1', 'red');
+      // Both acceptors have promised. a1 crashes while it handles the Accept that follows.
+      await cluster.runFor(9);
+      cluster.crash('a1', { afterEffects: effects });
+      await cluster.runFor(12);
+      // If the handler had fewer effects, the planned crash has not happened, and a1 crashes below.
+      cluster.resume('a1');
+      cluster.crash('p1');
+      await restart(cluster, 'a1');
+      cluster.heal();
+      cutOff(cluster, 'a2');
+      const value = await chosenFor(cluster, propose(cluster, 'p2', 'blue'));
+      const said = asked.response?.value ?? value;
+      cluster.expect(
+        said === value,
+        `p1 answered that '${said}' is chosen, and p2 that '${value}' is`,
+      );
+    }
+  },
+});
+
+export const lateAndTorn: readonly LabTest[] = [aLatePromise, aLateAcceptance, savedBeforeSaid];

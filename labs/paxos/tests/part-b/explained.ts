@@ -1,0 +1,52 @@
+// The tests of part B, with the explanations of their failures.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { deepLogs } from './deep-logs.ts';
+import { endedBallots } from './ended-ballots.ts';
+import { everyHole } from './every-hole.ts';
+import { withGuide } from '../causes/guides.ts';
+import { barePromise, sameCommand } from '../several-parts/kept-ballots.ts';
+import { leftBehind } from './left-behind.ts';
+import { whereItStops, whoIsBehind } from '../causes/log-stalls.ts';
+import { lonelyCandidate } from '../several-parts/long-outages.ts';
+import { minorityVotes } from './minority-votes.ts';
+import { oddTexts } from '../several-parts/odd-values.ts';
+import { oldLeaders } from './old-leaders.ts';
+import { partB } from '../part-b.ts';
+import { quietLog } from './quiet-log.ts';
+import { rareLogs } from './rare-logs.ts';
+import { redirectCircle } from './redirect-circle.ts';
+import { savedSlots } from './saved-slots.ts';
+import { sharedBallots } from './shared-ballots.ts';
+import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
+import { statedVotes } from './stated-votes.ts';
+import { whyTwoValues } from '../causes/two-values.ts';
+import { wrongAnswer, wrongStore } from '../causes/wrong-results.ts';
+
+const causes = [wrongStore, whyTwoValues, wrongAnswer, whereItStops, whoIsBehind];
+
+const specialCases = [
+  ...quietLog,
+  ...oldLeaders,
+  everyHole,
+  ...endedBallots,
+  staleRedirect,
+  minorityRedirect,
+  lonelyCandidate,
+  redirectCircle,
+  ...rareLogs,
+  barePromise,
+  sameCommand,
+  ...leftBehind,
+  ...deepLogs,
+  oddTexts,
+  ...savedSlots,
+  ...minorityVotes,
+  statedVotes,
+  sharedBallots,
+];
+
+export const explainedB: readonly LabTest[] = [
+  ...explained(partB, ...causes),
+  ...explained(specialCases, ...causes.map(withGuide)),
+];

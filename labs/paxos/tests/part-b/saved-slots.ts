@@ -1,0 +1,105 @@
+// Part B: replicas restart with slots that they have accepted and not applied. The next leader needs each of them.
+
+import type { LabTest } from '@netsplit/harness';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { BEHIND, makeHole, TRIES_AFTER_MS } from './holes.ts';
+import {
+  append,
+  appliersOf,
+  except,
+  getDone,
+  lastHeardBy,
+  type LogCluster,
+  logCluster,
+  put,
+  restart,
+} from '../log-cluster.ts';
+import { sceneTest, type Tested } from '../scene-test.ts';
+import { ALONE_MS, connectOnly, finish, runAtMost } from '../steering.ts';
+
+/** Three replicas, and clients that know the leader. */
+async function withClients({ subject, invariants }: Tested, clients: number): Promise<LogCluster> {
+  const cluster = logCluster(subject, { clients, invariants });
+  for (const client of cluster.nodesOf('client')) {
+    await getDone(cluster, client, put(client, 'here'));
+  }
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  return cluster;
+}
+
+const tenthSlot = sceneTest(
+  {
+    id: 'B48',
+    title: 'a new leader finds slot 10 behind slot 9',
+    guide:
+      'Compare slots as numbers. The keys of an object and the names on the disk are texts, and sort() puts 10 before 9.',
+  },
+  withClients,
+  async (begin) => {
+    const cluster = await begin(5);
+    for (const value of ['a', 'b']) await getDone(cluster, 'c1', put('x', value));
+    const leader = lastHeardBy(cluster, 'c1');
+    // Four commands follow the first seven at once. Only the leader knows that they are chosen.
+    const commands = ['c1', 'c2', 'c3', 'c4'].map((client) => {
+      const command = append('x', client);
+      cluster.request(client, command);
+      return command;
+    });
+    await runAtMost(cluster, ALONE_MS, () =>
+      commands.every((command) => appliersOf(cluster, command).size > 0),
+    );
+    const others = except(cluster, leader);
+    connectOnly(cluster, ...others, 'c5');
+    await restart(cluster, ...others);
+    await getDone(cluster, 'c5', append('x', 'c5'));
+    await finish(cluster);
+  },
+);
+
+const behindAHole = sceneTest(
+  {
+    id: 'B49',
+    title: 'a replica that restarts still has what it accepted behind a hole',
+    guide:
+      'A slot behind a hole may be chosen. After a restart, load every slot that is on the disk: savedNames lists them.',
+  },
+  withClients,
+  async (begin) => {
+    for (const afterMs of TRIES_AFTER_MS) {
+      const cluster = await begin(3);
+      const others = except(cluster, await makeHole(cluster, afterMs));
+      connectOnly(cluster, ...others, 'c3');
+      await restart(cluster, ...others);
+      for (const value of ['c', 'd']) await getDone(cluster, 'c3', append('x', value));
+      await finish(cluster);
+      await cluster.runFor(3 * HEARTBEAT_MS);
+    }
+  },
+);
+
+const savedNoOp = sceneTest(
+  {
+    id: 'B50',
+    title: 'a replica that restarts still knows that it has accepted a command that does nothing',
+    guide:
+      'A command that does nothing may be chosen. Save it with its ballot before you answer, like any other.',
+  },
+  withClients,
+  async (begin) => {
+    for (const afterMs of TRIES_AFTER_MS) {
+      const cluster = await begin(2);
+      const old = await makeHole(cluster, afterMs);
+      cluster.crash(old);
+      // The next leader fills the hole, and only it knows that this is chosen.
+      await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, BEHIND).size > 0);
+      const [next = ''] = appliersOf(cluster, BEHIND);
+      const others = except(cluster, next);
+      connectOnly(cluster, ...others);
+      await restart(cluster, ...others);
+      await cluster.runFor(ALONE_MS);
+      await finish(cluster);
+    }
+  },
+);
+
+export const savedSlots: readonly LabTest[] = [tenthSlot, behindAHole, savedNoOp];

@@ -1,0 +1,69 @@
+// Part C: quorums of different sizes, and a quorum of phase 1 that contains none of phase 2.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { FlexibleSynod } from '../../contract.ts';
+import { CHOSEN_WITHIN_MS } from '../synod.ts';
+
+const ACCEPTORS = ['a1', 'a2', 'a3', 'a4'];
+const NODES = {
+  ...Object.fromEntries(ACCEPTORS.map((acceptor) => [acceptor, 'acceptor'])),
+  p1: 'proposer-with-quorums',
+};
+
+/** a1 counts twice, and three votes are enough. */
+const WEIGHTED = [
+  ['a1', 'a2'],
+  ['a2', 'a3', 'a4'],
+  ['a1', 'a3'],
+  ['a1', 'a4'],
+];
+
+export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
+  id: 'C6',
+  title: 'each quorum is enough, whatever its size',
+  reading: { work: 'howard-2016', section: 'Flexible Paxos' },
+  guide:
+    'The quorums of one phase may have different sizes. After each answer, ask of every quorum whether all of its acceptors have answered.',
+  run: async (subject) => {
+    const quorums = { promises: WEIGHTED, acceptances: WEIGHTED };
+    for (const quorum of WEIGHTED) {
+      const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+      for (const acceptor of ACCEPTORS) if (!quorum.includes(acceptor)) cluster.crash(acceptor);
+      const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums });
+      await cluster.runUntil(() => asked.answered, {
+        withinMs: CHOSEN_WITHIN_MS,
+        what: `p1 answers which value is chosen: it reaches {${quorum.join(' ')}}, a quorum of both phases`,
+      });
+    }
+  },
+});
+
+/** A grid of two rows and two columns. */
+const GRID = {
+  promises: [
+    ['a1', 'a3'],
+    ['a2', 'a4'],
+  ],
+  acceptances: [
+    ['a1', 'a2'],
+    ['a3', 'a4'],
+  ],
+};
+
+export const fastColumn: LabTest = labTest<FlexibleSynod>({
+  id: 'C9',
+  title: 'a row accepts, though only a column has promised',
+  reading: { work: 'howard-2016', section: 'Flexible Paxos' },
+  guide:
+    'An acceptor may accept a ballot that it has not promised. Send Accept to all acceptors, and count each Accepted.',
+  run: async (subject) => {
+    const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+    for (const to of ['a2', 'a4'])
+      cluster.inject({ kind: 'rule', atMs: 0, message: 'Prepare', to, verdict: 'drop' });
+    const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums: GRID });
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: CHOSEN_WITHIN_MS,
+      what: 'p1 answers which value is chosen: the column {a1 a3} promises, and all acceptors can accept',
+    });
+  },
+});

@@ -1,0 +1,19 @@
+// The tests of part D, with the explanations of their failures.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { aroundAChange } from './around-a-change.ts';
+import { firstMembers } from './first-members.ts';
+import { withGuide } from '../causes/guides.ts';
+import { whereItStops } from '../causes/log-stalls.ts';
+import { answeredEarly, chosenByOthers, missedChange } from '../causes/member-missteps.ts';
+import { partD } from '../part-d.ts';
+import { severalChanges } from './several-changes.ts';
+import { whyTwoValues } from '../causes/two-values.ts';
+import { unseenChanges } from './unseen-changes.ts';
+
+export const explainedD: readonly LabTest[] = explained(
+  [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers],
+  chosenByOthers,
+  answeredEarly,
+  ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
+);

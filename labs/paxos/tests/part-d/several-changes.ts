@@ -1,0 +1,175 @@
+// Part D: one change of the members follows another, and old and new members have replicas in common.
+
+import type { LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import { HEARTBEAT_MS, type Members } from '../../given.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  appliersOf,
+  doneWith,
+  getDone,
+  lastHeardBy,
+  type LogCluster,
+  put,
+  restart,
+} from '../log-cluster.ts';
+import { type Led, sceneTest, type Tested } from '../scene-test.ts';
+import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
+
+const OLD = ['r1', 'r2', 'r3'];
+const SPARE = ['r4', 'r5'];
+const NODES = Object.fromEntries([
+  ...[...OLD, ...SPARE].map((replica) => [replica, 'replica-with-members'] as const),
+  ...['c1', 'c2'].map((client) => [client, 'client'] as const),
+]);
+
+/** One of the first members leads, c1 knows it, and x is 'a'. r4 and r5 are down. */
+async function withOneClient({ subject, invariants }: Tested): Promise<Led> {
+  const cluster = subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 } });
+  for (const replica of SPARE) cluster.crash(replica);
+  await getDone(cluster, 'c1', put('x', 'a'));
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  const leader = lastHeardBy(cluster, 'c1');
+  const [second = '', third = ''] = OLD.filter((replica) => replica !== leader);
+  return { cluster, leader, second, third };
+}
+
+function members(...replicas: readonly NodeId[]): Members {
+  return { kind: 'members', replicas: replicas.toSorted() };
+}
+
+function crash(cluster: LogCluster, ...replicas: readonly NodeId[]): void {
+  for (const replica of replicas) if (cluster.isUp(replica)) cluster.crash(replica);
+}
+
+const aMajorityOfTheNew = sceneTest(
+  {
+    id: 'D18',
+    title:
+      'each change is answered when a majority of its members has the log: no sooner, no later',
+    guide:
+      'Count anew for each change: which of the new members have the log up to its slot? Answer when they are more than half. Do not wait for the rest.',
+  },
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
+    const rounds = [
+      { up: [leader], returns: 'r4', staysDown: 'r5' },
+      { up: [leader, 'r4'], returns: second, staysDown: third },
+    ];
+    for (const { up, returns, staysDown } of rounds) {
+      crash(cluster, returns, staysDown);
+      const change = members(...up, returns, staysDown);
+      const asked = cluster.request('c1', change);
+      await cluster.runFor(ALONE_MS);
+      cluster.expect(
+        !asked.answered,
+        `c1 answered that the members are ${change.replicas.join(' ')}, while ${returns} and ${staysDown} are down: no majority of them has the change`,
+        asked,
+      );
+      cluster.restart(returns);
+      await cluster.runUntil(() => asked.answered, {
+        withinMs: ANSWER_WITHIN_MS,
+        what: `c1 answers that the members are ${change.replicas.join(' ')}: only ${staysDown} is down, and the others are a majority`,
+      });
+    }
+  },
+);
+
+const replacedChange = sceneTest(
+  {
+    id: 'D19',
+    title: 'a change is still answered when a later one has replaced its members',
+    guide:
+      'The members of the first change may be switched off by now. Before you answer a copy, ask whether a majority of the present members has the log up to the latest change.',
+  },
+  withOneClient,
+  async (begin) => {
+    const { cluster } = await begin();
+    cluster.restart('r4');
+    for (const replica of [...OLD, ...SPARE]) cluster.cutOneWay(replica, 'c1');
+    const first = members('r4');
+    const asked = cluster.request('c1', first);
+    await runAtMost(cluster, 4 * ALONE_MS, () => appliersOf(cluster, first).size > 0);
+    cluster.restart('r5');
+    await doneWith(cluster, cluster.request('c2', members('r5')));
+    crash(cluster, ...OLD, 'r4');
+    await restart(cluster, 'r5');
+    cluster.heal();
+    await doneWith(cluster, asked);
+  },
+);
+
+const LATE_MS = 2000;
+
+const lateChange = sceneTest(
+  {
+    id: 'D20',
+    title: 'a late copy of a change does not bring its members back',
+    guide:
+      'A change takes effect once, like every command. Look at the number of its client first, and set the members only if the command is no copy.',
+  },
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
+    const atMs = cluster.nowMs;
+    // The first request is late. The client asks again, and goes on to a second change.
+    const late = { from: 'c1', verdict: 'delay', byMs: LATE_MS, forMs: 1 } as const;
+    cluster.inject({ kind: 'rule', atMs, ...late });
+    await doneWith(cluster, cluster.request('c1', members(leader, second)));
+    await doneWith(cluster, cluster.request('c1', members(leader, third)));
+    await cluster.runFor(Math.max(0, atMs + LATE_MS - cluster.nowMs) + 2 * HEARTBEAT_MS);
+    crash(cluster, second);
+    const asked = cluster.request('c2', append('x', 'b'));
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what: `c2 is answered without ${second}: the second change removed it, and a late copy of the first must not bring it back`,
+    });
+  },
+);
+
+const leaderAmongTheNew = sceneTest(
+  {
+    id: 'D21',
+    title: 'a leader that is one of the new members needs their promises, too',
+    guide:
+      'The other new members may have chosen a command already. After every change, ask for promises again, also if you are still a member.',
+  },
+  withOneClient,
+  async (begin) => {
+    const { cluster, leader, second, third } = await begin();
+    // The second member misses the change. The third accepts it, and does not hear that it is chosen.
+    const change = members(second, ...SPARE);
+    crash(cluster, second);
+    const asked = cluster.request('c1', change);
+    await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, change).size > 0);
+    if (appliersOf(cluster, change).size > 0) crash(cluster, third);
+    await restart(cluster, ...SPARE);
+    await doneWith(cluster, asked);
+    // r4 and r5 choose b, and at least one of them does not hear that it is chosen.
+    const chosen = append('x', 'b');
+    cluster.request('c1', chosen);
+    await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, chosen).size > 0);
+    const unaware = appliersOf(cluster, chosen).has('r4') ? 'r5' : 'r4';
+    crash(cluster, leader, ...SPARE);
+    // The second member leads the old ones with a high ballot, and finds the change. Then it is asked for c.
+    connectOnly(cluster, second, third, unaware, 'c2');
+    cluster.restart(second);
+    await favour(cluster, second, [third], 2 * ALONE_MS);
+    cluster.request('c2', append('x', 'c'));
+    await cluster.runFor(ALONE_MS);
+    crash(cluster, third);
+    cluster.restart(unaware);
+    await cluster.runFor(ALONE_MS);
+    await restart(cluster, ...[...OLD, ...SPARE].filter((replica) => !cluster.isUp(replica)));
+    await finish(cluster);
+  },
+);
+
+export const severalChanges: readonly LabTest[] = [
+  aMajorityOfTheNew,
+  replacedChange,
+  lateChange,
+  leaderAmongTheNew,
+];

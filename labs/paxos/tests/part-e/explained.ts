@@ -1,0 +1,29 @@
+// The tests of part E, with the explanations of their failures.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { disturbedRevocations } from './disturbed-revocations.ts';
+import { appliedTooEarly } from '../causes/early-turns.ts';
+import { ruleAndGuide } from '../causes/guides.ts';
+import { voteWithoutPromise } from '../several-parts/kept-ballots.ts';
+import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
+import { lonelyRevoker } from '../several-parts/long-outages.ts';
+import { partE } from '../part-e.ts';
+import { turnBallots } from './turn-ballots.ts';
+import { turnLimits } from './turn-limits.ts';
+import { turnProgress } from './turn-progress.ts';
+import { unknownChoices } from './unknown-choices.ts';
+
+const specialCases = [
+  ...unknownChoices,
+  ...turnProgress,
+  ...disturbedRevocations,
+  lonelyRevoker,
+  voteWithoutPromise,
+  ...turnLimits,
+  ...turnBallots,
+];
+
+export const explainedE: readonly LabTest[] = [
+  ...explained(partE, appliedTooEarly, whoIsBehind, whyNoTurn, ruleAndGuide),
+  ...explained(specialCases, appliedTooEarly, ruleAndGuide),
+];

@@ -1,0 +1,110 @@
+// Part E: a value is chosen, and no replica within reach knows that.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { LEADER_TIMEOUT_MAX_MS, ROUND_TRIP_MS } from '../../given.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  appliersOf,
+  getDone,
+  put,
+  restart,
+  told,
+} from '../log-cluster.ts';
+import { ALONE_MS, connectOnly, finish, runAtMost } from '../steering.ts';
+import { COORDINATED as reading, DELAY_MS, turnCluster } from '../turn-laws.ts';
+
+const ownerIsGone = labTest<ReplicatedLog>({
+  id: 'E13',
+  title: 'the others apply a command whose owner has answered and crashed, without a new request',
+  reading,
+  guide:
+    'A command that you have voted for may be chosen. If its slot stays open, run both phases for it after a time-out. After a restart, look for such votes on your disk.',
+  run: async (subject) => {
+    for (const [owner, voter] of [
+      ['r1', 'r2'],
+      ['r2', 'r1'],
+    ] as const) {
+      for (const restarts of [false, true]) {
+        const cluster = turnCluster(subject);
+        const command = put('x', 'a');
+        connectOnly(cluster, owner, voter);
+        await getDone(cluster, owner, command);
+        cluster.crash(owner);
+        connectOnly(cluster, voter, 'r3');
+        if (restarts) await restart(cluster, voter);
+        await cluster.runUntil(() => appliersOf(cluster, command).has('r3'), {
+          withinMs: ANSWER_WITHIN_MS,
+          what: `r3 applies ${told(command)}, which ${owner} has answered and ${voter} has voted for`,
+        });
+      }
+    }
+  },
+});
+
+const LATE_MS = 4000;
+
+/** Of three replicas, a voter can tell from its own vote and the owner's that a command is chosen. Of five, it cannot. */
+const latePromisesOfFive = labTest<ReplicatedLog>({
+  id: 'E14',
+  title: 'late promises do not revoke a command that only its owner knows to be chosen',
+  reading,
+  guide:
+    'A promise for an earlier ballot does not name the votes that were cast since. Count a promise only for the ballot that it names.',
+  run: async (subject) => {
+    const cluster = turnCluster(subject, 5);
+    const voters = ['r3', 'r4'];
+    const connectVotersTo = (replica: string): void => {
+      connectOnly(cluster, replica, ...voters);
+      cluster.cutOneWay('r3', 'r4');
+      cluster.cutOneWay('r4', 'r3');
+    };
+    // r2 begins to revoke the slot of r1, and the promises are delayed.
+    connectVotersTo('r2');
+    cluster.inject({ kind: 'rule', atMs: 0, to: 'r2', verdict: 'delay', byMs: LATE_MS });
+    const ofOwner = cluster.request('r1', append('x', 'a'));
+    const ofRevoker = cluster.request('r2', append('x', 'b'));
+    await cluster.runFor(LEADER_TIMEOUT_MAX_MS + ROUND_TRIP_MS);
+    connectVotersTo('r1');
+    await runAtMost(cluster, LATE_MS / 2, () => ofOwner.answered);
+    // The old promises reach r2 in a higher ballot, of which the voters hear nothing.
+    connectVotersTo('r2');
+    for (const voter of voters) cluster.crash(voter);
+    await cluster.runFor(LATE_MS + LEADER_TIMEOUT_MAX_MS + 2 * ROUND_TRIP_MS - cluster.nowMs);
+    await restart(cluster, ...voters);
+    await runAtMost(cluster, ALONE_MS, () => ofRevoker.answered);
+    await finish(cluster);
+  },
+});
+
+const skipWithoutAVote = labTest<ReplicatedLog>({
+  id: 'E15',
+  title: 'a skip survives a crash, also if the replica has voted for nothing',
+  reading,
+  guide: 'Save your next unused slot before you send a skip.',
+  run: async (subject) => {
+    for (const afterEffects of [1, 2, 3, 4, 10]) {
+      const cluster = turnCluster(subject);
+      // r1 misses the request to accept, and hears that the command is chosen. Only r2 hears its skip.
+      connectOnly(cluster, 'r2', 'r3');
+      cluster.request('r2', append('x', 'a'));
+      await cluster.runFor(1.5 * DELAY_MS);
+      cluster.heal();
+      for (const other of ['r1', 'r2']) cluster.cutOneWay(other, 'r3');
+      cluster.crash('r1', { afterEffects });
+      await cluster.runFor(3 * DELAY_MS);
+      connectOnly(cluster, 'r1', 'r3');
+      cluster.resume('r1');
+      await restart(cluster, 'r1');
+      await getDone(cluster, 'r1', append('x', 'b'));
+      await finish(cluster);
+    }
+  },
+});
+
+export const unknownChoices: readonly LabTest[] = [
+  ownerIsGone,
+  latePromisesOfFive,
+  skipWithoutAVote,
+];

@@ -1,0 +1,14 @@
+// The tests of part F, with the explanations of their failures.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { lateCrash } from './late-crash.ts';
+import { partF } from '../part-f.ts';
+import { patientLimits } from './patient-limits.ts';
+import { lostGame, whyUndecided } from '../causes/patient-stalls.ts';
+import { suspicions } from './suspicions.ts';
+
+export const explainedF: readonly LabTest[] = explained(
+  [...partF, lateCrash, ...suspicions, ...patientLimits],
+  lostGame,
+  whyUndecided,
+);

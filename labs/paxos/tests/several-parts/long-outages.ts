@@ -1,0 +1,61 @@
+// Parts A, B and E: a node is alone for so long that hundreds of its ballots fail.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog, Synod } from '../../contract.ts';
+import { getDone, type LogCluster, logCluster, put, restart } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
+import { chosenFor, propose, restart as restartInSynod, synod } from '../synod.ts';
+import { synodLaws } from '../synod-laws.ts';
+import { COORDINATED, turnCluster } from '../turn-laws.ts';
+
+const reading = { work: 'lamport-2001', section: '§2.5' };
+const guide =
+  'Look at the size of your ballots. Add to the highest ballot that you know. If you multiply it, the number loses its last digits and ends as Infinity.';
+
+export const lonelyProposer: LabTest = labTest<Synod>({
+  id: 'A20',
+  title: 'a proposer does not run out of ballots during a long outage',
+  reading,
+  guide,
+  run: async (subject) => {
+    const cluster = synod(subject, { acceptors: 1, proposers: 5, invariants: synodLaws });
+    cluster.crash('a1');
+    propose(cluster, 'p1', 'red');
+    await cluster.runFor(25_000);
+    // The restart of p1 ends a time-out that may have grown with each ballot.
+    await restartInSynod(cluster, 'a1', 'p1');
+    await chosenFor(cluster, propose(cluster, 'p1', 'red'));
+  },
+});
+
+/** Only r1 is up for 80 seconds. Then r1 and r2 restart, which ends a time-out that may have grown. */
+async function leaveAlone(cluster: LogCluster): Promise<void> {
+  for (const other of ['r2', 'r3']) cluster.crash(other);
+  await cluster.runFor(80_000);
+  await restart(cluster, 'r1', 'r2');
+}
+
+export const lonelyCandidate: LabTest = labTest<ReplicatedLog>({
+  id: 'B36',
+  title: 'a replica does not run out of ballots during a long outage',
+  reading,
+  guide,
+  run: async (subject) => {
+    const cluster = logCluster(subject, { invariants: logLaws });
+    await leaveAlone(cluster);
+    await getDone(cluster, 'c1', put('x', 'a'));
+  },
+});
+
+export const lonelyRevoker: LabTest = labTest<ReplicatedLog>({
+  id: 'E23',
+  title: 'a revoker does not run out of ballots during a long outage',
+  reading: COORDINATED,
+  guide,
+  run: async (subject) => {
+    const cluster = turnCluster(subject);
+    cluster.request('r1', put('x', 'a'));
+    await leaveAlone(cluster);
+    await getDone(cluster, 'r1', put('x', 'b'));
+  },
+});

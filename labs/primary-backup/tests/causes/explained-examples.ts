@@ -1,0 +1,63 @@
+// The examples that most mistakes fail first, with the explanations that fit their part.
+
+import { explained as explainedWithRules } from '@netsplit/harness';
+import { chainPlaces } from '../part-c/chain-places.ts';
+import { explained, inTests } from './explained.ts';
+import {
+  copyWithoutOutput,
+  missedAsBackup,
+  readAfterTheLease,
+  readWithoutState,
+} from './missing-writes.ts';
+import { partA } from '../part-a.ts';
+import { partB } from '../part-b.ts';
+import { partC } from '../part-c.ts';
+import { partD } from '../part-d.ts';
+import { missedRead, stuckRound, tooFewServers } from './register-rounds.ts';
+import { firstWrongAnswer, restartedPrimary, wayOfTheAnswer } from './scripted-answers.ts';
+import { secondServers } from '../several-parts/second-servers.ts';
+import {
+  lostBetweenServers,
+  noFirstLineUp,
+  stuckCommand,
+  stuckLineUp,
+  stuckQueue,
+} from './stall-advice.ts';
+import { lostState } from '../several-parts/state-transfer.ts';
+
+export const explainedA = explained(
+  partA,
+  noFirstLineUp,
+  stuckLineUp,
+  inTests(['A6'], restartedPrimary),
+);
+
+export const explainedB = explained(
+  [...explainedWithRules(partB, inTests(['B2'], copyWithoutOutput)), lostState],
+  stuckLineUp,
+  stuckCommand,
+  stuckQueue,
+  inTests(['B1'], firstWrongAnswer),
+  inTests(['B2', 'B3'], missedAsBackup),
+);
+
+export const explainedC = explained(
+  [...partC, ...chainPlaces, ...secondServers.C],
+  noFirstLineUp,
+  inTests(['C3'], lostBetweenServers),
+  stuckLineUp,
+  stuckCommand,
+  stuckQueue,
+  inTests(['C1'], firstWrongAnswer),
+  inTests(['C2'], wayOfTheAnswer),
+  inTests(['C11'], readAfterTheLease),
+  readWithoutState,
+);
+
+export const explainedD = explained(
+  partD,
+  stuckRound,
+  tooFewServers,
+  inTests(['D1'], firstWrongAnswer),
+  inTests(['D5'], missedRead),
+);

@@ -1,0 +1,125 @@
+// Explains the wrong view, the wrong answer or the wrong time of an answer in a scripted test.
+
+import type { DeliveredAct, RespondedAct, Violation } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { perform } from '../../given.ts';
+import type { Finding } from './explained.ts';
+import { lineUpsOf } from './line-up.ts';
+import type { Service } from '../service-types.ts';
+import { told } from '../told.ts';
+
+/** Finds a view whose primary has restarted, and got its part back without the data. */
+export function restartedPrimary(cluster: Service, { kind }: Violation): Finding | undefined {
+  const view = cluster.outputs('view').at(-1);
+  if (kind !== 'expectation' || view === undefined) return undefined;
+  const [first, restart] = cluster.acts.filter(
+    (act) => act.kind === 'started' && act.node === view.data.primary && act.event < view.event,
+  );
+  if (first === undefined || restart === undefined) return undefined;
+  return {
+    sentence: `${restart.node} restarted at #${restart.event}, and is primary at #${view.event}`,
+    at: view,
+    advice:
+      'A server that has restarted has its old name, and none of its data. Let it draw a number in onStart and send it with each ping. The view service takes a server with another number for a new, idle server, and never makes it primary.',
+  };
+}
+
+/** Finds the first wrong answer of a run in which each command follows the answer to the one before, and nothing fails. */
+export function firstWrongAnswer(cluster: Service, { kind }: Violation): Finding | undefined {
+  if (kind !== 'expectation') return undefined;
+  const store = new Map<string, string>();
+  let before: RespondedAct<PrimaryBackup> | undefined;
+  for (const { id, node, request, response } of cluster.operations) {
+    const [answer] = cluster.responses((act) => act.id === id);
+    if (answer === undefined) return undefined;
+    const right = perform(store, request);
+    if (response?.result !== right) {
+      const sentence = `The first wrong answer is that to ${told(request)} at #${answer.event}: '${right}' is due`;
+      if (!store.has(request.key) && [...store.values()].includes(response?.result ?? '')) {
+        const advice = `Nobody has written ${request.key}, and that answer is the value of another key. A server keeps each key apart, and a client keeps no value or answer from one command to the next.`;
+        return { sentence, at: answer, advice };
+      }
+      const isOld = before?.node === node && before.response.result === response?.result;
+      return { sentence, at: answer, advice: adviceOn(cluster, request.kind === 'get', isOld) };
+    }
+    before = answer;
+  }
+  return undefined;
+}
+
+function adviceOn(cluster: Service, isRead: boolean, isOld: boolean): string {
+  const isRegister = lineUpsOf(cluster).length === 0;
+  if (isRegister && isRead) {
+    return 'The writes before it were answered. Check that a write takes a higher number than it has heard of, that a server keeps the value with the higher number for each key, and that a read answers the value with the highest number.';
+  }
+  if (isRegister) return 'A write answers with the value that it has written.';
+  const basic = isRead
+    ? 'The server that answers a read has to have performed all earlier writes on its store.'
+    : 'Answer a write with the result of perform, and perform it once.';
+  if (!isOld) return basic;
+  return `The command before it got the same answer. Give each command of a client the next number. A server takes only a number that it has seen for a copy, and a client takes only the answer with its present number. ${basic}`;
+}
+
+/** Part C. Follows an answer that came too early or too late back through the messages that caused it. */
+export function wayOfTheAnswer(cluster: Service, violation: Violation): Finding | undefined {
+  const [answer] = cluster.responses(({ event }) => event === violation.event);
+  const asked = cluster.acts.find((act) => act.kind === 'requested' && act.id === answer?.id);
+  const chain = lineUpsOf(cluster).at(-1)?.servers;
+  if (violation.kind !== 'expectation' || asked?.kind !== 'requested' || !answer || !chain)
+    return undefined;
+  const hops = hopsTo(cluster, answer.event, asked.event);
+  const way = [hops[0]?.from, ...hops.map(({ node }) => node)].join(' → ');
+  const due = [asked.node, ...(asked.request.kind === 'get' ? chain.slice(-1) : chain), asked.node];
+  const timer = cluster.acts.find(
+    (act) => act.kind === 'timer' && act.event === (hops[0]?.sentBy ?? answer.event),
+  );
+  if (timer !== undefined && (timer.node !== asked.node || hops.length === 0)) {
+    return {
+      sentence: `The command waited for a timer of ${timer.node}, at #${timer.event}`,
+      advice:
+        'Pass a write on in the handler that applies it, and answer at once at the tail. A timer only sends again what was lost.',
+    };
+  }
+  const last = hops.at(-1);
+  if (timer && last && asked.request.kind !== 'get' && last.from !== chain.at(-1)) {
+    const next = chain[chain.indexOf(last.from) + 1];
+    const confirmation = cluster
+      .delivered((act) => act.from === next && act.node === last.from)
+      .findLast(({ event }) => event > asked.event && event <= last.sentBy);
+    const heard = confirmation
+      ? `after a message that ${next} sent at #${confirmation.sentBy}`
+      : `and had not heard from ${next} since the request`;
+    return {
+      sentence: `${last.from} is not the tail. It answered a retry at #${last.sentBy}, ${heard}`,
+      advice:
+        'A write is done only when the tail has it. Until then, no other server may answer it or confirm it to the server before, also when the write comes a second time. The tail answers the first attempt at once.',
+    };
+  }
+  if (way !== due.join(' → ')) {
+    return {
+      sentence: `Its messages went ${way}${timer ? ' after a retry' : ''}, and the way is ${due.join(' → ')}`,
+      advice:
+        'A client remembers the chain, and sends a write to the head and a read to the tail. Each server passes a write to the next one, also a repeated write, and only the tail answers the client.',
+    };
+  }
+  if (timer === undefined) return undefined;
+  const [first] = cluster.delivered((act) => act.sentBy === asked.event);
+  const fate = first
+    ? `The first message reached ${first.node} at #${first.event}`
+    : `${asked.node} sent nothing at the request`;
+  return {
+    sentence: `The answer is to a retry, at #${timer.event}. ${fate}`,
+    advice:
+      'Nothing was lost, so the first attempt has to succeed. A client sends at once: a write to the head, and a read to the tail. Follow that message to the server that drops it, or takes it for a copy.',
+  };
+}
+
+/** The messages since `after` of which each caused the next, and the last one caused the event. */
+function hopsTo(
+  cluster: Service,
+  event: number,
+  after: number,
+): readonly DeliveredAct<PrimaryBackup>[] {
+  const [hop] = event > after ? cluster.delivered((act) => act.event === event) : [];
+  return hop === undefined ? [] : [...hopsTo(cluster, hop.sentBy, after), hop];
+}

@@ -1,0 +1,172 @@
+// Part B: messages and knowledge of an earlier view must not count in a later one.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
+import { append, done, expectValue, get, put } from '../clients.ts';
+import { leaveTimeToCopy } from '../copy.ts';
+import { expectLinearizable } from '../history.ts';
+import { invariants } from '../part-b.ts';
+import {
+  cutOff,
+  NEXT_VIEW_WITHIN_MS,
+  primaryAndBackup,
+  reachView,
+  service,
+  type Service,
+} from '../service.ts';
+
+const reading = { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' };
+
+const LATE_MS = 2000;
+
+/** Makes a cluster in which s1 serves alone and x holds 'a'. s2 is about to be heard, and s3 is down. */
+async function beforeTheBackup(subject: Subject<PrimaryBackup>): Promise<Service> {
+  const cluster = service(subject, { servers: 3, clients: 2, invariants });
+  cutOff(cluster, 's2', 's3');
+  await reachView(cluster, 's1', null, 'it is the only server that pings');
+  cluster.crash('s3');
+  await done(cluster, 'c1', put('x', 'a'));
+  cluster.heal();
+  return cluster;
+}
+
+/** Delays the messages to s2 that a node sends in the next two ping intervals, and leaves time for retries. */
+async function delayToBackup(cluster: Service, from: NodeId, delayMs: number): Promise<void> {
+  cluster.inject({
+    kind: 'link',
+    from,
+    to: 's2',
+    delayMs,
+    atMs: cluster.nowMs,
+    forMs: 2 * PING_EVERY_MS,
+  });
+  await cluster.runFor(6 * PING_EVERY_MS);
+}
+
+function holdConfirmations(cluster: Service): void {
+  cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [['s2', 's1']] });
+}
+
+/** Delivers the held messages while s1 cannot reach s3, and crashes s1. A read may stay without an answer, but gets no wrong one. */
+async function releaseAndCrash(cluster: Service): Promise<void> {
+  cluster.heal();
+  cluster.cutOneWay('s1', 's3');
+  await cluster.runFor(3 * PING_EVERY_MS);
+  cluster.crash('s1');
+  cluster.request('c2', get('x'));
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  expectLinearizable(cluster);
+}
+
+const eachBackupCopies = labTest<PrimaryBackup>({
+  id: 'B19',
+  title: 'a new backup does not take over because the backup before it had the state',
+  reading,
+  guide:
+    'With each new view, the primary and the view service forget that the backup has the state. A confirmation of the state counts only in its own view.',
+  run: async (subject) => {
+    for (const isLate of [false, true]) {
+      const cluster = await beforeTheBackup(subject);
+      if (isLate) holdConfirmations(cluster);
+      await reachView(cluster, 's1', 's2', 's2 pings as well now');
+      await cluster.runFor(4 * PING_EVERY_MS);
+      cluster.cutOneWay('s1', 's3');
+      cluster.restart('s3');
+      cluster.crash('s2');
+      await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+      await releaseAndCrash(cluster);
+    }
+  },
+});
+
+const lateConfirmation = labTest<PrimaryBackup>({
+  id: 'B20',
+  title: 'a confirmation from the backup of an earlier view does not complete a write',
+  reading,
+  guide:
+    'The old backup has the command, and the new one may not. Put the number of the view into each confirmation, and ignore those of other views.',
+  run: async (subject) => {
+    const cluster = await primaryAndBackup(subject, { servers: 3, clients: 2, invariants });
+    await done(cluster, 'c1', put('x', 'a'));
+    holdConfirmations(cluster);
+    cluster.request('c1', append('x', 'b'));
+    await cluster.runFor(2 * PING_EVERY_MS);
+    cluster.crash('s2');
+    await reachView(cluster, 's1', 's3', 's2 has crashed');
+    await cluster.runUntil(() => cluster.outputs('copied').at(-1)?.node === 's3', {
+      withinMs: NEXT_VIEW_WITHIN_MS,
+      what: "the new backup s3 outputs 'copied'",
+    });
+    await releaseAndCrash(cluster);
+  },
+});
+
+const lateState = labTest<PrimaryBackup>({
+  id: 'B21',
+  title: 'a copy of the state from an earlier view undoes nothing',
+  reading,
+  guide:
+    'Take a copy of the state only as backup, and only if it has the number of your present view.',
+  run: async (subject) => {
+    for (const part of ['backup', 'primary']) {
+      const cluster = await beforeTheBackup(subject);
+      await reachView(cluster, 's1', 's2', 's2 pings as well now');
+      await delayToBackup(cluster, 's1', LATE_MS);
+      await done(cluster, 'c1', append('x', 'b'));
+      cutOff(cluster, 's2');
+      await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);
+      cluster.heal();
+      await reachView(cluster, 's1', 's2', 's2 is heard again');
+      await cluster.runFor(part === 'backup' ? LATE_MS : 6 * PING_EVERY_MS);
+      await leaveTimeToCopy(cluster);
+      cluster.crash('s1');
+      if (part === 'primary') await cluster.runFor(LATE_MS);
+      await expectValue(
+        cluster,
+        'c1',
+        'x',
+        'ab',
+        `c1 appended b, and the first messages of s1 reached s2 only when s2 was the ${part} of a later view`,
+      );
+    }
+  },
+});
+
+const earlierLife = labTest<PrimaryBackup>({
+  id: 'B22',
+  title: 'a server that has restarted does not act as the backup of an old view',
+  reading,
+  guide:
+    'A late message may bring a restarted server an old view with its name. Let a view name each server with the number that it drew in onStart, and copy or confirm nothing for another number.',
+  run: async (subject) => {
+    const cluster = await beforeTheBackup(subject);
+    await reachView(cluster, 's1', 's2', 's2 pings as well now');
+    // The late view arrives before the late state.
+    await delayToBackup(cluster, 's1', LATE_MS);
+    await delayToBackup(cluster, VIEW_SERVICE, LATE_MS - 10 * PING_EVERY_MS);
+    await done(cluster, 'c1', get('x'));
+    cluster.partition(['s1', 'c1'], [VIEW_SERVICE, 'c2']);
+    await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
+    await done(cluster, 'c2', put('x', 'b'));
+    cluster.crash('s2');
+    cluster.cutOneWay('s2', VIEW_SERVICE);
+    await cluster.runFor(PING_EVERY_MS);
+    cluster.restart('s2');
+    const read = cluster.request('c1', get('x'));
+    await cluster.runFor(LATE_MS);
+    cluster.expect(
+      !read.answered || read.response?.result === 'b',
+      `c1 reads '${read.response?.result ?? ''}' from x. But s2 had replaced s1 and written 'b', before it restarted and got late messages of the old view`,
+      read,
+    );
+  },
+});
+
+export const earlierViews: readonly LabTest[] = [
+  eachBackupCopies,
+  lateConfirmation,
+  lateState,
+  earlierLife,
+];

@@ -1,0 +1,88 @@
+// Part D: two writes meet at the servers in different orders, or not at all.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { answerTo, done, expectValue, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { reachOnly, registers } from '../part-d.ts';
+
+const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
+
+const SERVERS = ['s1', 's2', 's3'];
+
+const halfIsTooFew = labTest<PrimaryBackup>({
+  id: 'D8',
+  title: 'two of four servers are no majority',
+  reading,
+  guide: 'Wait for more than half of the servers. Two halves have no server in common.',
+  run: async (subject) => {
+    const cluster = registers(subject, { servers: 4 });
+    cluster.partition(['c1', 's1', 's2'], ['c2', 's3', 's4']);
+    const write = cluster.request('c1', put('x', 'a'));
+    await cluster.runFor(500);
+    cluster.expect(
+      !write.answered,
+      'c1 reaches two of four servers, and has answered a write: the other two know nothing of it',
+      write,
+    );
+    reachOnly(cluster, 's1', 's2', 's3');
+    await answerTo(cluster, write, ' when it reaches three');
+  },
+});
+
+const equalNumbers = labTest<PrimaryBackup>({
+  id: 'D9',
+  title: 'after two writes at the same time, every majority has the same winner',
+  reading,
+  guide:
+    'Both writers take the same number. Let the name of the writer decide between them, at servers and at readers, and never the order of arrival.',
+  run: async (subject) => {
+    for (const middleMs of [6, 8]) {
+      const cluster = registers(subject, { clients: 3 });
+      // s1 gets the write of c1 first, and s3 that of c2.
+      for (const [from, delays] of [
+        ['c1', [4, 7, 10]],
+        ['c2', [10, middleMs, 4]],
+      ] as const) {
+        for (const [at, to] of SERVERS.entries())
+          cluster.inject({ kind: 'link', atMs: 0, from, to, delayMs: delays[at] });
+      }
+      const writes = ['c1', 'c2'].map((client) =>
+        cluster.request(client, put('x', client), { atMs: 1 }),
+      );
+      for (const write of writes) await answerTo(cluster, write);
+      await cluster.runFor(20);
+      for (const away of SERVERS.toReversed()) {
+        reachOnly(cluster, ...SERVERS.filter((server) => server !== away));
+        await done(cluster, 'c3', get('x'));
+      }
+      expectLinearizable(cluster);
+    }
+  },
+});
+
+const lateWrite = labTest<PrimaryBackup>({
+  id: 'D10',
+  title: 'a write that reaches a server late does not replace a later one',
+  reading,
+  guide:
+    'A server compares the number of a new value with that of the value that it has, and keeps the later one. It confirms in both cases.',
+  run: async (subject) => {
+    const cluster = registers(subject);
+    cluster.inject({ kind: 'hold', atMs: 0, links: [['c1', 's2']] });
+    await done(cluster, 'c1', put('x', 'a'));
+    cluster.cutOneWay('c2', 's3');
+    await done(cluster, 'c2', put('x', 'b'));
+    await cluster.runFor(20);
+    reachOnly(cluster, 's2', 's3');
+    await expectValue(
+      cluster,
+      'c2',
+      'x',
+      'b',
+      'c2 wrote it to s1 and s2, and only then did the earlier write of c1 reach s2',
+    );
+  },
+});
+
+export const competingWrites: readonly LabTest[] = [halfIsTooFew, equalNumbers, lateWrite];

@@ -1,0 +1,113 @@
+// Part D: a client gets answers to an earlier command, or too few answers, and must not go on.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { PrimaryBackup } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
+import { answerTo, done, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { registers } from '../part-d.ts';
+import type { Service } from '../service.ts';
+
+const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
+
+const guide =
+  'Give each question a number that no question of an earlier command had. Count an answer only if it repeats the present number.';
+
+/** By this time, the first question of a client has arrived, and its answers have not. */
+const ASKED_MS = 7;
+
+/** c1 writes a. The answers of s3 wait until the network heals. */
+async function writeWithoutHearingS3(cluster: Service): Promise<void> {
+  cluster.inject({ kind: 'hold', atMs: 0, links: [['s3', 'c1']] });
+  await done(cluster, 'c1', put('x', 'a'));
+  await cluster.runFor(ROUND_TRIP_MS);
+}
+
+/** Heals the network, which delivers the answers that wait. New messages of c1 reach this server only. */
+function releaseAndSendOnlyTo(cluster: Service, server: NodeId): void {
+  cluster.heal();
+  for (const other of cluster.nodesOf('server-with-register')) {
+    if (other !== server) cluster.cutOneWay('c1', other);
+  }
+}
+
+const lateValue = labTest<PrimaryBackup>({
+  id: 'D14',
+  title: 'a late answer to an earlier command does not tell a reader what a server holds',
+  reading,
+  guide,
+  run: async (subject) => {
+    const cluster = registers(subject);
+    await writeWithoutHearingS3(cluster);
+    cluster.cutOneWay('c2', 's1');
+    await done(cluster, 'c2', put('x', 'b'));
+    const read = cluster.request('c1', get('x'));
+    releaseAndSendOnlyTo(cluster, 's1');
+    await cluster.runFor(ROUND_TRIP_MS);
+    cluster.heal();
+    const result = await answerTo(cluster, read, ' once the network has healed');
+    cluster.expect(
+      result === 'b',
+      `c1 reads '${result}' from x. It holds 'b' at s2 and s3. During the read, c1 got the answers of s3 to its earlier write`,
+      read,
+    );
+  },
+});
+
+const lateConfirmation = labTest<PrimaryBackup>({
+  id: 'D15',
+  title: 'a late confirmation of an earlier write does not complete the next one',
+  reading,
+  guide,
+  run: async (subject) => {
+    const cluster = registers(subject);
+    await writeWithoutHearingS3(cluster);
+    const write = cluster.request('c1', put('x', 'b'));
+    await cluster.runFor(ASKED_MS);
+    for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+    await cluster.runFor(ROUND_TRIP_MS);
+    releaseAndSendOnlyTo(cluster, 's1');
+    await cluster.runFor(ROUND_TRIP_MS);
+    cluster.expect(
+      !write.answered,
+      'c1 has answered x ← b, which cannot have come to more than one server of three: s3 has confirmed only x ← a',
+      write,
+    );
+    cluster.heal();
+    await answerTo(cluster, write, ' once the network has healed');
+  },
+});
+
+const lostWriteBack = labTest<PrimaryBackup>({
+  id: 'D16',
+  title: 'a reader answers only when a majority has confirmed what it writes back',
+  reading,
+  guide:
+    'The message that writes a value back may be lost. Wait for a majority of confirmations, as a writer does.',
+  run: async (subject) => {
+    const cluster = registers(subject, { clients: 3 });
+    await done(cluster, 'c1', put('x', 'old'));
+    cluster.request('c1', put('x', 'new'));
+    await cluster.runFor(ASKED_MS);
+    for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+    await cluster.runFor(ROUND_TRIP_MS);
+    // Only s1 has the new value. c2 asks s1 and s2, and then reaches only s1.
+    cluster.cutOneWay('c2', 's3');
+    const first = cluster.request('c2', get('x'));
+    await cluster.runFor(ASKED_MS);
+    cluster.cutOneWay('c2', 's2');
+    await cluster.runFor(10 * ROUND_TRIP_MS);
+    cluster.cutOneWay('c3', 's1');
+    const wasRead = first.response?.result === 'new';
+    const second = await done(cluster, 'c3', get('x'));
+    cluster.expect(
+      !wasRead || second === 'new',
+      `c2 answered a read with 'new' when only s1 had that value. Then c3 asked s2 and s3, and read '${second}'`,
+      first,
+    );
+    expectLinearizable(cluster);
+  },
+});
+
+export const lateAnswers: readonly LabTest[] = [lateValue, lateConfirmation, lostWriteBack];

@@ -1,0 +1,93 @@
+// Part D: each write gets one number, whatever its value is, and a read gets none.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
+import { answerTo, done, expectValue, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { registers } from '../part-d.ts';
+import type { Asked, Service } from '../service.ts';
+
+const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
+
+/** By this time, the first question of a client has arrived, and its answers have not. */
+const ASKED_MS = 7;
+
+/** Long enough for a client to run out of patience. */
+const A_WHILE_MS = 2000;
+
+/** c1 begins to write a, and the value reaches s1 only. */
+async function writeToS1(cluster: Service): Promise<Asked> {
+  const write = cluster.request('c1', put('x', 'a'));
+  await cluster.runFor(ASKED_MS);
+  for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+  await cluster.runFor(ROUND_TRIP_MS);
+  return write;
+}
+
+const anyValue = labTest<PrimaryBackup>({
+  id: 'D17',
+  title: 'every write counts: the tenth, one of the empty text, and one of the present value',
+  reading,
+  guide:
+    "Only number and writer order the writes, and the value plays no part. Compare numbers as numbers: as text, '10' comes before '9'.",
+  run: async (subject) => {
+    const many = registers(subject);
+    for (const [at, value] of ['a', '', ...'b c d e f g h i j k'.split(' ')].entries()) {
+      await done(many, 'c1', put('x', value));
+      await expectValue(many, 'c2', 'x', value, `c1 wrote it last, in its write number ${at + 1}`);
+    }
+    const same = registers(subject, { clients: 3 });
+    await writeToS1(same);
+    same.cutOneWay('c2', 's3');
+    await done(same, 'c2', put('x', 'a'));
+    same.cutOneWay('c3', 's1');
+    await expectValue(same, 'c3', 'x', 'a', 'c2 wrote it, when only s1 had the same value from c1');
+  },
+});
+
+const slowWrite = labTest<PrimaryBackup>({
+  id: 'D18',
+  title: 'a write that has to wait for a majority keeps its number',
+  reading,
+  guide:
+    'When confirmations do not come, send the same value with the same number again. Do not begin anew: with a second number, the write takes effect twice.',
+  run: async (subject) => {
+    const cluster = registers(subject);
+    const write = await writeToS1(cluster);
+    cluster.cutOneWay('c2', 's3');
+    const before = await done(cluster, 'c2', get('x'));
+    await done(cluster, 'c2', put('x', 'b'));
+    await cluster.runFor(A_WHILE_MS);
+    cluster.heal();
+    await answerTo(cluster, write, ' once the network has healed');
+    if (before === 'a') {
+      await expectValue(cluster, 'c2', 'x', 'b', 'c2 read the a of c1, and then wrote b');
+    }
+    expectLinearizable(cluster);
+  },
+});
+
+const slowRead = labTest<PrimaryBackup>({
+  id: 'D19',
+  title: 'a slow reader does not undo a write',
+  reading,
+  guide:
+    'A reader writes a value back with the number and the writer that it came with. With a new number, the old value may win over a later write.',
+  run: async (subject) => {
+    // The name of the reader lies between those of the writers, whichever way names break a tie.
+    for (const writer of ['c1', 'c3']) {
+      const cluster = registers(subject, { clients: 3 });
+      await done(cluster, writer, put('x', 'old'));
+      const read = cluster.request('c2', get('x'));
+      await cluster.runFor(ASKED_MS);
+      for (const server of cluster.nodesOf('server-with-register')) cluster.cutOneWay('c2', server);
+      await done(cluster, writer, put('x', 'new'));
+      cluster.heal();
+      await answerTo(cluster, read, ' once the network has healed');
+      await expectValue(cluster, writer, 'x', 'new', `${writer} wrote it last, and c2 only read`);
+    }
+  },
+});
+
+export const writeNumbers: readonly LabTest[] = [anyValue, slowWrite, slowRead];

@@ -1,0 +1,161 @@
+// Parts B and C: a primary or a head has lost its part, and messages from the time before are still under way.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { answerTo, append, done, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
+
+/** Long enough for the servers to change their parts twice. */
+const LATE_MS = 2 * NEXT_VIEW_WITHIN_MS;
+
+/** By this time, a write has reached the second server. */
+const TWO_MESSAGES_MS = ROUND_TRIP_MS / 2 + 1;
+
+/** s1 and c1 reach only each other. Messages to s1 still arrive. */
+function leaveS1WithC1(cluster: Service): void {
+  for (const other of cluster.nodes.filter((node) => node !== 's1' && node !== 'c1')) {
+    cluster.cutOneWay('s1', other);
+    cluster.partition(['c1'], [other]);
+  }
+}
+
+const lateDecision = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: `a server does not return to an old ${pair.decision} in which it served alone`,
+    reading: pair.reading,
+    guide: `Messages of ${pair.decider} may overtake each other. Take a ${pair.decision} only if its number is higher than that of the ${pair.decision} that you know.`,
+    run: async (subject) => {
+      const cluster = await pair.begin(subject, 2);
+      await done(cluster, 'c1', append('x', 'a'));
+      const atMs = cluster.nowMs;
+      cluster.inject({ kind: 'link', atMs, from: pair.decider, to: 's1', delayMs: LATE_MS });
+      await cluster.runFor(2 * PING_EVERY_MS);
+      cluster.heal();
+      await join(pair, cluster, 's1', 's2');
+      leaveS1WithC1(cluster);
+      await pair.reach(cluster, 's2', null, `${pair.decider} hears nothing from s1`);
+      await done(cluster, 'c2', append('x', 'b'));
+      await cluster.runFor(Math.max(0, atMs + LATE_MS - cluster.nowMs) + 2 * PING_EVERY_MS);
+      const write = cluster.request('c1', append('x', 'c'));
+      await cluster.runFor(4 * PING_EVERY_MS);
+      cluster.expect(
+        !write.answered,
+        `c1 reaches only s1, and was told that x holds '${write.response?.result ?? ''}'. But s2 has replaced s1, and x holds 'ab' there. ` +
+          `The first ${pair.decision} has reached s1 again, ${LATE_MS} ms late`,
+        write,
+      );
+    },
+  });
+
+const lateLease = labTest<PrimaryBackup>({
+  id: 'B32',
+  title: 'late messages of the view service and the backup do not let a deposed primary read',
+  reading: pairOfB.reading,
+  guide:
+    'A message tells what was true when it was sent. Let the backup confirm each read. If you use a lease instead, count it from the time at which the primary sent its ping.',
+  run: async (subject) => {
+    const cluster = await both(pairOfB, subject, 2);
+    const { decider } = pairOfB;
+    await done(cluster, 'c1', put('x', 'old'));
+    const links = [decider, 's2'].map((from): [NodeId, NodeId] => [from, 's1']);
+    cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links });
+    // The confirmation of this write is late, and so are the answers to two pings.
+    cluster.request('c1', put('y', 'other'));
+    await cluster.runFor(2 * PING_EVERY_MS);
+    leaveS1WithC1(cluster);
+    await pairOfB.reach(cluster, 's2', null, `${decider} hears nothing from s1`);
+    await done(cluster, 'c2', put('x', 'new'));
+    cluster.heal();
+    leaveS1WithC1(cluster);
+    await cluster.runFor(TWO_MESSAGES_MS);
+    const read = cluster.request('c1', get('x'));
+    await cluster.runFor(4 * PING_EVERY_MS);
+    cluster.expect(
+      !read.answered || read.response?.result === 'new',
+      `c1 reads '${read.response?.result ?? ''}' from x at s1. But s2 had replaced s1 and answered x ← new. s1 got only messages that were sent before that`,
+      read,
+    );
+  },
+});
+
+/** Heals the network, except that c1 and c2 reach nobody. They still hear answers. */
+function healButSilenceWriters(cluster: Service): void {
+  cluster.heal();
+  for (const writer of ['c1', 'c2']) {
+    for (const to of cluster.nodes) if (to !== writer) cluster.cutOneWay(writer, to);
+  }
+}
+
+/** `from` is cut off, `to` takes over, and `from` returns behind it. */
+async function swap(pair: Pair, cluster: Service, from: NodeId, to: NodeId): Promise<void> {
+  healButSilenceWriters(cluster);
+  cluster.partition([from], [to, pair.decider]);
+  await pair.reach(cluster, to, null, `${pair.decider} hears nothing from ${from}`);
+  healButSilenceWriters(cluster);
+  await join(pair, cluster, to, from);
+}
+
+/** c3 appends twice, and reads after s1 has crashed. Expects that x shows every write that was answered. */
+async function expectNothingLost(cluster: Service, writes: readonly Asked[]): Promise<void> {
+  const answered = writes.filter((write) => write.answered);
+  const next = await done(cluster, 'c3', append('x', 'c'));
+  for (const write of answered) {
+    const result = write.response?.result ?? '';
+    cluster.expect(
+      next.startsWith(result),
+      `${write.node} was told that x holds '${result}', and that write is lost: later c3 appended c, and was answered '${next}'`,
+      write,
+    );
+  }
+  const value = await done(cluster, 'c3', append('x', 'd'));
+  cluster.crash('s1');
+  const read = cluster.request('c3', get('x'));
+  const result = await answerTo(cluster, read, ' after s1 has crashed');
+  cluster.expect(
+    result.startsWith(value),
+    `c3 was told that x holds '${value}'. Then s1 crashed, and c3 reads '${result}': s2 has applied other writes than s1`,
+    read,
+  );
+}
+
+const leadsAgain = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: `unfinished writes do not come back when their ${pair.leader} is ${pair.leader} again`,
+    reading: pair.reading,
+    guide:
+      `The writes a and b were unfinished when s1 lost its part. Three things may bring them back: answers that s1 held back, writes that s2 kept behind a gap, and a late message of the old ${pair.decision}. ` +
+      `Drop the first two when the server copies a state, and ignore messages of another ${pair.decision}.`,
+    run: async (subject) => {
+      // One of the two starts avoids a timer of s1 that would fill the gap.
+      for (const startMs of [1, PING_EVERY_MS / 2]) {
+        const cluster = await both(pair, subject, 3);
+        for (const client of ['c1', 'c2']) await done(cluster, client, get('x'));
+        await cluster.runFor(startMs);
+        const atMs = cluster.nowMs;
+        cluster.inject({ kind: 'link', atMs, from: 's1', to: 's2', delayMs: LATE_MS });
+        const writes = [cluster.request('c1', append('x', 'a'))];
+        await cluster.runFor(TWO_MESSAGES_MS);
+        cluster.heal();
+        writes.push(cluster.request('c2', append('x', 'b')));
+        await cluster.runFor(TWO_MESSAGES_MS);
+        await swap(pair, cluster, 's1', 's2');
+        await swap(pair, cluster, 's2', 's1');
+        await cluster.runFor(Math.max(0, atMs + LATE_MS - cluster.nowMs) + PING_EVERY_MS);
+        await expectNothingLost(cluster, writes);
+        cluster.heal();
+        for (const write of writes) await answerTo(cluster, write, ' once the network has healed');
+        expectLinearizable(cluster);
+      }
+    },
+  });
+
+export const formerLeaders = {
+  B: [lateDecision('B30', pairOfB), leadsAgain('B31', pairOfB), lateLease],
+  C: [lateDecision('C31', pairOfC), leadsAgain('C32', pairOfC)],
+};

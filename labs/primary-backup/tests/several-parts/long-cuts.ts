@@ -1,0 +1,76 @@
+// Parts B to D: a cut lasts for many seconds, and nobody gives up or forgets.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS } from '../../given.ts';
+import { append, done, expectValue, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
+
+/** A client that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
+const CLIENT_CUT_MS = 21_000;
+
+const SERVER_CUT_MS = 6000;
+
+const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'the write of a client that was cut off for long is answered, and takes effect once',
+    reading: store.reading,
+    guide:
+      'A client retries until it has the answer, and backs off to about half a second at the most. A retry may come at any later time, so what a server knows of a write must not expire.',
+    run: async (subject) => {
+      const cluster = await store.begin(subject, 2);
+      await done(cluster, 'c1', get('x'));
+      for (const server of store.servers) cluster.cutOneWay(server, 'c1');
+      const write = cluster.request('c1', put('x', 'a'));
+      await cluster.runFor(2 * PING_EVERY_MS);
+      cutOff(cluster, 'c1');
+      await cluster.runFor(CLIENT_CUT_MS);
+      await done(cluster, 'c2', get('x'));
+      await done(cluster, 'c2', put('x', 'b'));
+      cluster.heal();
+      await expectAnswer(
+        cluster,
+        write,
+        `c1 was cut off for ${CLIENT_CUT_MS} ms, and has no answer since the network healed`,
+      );
+      await done(cluster, 'c2', get('x'));
+      expectLinearizable(cluster);
+    },
+  });
+
+const serversAreApart = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'two servers that were apart for long both get the state and the write that waited',
+    reading: pair.reading,
+    guide: `Send the state, the request for it, and each write again until the other server has answered. A server never gives up on another one: only a new ${pair.decision} ends the wait.`,
+    run: async (subject) => {
+      for (const hasState of [true, false]) {
+        const cluster = await (hasState ? both(pair, subject, 1) : pair.begin(subject, 1));
+        await done(cluster, 'c1', put('x', 'a'));
+        cluster.heal();
+        cluster.partition(['s1'], ['s2']);
+        await pair.reach(cluster, 's1', 's2', `${pair.decider} hears both`);
+        const write = cluster.request('c1', append('x', 'b'));
+        await cluster.runFor(SERVER_CUT_MS);
+        cluster.heal();
+        const apart = `s1 and s2 were apart for ${SERVER_CUT_MS} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
+        await expectAnswer(cluster, write, `${apart}. The network has healed, and c1 still waits`);
+        await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+        cluster.crash('s1');
+        const read = cluster.request('c1', get('x'));
+        await expectAnswer(cluster, read, `${apart}. Later s1 crashed, and s2 does not serve`);
+        await expectValue(cluster, 'c1', 'x', 'ab', `c1 appended b to a while ${apart}`);
+      }
+    },
+  });
+
+export const longCuts = {
+  B: [clientIsCutOff('B35', storeOfB), serversAreApart('B36', pairOfB)],
+  C: [clientIsCutOff('C36', storeOfC), serversAreApart('C37', pairOfC)],
+  D: [clientIsCutOff('D20', storeOfD)],
+};

@@ -1,0 +1,127 @@
+// Parts B to D: load keeps no client from its answer, and a waiting client does not flood the network.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
+import { chainOf, reachChain } from '../chain.ts';
+import { ANSWER_WITHIN_MS, answerTo, done, put, Workers } from '../clients.ts';
+import { withReadyBackup } from '../copy.ts';
+import { registers } from '../part-d.ts';
+import { cutOff, reachView, service, type Service } from '../service.ts';
+
+const work = 'vanrenesse-schneider-2004';
+const reading = { work, section: 'Primary/Backup Protocols' };
+
+const REQUEST_EVERY_MS = 15;
+const WAIT_MS = 300;
+
+const title = 'neither new requests nor repeated messages disturb the retries of a client';
+const guide =
+  'Put a new request into the queue, and leave the open command and its timer alone. A command that each request begins again never ends.';
+
+async function expectAnswerUnderLoad(cluster: Service): Promise<void> {
+  const first = cluster.request('c1', put('x', 'b'));
+  for (let ms = 0; ms < ANSWER_WITHIN_MS && !first.answered; ms += REQUEST_EVERY_MS) {
+    await cluster.runFor(REQUEST_EVERY_MS);
+    cluster.request('c1', put('y', `${ms}`));
+  }
+  cluster.expect(
+    first.answered,
+    `c1 gets a request every ${REQUEST_EVERY_MS} ms, and has not answered the first one after ${ANSWER_WITHIN_MS} ms without a fault`,
+    first,
+  );
+}
+
+/** c1 waits for the only server, and gets each message of the view service or master twice. */
+async function expectNoFlood(cluster: Service, from: string): Promise<void> {
+  cutOff(cluster, 's1');
+  cluster.inject({ kind: 'link', atMs: 0, from, to: 'c1', duplicateProbability: 1 });
+  const asked = cluster.request('c1', put('x', 'a'));
+  while (cluster.nowMs < WAIT_MS) {
+    await cluster.runFor(10);
+    const sent = cluster.sent(({ node }) => node === 'c1');
+    cluster.expect(
+      sent.length <= WAIT_MS,
+      `c1 has sent ${sent.length} messages in ${cluster.nowMs} ms for one command, while ${from} knows no server`,
+      sent.at(-1),
+      'Ask again when the timer fires, or when an answer brings news. If each answer causes a new question, every copy that the network makes circles for ever.',
+    );
+  }
+  cluster.heal();
+  await answerTo(cluster, asked, ' once s1 can be reached');
+}
+
+const ofPrimary = labTest<PrimaryBackup>({
+  id: 'B23',
+  title,
+  reading,
+  guide,
+  run: async (subject) => {
+    await expectNoFlood(service(subject, { servers: 1, clients: 1 }), VIEW_SERVICE);
+    const cluster = await withReadyBackup(subject, { clients: 1 });
+    await done(cluster, 'c1', put('x', 'a'));
+    cluster.crash('s1');
+    await reachView(cluster, 's2', null, 's1 has crashed');
+    await expectAnswerUnderLoad(cluster);
+  },
+});
+
+const manyClients = labTest<PrimaryBackup>({
+  id: 'B24',
+  title: 'each of sixteen busy clients gets its turn',
+  reading,
+  guide:
+    'Keep a command that arrives while another one is under way, or the same client may lose each time. Keep it once: otherwise retries fill the queue faster than the backup confirms.',
+  run: async (subject) => {
+    const cluster = await withReadyBackup(subject, { clients: 16 });
+    // c1 is so near that it alone can keep the primary busy.
+    for (const [from, to] of [
+      ['c1', 's1'],
+      ['s1', 'c1'],
+    ] as const)
+      cluster.inject({ kind: 'link', atMs: cluster.nowMs, from, to, delayMs: 1 });
+    const workers = new Workers(cluster, (client, count) => put(client, `${count}`));
+    await workers.workFor(2 * ANSWER_WITHIN_MS);
+    for (const asked of cluster.operations) {
+      const waitedMs = Math.round((asked.answeredAtMs ?? cluster.nowMs) - asked.invokedAtMs);
+      cluster.expect(
+        waitedMs <= ANSWER_WITHIN_MS,
+        `nothing has failed, and ${asked.node} has waited ${waitedMs} ms for an answer. The limit is ${ANSWER_WITHIN_MS} ms`,
+        asked,
+      );
+    }
+  },
+});
+
+const ofChain = labTest<PrimaryBackup>({
+  id: 'C24',
+  title,
+  reading: { work, section: '3, Chain Replication Protocol' },
+  guide,
+  run: async (subject) => {
+    await expectNoFlood(await chainOf(subject, { servers: 0, idle: 1, clients: 1 }), MASTER);
+    const cluster = await chainOf(subject, { servers: 2, clients: 1 });
+    await done(cluster, 'c1', put('x', 'a'));
+    cluster.cutOneWay(MASTER, 'c1');
+    cluster.crash('s1');
+    await reachChain(cluster, ['s2'], 's1 has crashed');
+    await cluster.runFor(PING_EVERY_MS);
+    cluster.heal();
+    await expectAnswerUnderLoad(cluster);
+  },
+});
+
+const ofRegister = labTest<PrimaryBackup>({
+  id: 'D11',
+  title: 'a client finishes its command while new requests keep coming',
+  reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
+  guide,
+  run: (subject) => expectAnswerUnderLoad(registers(subject)),
+});
+
+/** The tests of this file, by part. */
+export const progress: Readonly<Record<'B' | 'C' | 'D', readonly LabTest[]>> = {
+  B: [ofPrimary, manyClients],
+  C: [ofChain],
+  D: [ofRegister],
+};

@@ -1,0 +1,64 @@
+// Parts B and C: a command arrives again, and other commands have taken effect in between.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS } from '../../given.ts';
+import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+
+const reading = { work: 'lee-2015', section: 'completion record durability' };
+
+const lateCommand = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'a command that arrives again after the next one of its client has no second effect',
+    reading,
+    guide:
+      'A server remembers the number of the last command of each client. A command with a lower number is not new either.',
+    run: async (subject) => {
+      const cluster = await both(pair, subject, 1);
+      await done(cluster, 'c1', get('x'));
+      const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS];
+      cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+      await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
+      await done(cluster, 'c1', append('x', 'b'));
+      await cluster.runFor(delayMs + 2 * PING_EVERY_MS);
+      await expectValue(
+        cluster,
+        'c1',
+        'x',
+        'ab',
+        'c1 appended a and then b, and its first message with a reached s1 after both',
+      );
+    },
+  });
+
+const firstAnswer = labTest<PrimaryBackup>({
+  id: 'C30',
+  title: 'a write whose answer was lost gets the same answer again',
+  reading,
+  guide:
+    'Keep the result of the last write of each client, and answer a retry with it. The key may hold a later value by then.',
+  run: async (subject) => {
+    const cluster = await both(pairOfC, subject, 2);
+    await done(cluster, 'c1', get('x'));
+    for (const server of ['s1', 's2']) cluster.cutOneWay(server, 'c1');
+    const write = cluster.request('c1', append('x', 'a'));
+    await cluster.runFor(2 * PING_EVERY_MS);
+    const second = await done(cluster, 'c2', append('x', 'b'));
+    cluster.heal();
+    const first = await answerTo(cluster, write, ' once the network has healed');
+    cluster.expect(
+      second !== 'ab' || first === 'a',
+      `c1 appended a, and was answered '${first}'. The result was 'a': c2 appended b later`,
+      write,
+    );
+    expectLinearizable(cluster);
+  },
+});
+
+export const repeatedCommands = {
+  B: [lateCommand('B29', pairOfB)],
+  C: [lateCommand('C29', pairOfC), firstAnswer],
+};

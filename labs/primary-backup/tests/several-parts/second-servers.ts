@@ -1,0 +1,74 @@
+// Parts B and C: the second server is gone, or has not got the state.
+
+import { labTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import { append, done, expectValue, get, put } from '../clients.ts';
+import { withReadyBackup } from '../copy.ts';
+import { expectLinearizable } from '../history.ts';
+import { both, pairOfB, pairOfC } from '../pair.ts';
+import { invariants } from '../part-b.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS, reachView } from '../service.ts';
+
+const noOtherBackup = labTest<PrimaryBackup>({
+  id: 'B33',
+  title: 'a write that waits for a crashed backup is answered in the view without a backup',
+  reading: pairOfB.reading,
+  guide:
+    'No confirmation will come. When the primary learns of a view without a backup, it finishes the commands that wait.',
+  run: async (subject) => {
+    const cluster = await both(pairOfB, subject, 1);
+    await done(cluster, 'c1', put('x', 'a'));
+    cluster.crash('s2');
+    await done(cluster, 'c1', append('x', 'b'), ': s2 has crashed, and s1 can serve alone');
+    await expectValue(cluster, 'c1', 'x', 'ab', 'c1 appended b to a, once');
+  },
+});
+
+const backupOfThePromoted = labTest<PrimaryBackup>({
+  id: 'B34',
+  title: 'the backup of a promoted server does not take over without the state',
+  reading: pairOfB.reading,
+  guide:
+    'A promoted server had the state as backup. That says nothing about its own backup: each view begins with a backup that has nothing.',
+  run: async (subject) => {
+    const cluster = await withReadyBackup(subject, { servers: 3, clients: 1, invariants });
+    await done(cluster, 'c1', put('x', 'a'));
+    cluster.cutOneWay('s2', 's3');
+    cluster.crash('s1');
+    await reachView(cluster, 's2', 's3', 's1 has crashed');
+    await cluster.runFor(4 * PING_EVERY_MS);
+    cluster.crash('s2');
+    // Nobody has the state now, so the read may stay without an answer.
+    cluster.request('c1', get('x'));
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+    expectLinearizable(cluster);
+  },
+});
+
+const stateOfAnEarlierPlace = labTest<PrimaryBackup>({
+  id: 'C33',
+  title: 'a server that had the state only in an earlier place does not become head',
+  reading: pairOfC.reading,
+  guide:
+    'Let each ping name the place for which the server has the state. The master counts that only if it is the present place of the server.',
+  run: async (subject) => {
+    const cluster = await both(pairOfC, subject, 1);
+    await done(cluster, 'c1', put('x', 'a'));
+    cutOff(cluster, 's2');
+    await pairOfC.reach(cluster, 's1', null, `${MASTER} hears nothing from s2`);
+    await done(cluster, 'c1', append('x', 'b'));
+    cluster.heal();
+    cluster.partition(['s1'], ['s2']);
+    await cluster.runFor(4 * PING_EVERY_MS);
+    cutOff(cluster, 's1');
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+    cluster.heal();
+    await expectValue(cluster, 'c1', 'x', 'ab', 's1 has it, and was only cut off for a while');
+  },
+});
+
+export const secondServers = {
+  B: [noOtherBackup, backupOfThePromoted],
+  C: [stateOfAnEarlierPlace],
+};

@@ -1,0 +1,113 @@
+// Parts B and C: a command seems to need less care, because it changes nothing or has an empty result.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import { ANSWER_WITHIN_MS, done, expectValue, get, put } from '../clients.ts';
+import { expectLinearizable } from '../history.ts';
+import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+
+const latePut = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'a put takes effect once, also one of the empty text or of the present value',
+    reading: { work: 'lee-2015', section: 'completion record durability' },
+    guide:
+      "Remember every write, also a put and one that changed nothing: done again later, it undoes the write of another client. Tell a repeated command by its number, not by its result: '' is falsy.",
+    run: async (subject) => {
+      for (const value of ['', 'old']) {
+        const cluster = await both(pair, subject, 2);
+        await done(cluster, 'c2', put('x', 'old'));
+        await done(cluster, 'c1', get('x'));
+        const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS];
+        cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+        await done(cluster, 'c1', put('x', value), ', though its first message is late');
+        await done(cluster, 'c2', put('x', 'new'));
+        await cluster.runFor(delayMs + 2 * PING_EVERY_MS);
+        await expectValue(
+          cluster,
+          'c2',
+          'x',
+          'new',
+          `c2 wrote it after c1 wrote '${value}', and then the first message of c1 reached s1`,
+        );
+      }
+    },
+  });
+
+const replacedLeader = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: `a replaced ${pair.leader} answers no command alone, not even one that changes nothing`,
+    reading: pair.reading,
+    guide: `A ${pair.leader} cannot know that its store is up to date. So a put of the value that it holds, and a read of a key that it lacks, take the way of any other put or read.`,
+    run: async (subject) => {
+      const cluster = await both(pair, subject, 3);
+      await done(cluster, 'c1', put('x', 'old'));
+      await done(cluster, 'c3', get('y'));
+      cutOff(cluster, 's1', 'c1', 'c3');
+      await pair.reach(cluster, 's2', null, `${pair.decider} hears nothing from s1`);
+      for (const key of ['x', 'y']) await done(cluster, 'c2', put(key, 'new'));
+      const asked = [cluster.request('c1', put('x', 'old')), cluster.request('c3', get('y'))];
+      await cluster.runFor(4 * PING_EVERY_MS);
+      for (const one of asked) {
+        cluster.expect(
+          !one.answered,
+          `${one.node} reaches only s1, which was replaced, and answers its ${one.request.kind} of ${one.request.key} with '${one.response?.result ?? ''}'. At s2, that key holds 'new'`,
+          one,
+        );
+      }
+    },
+  });
+
+export const repeatedRead = labTest<PrimaryBackup>({
+  id: 'B47',
+  title: 'the retry of a read does not show a write that the backup lacks',
+  reading: pairOfB.reading,
+  guide:
+    'Answer the retry of a read with its first result, or ask the backup again. The store of the primary may hold a write that never takes effect.',
+  run: async (subject) => {
+    const cluster = await both(pairOfB, subject, 3);
+    for (const client of ['c1', 'c3']) await done(cluster, client, get('x'));
+    cluster.cutOneWay('s1', 'c3');
+    cluster.request('c3', get('x'));
+    await cluster.runFor(2 * PING_EVERY_MS);
+    cutOff(cluster, 's1', 'c1', 'c3');
+    await pairOfB.reach(cluster, 's2', null, `${pairOfB.decider} hears nothing from s1`);
+    cluster.request('c1', put('x', 'a'));
+    await cluster.runFor(PING_EVERY_MS);
+    cluster.heal();
+    cutOff(cluster, 's1', 'c1', 'c3');
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+    await done(cluster, 'c2', get('x'));
+    expectLinearizable(cluster);
+  },
+});
+
+const waitingRead = labTest<PrimaryBackup>({
+  id: 'C42',
+  title: 'a late answer of the master does not let a replaced tail answer a read that waits',
+  reading: { work: 'lampson-1996', section: 'leases' },
+  guide:
+    'Look at the lease at the moment of each answer, also for a read that has waited. The answer to an old ping brings a lease that is over already.',
+  run: async (subject) => {
+    const cluster = await both(pairOfC, subject, 2);
+    await done(cluster, 'c1', put('x', 'old'));
+    const delayMs = NEXT_VIEW_WITHIN_MS;
+    cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: MASTER, to: 's2', delayMs });
+    await cluster.runFor(2 * PING_EVERY_MS);
+    cluster.cutOneWay('s2', MASTER);
+    cluster.partition(['c1'], [MASTER, 's1']);
+    await pairOfC.reach(cluster, 's1', null, `${MASTER} hears nothing from s2`);
+    await done(cluster, 'c2', put('x', 'new'));
+    cluster.request('c1', get('x'));
+    await cluster.runFor(delayMs);
+    expectLinearizable(cluster);
+  },
+});
+
+export const shortcuts = {
+  B: [latePut('B39', pairOfB), replacedLeader('B40', pairOfB)],
+  C: [latePut('C40', pairOfC), replacedLeader('C41', pairOfC), waitingRead],
+};

@@ -1,0 +1,72 @@
+// Parts B and C: a copy of the state has to arrive, and to replace what an earlier part has left.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS } from '../../given.ts';
+import { answerTo, append, done, expectValue, put } from '../clients.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { cutOff } from '../service.ts';
+
+export const lostState = labTest<PrimaryBackup>({
+  id: 'B48',
+  title: 'the primary serves again after the state or its confirmation was lost',
+  reading: pairOfB.reading,
+  guide:
+    'The primary sends the state again until the backup confirms it. The backup takes the state once in a view, and confirms it each time.',
+  run: async (subject) => {
+    for (const [from, to] of [
+      ['s1', 's2'],
+      ['s2', 's1'],
+    ] as const) {
+      const cluster = await pairOfB.begin(subject, 1);
+      await done(cluster, 'c1', put('x', 'a'));
+      cluster.heal();
+      cluster.cutOneWay(from, to);
+      await pairOfB.reach(cluster, 's1', 's2', 's2 pings as well now');
+      await cluster.runFor(2 * PING_EVERY_MS);
+      const write = cluster.request('c1', put('x', 'b'));
+      await cluster.runFor(2 * PING_EVERY_MS);
+      cluster.heal();
+      await answerTo(cluster, write, ' once the network has healed');
+    }
+  },
+});
+
+function olderEntries(id: string, pair: Pair): LabTest {
+  return labTest<PrimaryBackup>({
+    id,
+    title: 'a server that returns replaces its older values and answers with those of the copy',
+    reading: pair.reading,
+    guide:
+      'A copy of the state replaces all that the server had: each value, the empty text too, and the last answer to each client, also to one that the server knows already.',
+    run: async (subject) => {
+      const cluster = await both(pair, subject, 2);
+      await done(cluster, 'c1', append('x', 'a'));
+      await done(cluster, 'c2', put('y', 'old'));
+      cutOff(cluster, 's2');
+      await pair.reach(cluster, 's1', null, `${pair.decider} hears nothing from s2`);
+      await done(cluster, 'c2', put('y', ''));
+      // s1 performs this write alone. c1 can repeat it only when s2 has taken over.
+      cluster.cutOneWay('s1', 'c1');
+      const write = cluster.request('c1', append('x', 'b'));
+      await cluster.runFor(2 * PING_EVERY_MS);
+      cluster.heal();
+      cutOff(cluster, 'c1');
+      await join(pair, cluster, 's1', 's2');
+      cluster.crash('s1');
+      cluster.heal();
+      await answerTo(cluster, write, ': s2 has taken over');
+      const copy = cluster
+        .outputs()
+        .findLast(({ output }) => output === 'copied' || output === 'joined');
+      const away = `while s2 was away, and s2 last copied a state at #${copy?.event}`;
+      await expectValue(cluster, 'c2', 'x', 'ab', `c1 appended b once ${away}`);
+      await expectValue(cluster, 'c2', 'y', '', `c2 wrote the empty text ${away}`);
+    },
+  });
+}
+
+export const returningServers = {
+  B: olderEntries('B49', pairOfB),
+  C: olderEntries('C43', pairOfC),
+};

@@ -1,0 +1,145 @@
+// Parts B and C: one server has a write that nobody has confirmed, and the members change.
+
+import { labTest } from '@netsplit/harness';
+import type { PrimaryBackup } from '../../contract.ts';
+import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
+import { chainRules } from '../chain-rules.ts';
+import { chainOf, reachChain } from '../chain.ts';
+import { answerTo, append, done, get } from '../clients.ts';
+import { withReadyBackup } from '../copy.ts';
+import { expectLinearizable } from '../history.ts';
+import { invariants } from '../part-b.ts';
+import {
+  type Asked,
+  cutOff,
+  NEXT_VIEW_WITHIN_MS,
+  reachView,
+  service,
+  type Service,
+} from '../service.ts';
+
+const work = 'vanrenesse-schneider-2004';
+const reading = { work, section: 'Primary/Backup Protocols' };
+const chainReading = { work, section: '3.2, Coping with Server Failures' };
+
+const REPLACE_ALL =
+  'A copy of the state replaces all that the server had: also the keys and the answers to clients that are not in the copy.';
+
+/** Only s1 gets the first write of c1, to a new key. So no later copy of the state names that client or that key. */
+function writeToS1Alone(cluster: Service): Asked {
+  cluster.partition(
+    ['s1'],
+    cluster.nodes.filter((node) => node !== 's1' && node !== 'c1'),
+  );
+  cluster.cutOneWay('c1', 's2');
+  return cluster.request('c1', append('x', 'a'));
+}
+
+/** s1 returns and takes over from s2. Only then can c1 repeat its write. */
+async function returnAndTakeOver(cluster: Service, write: Asked): Promise<void> {
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  cluster.crash('s2');
+  await done(cluster, 'c2', get('x'), ': s1 had time to copy the state before s2 crashed');
+  cluster.heal();
+  await answerTo(cluster, write, ' once the network has healed');
+  await done(cluster, 'c2', get('x'));
+  expectLinearizable(cluster);
+}
+
+const writeAfterTheCopy = labTest<PrimaryBackup>({
+  id: 'B27',
+  title: 'the confirmation of a copy does not complete a write that came after the copy',
+  reading,
+  guide:
+    'A command that arrives while the state is under way is not in that state. Forward it, and answer when the backup has confirmed it, too.',
+  run: async (subject) => {
+    const cluster = service(subject, { clients: 2, invariants });
+    cutOff(cluster, 's2');
+    await reachView(cluster, 's1', null, 'it is the only server that pings');
+    await done(cluster, 'c1', append('x', 'a'));
+    cluster.heal();
+    cluster.inject({
+      kind: 'link',
+      atMs: cluster.nowMs,
+      from: 's2',
+      to: 's1',
+      delayMs: 2 * PING_EVERY_MS,
+    });
+    await cluster.runUntil(() => cluster.outputs('copied').length > 0, {
+      withinMs: 2 * NEXT_VIEW_WITHIN_MS,
+      what: "s2 becomes backup and outputs 'copied'",
+    });
+    cluster.cutOneWay('s1', 's2');
+    cluster.request('c1', append('x', 'b'));
+    await cluster.runFor(5 * PING_EVERY_MS);
+    cluster.crash('s1');
+    // s1 may not have reported the copy, so the read may stay without an answer.
+    cluster.request('c2', get('x'));
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+    expectLinearizable(cluster);
+  },
+});
+
+const formerPrimary = labTest<PrimaryBackup>({
+  id: 'B28',
+  title: 'a former primary that returns keeps nothing of a write that only it had',
+  reading,
+  guide: REPLACE_ALL,
+  run: async (subject) => {
+    const cluster = await withReadyBackup(subject, { clients: 2, invariants });
+    await done(cluster, 'c2', append('y', 'b'));
+    await cluster.runFor(2 * PING_EVERY_MS);
+    const write = writeToS1Alone(cluster);
+    await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
+    await returnAndTakeOver(cluster, write);
+  },
+});
+
+const formerHead = labTest<PrimaryBackup>({
+  id: 'C27',
+  title: 'a former head that returns keeps nothing of a write that only it had',
+  reading: chainReading,
+  guide: REPLACE_ALL,
+  run: async (subject) => {
+    const cluster = await chainOf(subject, { servers: 2, clients: 2, invariants: chainRules });
+    await done(cluster, 'c2', append('y', 'b'));
+    const write = writeToS1Alone(cluster);
+    await reachChain(cluster, ['s2'], `${MASTER} hears nothing from s1`);
+    await returnAndTakeOver(cluster, write);
+  },
+});
+
+const writeBehindAGap = labTest<PrimaryBackup>({
+  id: 'C28',
+  title: 'a write that waits behind a gap when the head fails takes effect once',
+  reading: chainReading,
+  guide:
+    'The new head gives out the numbers from the gap on again. If a server keeps writes that came too early, it has to drop them when the head changes.',
+  run: async (subject) => {
+    // One of the two starts avoids a timer of s1 that would fill the gap.
+    for (const startMs of [1, PING_EVERY_MS / 2]) {
+      const cluster = await chainOf(subject, { servers: 2, clients: 2, invariants: chainRules });
+      for (const client of ['c1', 'c2']) await done(cluster, client, get('x'));
+      await cluster.runFor(startMs);
+      cluster.cutOneWay('s1', 's2');
+      cluster.request('c1', append('x', 'a'));
+      await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
+      cluster.heal();
+      cutOff(cluster, 'c1');
+      const write = cluster.request('c2', append('x', 'b'));
+      await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
+      cluster.crash('s1');
+      await answerTo(cluster, write, ' after s1 has crashed');
+      await cluster.runFor(2 * PING_EVERY_MS);
+      await done(cluster, 'c2', get('x'));
+      expectLinearizable(cluster);
+    }
+  },
+});
+
+export const unconfirmedWrites = {
+  B: [writeAfterTheCopy, formerPrimary],
+  C: [formerHead, writeBehindAGap],
+};
