@@ -68,7 +68,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       at: passedOn,
       events: [asked, last],
       conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and wrote to other nodes. ${since}`,
-      advice: `What does ${last.node} wait for since #${passedOn.n}, before it can answer? Find out who should have told it, or why it does not see that it has all it needs.`,
+      advice: `${last.node} has waited since #${passedOn.n}. Find the message that it lacks, or the reason why it does not see that it has all it needs.`,
       needsGuide: true,
     };
   }
@@ -76,7 +76,26 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
     at: last,
     events: [asked, firstCopy],
     conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them${changeSince(asked, last)}`,
-    advice: `Look for the way through onMessage of ${last.node} that ends without a reply to this ${name}. Try each condition on that way with the values of #${last.n}: a case may be missing, or a comparison may drop the ${name}. If ${last.node} is right to drop it, a value in it is wrong: look at #${last.cause[0]}, where ${asked.node} sent it.`,
+    ...adviceOnSilence(last, trace),
+  };
+}
+
+/** A single server has no reason to keep a client waiting. A server of a group may have one. */
+function adviceOnSilence(
+  { node, from, n, cause, message }: Delivery,
+  { header: { nodes } }: Trace,
+): Pick<Stall, 'advice' | 'needsGuide'> {
+  const name = nameOf(message);
+  const path = `the way through onMessage of ${node} that ends without a reply to this ${name}`;
+  const role = nodes.find(({ id }) => id === node)?.role;
+  if (nodes.some((other) => other.id !== node && other.id !== from && other.role === role)) {
+    return {
+      advice: `${node} may be right to wait for the other nodes, or for an earlier request. Then find out why they do not go on. If it has all that it needs, look for ${path}.`,
+      needsGuide: true,
+    };
+  }
+  return {
+    advice: `Look for ${path}. Try each condition on that way with the values of #${n}: a case may be missing, or a comparison may drop the ${name}. If ${node} is right to drop it, a value in it is wrong: look at #${cause[0]}, where ${from} sent it.`,
   };
 }
 

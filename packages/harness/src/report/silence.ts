@@ -32,7 +32,7 @@ export function silentSince(
     const cause = event.kind === 'drop' ? trace.eventAt(event.cause[0]) : event;
     const lost = cause && lossOf(cause, trace);
     if (cause === undefined || lost === undefined || lost.event !== event) continue;
-    // A lost reply is not for its sender to repeat: whoever asked has to ask again.
+    // A lost reply is not for its sender to repeat: the node that asked has to ask again.
     if (cause.kind === 'message') continue;
     const { to, message } = lost;
     const pending = timers.get(cause.node)?.names;

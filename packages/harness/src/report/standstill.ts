@@ -61,10 +61,14 @@ export function standstillOf(
       ...lastProgressOf(node, first, trace),
     ],
     conclusion: `${lacks}Since #${first.n}, ${from} has sent ${node} ${sent}; ${answer}`,
-    advice:
-      reply === undefined
-        ? `What should ${node} do when it gets this ${nameOf(last.message)}?`
-        : `Look at #${first.n} and at what ${from} does with the reply. One of the two has to change something, or the next message is the same again: is the reply right, and what should ${from} learn from it?`,
+    ...(reply === undefined
+      ? {
+          advice: `Either this ${name} should make ${node} act, or ${node} lacks another message.`,
+          needsGuide: true,
+        }
+      : {
+          advice: `Look at #${first.n} and at what ${from} does with the reply. One of the two has to change something, or the next message is the same again: is the reply right, and what should ${from} learn from it?`,
+        }),
   };
 }
 

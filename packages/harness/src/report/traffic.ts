@@ -1,9 +1,9 @@
-import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
 
-/** More receivers than this are counted instead of named. */
-const MOST_RECEIVERS = 3;
+/** More nodes than this are counted instead of named. */
+const MOST_NAMED = 3;
 
 /** A node's messages since a request, in one sentence, and the event that the sentence names. It states no cause. */
 export function trafficSince(
@@ -13,13 +13,22 @@ export function trafficSince(
   const own = trace.events.filter(({ node, n }) => node === asked.node && n >= asked.n);
   const sends = own.flatMap(({ effects }) => effects.filter((effect) => effect.do === 'send'));
   if (sends.length === 0) return { said: 'It has sent no message since' };
-  const last = own.findLast((event) => event.kind === 'message');
-  if (last !== undefined) {
-    const said = `The last message that it got was ${nameOf(last.message)} from ${last.from} (#${last.n})`;
-    return { said, event: last };
+  const heard = own.filter((event) => event.kind === 'message');
+  const last = heard.at(-1);
+  if (last === undefined) {
+    const sent = sends.length === 1 ? '1 message' : `${sends.length} messages, all`;
+    const receivers = namesOf(sends.map(({ to }) => to));
+    return { said: `Since then it has sent ${sent} to ${receivers}, and has got none` };
   }
-  const receivers = [...new Set(sends.map(({ to }) => to))];
-  const names = receivers.length > MOST_RECEIVERS ? `${receivers.length} nodes` : listed(receivers);
-  const sent = sends.length === 1 ? '1 message' : `${sends.length} messages, all`;
-  return { said: `Since then it has sent ${sent} to ${names}, and has got none` };
+  const name = nameOf(last.message);
+  const areAlike = heard.length > 1 && heard.every(({ message }) => nameOf(message) === name);
+  const said = areAlike
+    ? `It has got ${heard.length} messages since, all ${name}, from ${namesOf(heard.map(({ from }) => from))}. The last one came from ${last.from} (#${last.n})`
+    : `The last message that it got was ${name} from ${last.from} (#${last.n})`;
+  return { said, event: last };
+}
+
+function namesOf(nodes: readonly NodeId[]): string {
+  const distinct = [...new Set(nodes)];
+  return distinct.length > MOST_NAMED ? `${distinct.length} nodes` : listed(distinct);
 }

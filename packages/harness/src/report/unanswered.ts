@@ -247,7 +247,7 @@ function lastWord(asked: Asked, own: readonly TraceEvent[], trace: Trace): Stall
     at: last,
     events: [asked, ...[trace.eventAt(last.cause[0])].filter((event) => event !== undefined)],
     conclusion: `the last that ${asked.node} heard was ${nameOf(last.message)} from ${last.from} (#${last.n}); it has no timer, and ${requestIn(asked, trace)} is still open`,
-    advice: `What did ${asked.node} still wait for at #${last.n}? Either it had all it needed to go on, or somebody has not told it something.`,
+    advice: `Either ${asked.node} had all it needed to go on at #${last.n}, or another node has not sent it a message that it waits for.`,
   };
 }
 
