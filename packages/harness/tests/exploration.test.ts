@@ -159,6 +159,14 @@ describe('an exhaustive test', () => {
     expect(text).toMatch(/s1 got add.* from c1, and a copy stays under way/);
   });
 
+  test('reports the order of a run, and no times', async () => {
+    const [result] = await runTests({ tests: [testOf()], subject: wrong });
+    const text = result?.failure?.text;
+    expect(text).not.toMatch(/\d ms/);
+    expect(text).toContain('the search chose the order of all events');
+    expect(text).toMatch(/at #\d+ c1 is asked add/);
+  });
+
   test('plays a run in which a set network delivers one message twice', async () => {
     const lab = testOf({ ...explore, network: 'set', faults: {}, timers: 0 });
     const [result] = await runTests({ tests: [lab], subject: wrong });

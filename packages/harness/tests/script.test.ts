@@ -1,6 +1,6 @@
 import { Node } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
-import { labTest, runTests, subjectOf } from '../src/index.ts';
+import { type Cluster, labTest, runTests, subjectOf } from '../src/index.ts';
 
 class Idle extends Node<never> {}
 
@@ -57,4 +57,50 @@ test('a fault that comes again and again takes one line', async () => {
   expect(result?.failure?.script).toEqual([
     expect.stringMatching(/^from 10 to 50 ms .*, 5 times$/),
   ]);
+});
+
+async function scriptOf(play: (cluster: Cluster) => Promise<void>): Promise<unknown> {
+  const failing = labTest({
+    id: 'A1',
+    title: 'the scene ends well',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'idle', n2: 'idle', n3: 'idle' } });
+      await play(cluster);
+      await cluster.runUntil(() => false, { withinMs: 100, what: 'it ends' });
+    },
+  });
+  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle: Idle }) });
+  return result?.failure?.script;
+}
+
+test('a script says which clocks run, and not each step that stops or starts one', async () => {
+  const script = await scriptOf(async (cluster) => {
+    for (const stopped of [['n1', 'n2', 'n3'], ['n1', 'n3'], ['n1'], []]) {
+      for (const node of cluster.nodes) cluster.resume(node);
+      for (const node of stopped)
+        cluster.inject({ kind: 'clock', atMs: cluster.nowMs, node, frozen: true });
+      await cluster.runFor(10);
+    }
+    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node: 'n2' });
+    await cluster.runFor(10);
+    cluster.resume('n2');
+  });
+  expect(script).toEqual([
+    'at 0 ms all clocks stand still',
+    'at 10 ms only the clock of n2 runs',
+    'at 20 ms only the clock of n1 stands still',
+    'at 30 ms all clocks run again',
+    'at 40 ms n2 is paused, until it resumes',
+    'at 50 ms n2 resumes',
+  ]);
+});
+
+test('a script names the links that work, if that is shorter', async () => {
+  const script = await scriptOf(async (cluster) => {
+    cluster.cutOneWay('n1', 'n3');
+    cluster.cutOneWay('n2', 'n3');
+    cluster.cutOneWay('n3', 'n2');
+  });
+  expect(script).toEqual(['at 0 ms messages pass only between n1 and n2, and from n3 to n1']);
 });

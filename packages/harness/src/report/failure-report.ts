@@ -29,6 +29,8 @@ export interface FailureReport {
   readonly steering?: readonly RequestId[];
   /** The events that led to the wrong value, and the event that shows it. */
   readonly events: readonly ToldEvent[];
+  /** A search found the run. It has no clock, so the times of the events mean nothing. */
+  readonly isSearched?: true;
   /** The lines that the code printed with `console` up to the last of these events. */
   readonly printed: readonly PrintedLine[];
   /** The calls of the lab's functions, if no cluster failed. */

@@ -139,9 +139,11 @@ function items(all: readonly string[]): string[] {
   return lines.map((line) => indent(`· ${line}`, 6));
 }
 
-function whatLedThere({ events, conclusion }: Omit<FailureReport, 'text'>): string[] {
+function whatLedThere({ events, conclusion, isSearched }: Omit<FailureReport, 'text'>): string[] {
   if (events.length === 0) return [];
-  const times = events.map(({ atMs }) => `${Math.round(atMs * 10) / 10} ms`);
+  const times = events.map(({ atMs }) =>
+    isSearched === true ? '' : `${Math.round(atMs * 10) / 10} ms  `,
+  );
   const width = Math.max(...times.map((time) => time.length));
   const numbers = events.map(({ n }) => `#${n}`);
   const numberWidth = Math.max(...numbers.map((number) => number.length));
@@ -149,7 +151,7 @@ function whatLedThere({ events, conclusion }: Omit<FailureReport, 'text'>): stri
     indent('What led there'),
     ...events.map(({ sentence }, index) =>
       indent(
-        `${numbers[index]?.padEnd(numberWidth)}  ${times[index]?.padStart(width)}  ${sentence}`,
+        `${numbers[index]?.padEnd(numberWidth)}  ${times[index]?.padStart(width)}${sentence}`,
         4,
       ),
     ),

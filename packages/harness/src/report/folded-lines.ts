@@ -1,5 +1,7 @@
 /** A step of a script: `s1 is asked put(key x)`. */
 export interface TimedStep {
+  /** The first event of its moment. */
+  readonly n: number;
   readonly atMs: number;
   readonly words: string;
 }

@@ -49,7 +49,7 @@ export function faultWords(fault: Fault): string {
     case 'lie':
       return `${lieWords(fault)}${lasting(fault, 'it resumes')}`;
     case 'resume':
-      return `${fault.node} is as before`;
+      return `${fault.node} resumes`;
     case 'heal':
       return 'the network heals';
   }

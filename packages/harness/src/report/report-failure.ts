@@ -12,6 +12,7 @@ import { type Story, storyOf } from './narrative.ts';
 import { ownFieldsOf } from './own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
+import { searchedStory } from './searched-story.ts';
 import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import { ruleOf } from '../contract/violation.ts';
@@ -46,10 +47,12 @@ export async function reportFailure(
   const { recorded, violation: found } = await runAgain(test, subject, failure, options);
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
-  const story =
+  const timed =
     recorded === undefined
       ? NO_STORY
       : storyOf(recorded.text, violation, recorded.steering, walk?.events, ownFieldsOf(subject));
+  const isSearched = recorded !== undefined && test.kind === 'exhaustive';
+  const story = isSearched ? searchedStory(timed, recorded.text) : timed;
   const { events, printed, conclusion } = story;
   const report = {
     test: failure.test,
@@ -65,6 +68,7 @@ export async function reportFailure(
       : recorded && playedCase(counterexample.scene, recorded, story)),
     ...(steering.length > 0 && { steering }),
     events,
+    ...(isSearched && { isSearched }),
     printed,
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),

@@ -10,6 +10,7 @@ import { faultWords, networkSentence } from './planned-fault.ts';
 import { isQuestion } from './question.ts';
 import { requestText } from './request-text.ts';
 import { Separation } from './separation.ts';
+import { StoppedClocks } from './stopped-clocks.ts';
 
 /**
  * Lists a test's requests and faults up to an event, one line each: `at 277 ms s1 alone, s2 with s3`.
@@ -21,9 +22,19 @@ import { Separation } from './separation.ts';
 export function scriptOf(
   trace: Trace,
   end: number,
-  isTold = (request: TraceEvent): boolean => !isQuestion(request),
+  isTold?: (request: TraceEvent) => boolean,
 ): readonly string[] {
+  return foldedLines(stepsOf(trace, end, isTold));
+}
+
+/** The steps of {@link scriptOf}, before a series of them becomes one line. */
+export function stepsOf(
+  trace: Trace,
+  end: number,
+  isTold = (request: TraceEvent): boolean => !isQuestion(request),
+): readonly TimedStep[] {
   const separation = new Separation(trace);
+  const clocks = new StoppedClocks(trace);
   const lines: TimedStep[] = [];
   const events = trace.events.filter(
     (event) =>
@@ -31,20 +42,19 @@ export function scriptOf(
   );
   const ending = healsThatEndRules(events, trace);
   for (let at = 0; at < events.length;) {
-    const atUs = events[at]?.t ?? 0;
+    const { n = 0, t: atUs = 0 } = events[at] ?? {};
     const next = events.findIndex((event, index) => index > at && event.t !== atUs);
     const moment = events.slice(at, next === -1 ? undefined : next);
     at += moment.length;
     const steps = moment.flatMap((event) => [
-      ...stepOf(event, separation, trace),
+      ...stepOf(event, { separation, clocks }, trace),
       ...(ending.has(event) ? [RULES_END] : []),
     ]);
-    const cut = separation.change();
-    for (const words of [...(cut === undefined ? [] : [cut]), ...together(steps)]) {
-      lines.push({ atMs: Math.round(atUs / 100) / 10, words });
+    for (const words of [separation.change(), ...together(steps), clocks.change()]) {
+      if (words !== undefined) lines.push({ n, atMs: Math.round(atUs / 100) / 10, words });
     }
   }
-  return foldedLines(lines);
+  return lines;
 }
 
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
@@ -58,7 +68,7 @@ export function networkOf({ header }: Trace): string[] {
   return [`all the time the network ${networkSentence(network)}`];
 }
 
-/** A request or a fault. Partitions and cuts are no steps: `Separation` describes them. */
+/** A request or a fault. `Separation` describes partitions and cuts, and `StoppedClocks` the clocks that stand still. */
 interface Step {
   /** Empty if the step concerns no single node. */
   readonly node: NodeId;
@@ -88,13 +98,17 @@ function healsThatEndRules(events: readonly TraceEvent[], trace: Trace): Readonl
   return heals;
 }
 
-function stepOf(event: TraceEvent, separation: Separation, trace: Trace): readonly Step[] {
+function stepOf(
+  event: TraceEvent,
+  { separation, clocks }: { readonly separation: Separation; readonly clocks: StoppedClocks },
+  trace: Trace,
+): readonly Step[] {
   if (event.kind === 'request') {
     return [{ node: event.node, deed: `is asked ${requestText(event.request)}` }];
   }
   const fault = trace.faultOf(event);
   if (event.kind !== 'fault' || fault === undefined) return [];
-  if (separation.sees(event, fault) || event.phase === 'end') return [];
+  if (separation.sees(event, fault) || event.phase === 'end' || clocks.sees(fault)) return [];
   const words = faultWords(fault);
   if (fault.kind === 'link') {
     const link = [fault.from, fault.to] as const;
@@ -133,7 +147,7 @@ function linksWords(links: readonly Link[]): string {
 function plural(deed: string): string {
   return deed
     .replace(/^is /, 'are ')
-    .replace(/(^|\band )(crash|restart|need|stay|lose|lie)(es|s)\b/g, '$1$2')
+    .replace(/(^|\band )(crash|restart|resume|need|stay|lose|lie)(es|s)\b/g, '$1$2')
     .replace(/\bits\b/g, 'their')
     .replace(/\bit (resume|change|forge|replay|withhold)s\b/g, 'they $1')
     .replace(/\bit wrote\b/, 'they wrote');

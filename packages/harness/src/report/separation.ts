@@ -48,7 +48,10 @@ export class Separation {
       this.#nodes,
       (from, to) => isCut(from, to) && groupOf.get(from) === groupOf.get(to),
     );
-    return [...(groups.length === 1 ? [] : [groupWords(groups)]), ...within].join('; ');
+    const blocked = [...(groups.length === 1 ? [] : [groupWords(groups)]), ...within].join('; ');
+    if (within.length < 2) return blocked;
+    const open = openWords(this.#nodes, isCut);
+    return open.length < blocked.length ? open : blocked;
   }
 
   /** Groups of nodes that can reach each other, directly or through other nodes. */
@@ -103,6 +106,21 @@ function cutWords(
     return deaf.length === 0 ? [] : [`nothing gets from ${from} to ${listed(deaf)}`];
   });
   return apart.length === 0 ? others : [`all links between ${listed(apart)} are cut`, ...others];
+}
+
+/** Describes the links that are not cut: `messages pass only between s1 and s2, and from s3 to s1`. */
+function openWords(nodes: readonly NodeId[], isCut: (from: NodeId, to: NodeId) => boolean): string {
+  const clauses = nodes.flatMap((from, at) => {
+    const open = nodes.filter((to) => to !== from && !isCut(from, to));
+    const both = open.filter((to) => !isCut(to, from) && nodes.indexOf(to) > at);
+    const oneWay = open.filter((to) => isCut(to, from));
+    return [
+      ...both.map((to) => `between ${from} and ${to}`),
+      ...(oneWay.length === 0 ? [] : [`from ${from} to ${listed(oneWay)}`]),
+    ];
+  });
+  const last = clauses.pop();
+  return `messages pass only ${[...clauses, clauses.length === 0 ? last : `and ${last}`].join(', ')}`;
 }
 
 function groupWords(groups: readonly (readonly NodeId[])[]): string {

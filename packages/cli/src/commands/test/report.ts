@@ -108,8 +108,8 @@ export function sayTypeProblems(
   if (more > 0) terminal.say(dim(`  … and ${more} more: put these right first`));
 }
 
-/** The beginning of a line of a failure's text: a label, an event's number and time, or nothing. */
-const BEGINNING = /^( {2}\S.{11} {2}| {4}#\d+ +[\d.]+ ms {2}|\s*)(.*)$/;
+/** The beginning of a line of a failure's text: a label, an event's number and time, a bullet, or nothing. */
+const BEGINNING = /^( {2}\S.{11} {2}| {4}#\d+ +(?:[\d.]+ ms {2})?| *· |\s*)(.*)$/;
 
 /** A line of the student's code, under which a caret may point at a column. */
 const CODE = /^\s*>? *\d+ \| /;
