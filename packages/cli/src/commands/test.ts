@@ -7,6 +7,7 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { sayCallLines } from './test/call-lines.ts';
 import { choiceOf } from './test/choice.ts';
 import { clearestOf } from './test/clearest.ts';
+import { withOpenAdvice } from './test/open-advice.ts';
 import { coverageOf } from './test/coverage.ts';
 import { diagnosisOf, sayDiagnosis } from './test/diagnosis.ts';
 import { ExitCode } from '../exit-code.ts';
@@ -229,7 +230,7 @@ async function runOnce(
     const failed = results.filter(({ status }) => status === 'failed');
     const clearest = clearestOf(results);
     for (const result of options.all === true ? failed : [clearest]) {
-      if (result !== undefined) sayFailure(result, terminal);
+      if (result !== undefined) sayFailure(withOpenAdvice(result, results), terminal);
     }
     const tested = { tests, seed: seed ?? 1, labDir: lab.dir, subject };
     const calls =

@@ -1,0 +1,30 @@
+import type { TestResult } from '@netsplit/harness';
+
+/** `First make A1 to A5 and A9 pass. `, and the first word of the next sentence without its "Then". */
+const FIRST_MAKE =
+  /First make ((?:[A-Z]\d*\.?\d+(?:, | and | to )?)+) pass[.:;] (?:[Tt]hen )?(\w+)/;
+
+/** The same failure, without the advice to make tests pass that have just passed. */
+export function withOpenAdvice(result: TestResult, results: readonly TestResult[]): TestResult {
+  const { failure } = result;
+  if (failure?.advice === undefined) return result;
+  const { advice, text } = failure;
+  const open = advice.replace(FIRST_MAKE, (whole, ids: string, word: string) => {
+    if (!ids.split(/, | and /).every((range) => hasPassed(range, results))) return whole;
+    // The name of a node or a method keeps its spelling.
+    return /^[a-z]+$/.test(word) ? word.charAt(0).toUpperCase() + word.slice(1) : word;
+  });
+  return {
+    ...result,
+    failure: { ...failure, advice: open, text: text.replace(advice, () => open) },
+  };
+}
+
+/** Whether a test has passed, or both ends of a range such as `A1 to A5` and each test that ran between them. */
+function hasPassed(range: string, results: readonly TestResult[]): boolean {
+  const [first = -1, last = first] = range
+    .split(' to ')
+    .map((id) => results.findIndex((result) => result.id === id));
+  if (first === -1 || last < first) return false;
+  return results.slice(first, last + 1).every(({ status }) => status === 'passed');
+}

@@ -1,0 +1,37 @@
+// Advice must not send a student to a test that has just passed.
+import { expect, test } from 'vitest';
+import { typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+/** A1 to A3 pass, and A4 fails with this advice. */
+function labWith(guide: string): LoneLab {
+  const lab = new LoneLab();
+  lab.write(
+    'tests/index.ts',
+    `import { labTest } from '@netsplit/harness';
+
+export const tests = ['A1', 'A2', 'A3', 'A4'].map((id) =>
+  labTest({
+    id,
+    title: 'a word comes back',
+    reading: { work: 'waldo-1994', section: '4.3' },
+    guide: ${JSON.stringify(guide)},
+    run: (subject) => subject.functions().expect(id !== 'A4', 'the word is lost'),
+  }),
+);
+`,
+  );
+  const manifest = JSON.parse(lab.read('lab.json')) as { parts: unknown[] };
+  const tests = ['A1', 'A2', 'A3', 'A4'].map((id) => ({ id, points: 1 }));
+  lab.write('lab.json', JSON.stringify({ ...manifest, parts: manifest.parts.slice(0, 1), tests }));
+  return lab;
+}
+
+test.each([
+  ['First make A1 pass. r1 is late.', [], 'r1 is late.'],
+  ['First make A1 to A2 and A3 pass. Then send it again.', [], 'Send it again.'],
+  ['First make A1 and A2 pass. Send it.', ['A2', 'A4'], 'First make A1 and A2 pass. Send it.'],
+])('the advice "%s" after a run of %j reads "%s"', async (guide, ids, advice) => {
+  const { stdout } = await typed(labWith(guide), 'test', ...ids, '--jobs', '1');
+  expect(stdout).toContain(`What to do    ${advice}\n`);
+});
