@@ -104,3 +104,28 @@ test('a script names the links that work, if that is shorter', async () => {
   });
   expect(script).toEqual(['at 0 ms messages pass only between n1 and n2, and from n3 to n1']);
 });
+
+test('a long script keeps the requests for the key of the failure', async () => {
+  const failing = labTest({
+    id: 'A1',
+    title: 'each key is kept',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'idle' } });
+      cluster.request('n1', { kind: 'join', copies: 3 });
+      for (let at = 10; at < 40; at++) {
+        cluster.request('n1', { kind: 'put', key: `k${at}` }, { atMs: 2 * at });
+        cluster.request('n1', { kind: 'get', key: `k${at}` }, { atMs: 2 * at + 1 });
+      }
+      await cluster.runFor(100);
+      cluster.expect(false, 'k25 is lost');
+    },
+  });
+  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle: Idle }) });
+  expect(result?.failure?.text.match(/(?<=· ).*/g)).toEqual([
+    'at 0 ms n1 is asked join(copies 3)',
+    'at 50 ms n1 is asked put(key k25)',
+    'at 51 ms n1 is asked get(key k25)',
+    '… and among these, 58 steps with requests about other keys or values',
+  ]);
+});

@@ -1,4 +1,5 @@
 import { callLines } from './calls-text.ts';
+import { shortScript } from './long-script.ts';
 import { networkSentence, plannedFault } from './planned-fault.ts';
 import type { FailureReport } from './failure-report.ts';
 import { requestLines } from './played-case.ts';
@@ -9,11 +10,6 @@ import type { Reading } from '../contract/reading.ts';
 const LABEL_WIDTH = 14;
 /** A longer list of requests or faults is cut short. Shrunk cases have one or two. */
 const MOST_OPERATIONS = 6;
-/** A long script loses its middle: the first steps set the cluster up, and the last ones led to the failure. */
-const FIRST_STEPS = 14;
-const LAST_STEPS = 14;
-/** Fewer steps than this are not worth a gap. */
-const FEWEST_HIDDEN = 5;
 /** Only the last lines of long output are shown: the code printed them just before the failure. */
 const MOST_PRINTED = 12;
 
@@ -116,13 +112,9 @@ function smallest({ run, seed, shrinks }: Counterexample | SmallestInput): strin
   );
 }
 
-function whatTheTestDid({ script = [] }: Omit<FailureReport, 'text'>): string[] {
+function whatTheTestDid({ script = [], violation }: Omit<FailureReport, 'text'>): string[] {
   if (script.length === 0) return [];
-  const hidden = script.length - FIRST_STEPS - LAST_STEPS;
-  const steps =
-    hidden >= FEWEST_HIDDEN
-      ? [...script.slice(0, FIRST_STEPS), `… ${hidden} more steps`, ...script.slice(-LAST_STEPS)]
-      : script;
+  const steps = shortScript(script, violation.sentence);
   return [indent('What the test did'), ...steps.map((step) => indent(`· ${step}`, 4))];
 }
 
