@@ -13,6 +13,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a read that stand-ins answer',
+    'E12',
+    /none of its messages had reached an owner/,
+    ['member.ts', 'if (request.sloppy && request.tries > 0) {', 'if (request.tries > 0) {'],
+  ],
+  [
     'an owner that does not keep a write',
     'E2',
     /got a message with the value v-k\d+ in #\d+, and does not have it now/,
@@ -91,4 +97,10 @@ it('says that an owner depends on the other keys, if it is right for the key alo
 it.for(MISTAKES)('consistent-hashing reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('consistent-hashing', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+it('gives no advice on equal places to a ring that lacks points', async () => {
+  const onePoint: Edit = ['ring.ts', 'pointName(member, index)', 'pointName(member, 0 * index)'];
+  const [failure] = await failuresWith('consistent-hashing', [onePoint], 'A3');
+  expect(failure?.advice).toMatch(/^Here each member has several points/);
 });

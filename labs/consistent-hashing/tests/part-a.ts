@@ -16,6 +16,10 @@ const SMALL: Membership = {
   points: 1,
   members: [{ name: 'a' }, { name: 'b' }, { name: 'c' }],
 };
+/** Twelve points, each at a place of its own. */
+const SPACIOUS: Membership = { bits: 16, points: 4, members: SMALL.members };
+const SEVERAL_POINTS =
+  'Here each member has several points. Make one for each index from 0 to below `points`, at placeOf(pointName(member, index), bits). Sort the places as numbers.';
 /** Twelve points on sixteen places, so that some points share a place. */
 const CROWDED: Membership = { bits: 4, points: 4, members: SMALL.members };
 const KEYS = Array.from({ length: 60 }, (_, index) => `k${index + 1}`);
@@ -64,6 +68,7 @@ const tiesGoByName = labTest<ConsistentHashing>({
     'order in which it was listed, and two programs list members in different orders.',
   run: async (subject) => {
     const functions = subject.functions();
+    expectByDefinition(functions, SPACIOUS, KEYS, SEVERAL_POINTS);
     expectByDefinition(functions, CROWDED, KEYS);
     expectByDefinition(functions, reversed(CROWDED), KEYS);
   },
@@ -288,6 +293,7 @@ function expectByDefinition(
   functions: Called,
   membership: Membership,
   asked: readonly string[],
+  advice?: string,
 ): void {
   const owners = placed(functions, 'ringOwners', membership, asked);
   const expected = ownersByDefinition(membership, asked);
@@ -298,6 +304,7 @@ function expectByDefinition(
       key,
       expected: should,
       sentence: wrongOwner(membership, key, is ?? '', should ?? ''),
+      advice,
       ask: (alone) => functions.call('ringOwners', membership, alone),
     });
   }

@@ -8,15 +8,20 @@ interface WrongKey {
   readonly key: string;
   readonly expected: unknown;
   readonly sentence: string;
+  /** Default: the advice of the test. */
+  readonly advice?: string;
   /** Calls the same function with other keys. */
   readonly ask: (keys: readonly string[]) => readonly unknown[];
 }
 
 /** Fails the test. It first asks for the key alone, so that the report and `--lines` show a short call. */
-export function failForKey(functions: Called, { key, expected, sentence, ask }: WrongKey): void {
+export function failForKey(
+  functions: Called,
+  { key, expected, sentence, advice, ask }: WrongKey,
+): void {
   const alone = ask([key]);
   if (JSON.stringify(alone) !== JSON.stringify([expected]))
-    functions.expect(false, sentence, alone);
+    functions.expect(false, sentence, alone, advice);
   functions.expect(
     false,
     `${sentence}. For ${key} alone, its answer is right`,

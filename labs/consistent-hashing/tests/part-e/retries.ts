@@ -69,6 +69,12 @@ export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
     // Until n1 heard, it may have handed the key back. And the cut has to drop the questions that n3 sent before it heard.
     await store.runFor(100);
     await expectKept(store, STAYING, 1, oneUnderEach([key]), HAND_OVER);
+    store.expect(
+      !read.answered || foundBy(store, read).values.includes('one'),
+      `n3 answered that it found no value 'one' under ${key}, although none of its messages had reached an owner of that key`,
+      read,
+      'A read that is not sloppy counts only the answers of keepers. Until they come, ask again: do not give up, and do not answer from your own store.',
+    );
     store.heal();
     await answered(store, read);
     const { values } = foundBy(store, read);
