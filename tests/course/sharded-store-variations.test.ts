@@ -37,7 +37,7 @@ interface Mistake {
   readonly id: string;
   readonly edits: readonly Edit[];
   readonly sentence: RegExp;
-  readonly advice?: RegExp;
+  readonly advice: RegExp;
 }
 
 const MISTAKES: readonly Mistake[] = [
@@ -165,6 +165,6 @@ describe('a report names the cause', () => {
   test.each(MISTAKES)('if $mistake', SLOW, async ({ id, edits, sentence, advice }) => {
     const [failure] = await failuresWith('sharded-store', edits, id);
     expect(failure?.violation.sentence).toMatch(sentence);
-    if (advice !== undefined) expect(failure?.advice).toMatch(advice);
+    expect(failure?.advice).toMatch(advice);
   });
 });
