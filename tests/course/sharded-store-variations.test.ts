@@ -126,6 +126,23 @@ const MISTAKES: readonly Mistake[] = [
     advice: /ends with its own value/,
   },
   {
+    mistake: 'a server answers an old entry with the number of the next command',
+    id: 'B6',
+    edits: [
+      [SERVER, 'this.asked.get(client) !== number) return;', '!this.asked.has(client)) return;'],
+      [SERVER, 'this.asked.delete(client);', 'number = this.asked.get(client) ?? 0; $&'],
+    ],
+    sentence: /No order of the commands/,
+    advice: /answers with the number in the entry/,
+  },
+  {
+    mistake: 'a group without shards asks for no configuration, in a random run',
+    id: 'C9',
+    edits: [[SERVER, 'if (this.awaited.size === 0', '$& && (number < 2 || this.shards.size > 0)']],
+    sentence: /g\d does not know that configuration/,
+    advice: /its group has left/,
+  },
+  {
     mistake: 'the shard of a group that has left begins empty',
     id: 'C2',
     edits: [[SERVER, 'if (last === null)', 'if (last === null || !next.groups.includes(last))']],

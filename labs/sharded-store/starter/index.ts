@@ -3,7 +3,7 @@ import type { Done, MasterRequest, Outputs } from '../contract.ts';
 import { type Command, type Configuration, NO_GROUPS, Replica } from '../given.ts';
 
 // '../given.ts' has Replica, a server with a replicated log, and names and times: MASTERS, SHARDS, shardOf, groupOf, serversOf.
-// Ten lines at a time: run `npx netsplit test sharded-store A` after each step and read what it says.
+// Ten lines at a time: run `npx netsplit test sharded-store A` after each step and read its report.
 
 /** Part A: divides the shards among the groups. It depends on nothing but its arguments. */
 export function assign(
@@ -52,7 +52,7 @@ export class ShardMaster extends Replica<
   }
 
   override onTick(): void {
-    // Part A, step 4: what is still without an answer? Its entry may be lost.
+    // Part A, step 4: which requests are still without an answer? Their entries may be lost.
   }
 
   override onMessageFrom(_from: NodeId, _message: Message): void {

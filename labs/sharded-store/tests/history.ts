@@ -1,6 +1,13 @@
 // Makes a history for the checker, from the commands to clients and their answers.
 
-import { checkLinearizability, kv, type KvInput, type Model, type Value } from '@netsplit/checkers';
+import {
+  checkLinearizability,
+  type History,
+  kv,
+  type KvInput,
+  type Model,
+  type Value,
+} from '@netsplit/checkers';
 import { shardOf } from '../given.ts';
 import type { Store } from './store.ts';
 import { told } from './told.ts';
@@ -27,15 +34,46 @@ export function commandsOf({ operations }: Store): readonly Commanded[] {
 
 /** Expects that one server, performing one command after the other, could have given all answers so far. */
 export function expectLinearizable(cluster: Store): void {
-  // Events of the same millisecond have an order, too. So the position in the list of acts serves as the time.
+  const commands = commandsOf(cluster);
+  const result = checkLinearizability(historyOf(cluster, commands), model, { maxSteps: MAX_STEPS });
+  if (result.verdict === 'unknown') throw new Error('the history is too hard to check');
+  if (result.verdict === 'linearizable') return;
+  const unplaced = commands.find(({ id }) => id === result.culprit.id);
+  if (unplaced === undefined) throw new Error('the checker names a command that nobody asked for');
+  const culprit = firstWrongAnswer(cluster, unplaced);
+  const { node, request, invokedAtMs, answeredAtMs = 0 } = culprit;
+  const before = result.prefix.length === 0 ? 'at first' : 'after all that was answered before';
+  const reason =
+    culprit === unplaced
+      ? `: ${before}, ${request.key} holds ${result.state}`
+      : ` together with the answers before it. For ${told(unplaced.request)}, ${unplaced.node} had ${toldAnswer(unplaced)}`;
+  cluster.expect(
+    false,
+    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and ${toldAnswer(culprit)}. No order of the commands gives that${reason}`,
+    culprit,
+    answeredAfterStop(cluster, request.key, answeredAtMs) ?? adviceOnResult(culprit, commands),
+  );
+}
+
+function toldAnswer({ response, answeredAtMs = 0 }: Commanded): string {
+  return `answered '${response?.result ?? ''}' at ${Math.round(answeredAtMs)} ms`;
+}
+
+/** The history of some commands, up to a position in the list of acts. That position serves as the time: events of the same millisecond have an order, too. */
+function historyOf(
+  cluster: Store,
+  commands: readonly Commanded[],
+  end = Infinity,
+): History<KvInput, Value> {
   const begun = new Map<string, number>();
   const ended = new Map<string, number>();
   for (const [at, act] of cluster.acts.entries()) {
+    if (at > end) break;
     if (act.kind === 'requested') begun.set(act.id, at);
     if (act.kind === 'responded') ended.set(act.id, at);
   }
-  const asked = commandsOf(cluster).filter(({ id }) => begun.has(id));
-  const history = asked.map(({ id, node, request, response }) => {
+  const asked = commands.filter(({ id }) => begun.has(id));
+  return asked.map(({ id, node, request, response }) => {
     // A process of a history has one open operation at a time, but a client may have several. So each command gets its own process.
     const process = `${node}/${id}`;
     const operation = { id, process, invokedAt: begun.get(id) ?? 0, input: request };
@@ -44,20 +82,26 @@ export function expectLinearizable(cluster: Store): void {
       ? ({ ...operation, outcome: 'info' } as const)
       : ({ ...operation, outcome: 'ok', output: response.result, returnedAt } as const);
   });
-  const result = checkLinearizability(history, model, { maxSteps: MAX_STEPS });
-  if (result.verdict === 'unknown') throw new Error('the history is too hard to check');
-  if (result.verdict === 'linearizable') return;
-  const culprit = asked[history.findIndex(({ id }) => id === result.culprit.id)];
-  if (culprit === undefined) throw new Error('the checker names a command that nobody asked for');
-  const { node, request, invokedAtMs, answeredAtMs = 0, response } = culprit;
-  const before = result.prefix.length === 0 ? 'at first' : 'after all that was answered before';
-  cluster.expect(
-    false,
-    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${response?.result ?? ''}' at ` +
-      `${Math.round(answeredAtMs)} ms. No order of the commands gives that: ${before}, ${request.key} holds ${result.state}`,
-    culprit,
-    answeredAfterStop(cluster, request.key, answeredAtMs) ?? adviceOnResult(culprit, asked),
+}
+
+/**
+ * The first answer that contradicts the answers before it. The checker sees later answers, too: it finds no place for a right
+ * answer if that shows an open write, and the write gets a wrong answer afterwards.
+ */
+function firstWrongAnswer(cluster: Store, unplaced: Commanded): Commanded {
+  const commands = commandsOf(cluster).filter(
+    ({ request }) => request.key === unplaced.request.key,
   );
+  const first = cluster.acts.findIndex((act) => act.kind === 'responded' && act.id === unplaced.id);
+  for (const [end, act] of cluster.acts.entries()) {
+    const answered = act.kind === 'responded' && commands.find(({ id }) => id === act.id);
+    if (end < first || !answered) continue;
+    const history = historyOf(cluster, commands, end);
+    // Many open writes make the search long. A later answer closes some of them.
+    const { verdict } = checkLinearizability(history, model, { maxSteps: MAX_STEPS / 100 });
+    if (verdict === 'not-linearizable') return answered;
+  }
+  return unplaced;
 }
 
 /** Advice if a command on a key was answered, up to a moment, by a server that had given its shard away. */

@@ -1,4 +1,5 @@
-import type { LabTest } from '@netsplit/harness';
+import { explained, type LabTest } from '@netsplit/harness';
+import { earlyServes } from './causes/early-serves.ts';
 import { anyDelivery } from './part-c/any-delivery.ts';
 import { anyStep } from './part-c/any-step.ts';
 import { unusualKeys, unusualKeysMove } from './several-parts/any-text.ts';
@@ -9,7 +10,6 @@ import { everyCommand } from './part-b/every-command.ts';
 import { everyMove } from './part-c/every-move.ts';
 import { everyOrder } from './part-a/every-run.ts';
 import { everyTimer } from './part-c/every-timer.ts';
-import { explainedB, explainedC } from './explained-examples.ts';
 import { fullRestart } from './part-c/full-restart.ts';
 import { idleMoves } from './part-c/idle-moves.ts';
 import { idleRequests } from './part-a/idle-requests.ts';
@@ -18,7 +18,7 @@ import { lateEntries, outdatedRefusal, steadyRequests } from './several-parts/la
 import { movingAnswers, twoLateCopies } from './several-parts/last-answers.ts';
 import { lateAnswer } from './part-b/late-answer.ts';
 import { lateDeletion } from './part-d/late-deletion.ts';
-import { confirmations, lateShard } from './several-parts/late-messages.ts';
+import { confirmations, lateCommand, lateShard } from './several-parts/late-messages.ts';
 import { leftoverCopies, lostDeletion, patientDeletion } from './part-d/leftover-copies.ts';
 import { longLeave } from './part-a/long-leave.ts';
 import { patientClient, patientGroups, patientMaster } from './several-parts/long-outages.ts';
@@ -32,6 +32,7 @@ import { entryOfEarlierMove, overlappingConfirmations } from './several-parts/ov
 import { partA } from './part-a.ts';
 import { partAProperties } from './part-a/properties.ts';
 import { partB } from './part-b.ts';
+import { partC } from './part-c.ts';
 import { partCProperties } from './part-c/properties.ts';
 import { partD } from './part-d.ts';
 import { partialConfirmation } from './part-d/partial-confirmation.ts';
@@ -58,7 +59,7 @@ export const tests: readonly LabTest[] = [
   ...masterDetails,
   ...partB,
   everyCommand,
-  ...explainedB,
+  lateCommand,
   steadyRequests,
   repeatedPut,
   lateAnswer,
@@ -68,7 +69,7 @@ export const tests: readonly LabTest[] = [
   retryAmongMany,
   longQueue,
   twoLateCopies,
-  ...explainedC,
+  ...explained(partC, earlyServes),
   ...partCProperties,
   ...longScenes,
   lateShard,

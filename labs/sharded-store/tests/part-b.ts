@@ -167,7 +167,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
   title: 'whatever is lost, cut and crashed: clients are answered as by one server',
   reading: linear,
   guide:
-    'The answer that is named has no place in any order. Which server gave it, and what had come to that server through the log by then?',
+    'Find the message from which the client took the answer. Its sender has to answer in onEntry, with the number and the result of that entry. It performs each command once, and changes its data nowhere else.',
   violates:
     'each operation appears to take effect once, at some moment between its invocation and its response',
   scene: scene<ShardedStore>({

@@ -4,6 +4,7 @@ import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, MASTERS } from '../../given.ts';
+import { firstOfChain, type Move, sendsUnasked, stopOf, unfinishedMoves } from './moves.ts';
 import {
   alone,
   arrivals,
@@ -21,17 +22,6 @@ type Store = Cluster<ShardedStore>;
 export interface Finding extends StallCause<ShardedStore> {
   /** The advice is better than that of any scripted test. */
   readonly isCertain?: boolean;
-}
-
-/** A configuration gives a shard to another group. */
-export interface Move {
-  readonly shard: number;
-  readonly number: number;
-  /** `null`: the shard had no group before. */
-  readonly from: string | null;
-  readonly to: string;
-  /** The first output of the configuration. */
-  readonly made: Act<ShardedStore>;
 }
 
 /** Finds the step at which the first unfinished move of a shard is stuck. Undefined if all of its moves have ended. */
@@ -55,47 +45,12 @@ export function stuckMove(cluster: Store, shard: number): Finding | undefined {
     (stop === undefined
       ? withoutConfiguration(cluster, old, move, 'say so with that output')
       : withoutData(cluster, old, next, move));
-  const first =
-    move === wanted ? '' : `A move before that of shard ${shard} has not ended either. `;
+  const first = move === wanted ? '' : `The move of shard ${shard} waits for an earlier move. `;
   return {
     ...step,
     sentence: `${first}${state}. ${step.sentence}`,
     at: lastOf(stop, step.at) ?? move.made,
   };
-}
-
-/** The moves after which no group has begun to serve the shard, the earliest first. */
-export function unfinishedMoves(cluster: Store): readonly Move[] {
-  const served = cluster.outputs('serves');
-  const moves: Move[] = [];
-  let before: { readonly number: number; readonly shards: readonly (string | null)[] } = {
-    number: 0,
-    shards: [],
-  };
-  for (const made of cluster.outputs('configuration')) {
-    const { number, shards } = made.data;
-    if (number <= before.number) continue;
-    for (const [shard, to] of shards.entries()) {
-      const from = before.shards[shard] ?? null;
-      const hasEnded = served.some(({ data }) => data.shard === shard && data.number >= number);
-      if (to !== null && to !== from && !hasEnded) moves.push({ shard, number, from, to, made });
-    }
-    before = made.data;
-  }
-  return moves;
-}
-
-export function stopOf(cluster: Store, { shard, number }: Move): Act<ShardedStore> | undefined {
-  return cluster
-    .outputs('stops')
-    .find(({ data }) => data.shard === shard && data.number === number);
-}
-
-/** A group takes no configuration before it has all shards of the earlier ones. So one stuck move holds up others. */
-export function firstOfChain(cluster: Store, move: Move, open: readonly Move[]): Move {
-  const due = stopOf(cluster, move) === undefined ? (move.from ?? move.to) : move.to;
-  const earlier = open.find(({ to, number }) => to === due && number < move.number);
-  return earlier === undefined ? move : firstOfChain(cluster, earlier, open);
 }
 
 /** Finds a group whose servers have restarted, and have not come as far by their log as they were before. */
@@ -169,21 +124,61 @@ function fromMasters(cluster: Store, servers: Party): Finding {
 /** Follows the data of a shard from the old group into the log of the new one. */
 function withoutData(cluster: Store, old: Party, next: Party, move: Move): Finding {
   const stubborn = keepsToOne(cluster, next, old) ?? keepsToOne(cluster, old, next);
-  if (stubborn !== undefined) return { ...stubborn, isCertain: true };
+  const found = stubborn ?? uninformed(cluster, next, move) ?? notSent(cluster, old, next, move);
+  return found === undefined ? notFetched(cluster, old, next, move) : { ...found, isCertain: true };
+}
+
+/** Finds a group that has stopped asking the masters before they made the configuration of a move. */
+function uninformed(cluster: Store, next: Party, move: Move): Finding | undefined {
+  const masters = group(cluster, MASTERS);
+  const question = messages(cluster, next, masters).at(-1);
+  const heard = arrivals(cluster, masters, next).at(-1);
+  if (Math.max(question?.event ?? 0, heard?.sentBy ?? 0) >= move.made.event) return undefined;
+  return {
+    sentence: `${next.name} does not know that configuration: it has sent nothing to a master${toldSince(cluster, question)}`,
+    at: question,
+    advice:
+      'A server that waits for no shard asks the masters for the next configuration, also if it has no shards or its group has left. Find the condition that keeps it from asking.',
+  };
+}
+
+/** Follows a shard from the old group, if the run shows that this code sends shards unasked. */
+function notSent(cluster: Store, old: Party, next: Party, move: Move): Finding | undefined {
+  if (!sendsUnasked(cluster)) return undefined;
+  const last = messages(cluster, old, next).at(-1);
+  if (!isRecent(cluster, last)) {
+    const sentence = `${old.name} has sent nothing to ${next.name}${toldSince(cluster, last)}`;
+    return { sentence, at: last, advice: dutyToSend(old) };
+  }
+  return {
+    sentence: `${old.name} still sends to ${next.name} (#${last?.event})`,
+    at: last,
+    advice: `Look whether such a message has shard ${move.shard} of configuration ${move.number}. If so, find out why ${next.name} does not take it. If not: ${dutyToSend(old)}`,
+  };
+}
+
+function dutyToSend({ name }: Party): string {
+  return `${name} has to keep each shard that it gave away, and to send it until the group of that move has it in its log: in later configurations, too, and while ${name} waits for a shard itself.`;
+}
+
+/** Follows the new group's request for a shard. A run may be too short to show that this code makes no such requests. */
+function notFetched(cluster: Store, old: Party, next: Party, move: Move): Finding {
   const question = messages(cluster, next, old).at(-1);
   if (!isRecent(cluster, question)) {
     const silence = `${next.name} has sent nothing to ${old.name}${toldSince(cluster, question)}`;
+    const unasked = `If your groups send shards unasked: ${dutyToSend(old)}`;
     const hasAsked = (question?.event ?? 0) > move.made.event;
     const asksMasters = isRecent(cluster, messages(cluster, next, group(cluster, MASTERS)).at(-1));
     if (hasAsked || !asksMasters) {
       return {
         sentence: silence,
         at: question,
-        advice: `Once ${next.name} has come to configuration ${move.number}, it asks ${old.name} for the shard until the data come out of its log. Any message or entry may be lost.`,
+        advice: `Once ${next.name} has come to configuration ${move.number}, it asks ${old.name} for the shard until the data come out of its log. Any message or entry may be lost. ${unasked}`,
       };
     }
     const step = withoutConfiguration(cluster, next, move, `ask ${old.name} for the shard`);
-    return { ...step, sentence: `${silence}. ${step.sentence}` };
+    const advice = step.isCertain === true ? step.advice : `${step.advice} ${unasked}`;
+    return { ...step, sentence: `${silence}. ${step.sentence}`, ...(advice && { advice }) };
   }
   const heard = arrivals(cluster, old, next).at(-1);
   if (isRecent(cluster, heard)) return withoutEntry(cluster, next, heard, 'data');

@@ -11,11 +11,44 @@ export type Commanded = Operation<ShardedStore> & {
   readonly response?: Done;
 };
 
+const STORED =
+  'Store the result when a command is performed, and answer a retry with it: the key may have changed since.';
+const NUMBERED =
+  'Give each command of a client a new number, whatever its shard. A server answers with the number in the entry, and the client accepts only the number of its present command.';
+
 /** Advice if the result of `culprit` shows its own cause. */
 export function adviceOnResult(
   culprit: Commanded,
   commands: readonly Commanded[],
 ): string | undefined {
+  return ofItsParts(culprit, commands) ?? ofWrite(culprit, commands);
+}
+
+/** Advice if a write has the result of another command, or a result without its own value at the end. */
+function ofWrite(culprit: Commanded, commands: readonly Commanded[]): string | undefined {
+  const { node, request, response } = culprit;
+  if (request.kind === 'get' || typeof response?.result !== 'string') return undefined;
+  const isOwn = response.result.endsWith(request.value);
+  const previous = commands
+    .slice(0, commands.indexOf(culprit))
+    .findLast((one) => one.node === node);
+  if (previous?.response?.result === response.result) {
+    const lost = isOwn ? ' If all of that holds, an earlier write was lost.' : '';
+    return `${node} gave the same result for its previous command, ${told(previous.request)}. A copy of that command, of its entry or of its answer may come late. ${NUMBERED}${lost}`;
+  }
+  if (!isOwn)
+    return `The result of a write ends with its own value. ${STORED} The client accepts only an answer with the number of its command.`;
+  const writes = commands.filter(
+    (one) => one.request.key === request.key && one.request.kind !== 'get',
+  );
+  const hasTwin = writes.some((one) => one !== culprit && one.response?.result === response.result);
+  return hasTwin && writes.every((one) => one.request.kind === 'append')
+    ? `Two appends have the same result. ${STORED} If you do, one append is missing from the data: it was lost, or taken for a copy.`
+    : undefined;
+}
+
+/** Advice if a result has a value too often, or belongs to another key. */
+function ofItsParts(culprit: Commanded, commands: readonly Commanded[]): string | undefined {
   const { request, response, answeredAtMs = Infinity } = culprit;
   const result = response?.result;
   if (typeof result !== 'string' || result === '') return undefined;
@@ -59,6 +92,6 @@ function ofOtherKey(
   );
   return (
     other &&
-    `No write to ${request.key} gives this result, but ${node} got it for another key, as the answer to ${told(other.request)}. Give each command of a client a new number, whatever its shard, and accept only an answer with that number.`
+    `No write to ${request.key} gives this result, but ${node} got it for another key, as the answer to ${told(other.request)}. ${NUMBERED}`
   );
 }
