@@ -175,6 +175,7 @@ const MISTAKES: readonly Mistake[] = [
     id: 'D3',
     edits: [[SERVER, '!isSame(one, entry)', 'one !== undefined']],
     sentence: /largest field is 'leaving'/,
+    advice: /No other field may keep the data/,
   },
 ];
 
