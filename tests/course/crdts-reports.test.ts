@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import manifest from '../../labs/crdts/lab.json' with { type: 'json' };
 import { type Edit, failuresWith } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
@@ -23,6 +24,13 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'join(removed, addition(store, replica, element))',
       'addition(store, replica, element)',
     ],
+  ],
+  [
+    'a buffer that loses deltas beyond 128',
+    'C16',
+    /d2 has never shown "item1"/,
+    ['deltas.ts', 'this.buffer.push(delta);', '$& this.buffer = this.buffer.slice(-128);'],
+    ['deltas.ts', 'missing <= this.buffer.length', 'Math.min(missing, 128) <= this.buffer.length'],
   ],
   [
     'a value that begins at 1',
@@ -128,6 +136,11 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('crdts', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+it('runs the short session beside a tombstone before the long one, because the first failure is shown', () => {
+  const ids = manifest.tests.map(({ id }) => id);
+  expect(ids.indexOf('E14')).toBeLessThan(ids.indexOf('E10'));
 });
 
 it('shows the merge that returned a wrong value', async () => {

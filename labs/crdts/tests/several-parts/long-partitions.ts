@@ -15,7 +15,8 @@ import { plan, todoRules } from '../todo-rules.ts';
 
 /** A pause that doubles from GOSSIP_MS ends after 25 s, and the next one after 51 s. */
 const LONG_MS = 32_000;
-const MANY_ADDS = 40;
+/** More than the usual limits of a buffer or a message: 64, 100 and 128. */
+const MANY_ADDS = 140;
 const KEEP_SENDING =
   'A partition may last for any time, so never give up on a peer, and keep the pause between two rounds short.';
 
