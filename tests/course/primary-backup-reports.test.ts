@@ -159,6 +159,14 @@ test.each([
     /a server keeps the value/,
   ],
   [
+    'C8',
+    'chain-server.ts',
+    'new Map(message.answered)',
+    'new Map([...message.answered, ...this.state.answered])',
+    /s1 got the write of c1 at #\d+, as head of chain 2/,
+    /With an old answer/,
+  ],
+  [
     'D1',
     'register-client.ts',
     'this.choose();',
@@ -187,4 +195,18 @@ test.each([
   expect(failure?.violation.sentence).toMatch(cause);
   expect(failure?.advice).toMatch(advice);
   expect(failure?.lost).toBeUndefined();
+});
+
+test('C8 shows the write whose number a former head has kept', async () => {
+  const [failure] = await failuresWith(
+    'primary-backup',
+    [
+      ['chain-server.ts', '= message.applied;', '= Math.max(this.applied, message.applied);'],
+      // The head keeps its last write, so a copy of it gets no new number.
+      ['chain-server.ts', 'place > message.place', '$& || place === this.applied'],
+    ],
+    'C8',
+  );
+  expect(failure?.violation.sentence).toMatch(/did not happen.*as head of chain 2/);
+  expect(failure?.advice).toMatch(/With an old number/);
 });

@@ -2,6 +2,7 @@
 
 import { explained as explainedWithRules } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
+import { leftoverWrite } from './earlier-place.ts';
 import { explained, inTests } from './explained.ts';
 import {
   copyWithoutOutput,
@@ -45,13 +46,14 @@ export const explainedC = explained(
   [...partC, ...chainPlaces, ...secondServers.C],
   noFirstLineUp,
   inTests(['C3'], lostBetweenServers),
+  readWithoutState,
+  inTests(['C8'], leftoverWrite),
   stuckLineUp,
   stuckCommand,
   stuckQueue,
   inTests(['C1'], firstWrongAnswer),
   inTests(['C2'], wayOfTheAnswer),
   inTests(['C11'], readAfterTheLease),
-  readWithoutState,
 );
 
 export const explainedD = explained(
