@@ -1,13 +1,13 @@
 import { Node, type NodeId } from '@netsplit/simulator/node';
 import type { SynodMessage } from '../given.ts';
 
-// Part A. Run `npx netsplit test paxos A` after each step and read what it says.
+// Part A. Run `npx netsplit test paxos A` after each step and read its report.
 
 export class Acceptor extends Node<SynodMessage> {
   // What does an acceptor have to remember, to keep its promises and to answer Prepare?
 
   override onStart(): void {
-    // Step 6: it may have been up before. What did it save? load(this.disk, …)
+    // Step 6: it may have been up before. Load its promise and its accepted proposal: load(this.disk, …)
   }
 
   override onMessage(_from: NodeId, message: SynodMessage): void {

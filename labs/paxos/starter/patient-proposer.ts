@@ -19,7 +19,7 @@ export class PatientProposer extends Proposer {
   }
 
   override onTimer(timer: TimerName): void {
-    // Step 2: who has been silent for too long? Step 3: whose turn is it to begin a ballot?
+    // Step 2: which proposer has been silent for too long? Step 3: which one begins the next ballot?
     super.onTimer(timer);
   }
 }

@@ -3,7 +3,7 @@ import type { Chosen, Propose } from '../contract.ts';
 import type { SynodMessage } from '../given.ts';
 
 export class Proposer extends Node<SynodMessage, Propose, Chosen> {
-  // The ballot that you are in, who has promised it, and who has accepted its proposal. Keep names, not numbers.
+  // The ballot that you are in, the acceptors that have promised it, and those that have accepted its proposal. Keep names, not numbers.
 
   override onStart(): void {
     // Step 6: which ballots has this proposer used already?

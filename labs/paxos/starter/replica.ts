@@ -15,11 +15,11 @@ export class Replica extends Node<Message, never, never, Outputs> {
 
   override onMessage(_from: NodeId, _message: Message): void {
     // Step 2: a leader has each command accepted for the next slot.
-    // Step 3: what is chosen is applied in the order of the slots, by every replica:
+    // Step 3: every replica applies the chosen commands in the order of the slots:
     //   const result = perform(this.store, command);
     //   this.output('applied', { slot, command, result });
     // and the leader answers the client.
-    // Step 9: say what you accept, and what you take for chosen:
+    // Step 9: output each command that you accept, and each that you take for chosen:
     //   this.output('accepted', { slot, command });
     //   this.output('chosen', { slot, command });
   }

@@ -9,7 +9,7 @@ type Message = { readonly kind: 'accept'; readonly slot: number; readonly comman
 export class RotatingReplica extends Node<Message, Command, Done, Outputs> {
   override onStart(): void {
     // Step 1: find your first slot: ownerOf(slot, replicasOf([this.id, ...this.peers])) === this.id.
-    // Step 6: load what you have saved.
+    // Step 6: load your saved promises, votes and next unused slot.
     this.setTimer('heartbeat', HEARTBEAT_MS);
   }
 

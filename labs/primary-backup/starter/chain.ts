@@ -18,7 +18,7 @@ interface CurrentChain {
 
 type Message = CurrentChain;
 
-/** Decides which servers are in the chain, as the view service of part A decides who is primary. */
+/** Decides which servers are in the chain, as the view service of part A decides which one is primary. */
 export class ChainMaster extends Node<Message, never, never, Outputs> {
   chain: Chain = { number: 0, servers: [] };
 
@@ -45,12 +45,12 @@ export class ChainServer extends Node<Message, never, never, Outputs> {
   override onMessage(_from: NodeId, _message: Message): void {
     // Step 1: remember the chain, if it is newer than the one that this server knows.
     // Step 2: as head, number a write, apply it, and pass it on. As tail, answer the client.
-    // Step 4: who has a new neighbour sends it what may be missing there.
-    // Step 5: who is new in the chain asks for the whole state first.
+    // Step 4: a server with a new neighbour sends it the writes that may be missing there.
+    // Step 5: a server that is new in the chain asks for the whole state first.
   }
 
   override onTimer(_timer: TimerName): void {
-    // Step 1: ping again. Step 3: send again what may have been lost.
+    // Step 1: ping again. Step 3: repeat the messages that may have been lost.
   }
 }
 

@@ -6,7 +6,7 @@ export { ChainClient, ChainMaster, ChainServer } from './chain.ts';
 export { RegisterClient, RegisterServer } from './register.ts';
 
 // '../given.ts' has names and times: VIEW_SERVICE, PING_EVERY_MS, DEAD_AFTER_MS.
-// Ten lines at a time: run `npx netsplit test primary-backup A` after each step and read what it says.
+// Ten lines at a time: run `npx netsplit test primary-backup A` after each step and read its report.
 
 interface View {
   /** 0 before the first view. */
@@ -22,7 +22,7 @@ interface Ping {
   readonly view: number;
 }
 
-/** From the view service to whoever asked. */
+/** From the view service to the server or client that asked. */
 interface CurrentView {
   readonly kind: 'view';
   readonly view: View;
@@ -49,7 +49,7 @@ export class ViewService extends Node<Message, never, never, Outputs> {
   }
 
   override onTimer(_timer: TimerName): void {
-    // Part A, step 2: who was silent for DEAD_AFTER_MS? Does that call for another view?
+    // Part A, step 2: which server was silent for DEAD_AFTER_MS? Does that call for another view?
   }
 }
 
@@ -66,7 +66,7 @@ export class Server extends Node<Message, never, never, Outputs> {
   override onMessage(_from: NodeId, _message: Message): void {
     // Part A, step 1: remember the view, if it is newer than the one that this server knows.
     // Part B, step 1: as primary, perform the command of a client, and answer it.
-    // Part B, step 2: as backup, take over the state of the primary, then perform what it forwards.
+    // Part B, step 2: as backup, take over the state of the primary, then perform the commands that it forwards.
   }
 
   override onTimer(_timer: TimerName): void {

@@ -11,18 +11,18 @@ interface Ask {
 
 type Message = Ask;
 
-/** Keeps values, and says what it has. */
+/** Keeps values, and tells them to clients. */
 export class RegisterServer extends Node<Message, never, never, Outputs> {
   override onMessage(_from: NodeId, _message: Message): void {
-    // Step 1: say what the key holds, and which write it is from.
-    // Step 2: keep a value, unless it is older than what is there. Say that it is done in both cases.
+    // Step 1: reply with the value of the key, and the write that it is from.
+    // Step 2: keep a value, unless it is older than the present one. Say that it is done in both cases.
   }
 }
 
 /** Reads and writes at a majority of the servers. */
 export class RegisterClient extends Node<Message, Request, Response> {
   override onRequest(_id: RequestId, _request: Request): void {
-    // Step 1: ask all servers what the key holds:
+    // Step 1: ask all servers for the value of the key:
     //   for (const server of this.peers.filter((node) => node.startsWith('s'))) …
     // and set a timer: a question or its answer may be lost.
   }
