@@ -126,6 +126,6 @@ test('a long script keeps the requests for the key of the failure', async () => 
     'at 0 ms n1 is asked join(copies 3)',
     'at 50 ms n1 is asked put(key k25)',
     'at 51 ms n1 is asked get(key k25)',
-    '… and among these, 58 steps with requests about other keys or values',
+    '… and among these steps, 58 with requests for other keys',
   ]);
 });
