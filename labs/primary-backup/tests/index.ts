@@ -22,6 +22,7 @@ import { repeatedCommands } from './several-parts/repeated-commands.ts';
 import { secondServers } from './several-parts/second-servers.ts';
 import { repeatedRead, shortcuts } from './several-parts/shortcuts.ts';
 import { similarWrites } from './part-d/similar-writes.ts';
+import { formerHead } from './part-c/former-head.ts';
 import { returningServers } from './several-parts/state-transfer.ts';
 import { twoFailures } from './part-b/two-failures.ts';
 import { twoNewcomers } from './part-c/two-newcomers.ts';
@@ -68,6 +69,7 @@ export const tests: readonly LabTest[] = [
   ...crowds.C,
   ...shortcuts.C,
   returningServers.C,
+  formerHead,
   ...explainedD,
   ...competingWrites,
   ...progress.D,
