@@ -276,3 +276,11 @@ it('a link that counts for all receivers is shown at the receiver that waits', a
   const { failure } = (await resultOf('lamport-clocks', 'one-count-for-all-links', 'B1')) ?? {};
   expect(failure?.events.at(-1)?.sentence).toMatch(/^p3 got data/);
 });
+
+it.each([
+  ['sharded-store', 'gives-away-and-still-serves', 'C3', /after it had stopped serving the shard/],
+  ['sharded-store', 'does-not-wait-for-its-shards', 'C3', /had not output 'serves' for it/],
+  ['paxos', 'answers-a-chosen-put', 'E4', /before it had applied that command/],
+])('%s names the early act of %s in %s', async (lab, mutant, id, said) => {
+  expect((await resultOf(lab, mutant, id))?.failure?.text).toMatch(said);
+});

@@ -105,7 +105,11 @@ function firstWrongAnswer(cluster: Store, unplaced: Commanded): Commanded {
 }
 
 /** Advice if a command on a key was answered, up to a moment, by a server that had given its shard away. */
-function answeredAfterStop(cluster: Store, key: string, untilMs: number): string | undefined {
+export function answeredAfterStop(
+  cluster: Store,
+  key: string,
+  untilMs: number,
+): string | undefined {
   const changes = [...cluster.outputs('serves'), ...cluster.outputs('stops')]
     .filter(({ data }) => data.shard === shardOf(key))
     .toSorted((one, other) => one.event - other.event);

@@ -1,5 +1,6 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { earlyServes } from './causes/early-serves.ts';
+import { servedAfterStop, stoppedUnserved } from './causes/wrong-owner.ts';
 import { anyDelivery } from './part-c/any-delivery.ts';
 import { anyStep } from './part-c/any-step.ts';
 import { unusualKeys, unusualKeysMove } from './several-parts/any-text.ts';
@@ -69,7 +70,7 @@ export const tests: readonly LabTest[] = [
   retryAmongMany,
   longQueue,
   twoLateCopies,
-  ...explained(partC, earlyServes),
+  ...explained(partC, earlyServes, servedAfterStop, stoppedUnserved),
   ...partCProperties,
   ...longScenes,
   lateShard,

@@ -94,7 +94,7 @@ const backAndForth = labTest<ShardedStore>({
   title: 'a shard that is moved from group to group, again and again, keeps its data',
   reading: assignment,
   guide:
-    'Two copies of the same shard may be under way, from different configurations. Which of them does a group wait for?',
+    'Moves follow each other fast, so a message may belong to another move of the same shard. Put the number of the configuration into each message about a shard, and compare it. Take the configurations one by one. If your groups delete copies, confirm a shard only when its data have come out of the log.',
   run: async (subject) => {
     const cluster = store(subject, {
       groups: 3,

@@ -1,9 +1,10 @@
-// Explains a failure of part E by a command that took effect before a majority could have voted for it.
+// Explains a failure of part E by a command that was applied or answered too early.
 
 import type { Finding, Violation } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority } from '../../given.ts';
 import { type LogCluster, told } from '../log-cluster.ts';
+import { mayLackEffects } from './restarts.ts';
 
 export function appliedTooEarly(
   cluster: LogCluster,
@@ -32,6 +33,32 @@ export function appliedTooEarly(
       at: applied,
       advice:
         'A command is chosen when a majority of all replicas has accepted it, also in your own slot. Count the replicas that have answered for this slot and ballot. Only a skip needs no majority.',
+    };
+  }
+  return undefined;
+}
+
+/** Finds a replica that has answered a write before it applied that write. */
+export function answeredTooEarly(
+  cluster: LogCluster,
+  { kind }: Violation,
+): Finding<ReplicatedLog> | undefined {
+  const applied = cluster.outputs('applied');
+  if (kind !== 'expectation' || applied.length === 0 || mayLackEffects(cluster)) return undefined;
+  for (const answer of cluster.responses()) {
+    const asked = cluster.operations.find(({ id }) => id === answer.id);
+    if (asked === undefined || asked.request.kind === 'get') continue;
+    const name = told(asked.request);
+    const isApplied = applied.some(
+      ({ node, data, event }) =>
+        node === answer.node && event <= answer.event && told(data.command) === name,
+    );
+    if (isApplied) continue;
+    return {
+      sentence: `${answer.node} answered ${name} at #${answer.event}, before it had applied that command`,
+      at: answer,
+      advice:
+        'Answer a command when you apply it, and not when it is chosen. An earlier slot may still get a command that was asked later.',
     };
   }
   return undefined;

@@ -2,7 +2,7 @@
 
 import { explained, type LabTest } from '@netsplit/harness';
 import { disturbedRevocations } from './disturbed-revocations.ts';
-import { appliedTooEarly } from '../causes/early-turns.ts';
+import { answeredTooEarly, appliedTooEarly } from '../causes/early-turns.ts';
 import { ruleAndGuide } from '../causes/guides.ts';
 import { voteWithoutPromise } from '../several-parts/kept-ballots.ts';
 import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
@@ -24,6 +24,6 @@ const specialCases = [
 ];
 
 export const explainedE: readonly LabTest[] = [
-  ...explained(partE, appliedTooEarly, whoIsBehind, whyNoTurn, ruleAndGuide),
-  ...explained(specialCases, appliedTooEarly, ruleAndGuide),
+  ...explained(partE, appliedTooEarly, answeredTooEarly, whoIsBehind, whyNoTurn, ruleAndGuide),
+  ...explained(specialCases, appliedTooEarly, answeredTooEarly, ruleAndGuide),
 ];
