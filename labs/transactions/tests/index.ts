@@ -1,4 +1,10 @@
-import type { LabTest } from '@netsplit/harness';
+import { explained, type LabTest } from '@netsplit/harness';
+import { groundlessAbort } from './causes/groundless-abort.ts';
+import { actsOnACopy, stopsAtItsStart } from './causes/mistaken-reply.ts';
+import { movedKey } from './causes/moved-key.ts';
+import { sagaTraffic } from './causes/saga-traffic.ts';
+import { stalledCommit } from './causes/stalled-commit.ts';
+import { abortedAlone, missedAlone, waitsAlone } from './causes/without-a-rival.ts';
 import { anyDelivery } from './part-g/any-delivery.ts';
 import { anyStep } from './part-g/any-step.ts';
 import { closeTimestamps } from './part-f/close-timestamps.ts';
@@ -38,39 +44,39 @@ import { stuckHolders } from './part-g/stuck-holders.ts';
 import { nobodyIsUncertain } from './part-b/uncertain.ts';
 
 export const tests: readonly LabTest[] = [
-  ...partA,
+  ...explained(partA, groundlessAbort, stalledCommit),
   workAfterACrash,
   lateVotes,
   ...openCommits,
   ...missingVotes,
-  ...partB,
+  ...explained(partB, groundlessAbort),
   workAfterHelp,
   lastSurvivor,
   lateHelp,
   fiveParticipants,
   nobodyIsUncertain,
-  ...partC,
+  ...explained(partC, abortedAlone, missedAlone, waitsAlone),
   oldVersions,
   ...longSchedules,
   ...manyWaiters,
   ...losingWriters,
-  ...partD,
+  ...explained(partD, abortedAlone, stopsAtItsStart, actsOnACopy),
   ...foreignLocks,
   latePrewrite,
   ...rowRaces,
   ...longRunsOfD,
   ...secondaryLocks,
-  ...partE,
+  ...explained(partE, sagaTraffic),
   serviceMemory,
   resumedSaga,
-  ...partF,
+  ...explained(partF, abortedAlone),
   ...closeTimestamps,
   slowProposal,
   lateWriter,
   ...longRunsOfF,
   greatestProposal,
   ...partG,
-  ...groupProgress,
+  ...explained(groupProgress, movedKey),
   growingLoad,
   ...anyDelivery,
   movedReadLock,

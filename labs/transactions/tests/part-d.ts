@@ -46,6 +46,22 @@ async function reads(cluster: Run, text: string): Promise<void> {
   await ends(cluster, cluster.request('c2', transact(text)), 'committed', 'it only reads');
 }
 
+/** A lock that stays is safe, because a reader cleans it up. So it shows only as a reader that waits, and then changes a row. */
+async function leavesNoLock(cluster: Run): Promise<void> {
+  await commits(cluster, 'c1', 'append x, append y');
+  await cluster.runFor(2 * PATIENCE_MS);
+  const fromMs = cluster.nowMs;
+  await reads(cluster, 'read x, read y');
+  const waitedMs = Math.round(cluster.nowMs - fromMs);
+  const changes = changesBy(cluster, 'c2');
+  cluster.expect(
+    waitedMs < PATIENCE_MS || changes === '',
+    `r2 only reads, and took ${waitedMs} ms, although r1 had committed long before and nothing failed${changes}`,
+    cluster.operations.at(-1),
+    'c2 had to clean up a lock of r1. A client that commits replaces each of its locks by a write: first the primary lock, and then all others, also if it has answered already.',
+  );
+}
+
 export const partD: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'D1',
@@ -55,6 +71,7 @@ export const partD: readonly LabTest[] = [
       'Begin in percolator.ts. Get a start timestamp, read the rows, lock those that you append to, get a commit timestamp, and replace each lock by a write.',
     run: async (subject) => {
       await oneByOne(subject.cluster(spec));
+      await leavesNoLock(subject.cluster({ ...spec, network: { delayMs: 1 } }));
       await sideBySide(subject.cluster(spec));
       for (const [store, text] of [
         ['s1', 'append y, append z'],

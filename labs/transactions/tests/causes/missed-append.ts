@@ -129,13 +129,27 @@ function removed({ writer, key }: Miss, removal: Call, calls: readonly Call[]): 
   };
 }
 
-function overwritten(miss: Miss, prewrite: Call, calls: readonly Call[]): Finding | undefined {
+function overwritten(
+  miss: Miss,
+  prewrite: Call,
+  calls: readonly Call[],
+  cluster: Run,
+): Finding | undefined {
   const { reader, writer, key, list } = miss;
   for (const id of [...list, reader.id]) {
     const later = lockOf(calls, key, id).prewrite;
     if (later === undefined || later.act.event < prewrite.act.event) continue;
+    const sentence = `${later.client} prewrote ${key} for ${id} in #${later.act.event}, without the append of ${writer.id}, which came into that row in #${prewrite.act.event}`;
+    const began = historyOf(cluster).find((one) => one.id === id)?.invokedAt ?? 0;
+    if ((writer.returnedAt ?? Infinity) < began) {
+      return {
+        sentence: `${sentence}. ${writer.id} had ended before ${id} began, so this is no conflict`,
+        at: later.act,
+        advice: `The new list of a key is its list in the snapshot, with ${id} at the end. So read each key that you append to, also without a read step, and give the lists to effectOf. That read waits for an older lock, and takes the latest write below the start.`,
+      };
+    }
     return {
-      sentence: `${later.client} prewrote ${key} for ${id} in #${later.act.event}, without the append of ${writer.id}, which came into that row in #${prewrite.act.event}`,
+      sentence,
       at: later.act,
       advice: `If ${writer.id} has a commit timestamp above the start of ${id}, this prewrite must abort. If it is below, the read of ${id} had to find the append: it waits for every older lock, and ${writer.id} gets its commit timestamp after all its prewrites.`,
     };
@@ -193,7 +207,7 @@ function whyMissed(miss: Miss, calls: readonly Call[], cluster: Run): Finding | 
     (one) => one.act.event > prewrite.act.event && !carries(one, writer.id),
   );
   if (removal !== undefined) return removed(miss, removal, calls);
-  return overwritten(miss, prewrite, calls) ?? passed(miss, prewrite, cluster);
+  return overwritten(miss, prewrite, calls, cluster) ?? passed(miss, prewrite, cluster);
 }
 
 /** The same rule, with a report that ends at the call which lost an append. An anomaly with advice of its own stays as it is. */

@@ -1,0 +1,84 @@
+// Parts C, D and F. A transaction is aborted, waits or misses an append, although no other one is open. Advice on conflicts would mislead.
+
+import type { Explainer } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { DATABASE, keysOf, type Statement } from '../../given.ts';
+import type { Asked, Run } from '../run.ts';
+
+const FALSE_CONFLICTS: Readonly<Record<string, string>> = {
+  C1: 'Find the check that aborts it. A lock of its own never blocks a transaction, so it does not wait for itself. A transaction that has ended holds no locks.',
+  C7: 'Find the check that aborts it. Only a version that was committed after its snapshot is a conflict. The latest version in its snapshot is none: look at the comparison, and at the number that the snapshot gets.',
+  D1: 'Find the check that aborts it. The reply to a write-row shows the row after the write, and its own lock or write there is no conflict. Neither is a write below its start. A transaction that commits replaces all its locks.',
+  F1: 'Find the check that aborts it. Its own lock is no conflict, and a transaction that has ended frees all its keys, also those that it only read.',
+};
+
+function ranOneByOne({ operations }: Run): boolean {
+  return operations
+    .slice(0, -1)
+    .every((one, at) => (one.answeredAtMs ?? Infinity) < (operations[at + 1]?.invokedAtMs ?? 0));
+}
+
+export const abortedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
+  const advice = FALSE_CONFLICTS[id];
+  const isAborted = cluster.operations.at(-1)?.response?.kind === 'aborted';
+  return advice !== undefined &&
+    violation.kind === 'expectation' &&
+    isAborted &&
+    ranOneByOne(cluster)
+    ? { advice }
+    : undefined;
+};
+
+export const missedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
+  if (id !== 'C1' && id !== 'C7') return undefined;
+  if (!/^(lost-update|stale read|realtime|G-single|incompatible-order)/.test(violation.sentence))
+    return undefined;
+  if (!ranOneByOne(cluster)) return undefined;
+  return {
+    sentence: 'Each transaction had ended before the next one began, so there was no conflict',
+    advice: `A commit adds the name of its transaction to the stored list of each key that it appends to. ${id === 'C1' ? 'A read returns that list.' : 'A snapshot includes the last commit before its first statement, and a read takes the latest version in it: look at that comparison.'}`,
+  };
+};
+
+function uses({ request }: Asked, key: string): boolean {
+  return request.kind === 'transact' && keysOf(request.steps).includes(key);
+}
+
+export const waitsAlone: Explainer<Transactions> = (cluster, violation) => {
+  if (!violation.sentence.startsWith('a statement has had no result')) return undefined;
+  const open = cluster.operations.filter(({ answered }) => !answered);
+  const about = (id: string) =>
+    cluster.delivered(
+      ({ node, message }) => node === DATABASE && (message as Statement).transaction === id,
+    );
+  for (const waiter of open) {
+    const statement = about(waiter.id).at(-1)?.message as Statement | undefined;
+    if (statement === undefined || !('key' in statement)) continue;
+    const { key } = statement;
+    if (open.some((one) => one !== waiter && uses(one, key))) continue;
+    const sentence = `No other open transaction uses ${key}`;
+    const [end] = cluster.operations
+      .filter((one) => one.answered && uses(one, key))
+      .flatMap(({ id }) => about(id).at(-1) ?? [])
+      .toSorted((one, other) => other.event - one.event);
+    if (end === undefined) {
+      return {
+        sentence,
+        advice:
+          'So the statement can go on at once: end it with this.finish. A transaction never waits for a lock of its own.',
+      };
+    }
+    const { transaction, kind } = end.message as Statement;
+    const how = kind === 'commit' || kind === 'rollback' ? `its ${kind}` : 'an abort';
+    const began = about(waiter.id).find(
+      ({ message }) => (message as Statement).number === statement.number,
+    );
+    const waited = began !== undefined && began.event < end.event;
+    return {
+      sentence: `${sentence}. ${transaction} had used it, and ended with ${how} in #${end.event}`,
+      at: waited ? end : began,
+      advice: `When a transaction ends with ${how}, free all its locks${waited ? ', and then look at every waiting statement again' : ''}. A transaction never waits for a lock of its own. End each statement with this.finish or this.abort.`,
+    };
+  }
+  return undefined;
+};
