@@ -118,6 +118,12 @@ function expectDeliveredOnce(cluster: Group, text: string, copies: string): void
   const by = reached(cluster, text);
   const missing = cluster.nodes.filter((node) => !by.includes(node));
   const deliveries = cluster.outputs('delivered').filter(({ data }) => data.text === text);
+  cluster.expect(
+    by.length > 0,
+    `no node has delivered "${text}", not even the node that was asked to broadcast it`,
+    cluster.operations.find(({ request }) => 'text' in request && request.text === text),
+    'A node delivers each text that it is asked to broadcast. Give each a new number: keep(texts, text) takes a text for a copy if it has the source and number of an earlier one.',
+  );
   if (missing.length > 0)
     failAsLate(
       cluster,

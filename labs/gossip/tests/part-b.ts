@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../contract.ts';
 import { ACTIVE_MS, CYCLE_MS, DORMANT_MS, RETENTION_SITES, type Direction } from '../given.ts';
 import { compareStamps } from '../given.ts';
+import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
@@ -143,10 +144,15 @@ async function expectFound(
   expected: string | null,
 ): Promise<void> {
   const value = await read(cluster, node, key);
+  if (value === expected) return;
+  const cause = whyLacking(cluster, direction, { node, key, value: expected });
   cluster.expect(
-    value === expected,
-    `${direction}, and only s1 begins contacts: after two of them ${node} finds ${text(value)} for "${key}", not ${text(expected)}`,
-    cluster.delivered(({ message }) => message.kind === 'digest')[0] ?? cluster.operations.at(-1),
+    false,
+    `${direction}, and only s1 begins contacts: after two of them ${node} finds ${text(value)} for "${key}", not ${text(expected)}${cause === undefined ? '' : `. ${cause.sentence}`}`,
+    cause?.at ??
+      cluster.delivered(({ message }) => message.kind === 'digest')[0] ??
+      cluster.operations.at(-1),
+    cause?.advice,
   );
 }
 
@@ -321,6 +327,22 @@ const dormantAwakens = labTest<AntiEntropy>({
       await cluster.runUntil(() => cluster.outputs('awakened').length > 0, {
         withinMs: cycles(60),
         what: 'the old copy of "tea" that s6 has meets a site that retains the certificate, and awakens it',
+        cause: () => {
+          const [at] = cluster.sent(
+            ({ atMs, message }) =>
+              atMs >= healedMs &&
+              message.kind === 'update' &&
+              message.entries.some(({ kind }) => kind !== 'item'),
+          );
+          return (
+            at && {
+              sentence: `${at.node} sent the certificate again, and no site has output 'awakened'`,
+              at,
+              advice:
+                "A site that makes a dormant certificate active again calls output('awakened', { key, stamp }).",
+            }
+          );
+        },
       });
       await cluster.runUntil(() => allAgree(cluster), {
         withinMs: cycles(40),

@@ -40,6 +40,13 @@ const aTextReachesAll = labTest<TreeBroadcast>({
       withinMs: 2000,
       what: 'all 25 nodes have delivered "tea", which two of them were asked to broadcast, twice, and "cake" once',
       cause: () => {
+        if (reached(cluster, 'cake').length === 0) {
+          return {
+            sentence: 'No node has delivered "cake", not even b25, which was asked to broadcast it',
+            at: cake,
+            advice: "Call output('delivered', { text }) for each new text, also for your own.",
+          };
+        }
         if (reached(cluster, 'cake').length < NODES) return undefined;
         return {
           sentence: `"cake" has reached all, but "tea" was delivered ${reached(cluster, 'tea').length} times, not ${2 * NODES}`,

@@ -41,3 +41,35 @@ export function whyNoUpdate(
       'Answer a digest with an update if you have newer entries to give (unless you pull) or keys that you want (unless you push). One of the two lists is enough.',
   };
 }
+
+/** For a site that lacks a value. Undefined unless the other site has written it. */
+export function whyLacking(
+  cluster: Replicas,
+  direction: Direction,
+  { node, key, value }: { node: string; key: string; value: string | null },
+): StallCause<AntiEntropy> | undefined {
+  const isIt = (one: object): boolean =>
+    'key' in one && one.key === key && 'value' in one && one.value === value;
+  const written = cluster.operations.find((one) => one.node !== node && isIt(one.request));
+  if (written === undefined) return undefined;
+  const updates = cluster.delivered(({ message }) => message.kind === 'update');
+  const ignored = updates.find(
+    (act) => act.node === node && 'entries' in act.message && act.message.entries.some(isIt),
+  );
+  if (ignored !== undefined) {
+    return {
+      sentence: `${node} got that entry in an update`,
+      at: ignored,
+      advice:
+        'Keep each entry of an update whose key you lack, or that is newer than yours. Compare with compareStamps: at equal times the site decides.',
+    };
+  }
+  return (
+    whyNoUpdate(cluster, direction) ?? {
+      sentence: `No update has brought ${node} the entry of ${written.node}`,
+      at: updates[0],
+      advice:
+        'Compare the digest with your entries key by key, with compareStamps: at equal times the site decides. An update gives your newer entries (unless you pull) and wants the newer ones of the other site (unless you push). Answer the wanted keys with their entries.',
+    }
+  );
+}

@@ -5,7 +5,8 @@ import { checkConvergence, type History } from '@netsplit/checkers';
 import fc from 'fast-check';
 import type { AntiEntropy, ReplicaOutputs, ReplicaRequest } from '../../contract.ts';
 import { ACTIVE_MS, compareStamps } from '../../given.ts';
-import { allAgree, lastChange, remove, text, winners, write, type Replicas } from '../replicas.ts';
+import { allAgree, lastChange, remove, replicas, text, winners, write } from '../replicas.ts';
+import type { Replicas } from '../replicas.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { cycles } from '../sites.ts';
 
@@ -184,7 +185,7 @@ const deletedForGood = clusterProperty<AntiEntropy>({
   title: 'after partitions longer than a certificate goes round, what was deleted stays away',
   reading: { work: 'demers-1987', section: 'Dormant Death Certificates' },
   guide:
-    'An old copy came back after its certificate had gone to sleep. Who retains the certificate, and what does it do ' +
+    'An old copy came back after its certificate had gone to sleep. Which site retains the certificate, and what does it do ' +
     'when it hears of an older item, in a digest or in an update?',
   violates: 'a deleted item does not come back, and one that is written later does',
   scene: sitesAsReplicas({
@@ -230,6 +231,15 @@ const inEveryRun = clusterExploration<AntiEntropy>({
   guide:
     'This test tries every order of requests, cycles and messages, with one lost and one copied. First make B2 and B5 pass.',
   violates: 'of two versions a site keeps the newer one, in whatever order they come',
+  inTime: async (subject) => {
+    const cluster = replicas(subject, 2, { invariants: RULES_OF_REPLICAS });
+    cluster.request('s1', write('tea', 'green'));
+    cluster.request('s2', write('tea', 'black'));
+    await cluster.runUntil(() => allAgree(cluster), {
+      withinMs: cycles(4),
+      what: 'both sites agree on the greatest stamp',
+    });
+  },
   explore: {
     nodes: { s1: 'replica', s2: 'replica' },
     requests: [

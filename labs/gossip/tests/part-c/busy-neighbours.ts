@@ -39,7 +39,15 @@ export const busyNeighbours = labTest<TreeBroadcast>({
       what: 'b2 gets "tea" from b1, while b4 keeps broadcasting',
       cause: () => {
         const [at] = cluster.delivered(({ node, from }) => node === 'b2' && from === 'b1');
-        return at && { sentence: 'b2 has heard from b1, which has "tea", and still lacks it', at };
+        if (at !== undefined) {
+          return { sentence: 'b2 has heard from b1, which has "tea", and still lacks it', at };
+        }
+        return {
+          sentence: 'No message of b1 has reached b2, so b2 has not heard of "tea"',
+          at: cluster.acts.find((act) => act.kind === 'timer' && act.node === 'b1'),
+          advice:
+            'A thrifty node sends a digest to each neighbour in turn, too, and sets that timer again each time. ThriftyBroadcaster passes all timers but its own to super.onTimer.',
+        };
       },
     });
   },

@@ -189,8 +189,8 @@ const nothingGrows = labTest<TreeBroadcast>({
   title: 'messages do not grow with the number of texts, and without news there is little talk',
   reading: REPAIR,
   guide:
-    'A message that lists all texts so far grows with each. A digest has a few numbers for each source, and who is ' +
-    'told by a digest what another has sends only what is missing.',
+    'A message that lists all texts so far grows with each. A digest has a few numbers for each source, and a node that ' +
+    'gets the digest of another sends only the missing texts.',
   run: async (subject, { seed }) => {
     const cluster = nodes(subject, GROUP, {
       seed,
