@@ -118,6 +118,17 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Ed
     'A7 C4 E7',
     [...SECOND_NUMBER, ['prober.ts', 'number, target }', 'number: this.second, target }']],
   ],
+  [
+    'a timer acts only if the clock has advanced',
+    'C7',
+    [
+      [
+        'prober.ts',
+        "if (timer === 'period')",
+        "if (this.now() === 0) this.setTimer(timer, 1); else if (timer === 'period')",
+      ],
+    ],
+  ],
   ['a new name begins with the best health', 'E2', [onANewName('this.health = 0')]],
   ['a new name costs a point of health', 'E2', [onANewName('this.suffer(1)')]],
   ['the wait for a direct ack does not grow with the health', 'E2', [UNSCALED_ACK_WAIT]],
@@ -263,6 +274,114 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
     'E2',
     [['lifeguard.ts', 'WORST_HEALTH = 8', 'WORST_HEALTH = 7']],
     /the worst is 8/,
+  ],
+  [
+    'a ping of the target answers the probe',
+    'A4',
+    [
+      [
+        'member.ts',
+        "case 'ping':",
+        "case 'ping': if (this.probe?.member === message.from) this.probe.isAnswered = true;",
+      ],
+    ],
+    /Any other message of the target/,
+  ],
+  [
+    'it keeps sixteen errands at most',
+    'A8',
+    [['prober.ts', 'this.errands.set(', 'if (this.errands.size < 16) this.errands.set(']],
+    /no limit/,
+  ],
+  [
+    'it asks no proxy if there are too few',
+    'A9',
+    [['prober.ts', ASK, `if (others.length < PROXIES) return; ${ASK}`]],
+    /ask all of them/,
+  ],
+  [
+    'the ack of an errand stops the timer of its probe',
+    'A9',
+    [
+      [
+        'prober.ts',
+        'if (errand !== undefined) {',
+        "if (errand !== undefined) { this.cancelTimer('no ack');",
+      ],
+    ],
+    /nor stop its timer/,
+  ],
+  [
+    'old news hides the rest of a message',
+    'B8',
+    [
+      [
+        'believer.ts',
+        'of updates) this.learn(update);',
+        'of updates) { if (!overrides(update, this.recordOf(nodeOf(update.member)))) break; this.learn(update); }',
+      ],
+    ],
+    /skip only that one/,
+  ],
+  [
+    'it overlooks its own name in a ping-req',
+    'C8',
+    [
+      [
+        'member.ts',
+        'this.hear(message);',
+        "this.hear(message.kind === 'ping-req' ? { ...message, updates: message.updates.filter(({ member }) => member !== this.name()) } : message);",
+      ],
+    ],
+    /whatever its kind/,
+  ],
+  [
+    'it keeps a greater incarnation of a living member to itself',
+    'C8',
+    [
+      [
+        'believer.ts',
+        'this.records.set(node, update);\n    this.spread(update);',
+        "const isQuiet = update.state === this.recordOf(node)?.state && update.state === 'alive'; this.records.set(node, update); this.spread(update); if (isQuiet) this.rumours.delete(node);",
+      ],
+    ],
+    /only raises the incarnation/,
+  ],
+  [
+    'it welcomes after its departure',
+    'D9',
+    [
+      [
+        'member.ts',
+        "if (this.standing === 'out') return;",
+        "if (this.standing === 'out' && message.kind !== 'hello') return;",
+      ],
+    ],
+    /every kind of message/,
+  ],
+  [
+    'a hello does not tell the failed',
+    'D16',
+    [
+      [
+        'member.ts',
+        "this.say(this.random.pick(this.peers), { kind: 'hello' })",
+        "this.send(this.random.pick(this.peers), { kind: 'hello', from: this.name(), updates: [] })",
+      ],
+    ],
+    /a 'hello' too/,
+  ],
+  [
+    'only its last errand gets a nack',
+    'E7',
+    [
+      [
+        'lifeguard.ts',
+        'super.runErrand(',
+        'this.cancelTimer(`${NACK}${this.lastNumber}`); super.runErrand(',
+      ],
+    ],
+    /a wait of its own/,
   ],
   ['its own probe does not tell a suspect first', 'E3', buddyIf('!this.isProbing'), /suspected/],
 ];

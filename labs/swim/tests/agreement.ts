@@ -1,4 +1,4 @@
-// Checks that members agree on who is in the group, and that failed members stay out of it.
+// Checks that members agree on the members of the group, and that failed members stay out of it.
 
 import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
@@ -51,7 +51,7 @@ export const theDeadStayDead = invariant<Swim>(
       if (state === 'confirmed' || state === 'left') known.set(member, state);
       else if (known.has(member)) {
         report(
-          `${act.node} believes that ${member} is ${state}, and knew that it is ${known.get(member)}: who lives on takes another name`,
+          `${act.node} believes that ${member} is ${state}, and knew that it is ${known.get(member)}: a node that lives on takes another name`,
           act,
         );
       }

@@ -234,7 +234,7 @@ const aLateAckIsNotAnother = labTest<Swim>({
   title: 'a late ack of an earlier ping does not answer the present one',
   reading: FAILURE_DETECTOR,
   guide:
-    'Compare the number in the ack with the number of the present probe, and ignore it if they differ.',
+    'Only an ack with the number of the present probe answers it. Any other message of the target may be older than its crash.',
   run: async (subject) => {
     // Messages from m2 to m1 take four periods, so m1 reaches m2 through m3. Then m2 crashes. At least in some of
     // these 12 runs, late acks arrive while m1 probes m2 again.
@@ -254,10 +254,24 @@ const aLateAckIsNotAnother = labTest<Swim>({
       const report = reportsOf(cluster, 'm2').find(({ node }) => node === 'm1');
       const judgedAtMs = (probe?.atMs ?? crashedAtMs + periods(3)) + PERIOD_MS;
       const ack = ackDuring(cluster, probe);
+      const [other] = cluster.delivered(
+        ({ node, from, event, atMs, message }) =>
+          node === 'm1' &&
+          from === 'm2' &&
+          message.kind !== 'ack' &&
+          event > (probe?.event ?? Infinity) &&
+          atMs <= judgedAtMs,
+      );
+      const late = [
+        ...(ack === undefined ? [] : [`An ack of an earlier ping came meanwhile (#${ack.event})`]),
+        ...(other === undefined
+          ? []
+          : [`A late ${other.message.kind} of m2 came (#${other.event})`]),
+      ];
       cluster.expect(
         report !== undefined && report.atMs <= judgedAtMs,
-        `m1 did not report m2, which crashed at ${crashedAtMs} ms, by ${judgedAtMs} ms${probe === undefined ? '' : `, the end of its probe (#${probe.event})`}${ack === undefined ? '' : '. An ack of an earlier ping came meanwhile'}`,
-        ack ?? probe,
+        `m1 did not report m2, which crashed at ${crashedAtMs} ms, by ${judgedAtMs} ms${probe === undefined ? '' : `, the end of its probe (#${probe.event})`}${late.map((one) => `. ${one}`).join('')}`,
+        Math.max(ack?.event ?? 0, other?.event ?? 0) || probe,
       );
     }
     await expectErrandsForgotten(subject);

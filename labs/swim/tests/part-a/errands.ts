@@ -2,7 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
-import { periods, type GroupAct } from '../group.ts';
+import { names, periods, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, numberOf, sentSince } from '../puppets.ts';
 
 interface Errand {
@@ -13,6 +13,8 @@ interface Errand {
 
 interface Scene {
   readonly errands: readonly Errand[];
+  /** The size of the group. Default 5. */
+  readonly size?: number;
   /** How long the ack of a target takes to reach m1. */
   readonly delayMs: number;
   readonly story: string;
@@ -45,6 +47,15 @@ const SCENES: readonly Scene[] = [
     advice: KEEP_EACH,
   },
   {
+    errands: names(24)
+      .slice(4)
+      .map((asker) => ({ ...FIRST, asker })),
+    size: 24,
+    delayMs: 200,
+    story: 'Twenty members asked at the same time',
+    advice: `${KEEP_EACH} Their number has no limit: forget an errand only when its ack has come or its time is over.`,
+  },
+  {
     errands: [FIRST],
     delayMs: 2 * ACK_WITHIN_MS,
     story: 'The period of the asker was not over',
@@ -65,8 +76,8 @@ export const errands = labTest<Swim>({
 
 /** The puppets ask m1 at the moment of a period at which a member would. */
 async function runErrands(subject: Subject<Swim>, scene: Scene): Promise<void> {
-  const { delayMs, story, advice } = scene;
-  const cluster = await amongPuppets(subject, 5);
+  const { size = 5, delayMs, story, advice } = scene;
+  const cluster = await amongPuppets(subject, size);
   await cluster.runFor(periods(1) + ACK_WITHIN_MS - cluster.nowMs);
   for (const from of new Set(scene.errands.map(({ target }) => target))) {
     cluster.inject({ kind: 'link', atMs: cluster.nowMs, from, to: 'm1', delayMs });

@@ -13,6 +13,7 @@ export const proxies = labTest<Swim>({
     'Keep each errand under the number of your own ping, with a time of its own. Only an ack with that number ends it early.',
   run: async (subject) => {
     await askDifferentProxies(subject);
+    for (const hasErrand of [false, true]) await askTheOnlyProxy(subject, hasErrand);
     await hearALateRequest(subject);
     await outliveAnOlderErrand(subject);
     await hearALateAck(subject);
@@ -39,6 +40,28 @@ async function askDifferentProxies(subject: Subject<Swim>): Promise<void> {
 
 function ask(cluster: Group, from: NodeId, number: number, target: NodeId): Promise<GroupAct> {
   return deliver(cluster, { kind: 'ping-req', from, number, target, updates: [] });
+}
+
+/** The ack of m1's own probe is lost. With `hasErrand`, m1 pings a third member for the target meanwhile, and gets that ack. */
+async function askTheOnlyProxy(subject: Subject<Swim>, hasErrand: boolean): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const probe = await nextSent(cluster, 'ping');
+  const third = probe.to === 'm2' ? 'm3' : 'm2';
+  cluster.cutOneWay('m1', probe.to);
+  const asked = hasErrand ? await ask(cluster, probe.to, 70, third) : undefined;
+  await cluster.runFor(periods(0.9));
+  const [ack] = cluster.delivered(
+    ({ from, event, message }) => from === third && event > probe.event && message.kind === 'ack',
+  );
+  const lost = `m1 probed ${probe.to} (#${probe.event}), got no ack of it, and did not ask ${third} to ping it`;
+  cluster.expect(
+    sentSince(cluster, probe, 'ping-req').length > 0,
+    asked === undefined ? lost : `${lost}. Meanwhile it ran an errand (#${asked.event})`,
+    ack ?? asked ?? probe,
+    asked === undefined
+      ? 'If the group has fewer than PROXIES other members, ask all of them.'
+      : 'An errand and its ack change nothing of your own probe: they neither answer it nor stop its timer.',
+  );
 }
 
 function forwardedAck(cluster: Group, asked: GroupAct, number: number): GroupAct | undefined {

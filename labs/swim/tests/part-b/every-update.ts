@@ -22,6 +22,7 @@ export const everyUpdate = labTest<Swim>({
     'Read all updates of a message before you decide whether you still need the message. Send first what you have passed on least often.',
   run: async (subject) => {
     await hearALateAck(subject);
+    await readPastOldNews(subject);
     await overtakeOldNews(subject);
   },
 });
@@ -39,6 +40,23 @@ async function hearALateAck(subject: Subject<Swim>): Promise<void> {
     await deliver(cluster, { kind: 'ack', ...said }),
     'A late ack answers no probe, but its updates are news. Read them before you look at the number.',
   );
+}
+
+async function readPastOldNews(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  const old = news('m4', 'confirmed');
+  await tell(cluster, [old]);
+  const updates = [news('m3', 'confirmed'), old, news('m5', 'confirmed')];
+  const heard = await tell(cluster, updates);
+  for (const update of updates) {
+    expectBelief(
+      cluster,
+      update,
+      'm1 knew that m4 failed, and one message told it that m3, m4 and m5 failed',
+      heard,
+      'Read every update of a message. If one is old news, skip only that one.',
+    );
+  }
 }
 
 /** The group is so large that an update is passed on 15 times. */

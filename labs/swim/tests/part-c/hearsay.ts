@@ -1,15 +1,18 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
-import { beliefs, names, periods, probesOf, type Group } from '../group.ts';
+import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
   amongPuppets,
   carries,
+  deliver,
   expectBelief,
   expectWait,
   inWords,
   news,
+  nextSent,
+  numberOf,
   sentSince,
   tell,
 } from '../puppets.ts';
@@ -49,6 +52,7 @@ const lateNewsChangesNothing = labTest<Swim>({
       expectBelief(cluster, known, story, heard);
     }
     await refuteAgain(subject);
+    for (const kind of ['ping-req', 'ack'] as const) await refuteFrom(subject, kind);
     await expectRefutationRetired(await amongPuppets(subject, 4));
     await keepTheRound(subject);
     await countAnew(subject);
@@ -93,6 +97,25 @@ async function refuteAgain(subject: Subject<Swim>): Promise<void> {
   );
 }
 
+async function refuteFrom(subject: Subject<Swim>, kind: 'ping-req' | 'ack'): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const probe = await nextSent(cluster, 'ping');
+  const from = probe.to;
+  const said = { from, number: numberOf(probe), updates: [news('m1', 'suspect', 0, from)] };
+  const target = from === 'm2' ? 'm3' : 'm2';
+  const heard = await deliver(
+    cluster,
+    kind === 'ack' ? { kind, ...said, member: from } : { kind, ...said, target },
+  );
+  await cluster.runFor(periods(1));
+  cluster.expect(
+    (beliefs(cluster).of('m1', 'm1')?.incarnation ?? 0) > FIRST_INCARNATION,
+    `the ${kind} of ${from} told m1 that it is suspected, and m1 did not refute that`,
+    heard,
+    'Look for your own name in the updates of every message, whatever its kind.',
+  );
+}
+
 /** In each period m1 hears that its last target was suspected and has refuted that. */
 async function keepTheRound(subject: Subject<Swim>): Promise<void> {
   const others = names(5).slice(1);
@@ -131,7 +154,9 @@ async function expectPassedOn(
     carriers.length === times,
     `${story}. Then it heard ${inWords(update)} (#${heard.event}), and passed that on ${carriers.length} times: in a group of ${members} it should be ${times} times`,
     carriers[times] ?? carriers.at(-1) ?? heard,
-    advice,
+    carriers.length === 0
+      ? 'Pass on each update that overrides your belief, also one that says alive and only raises the incarnation.'
+      : advice,
   );
 }
 
@@ -158,7 +183,7 @@ async function countInAShrunkenGroup(subject: Subject<Swim>): Promise<void> {
     news('m3', 'alive', 1),
     7,
     'm1 knew that two of nine members had failed',
-    'Forget an update after spreadRounds(n) messages. The n counts you, the living and the suspected, and not those who failed.',
+    'Forget an update after spreadRounds(n) messages. The n counts you, the living and the suspected, and not the members that failed.',
   );
 }
 
@@ -167,7 +192,7 @@ const eachSuspicionHasItsWait = labTest<Swim>({
   title: 'each suspicion has a wait of its own, by the present size of the group',
   reading: SUSPICION,
   guide:
-    'Each suspicion has its own timer of spreadRounds(n) periods, from the moment at which you begin to suspect. The n counts you, the living and the suspected, and not those who failed.',
+    'Each suspicion has its own timer of spreadRounds(n) periods, from the moment at which you begin to suspect. The n counts you, the living and the suspected, and not the members that failed.',
   run: async (subject) => {
     await expectPlainWait(subject);
     // The wait grows between seven members and eight.

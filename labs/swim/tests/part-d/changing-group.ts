@@ -19,7 +19,7 @@ export const changingGroup = labTest<Swim>({
   title: 'probes, proxies and welcomes stay right while members come and go',
   reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
   guide:
-    'The rules of part A hold in a group that changes. Probe one member in each period, ask only members to ping for you, and ping for whoever asks.',
+    'The rules of part A hold in a group that changes. Probe one member in each period, ask only members to ping for you, and ping for each member that asks.',
   run: async (subject) => {
     await forwardTheNextLife(subject);
     await pingAStranger(subject);
@@ -89,7 +89,7 @@ async function askOnlyMembers(subject: Subject<Swim>): Promise<void> {
     wrong === undefined,
     `m1 heard that ${wrong?.to} has left (#${heard.event}), and still sent it a ping-req`,
     wrong,
-    'Draw the PROXIES from those whom you take for alive or suspect. A member that has left is deaf.',
+    'Draw the PROXIES from the members that you take for alive or suspect. A member that has left is deaf.',
   );
 }
 

@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Message } from '../../given.ts';
+import { periods } from '../group.ts';
 import {
   amongPuppets,
   carries,
@@ -23,6 +24,7 @@ export const hearsayOfLives = labTest<Swim>({
   run: async (subject) => {
     await followTheLives(subject);
     await hearTheFailed(subject);
+    await tellTheFailed(subject);
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
     await countWithoutTheLeft(subject);
   },
@@ -76,6 +78,26 @@ async function hearTheFailed(subject: Subject<Swim>): Promise<void> {
   );
 }
 
+/** m1 restarts and gets no welcome. So it still sends hellos when it has stopped spreading that m3 failed. */
+async function tellTheFailed(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await cluster.runFor(100);
+  const failure = news('m3', 'confirmed');
+  const heard = await tell(cluster, [failure]);
+  await cluster.runFor(periods(20));
+  await deliver(cluster, { kind: 'ping-req', from: 'm2', number: 70, target: 'm3', updates: [] });
+  const bare = sentSince(cluster, heard).find((act) => act.to === 'm3' && !carries(act, failure));
+  cluster.expect(
+    bare === undefined,
+    `m1 heard that m3 failed (#${heard.event}), and its ${bare?.message.kind} to m3 does not say so`,
+    bare,
+    "Every message to a confirmed member says that it is confirmed: a 'hello' too, and a ping for another member. Send them all through one method.",
+  );
+}
+
 async function meet(
   subject: Subject<Swim>,
   kind: 'ping' | 'ping-req' | 'ack' | 'hello',
@@ -111,6 +133,6 @@ async function countWithoutTheLeft(subject: Subject<Swim>): Promise<void> {
     carriers.length <= times,
     `m1 knew that two of nine members had left. It passed on news of m3 (#${heard.event}) ${carriers.length} times: in a group of 7 it should be ${times} times`,
     carriers[times],
-    'Forget an update after spreadRounds(n) messages. The n counts you, the living and the suspected, and not those who failed or left.',
+    'Forget an update after spreadRounds(n) messages. The n counts you, the living and the suspected, and not the members that failed or left.',
   );
 }

@@ -69,12 +69,14 @@ async function leaveAmidNews(subject: Subject<Swim>): Promise<void> {
 async function expectDeaf(cluster: Group): Promise<void> {
   const gone = cluster.eventCount;
   await tell(cluster, [news('m2', 'alive', 1)]);
+  await deliver(cluster, { kind: 'hello', from: 'm2', updates: [] });
   await cluster.runFor(periods(3));
   const [late] = sentSince(cluster, { event: gone + 1 });
   cluster.expect(
     late === undefined,
     `m1 has left, and still sent ${late?.to} its ${late?.message.kind}`,
     late,
+    "When you have answered the 'leave', stop your timers, and ignore every kind of message until a 'join'.",
   );
 }
 

@@ -14,7 +14,7 @@ export const recontact = labTest<Swim>({
   title: 'of several failed members, each is contacted sooner or later',
   reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
   guide:
-    'In one period of RECONTACT_PERIODS, ping one of all those who failed, and draw it anew each time. If you always take the same, and that one is down for good, a partition never heals.',
+    'In one period of RECONTACT_PERIODS, ping one of all the failed members, and draw it anew each time. If you always take the same, and that one is down for good, a partition never heals.',
   run: async (subject) => {
     const cluster = await amongPuppets(subject, 4);
     for (const node of FAILED) cluster.crash(node);

@@ -1,6 +1,6 @@
 // A member's health follows from its probes, and the length of its period follows from its health.
 
-import { invariant, type Report, type SentAct } from '@netsplit/harness';
+import { invariant, type DeliveredAct, type Report, type SentAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS, nodeOf, PERIOD_MS, type MemberId } from '../../given.ts';
@@ -43,6 +43,8 @@ interface Probe {
   /** The proxies that have sent neither ack nor nack. */
   readonly silent: Set<NodeId>;
   asked: number;
+  /** The events in which an ack or a nack came in this period, with any number. */
+  readonly answers: number[];
   /** How many suspicions of itself the member refuted in this period. */
   refuted: number;
   /** How many new names the member took in this period. Each may keep the health, reset it, or cost a point. */
@@ -69,7 +71,7 @@ interface Patient {
 }
 
 const COUNT_THE_HEALTH =
-  'When a period ends, subtract 1 from health if the probe was acked. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
+  'When a period ends, subtract 1 from health if the probe was acked, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
 
 const STRETCH_THE_WAIT =
   'the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.';
@@ -88,7 +90,7 @@ export const paceFollowsHealth = invariant<Swim>(
       if (patient === undefined) return;
       if (act.kind === 'timer') patient.ownEvent = event;
       if (act.kind === 'output') hear(patient, node, act.data);
-      if (act.kind === 'delivered') answer(patient.probe, act.from, act.message);
+      if (act.kind === 'delivered') answer(patient.probe, act);
       if (act.kind !== 'sent') return;
       const { message } = act;
       if (message.kind === 'ping-req' && message.target === patient.probe?.to) {
@@ -139,7 +141,7 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     if (fitting.length === 0) {
       const isOtherRule = isPace(lastedMs, PERIOD_MS, healthBy(RULES, last));
       report(
-        `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}`,
+        `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}${answersIn(last)}`,
         act,
       );
     } else patient.rules = fitting;
@@ -153,7 +155,7 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     renamed: 0,
   } as const;
   const member = patient.names.get(to) ?? to;
-  patient.probe = { numbers: new Set([number]), to, member, sinceMs: atMs, ...fresh };
+  patient.probe = { numbers: new Set([number]), to, member, sinceMs: atMs, answers: [], ...fresh };
 }
 
 /** The next probe may have the same target. It has a new number, and comes after a multiple of PERIOD_MS. */
@@ -179,8 +181,9 @@ function hear(
   else patient.failed.delete(other);
 }
 
-function answer(probe: Probe | undefined, from: NodeId, message: Swim['message']): void {
+function answer(probe: Probe | undefined, { from, message, event }: DeliveredAct<Swim>): void {
   if (message.kind !== 'ack' && message.kind !== 'nack') return;
+  probe?.answers.push(event);
   if (probe === undefined || !probe.numbers.has(message.number)) return;
   probe.silent.delete(from);
   if (message.kind !== 'ack' || probe.answered === 'yes') return;
@@ -229,6 +232,16 @@ function story(last: Period | undefined): string {
     ...(refuted === 0 ? [] : ['it was suspected itself and had to refute that']),
     ...(renamed === 0 ? [] : ['it took a new name']),
   ].join(', ');
+}
+
+const MOST_NAMED = 6;
+
+/** The report lists the events that its sentence names, and each shows what it did to the member's fields. */
+function answersIn(last: Period | undefined): string {
+  const events = last?.itsProbe.answers.slice(0, MOST_NAMED).map((event) => `#${event}`) ?? [];
+  return events.length === 0
+    ? ''
+    : `. In the period before, acks or nacks came at ${events.join(', ')}`;
 }
 
 /** The health with which `unitMs` is stretched to `ms`; undefined if there is none. */

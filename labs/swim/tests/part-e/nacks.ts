@@ -30,6 +30,7 @@ export const nacks = labTest<Swim>({
     // The paper's proxy sends its nack after 80 % of the wait, and memberlist's at its end.
     for (const delayMs of [0.7 * ACK_WITHIN_MS, 1.1 * ACK_WITHIN_MS])
       await answerAfter(subject, delayMs);
+    await nackEachErrand(subject);
     for (const answer of ['none', 'ack', 'nack', 'late ack', 'late nack'] as const) {
       await loseAPing(subject, { size: 3, answer });
     }
@@ -65,6 +66,31 @@ async function answerAfter(subject: Subject<Swim>, delayMs: number): Promise<voi
       ? 'A nack does not end the errand: the asker waits until its period ends. If you drop this ack, the asker suspects a member that answered in time.'
       : undefined,
   );
+}
+
+/** The last request of m2 is a late one from the period before. */
+async function nackEachErrand(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5, 'lifeguard');
+  losePings(cluster);
+  const errands = [
+    { from: 'm2', number: 71, target: 'm4' },
+    { from: 'm3', number: 71, target: 'm4' },
+    { from: 'm2', number: 70, target: 'm5' },
+  ];
+  const open = [];
+  for (const errand of errands) {
+    const asked = await deliver(cluster, { kind: 'ping-req', ...errand, updates: [] });
+    open.push({ ...errand, asked });
+  }
+  await cluster.runFor(400);
+  for (const { from, number, target, asked } of open) {
+    cluster.expect(
+      sentSince(cluster, asked, 'nack').some((act) => act.to === from && numberOf(act) === number),
+      `m1 had three errands at once. ${from} asked it under number ${number} to ping ${target}, no ack came, and m1 sent no nack with that number`,
+      asked,
+      'Each errand has a wait of its own for its nack. Name that timer by the number of your own ping, not by the asker or the target.',
+    );
+  }
 }
 
 /** In a group of two, m1 has no proxy to ask. Its failed probes cost a point each, by either rule. */
