@@ -56,6 +56,18 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /sent the certificate again/,
     ['replica.ts', "this.output('awakened', { key, stamp: certificate.stamp });", ''],
   ],
+  [
+    'a timer that is not set again',
+    'A2',
+    /only once.*set it again/,
+    ['rumour-site.ts', 'this.hot.size > 0', 'false'],
+  ],
+  [
+    'a wrong coin',
+    'A3',
+    /Check that probability/,
+    ['rumour-site.ts', '1 / manner.k', '2 / manner.k'],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -100,6 +100,13 @@ const feedbackIsHonest = labTest<Gossip>({
         pushes.find(({ event }) => !answers.some((act) => act.event === event)),
         'Answer every rumour message with one feedback message, also if you knew the rumour.',
       );
+      const [first, second] = cluster.sent((act) => act.node === 's1' && isRumour(act));
+      cluster.expect(
+        second !== undefined,
+        'in 12 cycles s1 spread "tea" only once, although that contact was useful',
+        first,
+        'A site spreads a hot rumour in each cycle. When the timer fires, set it again for the next cycle.',
+      );
       const news = answers.filter(({ message }) => isUseful(message));
       const places = new Set(news.map(({ node, message }) => `${node} ${message.cycle}`));
       inOneCycle += news.length - places.size;
@@ -176,9 +183,9 @@ async function flipCoins(subject: Subject<Gossip>, seed: number): Promise<void> 
     // A site has more than two contacts with a probability of one in four.
     cluster.expect(
       Math.max(...contacts) > 2,
-      `80 sites threw a coin after each contact, and none of them had more than two contacts (${mannerText(manner)}): a coin has no memory`,
+      `80 sites threw a coin after each contact, and none of them had more than two contacts (${mannerText(manner)}): about 20 of them should`,
       cluster.outputs('tired').at(-1),
-      'With a coin, only this.random.chance(1 / k) ends the interest. Do not count contacts as well.',
+      'With a coin, only this.random.chance(1 / k) ends the interest. Check that probability, and that you do not count contacts as well.',
     );
   }
 }
