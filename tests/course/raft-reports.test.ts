@@ -491,6 +491,104 @@ const MISTAKES: readonly (readonly [
     /it set a timer for the RequestVote/,
     /^Reset the election timer only/,
   ],
+  [
+    'a leader that goes on counting votes',
+    'A1',
+    [
+      [
+        'election.ts',
+        '  const { role, currentTerm } = step.state;',
+        "  const { role, currentTerm } = step.state;\n  if (role.kind === 'leader' && !reply.preVote) return becomeLeader(step);",
+      ],
+    ],
+    /and now says so again/,
+    /^Count a vote only while/,
+  ],
+  [
+    'a snapshot that is ignored for a long log',
+    'D9',
+    [
+      [
+        'installation.ts',
+        'index > state.commitIndex',
+        'index > state.log.snapshotIndex + state.log.entries.length',
+      ],
+    ],
+    /neither said that it installed it/,
+    /however long your log is/,
+  ],
+  [
+    'a snapshot that is installed at the applied index',
+    'D21',
+    [['installation.ts', 'index > state.commitIndex', 'index >= state.commitIndex']],
+    /was at that index already/,
+    /^Install a snapshot only if/,
+  ],
+  [
+    'an old snapshot that is acknowledged with the whole log',
+    'D21',
+    [
+      ['leader.ts', 'lastIndexOf(log, conflictTerm);', 'void lastIndexOf;'],
+      [
+        'installation.ts',
+        'matchIndex: index }',
+        'matchIndex: index < state.commitIndex ? state.log.snapshotIndex + state.log.entries.length : index }',
+      ],
+    ],
+    /no other server has its entry at that index/,
+    /also if the snapshot brings nothing new/,
+  ],
+  [
+    'discarded entries that come back with a restart',
+    'D7',
+    [
+      [
+        'compaction.ts',
+        '  const kept = { snapshotIndex, snapshotTerm, entries };',
+        '  const kept = { snapshotIndex, snapshotTerm, entries, all: [...step.state.log.entries] };',
+      ],
+      [
+        'records.ts',
+        'applyRecord(state, record);',
+        "applyRecord(state, { ...record, ...('all' in record && { entries: record.all as Entry[] }) });",
+      ],
+    ],
+    /was proposed once, and applied at index/,
+    /only the entries that stay/,
+  ],
+  [
+    'a removed leader that counts itself',
+    'E2.3',
+    [['commit.ts', 'members.map((member) =>', '[...new Set([id, ...members])].map((member) =>']],
+    /when no member had acknowledged that index/,
+    /^Count copies over the members/,
+  ],
+  [
+    'a leader that steps down when it appends its removal',
+    'E2.3',
+    [
+      [
+        'membership.ts',
+        'import { sendEntries }',
+        "import { becomeFollower } from './terms.ts';\nimport { sendEntries }",
+      ],
+      [
+        'membership.ts',
+        '  for (const member of leader.followers.keys()) {',
+        '  if (!members.includes(state.id)) return becomeFollower(step, null);\n  for (const member of leader.followers.keys()) {',
+      ],
+      ['election.ts', ' || state.membersIndex > state.commitIndex', ''],
+    ],
+    /was asked to remove itself, and that change is not committed/,
+    /leads until that configuration is committed/,
+  ],
+  [
+    'a lone leader that waits for a reply',
+    'E2.3',
+    [['leader.ts', 'already.\n  advanceCommitIndex(step, leader);', 'already.']],
+    /leads as the only member/,
+    /^The only member is a majority/,
+  ],
 ];
 
 test.each(MISTAKES)(

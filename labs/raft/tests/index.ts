@@ -5,12 +5,13 @@ import { changeLimits } from './part-e2/change-limits.ts';
 import { changeRequests } from './part-e2/change-requests.ts';
 import { aClientReads } from './part-f2/client-reads.ts';
 import { aClientMovesOn } from './part-f/client-search.ts';
-import { commitLimits } from './part-b/commit-limits.ts';
+import { aCommandDuringOldEntries, commitLimits } from './part-b/commit-limits.ts';
 import { aConflictDeletesTheRest } from './part-b/deleted-entries.ts';
 import { earlyReads } from './part-f2/early-reads.ts';
 import { everyRun } from './several-parts/every-run.ts';
 import { explainedScenes } from './causes/explained-scenes.ts';
 import { failedTransfers } from './part-e3/failed-transfers.ts';
+import { aLeaderSpeaksAtOnce } from './part-a/first-heartbeat.ts';
 import { freshTimeouts } from './part-a/fresh-timeouts.ts';
 import { aTermWithoutAVote } from './part-c/heard-term.ts';
 import { aConfigurationAfterASnapshot } from './part-e2/kept-configuration.ts';
@@ -34,6 +35,7 @@ import { standsAfterCheckQuorum } from './part-e1/quorum-loss.ts';
 import { aReadDuringAChange } from './part-f2/read-during-change.ts';
 import { readMajorities } from './part-f2/read-majorities.ts';
 import { aRefusalHasTheRound, theFirstMissingIndex } from './several-parts/refusal-fields.ts';
+import { refusals } from './part-b/refusals.ts';
 import { refusalsCount } from './part-e2/refusing-follower.ts';
 import {
   aRemovedFollowerConfirmsNothing,
@@ -48,13 +50,17 @@ import { theLastVoteCounts } from './part-c/second-vote.ts';
 import { slowSnapshots, snapshotRepliesCount } from './several-parts/slow-snapshots.ts';
 import { aCopyIsASignOfLife, snapshotArrivals } from './part-d/snapshot-arrivals.ts';
 import { snapshotBounds } from './part-d/snapshot-bounds.ts';
-import { aSnapshotBeforeOldEntries } from './part-d/snapshot-reply.ts';
+import { entriesAcrossASnapshot } from './part-d/straddling-entries.ts';
 import { termNumbers } from './part-a/term-numbers.ts';
 import { aBoundedLog, aCommitPassesTheLimit } from './part-d/trailing-entries.ts';
 import { transferElections } from './part-e3/transfer-elections.ts';
 import { transferLimits } from './several-parts/transfer-limits.ts';
 import { twoCrashes } from './part-c/two-crashes.ts';
-import { aVoteAfterASnapshot, aVoteAfterItsTerm } from './several-parts/vote-after-term.ts';
+import {
+  anOldVoteStaysBehind,
+  aVoteAfterASnapshot,
+  aVoteAfterItsTerm,
+} from './several-parts/vote-after-term.ts';
 import { aLongOutage } from './part-f/waiting-clients.ts';
 
 export const tests: readonly LabTest[] = [
@@ -65,6 +71,7 @@ export const tests: readonly LabTest[] = [
   freshTimeouts,
   aRefusalBringsATerm,
   ...rivalCandidates,
+  aLeaderSpeaksAtOnce,
   ...explainedScenes.B,
   ...everyRun.B,
   aConflictDeletesTheRest,
@@ -76,6 +83,8 @@ export const tests: readonly LabTest[] = [
   ...proposalAnswers,
   matchIndexBeginsAtZero,
   ...explainedScenes.lostBurst,
+  aCommandDuringOldEntries,
+  ...refusals,
   ...explainedScenes.C,
   ...everyRun.C,
   aTermWithoutAVote,
@@ -85,12 +94,13 @@ export const tests: readonly LabTest[] = [
   twoCrashes,
   theLastVoteCounts,
   aVoteAfterItsTerm,
+  anOldVoteStaysBehind,
   ...explainedScenes.D,
   ...snapshotArrivals,
   snapshotBounds,
   entriesInASnapshot,
   ...slowSnapshots,
-  aSnapshotBeforeOldEntries,
+  ...explainedScenes.snapshotReply,
   ...explainedScenes.installedVote,
   ...restartedLogs.D,
   ...explainedScenes.snapshotSenders,
@@ -101,6 +111,7 @@ export const tests: readonly LabTest[] = [
   aSnapshotHasAllKeys,
   aCopyIsASignOfLife,
   aVoteAfterASnapshot,
+  entriesAcrossASnapshot,
   ...explainedScenes.E1,
   aBareMajority,
   aVoteIsNoPreVote,

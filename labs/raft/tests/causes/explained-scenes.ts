@@ -17,13 +17,15 @@ import { partE3 } from '../part-e3.ts';
 import { partF } from '../part-f.ts';
 import { partF2 } from '../part-f2.ts';
 import { snapshotSenders } from '../part-d/snapshot-senders.ts';
+import { snapshotMisstep } from './snapshot-steps.ts';
+import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
 import { unsentEntry } from './unsent-entries.ts';
 
 export const explainedScenes = {
   A: explained(partA, firstMisstep),
   B: explained(partB, firstMisstep),
   C: explained(partC, firstMisstep),
-  D: explained(partD, firstMisstep, lostSnapshot),
+  D: explained(partD, firstMisstep, lostSnapshot, snapshotMisstep),
   E1: explained(partE1, firstMisstep),
   E2: explained(partE2, firstMisstep),
   E3: explained(partE3, firstMisstep),
@@ -32,5 +34,6 @@ export const explainedScenes = {
   catchingUp: explained(catchingUp, unsentEntry),
   lostBurst: explained([aLostBurst], unsentEntry),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
+  snapshotReply: explained([aSnapshotBeforeOldEntries], snapshotMisstep),
   snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry),
 };

@@ -11,6 +11,7 @@ import { endlessPatience } from './pre-vote-steps.ts';
 import { missingStepDown } from './quorum-steps.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { missingReadStep } from './read-steps.ts';
+import { missingRemovalStep } from './removal-steps.ts';
 import type { WrongStep } from './steps.ts';
 import { missingTransferStep } from './transfer-steps.ts';
 
@@ -26,7 +27,7 @@ type Search = (cluster: RaftCluster) => WrongStep | undefined;
 /** Steps that are overdue when the run ends. They explain a stall, or an expectation that is not met. */
 const OVERDUE_STEPS: Readonly<Record<string, readonly Search[]>> = {
   E1: [missingStepDown, endlessPatience, unusedMajority],
-  E2: [missingMembershipStep, missingStepDown],
+  E2: [missingMembershipStep, missingStepDown, missingRemovalStep],
   E3: [missingTransferStep],
   F: [missingClientStep],
   F2: [missingReadStep, missingClientStep],

@@ -11,6 +11,7 @@ import { needlessStepDown } from './quorum-steps.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { unconfirmedRead } from './read-steps.ts';
 import { refusalSteps } from './refusal-steps.ts';
+import { uncountedRemoval } from './removal-steps.ts';
 import { sentIn, type StepCheck, stepsOf, type WrongStep } from './steps.ts';
 import { termSteps } from './term-steps.ts';
 import { timerSteps } from './timer-steps.ts';
@@ -44,7 +45,7 @@ function checksOf(cluster: RaftCluster, { id, part }: Scene): readonly StepCheck
         ...(id === 'E1.2' || id === 'E1.9' ? [heardLeaderSteps()] : []),
       ];
     case 'E2':
-      return [wrongConfiguration(cluster)];
+      return [wrongConfiguration(cluster), uncountedRemoval(cluster)];
     case 'E3':
       return [transferSteps(cluster)];
     case 'F':

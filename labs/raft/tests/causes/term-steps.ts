@@ -29,7 +29,7 @@ export function termSteps(cluster: RaftCluster): StepCheck {
       const { term } = act.message;
       if (term > (terms.get(node)?.term ?? 0)) terms.set(node, { term, event });
     }
-    return termNotTaken(step) ?? unelectedLeader(cluster, step);
+    return termNotTaken(step) ?? unelectedLeader(cluster, step) ?? electedAgain(cluster, step);
   };
 }
 
@@ -64,6 +64,22 @@ function termNotTaken(step: Step): WrongStep | undefined {
     at: reply,
     advice:
       'Look at the term of a message before anything else. If it is later than yours, take it, forget your vote and become a follower. The reply carries the new term.',
+  };
+}
+
+function electedAgain(cluster: RaftCluster, { node, acts }: Step): WrongStep | undefined {
+  const at = acts.find((act) => act.kind === 'output' && act.output === 'elected');
+  if (at === undefined) return undefined;
+  const first = cluster
+    .outputs('elected')
+    .find((act) => act.node === node && act.data.term === at.data.term);
+  if (first === undefined || first.event === at.event) return undefined;
+  if (stateLosses(cluster, node, first.event, at.event).crash !== undefined) return undefined;
+  return {
+    sentence: `${node} said that it is elected in term ${at.data.term} (#${first.event}), and now says so again`,
+    at,
+    advice:
+      'Count a vote only while you are a candidate. More votes arrive after the majority, and a leader ignores them.',
   };
 }
 

@@ -1,13 +1,15 @@
 // Scenes of part B in which a leader has many copies of an entry, and still may not commit it (§5.3, §5.4.2).
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
-import { agreeOn, propose } from '../cluster-scenes.ts';
+import { agreeOn, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { put, told } from '../commands.ts';
-import { firstApplication } from '../causes/evidence.ts';
+import { acknowledgedIn, firstApplication } from '../causes/evidence.ts';
+import { actsOf, sentIn } from '../causes/steps.ts';
 import { safetyInvariants } from '../invariants.ts';
-import { cutOff, except, raftCluster, scatter } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 import { crown, depose } from '../reigns.ts';
 
 /** More entries than a leader with a limit of 64 sends in one message. */
@@ -21,34 +23,76 @@ const oldEntriesInSeveralMessages = labTest<Raft>({
     'Check the term of the entry at the index that a majority has: log[N].term === currentTerm. A no-op at the end of your log does not replace this check, because a message may end before the no-op.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: safetyInvariants });
-    const leader = await agreeOn(cluster, put('x', 1));
-    const [follower = ''] = except(cluster, leader);
-    scatter(cluster);
-    for (let count = 0; count < BACKLOG; count++) propose(cluster, leader, put('old', count));
-    await depose(cluster, leader, follower);
-    await crown(cluster, leader, [follower]);
-    const request = cluster
-      .sent(({ node, message }) => node === leader && message.kind === 'RequestVote')
-      .at(-1);
-    const lastOld = request?.message.kind === 'RequestVote' ? request.message.lastLogIndex : 0;
-    await agreeOn(cluster, put('x', 2), { by: [leader] });
-    const applied = cluster.need(
-      firstApplication(cluster, put('old', 0)),
-      `${leader} has not applied ${told(put('old', 0))}, which was in its log when it was elected`,
-    );
-    const replies = cluster.delivered(
-      ({ node, event }) => node === leader && event <= applied.event,
-    );
-    const acknowledged = Math.max(
-      ...replies.map(({ message }) => ('matchIndex' in message ? message.matchIndex : 0)),
-    );
-    cluster.expect(
-      acknowledged > lastOld,
-      `${leader} committed an entry of an earlier term when ${follower} had acknowledged index ${acknowledged}, and the entries of its own term begin at index ${lastOld + 1}`,
-      applied,
-    );
+    const reign = await leadWithOldEntries(cluster, BACKLOG);
+    await expectOwnTermCounts(cluster, reign);
   },
 });
+
+export const aCommandDuringOldEntries = labTest<Raft>({
+  id: 'B29',
+  title: 'a new command does not commit old entries before a majority has it',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§5.4.2' },
+  guide:
+    'Check the term of the entry at the index that a majority has: log[N].term === currentTerm. The last term of your log does not replace this check, because the reply may be to a message that you sent before you appended that entry.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: safetyInvariants });
+    const reign = await leadWithOldEntries(cluster, 1);
+    // The next command comes while the acknowledgement of the old entry is under way.
+    const isAcknowledged = (): boolean =>
+      cluster.sent((act) => acknowledgedIn(act, reign.term) >= reign.lastOld).length > 0;
+    await cluster.runUntil(
+      () => isAcknowledged() || cluster.nowMs > reign.atMs + 4 * HEARTBEAT_MS,
+      {
+        withinMs: LEADER_WITHIN_MS,
+        what: `${reign.follower} acknowledges the old entry of ${reign.leader}`,
+      },
+    );
+    await expectOwnTermCounts(cluster, reign);
+  },
+});
+
+interface SecondReign {
+  readonly leader: NodeId;
+  readonly follower: NodeId;
+  readonly term: number;
+  readonly atMs: number;
+  /** The last index of the leader's log at its election. */
+  readonly lastOld: number;
+}
+
+/** Lets a leader take commands that reach nobody, and elects it again with one follower. */
+async function leadWithOldEntries(cluster: RaftCluster, commands: number): Promise<SecondReign> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [follower = ''] = except(cluster, leader);
+  scatter(cluster);
+  for (let count = 0; count < commands; count++) propose(cluster, leader, put('old', count));
+  await depose(cluster, leader, follower);
+  await crown(cluster, leader, [follower]);
+  const request = sentIn(actsOf(cluster, leader), 'RequestVote').at(-1);
+  const { term = 0, lastLogIndex: lastOld = 0 } = request?.message ?? {};
+  return { leader, follower, term, atMs: cluster.nowMs, lastOld };
+}
+
+/** Proposes a command, and fails if the leader commits its old entries before the follower has a later one. */
+async function expectOwnTermCounts(
+  cluster: RaftCluster,
+  { leader, follower, lastOld }: SecondReign,
+): Promise<void> {
+  await agreeOn(cluster, put('x', 2), { by: [leader] });
+  const applied = cluster.need(
+    firstApplication(cluster, put('old', 0)),
+    `${leader} has not applied ${told(put('old', 0))}, which was in its log when it was elected`,
+  );
+  const replies = cluster.delivered(({ node, event }) => node === leader && event <= applied.event);
+  const acknowledged = Math.max(
+    ...replies.map(({ message }) => ('matchIndex' in message ? message.matchIndex : 0)),
+  );
+  cluster.expect(
+    acknowledged > lastOld,
+    `${leader} committed an entry of an earlier term when ${follower} had acknowledged index ${acknowledged}, and the entries of its own term begin at index ${lastOld + 1}`,
+    applied,
+  );
+}
 
 const halfOfFour = labTest<Raft>({
   id: 'B24',

@@ -8,7 +8,7 @@ import { contractInvariants } from '../append-rules.ts';
 import { Chronicle } from '../chronicle.ts';
 import { agreeOn, ask, latestLeader, LEADER_WITHIN_MS } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { nextSent } from '../next-message.ts';
+import { expectLogReaches } from '../log-end.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 /** Long enough for a follower to catch up without the message. */
@@ -36,19 +36,8 @@ async function expectKept(
   if (arrival === undefined || latestLeader(cluster) === follower) return;
   const index =
     cluster.outputs('applied').findLast(({ node }) => node === follower)?.data.index ?? 0;
-  cutOff(cluster, follower);
-  const asked = await nextSent(
-    cluster,
-    follower,
-    'RequestVote',
-    `${follower}, which is cut off, asks for votes`,
-  );
-  const { lastLogIndex } = asked.message;
-  cluster.expect(
-    lastLogIndex >= index,
-    `${follower} has applied index ${index}. It got a late AppendEntries (#${arrival.event}), and now says that its log ends at index ${lastLogIndex}`,
-    asked,
-  );
+  const because = `${follower} has applied index ${index}. It got a late AppendEntries (#${arrival.event})`;
+  await expectLogReaches(cluster, follower, index, because);
 }
 
 export const lateEntriesOfAnOldTerm = labTest<Raft>({

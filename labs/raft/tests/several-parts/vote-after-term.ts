@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
+import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { replicate } from '../entries.ts';
@@ -58,6 +59,47 @@ export const aVoteAfterItsTerm = labTest<Raft>({
   },
 });
 
+export const anOldVoteStaysBehind = labTest<Raft>({
+  id: 'C19',
+  title: 'the vote of an earlier term does not come back with a restart',
+  reading,
+  guide:
+    'Clear votedFor before you write a later term, and write both in one record. In onStart, take votedFor from the last record, also if it is null.',
+  run: async (subject, { seed }) => {
+    for (let round = 0; round < 2; round++) {
+      const cluster = raftCluster(subject, { seed: seed + round, servers: SERVERS, invariants });
+      await play(cluster, 'disk', expectVote);
+    }
+  },
+});
+
+/** Fails if the voter has just refused a candidate with a newer log, in a term in which it has not voted. */
+async function expectVote(cluster: RaftCluster, voter: NodeId, candidate: NodeId): Promise<void> {
+  const own = actsOf(cluster, voter);
+  const request = gotIn(own, 'RequestVote').at(-1);
+  if (request?.from !== candidate || request.message.preVote) return;
+  const { term } = request.message;
+  const [reply] = sentIn(actsOf(cluster, voter, request.event), 'RequestVoteReply');
+  const hasVoted = [
+    ...sentIn(own, 'RequestVote'),
+    ...sentIn(own, 'RequestVoteReply').filter(({ message }) => message.voteGranted),
+  ].some(({ message }) => !message.preVote && message.term >= term);
+  if (hasVoted || reply?.message.term !== term) return;
+  const crash = own.acts.findLast(({ kind }) => kind === 'crashed');
+  // A server may refuse all votes for a while after its start. Then it also refuses that of a later term.
+  const [later = '', ...others] = except(cluster, voter, candidate);
+  cluster.heal();
+  await stand(cluster, later, others);
+  await waitForMessage(cluster, { from: voter, to: later, kind: 'RequestVoteReply' }, HEARTBEAT_MS);
+  cluster.expect(
+    !sentIn(actsOf(cluster, voter, reply.event), 'RequestVoteReply').some(
+      ({ message }) => message.voteGranted && !message.preVote && message.term > term,
+    ),
+    `${voter} learned term ${term}, gave no vote in it, and crashed (#${crash?.event}). After its restart it refuses ${candidate}, whose log is more up-to-date`,
+    reply,
+  );
+}
+
 export const aVoteAfterASnapshot = labTest<Raft>({
   id: 'D35',
   title: 'a vote survives a restart, also if the server learned the term from InstallSnapshot',
@@ -66,7 +108,12 @@ export const aVoteAfterASnapshot = labTest<Raft>({
   run: (subject) => play(raftCluster(subject, { servers: SERVERS, invariants }), 'InstallSnapshot'),
 });
 
-async function play(cluster: RaftCluster, source: Source): Promise<void> {
+/** @param judgeFirstVote if given, the scene ends with it when the first candidate's request has arrived */
+async function play(
+  cluster: RaftCluster,
+  source: Source,
+  judgeFirstVote?: typeof expectVote,
+): Promise<void> {
   const voter = await agreeOn(cluster, put('x', 1));
   const [first = '', second = '', third = '', ...others] = except(cluster, voter);
   if (source === 'RequestVote') {
@@ -99,6 +146,7 @@ async function play(cluster: RaftCluster, source: Source): Promise<void> {
     await outwaitRefusals(cluster, voter);
   }
   await cluster.runFor(msUntil(cluster, firstMs + HEARTBEAT_MS));
+  if (judgeFirstVote !== undefined) return judgeFirstVote(cluster, voter, first);
   restart(cluster, voter);
   await outwaitRefusals(cluster, voter);
   await cluster.runFor(msUntil(cluster, secondMs + HEARTBEAT_MS));

@@ -1,0 +1,73 @@
+// Finds the wrong or missing step around a leader that removes itself (dissertation §4.2.2).
+
+import { ELECTION_TIMEOUT_MAX_MS, majority } from '../../given.ts';
+import { Chronicle } from '../chronicle.ts';
+import type { RaftCluster } from '../raft-cluster.ts';
+import { actsOf, gotIn, sentIn, type StepCheck, type WrongStep } from './steps.ts';
+
+type Found = WrongStep | undefined;
+
+/** A leader that commits its own removal without a majority of the remaining members. */
+export function uncountedRemoval(cluster: RaftCluster): StepCheck {
+  return ({ acts }) => {
+    const at = acts.find((act) => act.kind === 'output' && act.output === 'reconfigured');
+    if (at === undefined) return undefined;
+    const { index, members } = at.data;
+    const isFirst = cluster.outputs('reconfigured').find(({ data }) => data.index === index) === at;
+    const election = cluster.outputs('elected').findLast(({ event }) => event <= at.event);
+    if (!isFirst || election?.node !== at.node || members.includes(at.node)) return undefined;
+    const holders = members.filter((member) =>
+      gotIn(actsOf(cluster, at.node), 'AppendEntriesReply').some(
+        ({ from, event, message }) =>
+          from === member && event <= at.event && message.success && message.matchIndex >= index,
+      ),
+    );
+    if (holders.length >= majority(members.length)) return undefined;
+    return {
+      sentence: `${at.node} committed the configuration ${members.join(', ')} at index ${index}, which removes it, when ${holders.length === 0 ? 'no member' : `only ${holders.join(' and ')}`} had acknowledged that index`,
+      at,
+      advice:
+        'Count copies over the members of the latest configuration. The leader counts its own log only if it is one of them. Answer remove-server when the entry is committed, and not when you append it.',
+    };
+  };
+}
+
+export function missingRemovalStep(cluster: RaftCluster): Found {
+  return abandonedRemoval(cluster) ?? loneLeader(cluster);
+}
+
+/** A leader that was asked to remove itself, and whose AppendEntries end before any server has applied that change. */
+function abandonedRemoval(cluster: RaftCluster): Found {
+  const at = cluster.acts.findLast(
+    (act) =>
+      act.kind === 'requested' &&
+      act.request.kind === 'remove-server' &&
+      act.request.server === act.node,
+  );
+  if (at === undefined || Chronicle.of(cluster).latestReign?.leader !== at.node) return undefined;
+  if (cluster.outputs('reconfigured').some(({ event }) => event >= at.event)) return undefined;
+  const last = sentIn(actsOf(cluster, at.node), 'AppendEntries').at(-1);
+  if (last === undefined || last.atMs > cluster.nowMs - ELECTION_TIMEOUT_MAX_MS) return undefined;
+  return {
+    sentence: `${at.node} was asked to remove itself, and that change is not committed. Yet ${at.node} has sent no AppendEntries after #${last.event}, and no server has been elected since`,
+    at,
+    advice:
+      'A leader that removes itself leads until that configuration is committed, and not only until it is in its log. If it loses the lead earlier, it still stands for election.',
+  };
+}
+
+/** The only member leads, and does not commit a command. */
+function loneLeader(cluster: RaftCluster): Found {
+  const { latestReign: reign, members } = Chronicle.of(cluster);
+  if (reign === undefined || members.length !== 1 || members[0] !== reign.leader) return undefined;
+  const { acts } = actsOf(cluster, reign.leader, reign.election.event);
+  const at = acts.findLast((act) => act.kind === 'requested' && act.request.kind === 'propose');
+  if (at === undefined || at.atMs > cluster.nowMs - ELECTION_TIMEOUT_MAX_MS) return undefined;
+  if (acts.some(({ kind, event }) => kind === 'output' && event >= at.event)) return undefined;
+  return {
+    sentence: `${at.node} leads as the only member, and has not applied the command that it was asked for`,
+    at,
+    advice:
+      'The only member is a majority by itself, and gets no reply. So check for a majority after you append an entry, too. Count over the members of the latest configuration in your log, committed or not.',
+  };
+}
