@@ -518,13 +518,6 @@ const MISTAKES: readonly (readonly [
     /however long your log is/,
   ],
   [
-    'a snapshot that is installed at the applied index',
-    'D21',
-    [['installation.ts', 'index > state.commitIndex', 'index >= state.commitIndex']],
-    /was at that index already/,
-    /^Install a snapshot only if/,
-  ],
-  [
     'an old snapshot that is acknowledged with the whole log',
     'D21',
     [

@@ -287,3 +287,15 @@ const MISTAKES: readonly [mistake: string, id: string, edits: readonly Edit[], c
 test.each(MISTAKES)('the report on %s names the cause', async (_mistake, id, edits, cause) => {
   expect(await verdictsWith(edits, id, [1])).toEqual([expect.stringMatching(cause)]);
 });
+
+test.each(['D5', 'D21'])(
+  '%s lets a follower install a snapshot at its commit index',
+  async (id) => {
+    const edit: Edit = [
+      'installation.ts',
+      'index > state.commitIndex',
+      'index >= state.commitIndex',
+    ];
+    expect(await verdictsWith([edit], id)).toEqual(PASSED);
+  },
+);

@@ -118,7 +118,7 @@ export async function agreeOn(
   const { by = serversOf(cluster), among = by, withinMs = AGREEMENT_WITHIN_MS } = options;
   const untilMs = cluster.nowMs + withinMs;
   const left = (): number => Math.max(1, untilMs - cluster.nowMs);
-  const what = `${by.join(', ')} apply ${told(command)}`;
+  const what = `${by.join(', ')} ${by.length === 1 ? 'applies' : 'apply'} ${told(command)}`;
   for (;;) {
     const leader = await leaderOf(cluster, { among, withinMs: left(), what });
     const proposal = propose(cluster, leader, command);

@@ -327,7 +327,8 @@ export const appliedInOrder = invariant<Raft>(
       const before = last.get(act.node) ?? 0;
       const { index } = act.data;
       last.set(act.node, Math.max(before, index));
-      if (index > before) return;
+      // A snapshot that ends at the last applied entry changes nothing.
+      if (index > before || (index === before && act.output === 'snapshot-installed')) return;
       const what = act.output === 'applied' ? 'applied' : 'went over to a snapshot that ends at';
       report(`${act.node} ${what} index ${index} after index ${before}`);
     };

@@ -132,7 +132,7 @@ function movedEntry(
   const place =
     'entries[i] belongs at index prevLogIndex + 1 + i. Do not append an entry that you have already.';
   return {
-    words: `. Leaders have sent the entry that ${node} applied only at index ${indexes.join(' and ')}${words}`,
+    words: `. Leaders have sent the entry that ${node} applied only at index ${indexes.join(', ')}${words}`,
     advice: crash === undefined ? place : `${LOG_ON_THE_DISK} ${place}`,
   };
 }

@@ -1,4 +1,4 @@
-// Explains a failure by a snapshot that a server did not install, installed without need, or stored with too many entries.
+// Explains a failure by a snapshot that a server did not install, or stored with too many entries.
 
 import type { Finding, Violation } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
@@ -10,8 +10,7 @@ type Found = Finding<Raft> | undefined;
 
 export function snapshotMisstep(cluster: RaftCluster, violation: Violation): Found {
   if (violation.kind === 'stalled') return ignoredSnapshot(cluster);
-  if (violation.kind === 'expectation') return returnedEntry(cluster);
-  return needlessInstallation(cluster, violation);
+  return violation.kind === 'expectation' ? returnedEntry(cluster) : undefined;
 }
 
 /** A follower that acknowledges a snapshot, and never gets the commands in it. */
@@ -64,25 +63,4 @@ function returnedEntry(cluster: RaftCluster): Found {
     };
   }
   return undefined;
-}
-
-/** A follower that installs a snapshot which ends exactly at its last applied entry. */
-function needlessInstallation(cluster: RaftCluster, { event }: Violation): Found {
-  const at = cluster.outputs('snapshot-installed').find((act) => act.event === event);
-  if (at === undefined) return undefined;
-  const before = actsOf(cluster, at.node).acts.findLast(
-    (act) =>
-      act.event < at.event &&
-      (act.kind === 'started' ||
-        (act.kind === 'output' && ['applied', 'snapshot-installed'].includes(act.output))),
-  );
-  if (before?.kind !== 'output' || !('index' in before.data)) return undefined;
-  if (before.data.index !== at.data.index) return undefined;
-  return {
-    sentence: `${at.node} installed a snapshot up to index ${at.data.index}, and its store was at that index already (#${before.event})`,
-    isWhole: true,
-    at,
-    advice:
-      'Install a snapshot only if lastIncludedIndex > commitIndex. For any other snapshot, just reply.',
-  };
 }

@@ -16,7 +16,7 @@ const whoRestartsIsPatient = labTest<Raft>({
   title: 'a follower that restarts keeps the promise that a lease counts on',
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
-    'A follower may have renewed the leader’s lease just before it crashed. So after a restart it refuses votes for ELECTION_TIMEOUT_MIN_MS.',
+    'A follower may have renewed the leader’s lease just before it crashed. So after a restart it refuses votes for ELECTION_TIMEOUT_MIN_MS. If your followers do that, the lease lasts too long: count it from the moment at which the confirmed heartbeat left.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { network: { delayMs: 1 }, invariants: safetyInvariants });
     const old = await agreeOn(cluster, put('x', 'old'));
