@@ -123,3 +123,32 @@ test('an error at a retry says that the retry lacks the request of the first att
   expect(report?.conclusion).toMatch(/^c1's first ask .* field 'request'. Its retry .* another/);
   expect(report?.advice).toContain('onTimer of c1');
 });
+
+test('an equal heartbeat is not blamed if the node has changed since', async () => {
+  class Beating extends Node<string> {
+    beats = 0;
+    hasCompacted = false;
+    override onStart(): void {
+      this.setTimer('tick', this.id === 'n1' ? 10 : 18);
+    }
+    override onTimer(): void {
+      if (this.id === 'n2') return void (this.hasCompacted = true);
+      this.send('n2', 'beat');
+      this.setTimer('tick', 10);
+    }
+    override onMessage(): void {
+      if (this.hasCompacted) throw new RangeError('the entry is gone');
+      this.beats += 1;
+    }
+  }
+  const example = labTest({
+    id: 'A1',
+    title: 'beats are heard',
+    reading: { work: '', section: '' },
+    run: (code) =>
+      code.cluster({ nodes: { n1: 'node', n2: 'node' }, network: { delayMs: 5 } }).runFor(100),
+  });
+  const [result] = await runTests({ tests: [example], subject: subjectOf({ node: Beating }) });
+  expect(result?.failure?.violation.sentence).toContain('the entry is gone');
+  expect(result?.failure?.conclusion).toBeUndefined();
+});

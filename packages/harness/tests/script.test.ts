@@ -129,3 +129,15 @@ test('a long script keeps the requests for the key of the failure', async () => 
     '… and among these steps, 58 with requests for other keys',
   ]);
 });
+
+test('a script folds similar rules, and senders with the same cut link', async () => {
+  const script = await scriptOf(async (cluster) => {
+    for (const from of ['n1', 'n2']) cluster.cutOneWay(from, 'n3');
+    for (let nth = 1; nth <= 12; nth++)
+      cluster.inject({ kind: 'rule', atMs: 0, to: 'n1', nth, verdict: 'delay', byMs: 10 * nth });
+  });
+  expect(script).toEqual([
+    'at 0 ms nothing gets from n1 and n2 to n3',
+    'at 0 ms 12 similar rules begin. The first: the 1st message to n1 takes 10 ms longer, until it heals. The last: the 12th message to n1 takes 120 ms longer, until it heals',
+  ]);
+});

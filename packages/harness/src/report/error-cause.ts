@@ -26,12 +26,21 @@ export function errorCauseAt(end: TraceEvent, trace: Trace): ErrorCause | undefi
 /** Code that throws at a second copy of a message has often removed something at the first. */
 function secondCopy(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   const first = earlierCopyOf(end, trace);
-  if (first?.kind !== 'message' || (first.state ?? []).length === 0) return undefined;
+  if (first?.kind !== 'message' || !hasChanged(first)) return undefined;
+  // Heartbeats are equal, too. If other events have changed the node since, any of them may be the cause.
+  const isLatest = !trace.events.some(
+    (event) => event.node === end.node && event.n > first.n && event.n < end.n && hasChanged(event),
+  );
+  if (!isLatest && first.state?.some((change) => change.length === 1) !== true) return undefined;
   return {
     events: [first],
     conclusion: `${first.node} had got the same ${nameOf(first.message)} from ${first.from} before, at #${first.n}`,
     advice: `A message may come twice. If the line needs something that #${first.n} has removed or changed, let onMessage check for that first.`,
   };
+}
+
+function hasChanged({ state = [] }: TraceEvent): boolean {
+  return state.length > 0;
 }
 
 /** A reply comes for a request that the node has answered, and has probably forgotten. */

@@ -9,17 +9,24 @@ export interface TimedStep {
 /** So many requests in a row become one line. */
 const FEWEST_FOLDED = 5;
 
-/** A line for each step, and one for a series of equal steps, or of requests of one kind to the same nodes. Such a series would hide the other steps. */
+const RULE = 'a rule begins: ';
+
+/** A line for each step, and one for a series of equal steps, of rules for one kind of message, or of requests of one kind to the same nodes. Such a series would hide the other steps. */
 export function foldedLines(steps: readonly TimedStep[]): readonly string[] {
   const series: TimedStep[][] = [];
   let before: string | undefined;
   for (const step of steps) {
-    const kind = /^.+? asked [^\s({]+\(/.exec(step.words)?.[0] ?? step.words;
+    const kind = kindOf(step);
     if (kind === before) series.at(-1)?.push(step);
     else series.push([step]);
     before = kind;
   }
   return series.flatMap(linesOf);
+}
+
+function kindOf({ words }: TimedStep): string {
+  if (words.startsWith(RULE)) return words.replaceAll(/\d+(st|nd|rd|th)?/g, '');
+  return /^.+? asked [^\s({]+\(/.exec(words)?.[0] ?? words;
 }
 
 function linesOf(series: readonly TimedStep[]): readonly string[] {
@@ -33,6 +40,10 @@ function linesOf(series: readonly TimedStep[]): readonly string[] {
     first.atMs === last.atMs ? `at ${first.atMs} ms` : `from ${first.atMs} to ${last.atMs} ms`;
   if (series.every(({ words }) => words === first.words)) {
     return [`${time} ${first.words}, ${series.length} times`];
+  }
+  if (first.words.startsWith(RULE)) {
+    const [from, to] = [first, last].map(({ words }) => words.slice(RULE.length));
+    return [`${time} ${series.length} similar rules begin. The first: ${from}. The last: ${to}`];
   }
   const end = first.words.indexOf(' asked ') + ' asked '.length;
   const [from, to] = [first.words.slice(end), last.words.slice(end)];

@@ -84,7 +84,7 @@ function linksOf(fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>):
   );
 }
 
-/** Describes cut links. The largest set of nodes that are all cut from each other gets one clause, and each other sender one. */
+/** Describes cut links. The largest set of nodes that are all cut from each other gets one clause, and so do other senders with the same cut links. */
 function cutWords(
   nodes: readonly NodeId[],
   isCut: (from: NodeId, to: NodeId) => boolean,
@@ -99,12 +99,14 @@ function cutWords(
   const [apart = []] = sets
     .filter((set) => set.length > 1)
     .toSorted((one, other) => other.length - one.length);
-  const others = nodes.flatMap((from) => {
+  const senders = new Map<string, NodeId[]>();
+  for (const from of nodes) {
     const deaf = nodes.filter(
       (to) => isCut(from, to) && !(apart.includes(from) && apart.includes(to)),
     );
-    return deaf.length === 0 ? [] : [`nothing gets from ${from} to ${listed(deaf)}`];
-  });
+    if (deaf.length > 0) senders.set(listed(deaf), [...(senders.get(listed(deaf)) ?? []), from]);
+  }
+  const others = [...senders].map(([to, from]) => `nothing gets from ${listed(from)} to ${to}`);
   return apart.length === 0 ? others : [`all links between ${listed(apart)} are cut`, ...others];
 }
 
