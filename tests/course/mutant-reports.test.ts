@@ -248,7 +248,7 @@ it('a request is called a request where nodes have the same names', async () => 
 });
 
 it('a script says when a rule ends, and how fast a fast clock runs', async () => {
-  const edit = ['installation.ts', 'state.commitIndex = index;', ''] as const;
+  const edit = ['installation.ts', 'index > state.commitIndex', 'index > 99'] as const;
   const [twice] = await failuresWith('raft', [edit], 'D13');
   expect(twice?.text).toMatch(/InstallSnapshot is dropped[^]*network heals[^]*arrives twice/);
   const promise = ['server.ts', 'this.now() + ELECTION_TIMEOUT_MIN_MS', '0'] as const;

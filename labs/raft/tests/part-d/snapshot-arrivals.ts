@@ -56,18 +56,39 @@ async function restartBefore(cluster: RaftCluster, server: NodeId, atMs: number)
 const twice = labTest<Raft>({
   id: 'D13',
   title:
-    'a follower that lacks only the last entry of a snapshot gets it twice, and installs it once',
+    'a follower that lacks only the last entry of a snapshot gets it twice, or an older one after it',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 13' },
   guide:
-    'Send the snapshot if nextIndex is snapshotIndex or lower. The follower sets commitIndex and lastApplied to its last index, so a copy brings nothing new.',
+    'Send the snapshot if nextIndex is snapshotIndex or lower. The follower sets commitIndex and lastApplied to its last index, so a copy or an older snapshot brings nothing new.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     await leaveBehind(cluster);
     const copies = { message: 'InstallSnapshot', verdict: 'duplicate' } as const;
     cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...copies });
     await agreeOn(cluster, append('x', 'c'));
+    await deliverOlderSnapshot(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+/** The older snapshot arrives before any AppendEntries could raise the commit index of the follower. */
+async function deliverOlderSnapshot(cluster: RaftCluster): Promise<void> {
+  const { leader, behind } = await leaveBehind(cluster);
+  const atMs = await delaySnapshot(cluster, leader, behind);
+  const rest = except(cluster, behind);
+  cluster.crash(behind);
+  await agreeOn(cluster, append('x', 'c'), { by: rest });
+  await discardEntries(cluster, rest);
+  await cluster.runFor(Math.max(1, atMs - 0.8 * ELECTION_TIMEOUT_MIN_MS - cluster.nowMs));
+  cluster.restart(behind);
+  const began = cluster.eventCount;
+  const isSent = (): boolean =>
+    cluster.sent((act) => act.event > began && act.message.kind === 'InstallSnapshot').length > 0;
+  while (cluster.nowMs < atMs && !isSent()) await cluster.runFor(2);
+  lose(cluster, { to: behind, message: 'AppendEntries' });
+  await cluster.runFor(ELECTION_TIMEOUT_MIN_MS);
+  cluster.heal();
+  await agreeOn(cluster, append('x', 'd'));
+}
 
 const alone = labTest<Raft>({
   id: 'D14',
