@@ -15,7 +15,9 @@ export const servedAfterStop: Explainer<ShardedStore> = (cluster, { kind, event,
 };
 
 /** Finds a group that has given a shard away without serving it since it last got it. */
-export const stoppedUnserved: Explainer<ShardedStore> = (cluster) => {
+export const stoppedUnserved: Explainer<ShardedStore> = (cluster, { kind }) => {
+  // The rule on serving has this advice itself.
+  if (kind === 'invariant') return undefined;
   const configurations = new Map(
     cluster.outputs('configuration').map(({ data }) => [data.number, data.shards]),
   );
