@@ -1,5 +1,5 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import manifest from '../../labs/crdts/lab.json' with { type: 'json' };
 import { type Edit, failuresWith } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
@@ -139,7 +139,8 @@ it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {
 });
 
 it('runs the short session beside a tombstone before the long one, because the first failure is shown', () => {
-  const ids = manifest.tests.map(({ id }) => id);
+  const text = readFileSync(new URL('../../labs/crdts/lab.json', import.meta.url), 'utf8');
+  const ids = (JSON.parse(text) as { tests: { id: string }[] }).tests.map(({ id }) => id);
   expect(ids.indexOf('E14')).toBeLessThan(ids.indexOf('E10'));
 });
 
