@@ -33,7 +33,10 @@ const NUMBERING =
   "In output('delivered', { from, number, text }), `from` is the process that made the broadcast: keep it with each broadcast that waits. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
 
 const OUT_OF_TURN =
-  'If the sender did broadcast that text, look at the order in which you deliver: its broadcasts come in the order in which it made them, and none is left out. Compare times as numbers: as texts, 10 comes before 2. Otherwise, look at the number.';
+  'Look at the order in which you deliver: the broadcasts of one sender come in the order in which it made them, and none is left out. Compare times as numbers: as texts, 10 comes before 2.';
+
+const NOT_ITS_TEXT =
+  'That process never broadcast this text. Keep the sender and the text with each broadcast that waits, and output those: not the sender or the text of the message that has just arrived.';
 
 /** Advice for the checks that are not about order. */
 const OWN_ADVICE = new Map<Check, string>([
@@ -71,14 +74,20 @@ class Log {
     return undefined;
   }
 
-  /** Whether an act delivers the text that is next of its sender at that process. Then only its number can be wrong. */
-  isInTurn(act: Act<Broadcasting>): boolean {
-    if (act.kind !== 'output') return false;
+  /** Advice for a delivery whose text does not fit its number: the number, the order or the text is wrong. */
+  adviceFor(act: Act<Broadcasting>): string | undefined {
+    if (act.kind !== 'output') return undefined;
     const { from, text } = act.data;
     const before = this.acts.filter(
       (one) => one.kind === 'output' && one.node === act.node && one.data.from === from,
     );
-    return this.#texts.get(nameOf(from, before.length + 1)) === text;
+    if (this.#texts.get(nameOf(from, before.length + 1)) === text) return NUMBERING;
+    const wasBroadcast = this.acts.some(
+      (one) => one.kind === 'requested' && one.node === from && one.request.text === text,
+    );
+    return wasBroadcast
+      ? `${OUT_OF_TURN} If the order is right, look at the output. ${NUMBERING}`
+      : NOT_ITS_TEXT;
   }
 
   #push(event: BroadcastEvent, act: Act<Broadcasting>): void {
@@ -105,10 +114,7 @@ export function broadcastInvariant<P extends Broadcasting>(
     return (act) => {
       const length = log.events.length;
       const untrue = log.add(act as Act<Broadcasting>);
-      if (untrue !== undefined) {
-        const isInTurn = log.isInTurn(act as Act<Broadcasting>);
-        report(untrue, act, isInTurn ? NUMBERING : `${OUT_OF_TURN} ${NUMBERING}`);
-      }
+      if (untrue !== undefined) report(untrue, act, log.adviceFor(act as Act<Broadcasting>));
       if (log.events.length === length || act.kind !== 'output') return;
       const run = { processes: cluster.nodes, events: log.events };
       for (const check of [checkNoCreation, checkNoDuplication, ...checks]) {

@@ -195,7 +195,8 @@ const inEveryRun = clusterExploration<CausalBroadcast>({
   reading: CAUSAL_BROADCAST,
   guide:
     'This test tries every order in which messages can come on FIFO links that lose nothing. First make D6 ' +
-    'and D7 pass. A message may take any time, so no timeout may free a broadcast that waits.',
+    'and D7 pass. The vector of a broadcast has to count every broadcast that its sender had delivered, and the receiver ' +
+    'has to check every entry. A message may take any time, so no timeout may free a broadcast that waits.',
   violates: 'a broadcast is delivered after all that may have caused it',
   explore: {
     nodes: CAUSAL_THREE,
