@@ -58,6 +58,22 @@ export function expectHybridTimes(cluster: Cluster<HybridClocks>): void {
       event,
       ruleOfC(event),
     );
+    expectItsTimeIsSent(cluster, event);
+  }
+}
+
+/** A wrong time in a message shows at the receipt only if the receiver is behind, and then looks like the receiver's mistake. */
+function expectItsTimeIsSent(cluster: Cluster<HybridClocks>, stamped: HybridStamped): void {
+  for (const sent of cluster.sent(({ event }) => event === stamped.event)) {
+    // Code that ignores the types may send a message of another shape.
+    const { time } = sent.message as { readonly time?: Partial<HybridTime> };
+    if (time?.l === undefined || time.c === undefined) continue;
+    cluster.expect(
+      time.l === stamped.data.l && time.c === stamped.data.c,
+      `${stampText(stamped)} has one time, and its message carries (${time.l}, ${time.c})`,
+      sent,
+      'A message carries l and c of its sending: move the clock first, and then send it. Do not send the physical time, which may be behind l.',
+    );
   }
 }
 

@@ -45,7 +45,9 @@ const oneHearsFromAll = labTest<Mutex>({
     `your request, say output('entered', { time }). ${USE_THE_LINKS}`,
   run: async (subject) => {
     const cluster = contenders(subject, {
-      faults: [{ kind: 'partition', atMs: 0, groups: [['p1', 'p2'], ['p3']], forMs: 300 }],
+      // Among three processes, a majority of the others would be all of them.
+      nodes: { ...THREE, p4: 'contender' },
+      faults: [{ kind: 'partition', atMs: 0, groups: [['p1', 'p2', 'p4'], ['p3']], forMs: 300 }],
     });
     const use = cluster.request('p1', { kind: 'use', forMs: 20 });
     await cluster.runFor(290);

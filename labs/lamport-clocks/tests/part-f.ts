@@ -64,7 +64,11 @@ const aReceiptIsLater = labTest<HybridClocks>({
       [time(1010, 3), time(1010, 4)],
       'its wall showed 15, then 20, and it received what p1 had sent at (1010, 2)',
     );
+    // p2 passes on a time that its own physical clock has not reached.
+    cluster.request('p2', tell('p1', 'answer'));
+    await cluster.runFor(20);
     expectEveryEventStamped(cluster);
+    expectHybridTimes(cluster);
   },
 });
 

@@ -145,11 +145,25 @@ const twoAtOnce = labTest<Bank>({
     cluster.request('p1', transfer('p3', 20), { atMs: 2 });
     cluster.request('p3', snapshot('two'), { atMs: 3 });
     cluster.request('p2', transfer('p1', 30), { atMs: 4 });
-    for (const name of ['one', 'two']) await theSnapshotIsComplete(cluster, name, 1000);
-    await cluster.runFor(200);
-    for (const name of ['one', 'two']) expectConsistentCut(cluster, name);
+    await expectBothSnapshots(cluster);
+    // Both wait at p3 for a marker of p2, and the money belongs only to 'two'. p3 records 'two' first in one run, and last in the other.
+    for (const atMs of [3, 10]) {
+      const waiting = bank(subject, {
+        faults: [{ kind: 'cut', atMs: 0, links: [['p2', 'p3']], forMs: 30 }],
+      });
+      waiting.request('p1', snapshot('one'));
+      waiting.request('p3', snapshot('two'), { atMs });
+      waiting.request('p1', transfer('p3', 10), { atMs: atMs + 1 });
+      await expectBothSnapshots(waiting);
+    }
   },
 });
+
+async function expectBothSnapshots(cluster: Cluster<Bank>): Promise<void> {
+  for (const name of ['one', 'two']) await theSnapshotIsComplete(cluster, name, 1000);
+  await cluster.runFor(200);
+  for (const name of ['one', 'two']) expectConsistentCut(cluster, name);
+}
 
 const aCutDelayedAMarker: Need<Bank> = {
   mark: 'a cut kept a marker from arriving',

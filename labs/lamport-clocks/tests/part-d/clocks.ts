@@ -69,6 +69,29 @@ const vectorsAreMerged = labTest<VectorClocks>({
       ],
       'it received from p3, then from p1, who knew nothing of p3 and p2',
     );
+    const overtaken = subject.cluster({
+      nodes: THREE,
+      network: CALM,
+      faults: [{ kind: 'link', atMs: 10, from: 'p1', to: 'p2', delayMs: 50, forMs: 15 }],
+    });
+    overtaken.request('p3', tell('p1', 'from p3'));
+    overtaken.request('p1', tell('p2', 'slow'), { atMs: 20 });
+    overtaken.request('p1', tell('p2', 'fast'), { atMs: 30 });
+    await overtaken.runFor(100);
+    expectEveryEventStamped(overtaken, 'vectors');
+    expectVectors(
+      overtaken,
+      'p1',
+      [1, 2, 3].map((p1) => ({ p1, p3: 1 })),
+      'it received from p3, and sent twice',
+    );
+    expectVectors(
+      overtaken,
+      'p2',
+      [1, 2].map((p2) => ({ p1: 3, p2, p3: 1 })),
+      'p1 knew of p3, and its second message overtook its first',
+      "Each message carries the whole vector, because an earlier message may be late or lost. The receiver takes the greater number for every name, for the sender's entry too: a late message has an old one.",
+    );
   },
 });
 

@@ -21,7 +21,7 @@ export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
   reading: { work: 'lamport-1978', section: 'Ordering the Events Totally, rule 5 (ii)' },
   guide:
     'Rule 5 (ii) compares what you have heard with the time of the first request in your queue: not with a later ' +
-    'request, and not with your clock. Otherwise nobody enters for as long as new requests keep coming.',
+    'request, and not with your clock. Keep what you have heard when you make another request. Otherwise nobody enters for as long as new requests keep coming.',
   run: async (subject) => {
     for (const latecomer of LATECOMERS) {
       const cluster = contenders(subject, {});
@@ -45,7 +45,7 @@ export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
   reading: TOTAL_ORDER,
   guide:
     'Compare what you have heard with the time of the first broadcast in your queue: not with a later broadcast, and ' +
-    'not with your clock. Otherwise nothing is delivered for as long as new broadcasts keep coming.',
+    'not with your clock. Keep what you have heard when you make another broadcast. Otherwise nothing is delivered for as long as new broadcasts keep coming.',
   run: async (subject) => {
     for (const latecomer of LATECOMERS) {
       const cluster = processes(subject, {});
@@ -73,6 +73,8 @@ async function askBehindTheFirst<P extends Queueing>(
   cluster.request('p1', request);
   await cluster.runFor(15);
   cluster.cutOneWay(latecomer, 'p3');
+  // Further acknowledgements of p2 would hide that p1 has forgotten the first one.
+  if (latecomer === 'p1') cluster.cutOneWay('p1', 'p2');
   for (let count = 1; count <= LATER; count++) cluster.request(latecomer, request);
   await cluster.runFor(WAIT_MS);
 }
