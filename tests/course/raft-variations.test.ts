@@ -282,6 +282,49 @@ const MISTAKES: readonly [mistake: string, id: string, edits: readonly Edit[], c
     [['installation.ts', 'restore(state.machine, machine);', 'void restore;']],
     /installed a snapshot up to index/,
   ],
+  [
+    'a follower that keeps its store if its log has the end of the snapshot',
+    'D8',
+    [['installation.ts', 'restore(state.machine,', 'if (!isKnown) restore(state.machine,']],
+    /installed a snapshot up to index/,
+  ],
+  [
+    'a follower that compares a snapshot only with its own snapshot',
+    'D8',
+    [['installation.ts', 'index > state.commitIndex', 'index > state.log.snapshotIndex']],
+    /went over to a snapshot that ends at index \d+ after index/,
+  ],
+  [
+    'a follower that writes a late message as the end of its log',
+    'C14',
+    [
+      [
+        'follower.ts',
+        'if (firstNew === -1) return;',
+        `if (entries.length === 0) return;
+         if (firstNew === -1) return void step.records.push({ kind: 'append', after: prevLogIndex, entries });`,
+      ],
+    ],
+    /restarted, and now says that its log ends/,
+  ],
+  [
+    'a follower that names the sender of any AppendEntries as its leader',
+    'B26',
+    [
+      [
+        'follower.ts',
+        'const { round } = request;',
+        "const { round } = request; if (state.role.kind === 'follower') state.role = { kind: 'follower', leader: from };",
+      ],
+    ],
+    /an AppendEntries of an earlier term/,
+  ],
+  [
+    'a leader of four that sorts indexes as text',
+    'B24',
+    [['commit.ts', 'sort((one, other) => other - one)', 'sort().reverse()']],
+    /two of four servers/,
+  ],
 ];
 
 test.each(MISTAKES)('the report on %s names the cause', async (_mistake, id, edits, cause) => {

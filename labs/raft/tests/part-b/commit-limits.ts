@@ -99,14 +99,17 @@ const halfOfFour = labTest<Raft>({
   title: 'two of four servers commit nothing',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
   guide:
-    'A majority of four servers is three. If you sort the matchIndex of all servers, the highest first, take the one at majority(…) - 1. An even number has two values in the middle, and only the lower one is on a majority.',
+    'A majority of four servers is three. If you sort the matchIndex of all servers, the highest first, take the one at majority(…) - 1. An even number has two values in the middle, and only the lower one is on a majority. Sort them as numbers: sort() puts 10 before 9.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { servers: 4, invariants: safetyInvariants });
+    await agreeOn(cluster, put('x', 0));
     const leader = await agreeOn(cluster, put('x', 1));
     const [follower = ''] = except(cluster, leader);
     cutOff(cluster, leader, follower);
     const command = put('x', 2);
     propose(cluster, leader, command);
+    // The indexes of these two servers get a second digit: as texts, they come before those of the others.
+    for (let count = 0; count < 8; count++) propose(cluster, leader, put('y', count));
     await cluster.runFor(4 * HEARTBEAT_MS);
     const applied = firstApplication(cluster, command);
     cluster.expect(

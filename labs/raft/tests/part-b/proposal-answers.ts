@@ -3,11 +3,12 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, latestLeader, propose } from '../cluster-scenes.ts';
 import { append, get, put, told } from '../commands.ts';
-import { lose } from '../next-message.ts';
+import { waitForMessage } from '../held-requests.ts';
+import { holdLink, lose } from '../next-message.ts';
 import { type Asked, cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 /** Checks that a leader has answered a command with the index and the result of its own `applied` output. */
@@ -96,6 +97,7 @@ const afterSteppingDown = labTest<Raft>({
       `${old} was deposed while ${waiting.length} commands waited. Other entries have replaced them, and ${old} has not answered ${unanswered.length} of them`,
       unanswered[0],
     );
+    await askAfterAnOldHeartbeat(raftCluster(subject, { invariants: contractInvariants }));
     if (leader === old || latestLeader(cluster) !== leader) return;
     const asked = await ask(cluster, old, { kind: 'propose', command: put('x', 6) });
     cluster.expect(
@@ -106,5 +108,24 @@ const afterSteppingDown = labTest<Raft>({
     );
   },
 });
+
+/** The heartbeats of a deposed leader reach a follower of the next one. */
+async function askAfterAnOldHeartbeat(cluster: RaftCluster): Promise<void> {
+  const old = await agreeOn(cluster, put('x', 1));
+  const by = except(cluster, old);
+  for (const server of by) holdLink(cluster, old, server);
+  lose(cluster, { to: old });
+  const leader = await agreeOn(cluster, put('x', 2), { by });
+  const [follower = ''] = except(cluster, old, leader);
+  cluster.heal();
+  await waitForMessage(cluster, { from: old, to: follower, kind: 'AppendEntries' }, HEARTBEAT_MS);
+  const asked = await ask(cluster, follower, { kind: 'propose', command: put('x', 3) });
+  cluster.expect(
+    asked.response?.kind !== 'not-leader' || asked.response.leader !== old,
+    `${follower} followed ${leader}, got an AppendEntries of an earlier term from ${old}, and now names ${old} as its leader`,
+    asked,
+    'Note the sender of an AppendEntries as your leader only after you have checked its term. One of an earlier term gets a refusal, and changes nothing.',
+  );
+}
 
 export const proposalAnswers: readonly LabTest[] = [committedTogether, afterSteppingDown];

@@ -5,7 +5,8 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { agreeOn, propose } from '../cluster-scenes.ts';
-import { put, carries } from '../commands.ts';
+import { append, carries } from '../commands.ts';
+import { lose } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
 import { snapshotInvariants } from '../snapshot-rules.ts';
@@ -14,8 +15,14 @@ import { snapshotInvariants } from '../snapshot-rules.ts';
 const ENTRIES_TAKE_MS = 1000;
 const SNAPSHOT_TAKES_MS = 2 * ENTRIES_TAKE_MS;
 
-/** The first entry is in the snapshot, the second one is not. */
-const [covered, behind] = [put('x', 'in the snapshot'), put('x', 'behind it')];
+/** The first entry is in the snapshot, the second one is not. Commands append, so that a later result shows a missing one. */
+const [covered, behind] = [append('x', 'b'), append('x', 'c')];
+
+/**
+ * A follower that restarts after the snapshot needs the later entries on its disk. One that applies them before the snapshot
+ * arrives must not install it, although it has no snapshot of its own.
+ */
+const ENDINGS = ['stays up', 'restarts', 'applies first'] as const;
 
 export const aSnapshotInTheMiddle = labTest<Raft>({
   id: 'D8',
@@ -25,15 +32,14 @@ export const aSnapshotInTheMiddle = labTest<Raft>({
     'The follower may have acknowledged what comes behind the snapshot. If its log has the last entry that the snapshot covers, with the ' +
     'same term, discardUpTo(…) is all that happens to the log. Keep the later entries on the disk, too.',
   run: async (subject) => {
-    for (const restarts of [false, true]) {
-      await play(raftCluster(subject, { invariants: snapshotInvariants }), restarts);
+    for (const ending of ENDINGS) {
+      await play(raftCluster(subject, { invariants: snapshotInvariants }), ending);
     }
   },
 });
 
-/** @param restarts whether the follower restarts after the snapshot, and so needs the later entries on its disk */
-async function play(cluster: RaftCluster, restarts: boolean): Promise<void> {
-  const leader = await agreeOn(cluster, put('x', 'first'));
+async function play(cluster: RaftCluster, ending: (typeof ENDINGS)[number]): Promise<void> {
+  const leader = await agreeOn(cluster, append('x', 'a'));
   const [follower = '', other = ''] = except(cluster, leader);
   await cluster.runFor(2 * HEARTBEAT_MS);
   // The followers' clocks stand still, so neither of them stands for election.
@@ -65,22 +71,26 @@ async function play(cluster: RaftCluster, restarts: boolean): Promise<void> {
   const isSnapshotSent = (): boolean =>
     cluster.sent(({ message }) => message.kind === 'InstallSnapshot').length > 0;
   for (let count = 0; count < 20 && !isSnapshotSent(); count++) await cluster.runFor(5);
-  // From here on the leader sends nothing new. The follower receives the delayed entries first, and then the
-  // snapshot.
-  stopClock(cluster, leader);
-  const silent = { ...slowly, message: 'AppendEntries', verdict: 'drop' } as const;
-  cluster.inject({ ...silent, atMs: cluster.nowMs });
+  // The follower receives the delayed entries first, and then the snapshot.
+  if (ending === 'applies first') {
+    cluster.heal();
+    lose(cluster, { message: 'InstallSnapshot' });
+  } else {
+    // From here on the leader sends nothing new.
+    stopClock(cluster, leader);
+    lose(cluster, { from: leader, to: follower, message: 'AppendEntries' });
+  }
   await cluster.runFor(sentMs + SNAPSHOT_TAKES_MS + 200 - cluster.nowMs);
   cluster.crash(leader);
-  if (restarts) {
+  if (ending === 'restarts') {
     cluster.crash(follower);
     cluster.restart(follower);
   }
   cluster.heal();
   for (const node of cluster.nodes) cluster.resume(node);
-  await agreeOn(cluster, put('x', 'after it'), { by: [follower, other] });
+  await agreeOn(cluster, append('x', 'd'), { by: [follower, other] });
   cluster.restart(leader);
-  await agreeOn(cluster, put('x', 'the end'));
+  await agreeOn(cluster, append('x', 'e'));
 }
 
 /** Waits for a short time. Returns true if the leader's entry was sent to a server, or delivered. */

@@ -4,9 +4,10 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
-import { put, told } from '../commands.ts';
+import { carries, put, told } from '../commands.ts';
 import { replicate, runUntilSeen } from '../entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { cutOff, except, type RaftAct, raftCluster, type RaftCluster } from '../raft-cluster.ts';
@@ -62,6 +63,7 @@ async function untilAcknowledged(
 async function expectAfterRestart(
   cluster: RaftCluster,
   { server, event, index, term }: Acknowledgement,
+  advice?: string,
 ): Promise<void> {
   cutOff(cluster, server);
   cluster.crash(server, { disk: 'synced' });
@@ -78,6 +80,7 @@ async function expectAfterRestart(
         ? ': it has kept entries that conflict, or the restart has brought them back'
         : ''),
     request,
+    advice,
   );
 }
 
@@ -106,7 +109,7 @@ const afterAConflict = labTest<Raft>({
 
 const afterACopy = labTest<Raft>({
   id: 'C14',
-  title: 'a follower that gets an entry twice acknowledges neither copy before the sync',
+  title: 'a follower that gets an entry twice has all that it acknowledged on its disk',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
     'Acknowledge an entry only when it is synced. If you sync later than you write, a message that writes nothing may still name entries that wait for the sync: its reply has to wait, too.',
@@ -118,8 +121,36 @@ const afterACopy = labTest<Raft>({
     cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...twice });
     await replicate(cluster, leader, put('x', 2), [follower]);
     await expectAfterRestart(cluster, await untilAcknowledged(cluster, follower, put('x', 2)));
+    await restartAfterALateCopy(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+/** The first message with an entry arrives when the follower has that entry, and a later one. */
+async function restartAfterALateCopy(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [follower = ''] = except(cluster, leader);
+  const byMs = 2 * ELECTION_TIMEOUT_MAX_MS;
+  cluster.inject({ kind: 'rule', atMs: cluster.nowMs, to: follower, verdict: 'delay', byMs });
+  propose(cluster, leader, put('x', 2));
+  await runUntilSeen(
+    cluster,
+    (act) =>
+      act.kind === 'sent' &&
+      act.to === follower &&
+      act.message.kind === 'AppendEntries' &&
+      carries(act.message, put('x', 2)),
+    { withinMs: LEADER_WITHIN_MS, what: `${leader} sends ${told(put('x', 2))} to ${follower}` },
+  );
+  cluster.heal();
+  // A leader acknowledges nothing.
+  if ((await agreeOn(cluster, put('x', 3))) === follower) return;
+  await cluster.runFor(byMs);
+  await expectAfterRestart(
+    cluster,
+    await untilAcknowledged(cluster, follower, put('x', 3)),
+    'A late AppendEntries brought an entry that the follower had already. It deletes nothing, in memory or when onStart reads the journal. Write and sync only the entries that change your log.',
+  );
+}
 
 const afterItsOwnSnapshot = labTest<Raft>({
   id: 'D23',
@@ -137,6 +168,14 @@ const afterItsOwnSnapshot = labTest<Raft>({
     const acknowledgement = await untilAcknowledged(cluster, follower, put('x', 2));
     await ask(cluster, follower, { kind: 'take-snapshot' });
     await expectAfterRestart(cluster, acknowledgement);
+    // The leader goes on without the follower, so the follower cannot be elected.
+    await agreeOn(cluster, put('x', 3), { by: except(cluster, follower) });
+    cluster.heal();
+    await expectAfterRestart(
+      cluster,
+      await untilAcknowledged(cluster, follower, put('x', 3)),
+      'The first restart kept the log, and the second did not. Write and sync the entries that follow a snapshot, also after a restart. In onStart, read the snapshot, and then repeat all later records.',
+    );
   },
 });
 
