@@ -582,6 +582,70 @@ const MISTAKES: readonly (readonly [
     /leads as the only member/,
     /^The only member is a majority/,
   ],
+  [
+    'a restart without an election timer',
+    'C1',
+    [
+      [
+        'server.ts',
+        "this.step((step) => step.effects.push({ kind: 'election timer' }));",
+        "if (end === 0) this.step((step) => step.effects.push({ kind: 'election timer' }));",
+      ],
+    ],
+    /restarted, and has no timer/,
+    /^A crash clears all timers/,
+  ],
+  [
+    'a journal that goes on at the record of its snapshot',
+    'D2',
+    [
+      [
+        'server.ts',
+        'restartJournal(disk, journalEnd, record)',
+        '(restartJournal(disk, journalEnd, record), journalEnd)',
+      ],
+    ],
+    /wrote journal\/\d+, but its journal/,
+    /^Keep the end/,
+  ],
+  [
+    'a journal whose end is the number of its records',
+    'D23',
+    [['server.ts', 'this.journalEnd = end;', 'this.journalEnd = records.length;']],
+    /wrote journal\/\d+, but its journal/,
+    /^Keep the end/,
+  ],
+  [
+    'a wrong matchIndex after a snapshot whose deletions are not synced',
+    'D2',
+    [
+      [
+        'server.ts',
+        'step.records.length > 0',
+        "step.records.some(({ kind }) => kind !== 'checkpoint')",
+      ],
+      [
+        'follower.ts',
+        'success: true, matchIndex,',
+        'success: true, matchIndex: matchIndex - state.log.snapshotIndex,',
+      ],
+    ],
+    /replied matchIndex \d+ to an AppendEntries/,
+    /^A follower acknowledges/,
+  ],
+  [
+    'a follower that stores entries with the term of the message',
+    'B29',
+    [
+      [
+        'follower.ts',
+        'entries.slice(firstNew)',
+        'entries.slice(firstNew).map((entry) => ({ ...entry, term: step.state.currentTerm }))',
+      ],
+    ],
+    /refused an AppendEntries .* but its entry at index \d+ must be/,
+    /with the entry’s own term/,
+  ],
 ];
 
 test.each(MISTAKES)(

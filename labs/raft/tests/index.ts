@@ -5,7 +5,6 @@ import { changeLimits } from './part-e2/change-limits.ts';
 import { changeRequests } from './part-e2/change-requests.ts';
 import { aClientReads } from './part-f2/client-reads.ts';
 import { aClientMovesOn } from './part-f/client-search.ts';
-import { aCommandDuringOldEntries, commitLimits } from './part-b/commit-limits.ts';
 import { aConflictDeletesTheRest } from './part-b/deleted-entries.ts';
 import { earlyReads } from './part-f2/early-reads.ts';
 import { everyRun } from './several-parts/every-run.ts';
@@ -79,11 +78,11 @@ export const tests: readonly LabTest[] = [
   lateEntriesOfAnOldTerm,
   theFirstMissingIndex,
   anOpenOutcome,
-  ...commitLimits,
+  ...explainedScenes.commitLimits,
   ...proposalAnswers,
   matchIndexBeginsAtZero,
   ...explainedScenes.lostBurst,
-  aCommandDuringOldEntries,
+  ...explainedScenes.oldEntries,
   ...refusals,
   ...explainedScenes.C,
   ...everyRun.C,
@@ -102,7 +101,7 @@ export const tests: readonly LabTest[] = [
   ...slowSnapshots,
   ...explainedScenes.snapshotReply,
   ...explainedScenes.installedVote,
-  ...restartedLogs.D,
+  ...explainedScenes.restartedLogs,
   ...explainedScenes.snapshotSenders,
   aBoundedLog,
   ...restartedSnapshots,

@@ -3,8 +3,10 @@
 
 import { explained } from '@netsplit/harness';
 import { catchingUp } from '../part-b/catching-up.ts';
+import { aCommandDuringOldEntries, commitLimits } from '../part-b/commit-limits.ts';
 import { firstMisstep } from './explained.ts';
 import { aVoteOutlivesAnInstallation } from '../part-d/installed-vote.ts';
+import { misplacedRecord } from './journal-steps.ts';
 import { aLostBurst } from '../part-b/lost-burst.ts';
 import { lostSnapshot } from './lost-snapshot.ts';
 import { partA } from '../part-a.ts';
@@ -16,6 +18,7 @@ import { partE2 } from '../part-e2.ts';
 import { partE3 } from '../part-e3.ts';
 import { partF } from '../part-f.ts';
 import { partF2 } from '../part-f2.ts';
+import { restartedLogs } from '../several-parts/restarted-logs.ts';
 import { snapshotSenders } from '../part-d/snapshot-senders.ts';
 import { snapshotMisstep } from './snapshot-steps.ts';
 import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
@@ -25,15 +28,18 @@ export const explainedScenes = {
   A: explained(partA, firstMisstep),
   B: explained(partB, firstMisstep),
   C: explained(partC, firstMisstep),
-  D: explained(partD, firstMisstep, lostSnapshot, snapshotMisstep),
+  D: explained(partD, misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
   E1: explained(partE1, firstMisstep),
   E2: explained(partE2, firstMisstep),
   E3: explained(partE3, firstMisstep),
   F: explained(partF, firstMisstep),
   F2: explained(partF2, firstMisstep),
   catchingUp: explained(catchingUp, unsentEntry),
+  commitLimits: explained(commitLimits, firstMisstep),
+  oldEntries: explained([aCommandDuringOldEntries], firstMisstep),
   lostBurst: explained([aLostBurst], unsentEntry),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
+  restartedLogs: explained(restartedLogs.D, misplacedRecord),
   snapshotReply: explained([aSnapshotBeforeOldEntries], snapshotMisstep),
   snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry),
 };

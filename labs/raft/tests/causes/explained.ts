@@ -33,14 +33,16 @@ const OVERDUE_STEPS: Readonly<Record<string, readonly Search[]>> = {
   F2: [missingReadStep, missingClientStep],
 };
 
-/** The first wrong or missing step of an ordinary scene. */
+/** The first wrong or missing step of an ordinary scene. In other scenes of part B, the first wrong step before a stall that has no cause yet. */
 export function firstMisstep(
   cluster: RaftCluster,
   violation: Violation,
   scene: Scene,
 ): Finding<Raft> | undefined {
-  if (!ORDINARY_SCENES.includes(scene.id)) return undefined;
-  const cause = causeOf(violation, cluster, scene);
+  const isOrdinary = ORDINARY_SCENES.includes(scene.id);
+  const isBareStall = violation.kind === 'stalled' && violation.advice === undefined;
+  if (!isOrdinary && !(isBareStall && scene.part === 'B')) return undefined;
+  const cause = isOrdinary ? causeOf(violation, cluster, scene) : firstWrongStep(cluster, scene);
   return cause && { ...cause, sentence: sentenceWith(violation, cause), isWhole: true };
 }
 

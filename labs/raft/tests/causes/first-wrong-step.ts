@@ -23,7 +23,9 @@ export function firstWrongStep(cluster: RaftCluster, scene: Scene): WrongStep | 
   const checks = checksOf(cluster, scene);
   const syncs = new LateSyncs();
   for (const step of stepsOf(cluster)) {
-    for (const act of step.acts) syncs.see(act);
+    // restartJournal leaves its deletions to the next sync, and no reply waits for them.
+    for (const act of step.acts)
+      if (act.kind !== 'wrote' || act.value !== undefined) syncs.see(act);
     // The checks take a reply for that of the request in the same event. A reply that waits for a sync is not.
     if (syncs.hasSeenOne) return undefined;
     for (const check of checks) {

@@ -1,9 +1,9 @@
-// Finds the step of part A that is left out, in a run that stalls before it has a working leader.
+// Finds the step of part A that is left out, in a run that stalls without a working leader.
 
 import type { NodeId } from '@netsplit/simulator';
 import { majority, type RequestVote } from '../../given.ts';
 import { type RaftCluster, serversOf } from '../raft-cluster.ts';
-import { gotIn, sentIn, type WrongStep } from './steps.ts';
+import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
 
 type Found = WrongStep | undefined;
 
@@ -11,11 +11,28 @@ export function missingElectionStep(cluster: RaftCluster): Found {
   const [election] = cluster.outputs('elected');
   if (election === undefined) return unansweredCandidate(cluster) ?? unusedMajority(cluster);
   if (sentIn(cluster, 'AppendEntries').length > 0 || serversOf(cluster).length === 1)
-    return undefined;
+    return restartWithoutTimer(cluster);
   return {
     sentence: `${election.node} was elected in term ${election.data.term}, and has sent no AppendEntries`,
     at: election,
     advice: 'A new leader sends AppendEntries to all others at once, and then every HEARTBEAT_MS.',
+  };
+}
+
+function restartWithoutTimer(cluster: RaftCluster): Found {
+  const servers = serversOf(cluster);
+  if (cluster.pending().some(({ kind }) => kind === 'timer')) return undefined;
+  const lastElection = cluster.outputs('elected').at(-1)?.event ?? 0;
+  const at = cluster.acts.findLast(
+    ({ kind, node }) => (kind === 'started' || kind === 'crashed') && servers.includes(node),
+  );
+  if (at?.kind !== 'started' || at.event <= lastElection) return undefined;
+  if (sentIn(actsOf(cluster, at.node, at.event), 'RequestVote').length > 0) return undefined;
+  return {
+    sentence: `${at.node} restarted, and has no timer. It has not asked for votes since`,
+    at,
+    advice:
+      'A crash clears all timers. A server restarts as a follower: set the election timer in onStart, whatever you find on the disk.',
   };
 }
 
