@@ -54,7 +54,11 @@ const FIRST_IS_LOST: Fault = {
 
 async function reportOf(
   client: typeof Client,
-  { faults = [], requests = 1 }: { faults?: readonly Fault[]; requests?: number } = {},
+  {
+    faults = [],
+    requests = 1,
+    server = Server,
+  }: { faults?: readonly Fault[]; requests?: number; server?: typeof Server } = {},
 ): Promise<FailureReport | undefined> {
   const example = labTest({
     id: 'A1',
@@ -71,7 +75,7 @@ async function reportOf(
       await cluster.runFor(1000);
     },
   });
-  const subject = subjectOf({ client, server: Server });
+  const subject = subjectOf({ client, server });
   const [result] = await runTests({ tests: [example], subject });
   return result?.failure;
 }
@@ -123,6 +127,23 @@ test('an error at a retry says that the retry lacks the request of the first att
   expect(report?.conclusion).toMatch(/^c1's first ask .* field 'request'. Its retry .* another/);
   expect(report?.advice).toContain('onTimer of c1');
 });
+
+test.each([
+  [['s1'], 'At #4 s1 got ask from c1, and sent its reply to itself'],
+  [['s1', 'c1'], undefined],
+])(
+  'an error at a reply to %j blames the address only if no other node gets one',
+  async (receivers, conclusion) => {
+    class Misaddressing extends Server {
+      override onMessage(_from: NodeId, message: Message): void {
+        for (const to of receivers) super.onMessage(to, message);
+      }
+    }
+    const report = await reportOf(Client, { server: Misaddressing });
+    expect(report?.violation.sentence).toContain('this is no request');
+    expect(report?.conclusion).toBe(conclusion);
+  },
+);
 
 test('an equal heartbeat is not blamed if the node has changed since', async () => {
   class Beating extends Node<string> {

@@ -19,7 +19,8 @@ export function errorCauseAt(end: TraceEvent, trace: Trace): ErrorCause | undefi
     secondCopy(end, trace) ??
     secondReply(end, trace) ??
     leftTimer(end, trace) ??
-    changedRetry(end, trace)
+    changedRetry(end, trace) ??
+    replyToItself(end, trace)
   );
 }
 
@@ -101,5 +102,22 @@ function changedRetry(end: TraceEvent, trace: Trace): ErrorCause | undefined {
     events: [asked, retry],
     conclusion: `${asked.node}'s first ${nameOf(first)} (#${asked.n}) had the request in its field '${field}'. Its retry (#${retry.n}) has another value there`,
     advice: `Look at what onTimer of ${asked.node} sends. A retry carries the same request as the first attempt.`,
+  };
+}
+
+/** A node throws at its own reply. A node that has sent to others, too, may mean to send to itself. */
+function replyToItself(end: TraceEvent, trace: Trace): ErrorCause | undefined {
+  if (end.kind !== 'message' || end.from !== end.node) return undefined;
+  const served = trace.eventAt(end.cause[0]);
+  if (served?.kind !== 'message' || served.from === end.node) return undefined;
+  const hasSentToOthers = trace.events.some(
+    ({ node, effects }) =>
+      node === end.node && effects.some((effect) => effect.do === 'send' && effect.to !== node),
+  );
+  if (hasSentToOthers) return undefined;
+  return {
+    events: [served],
+    conclusion: `At #${served.n} ${end.node} got ${nameOf(served.message)} from ${served.from}, and sent its ${nameOf(end.message)} to itself`,
+    advice: `If that message is meant for ${served.from}, send it to the node that asked: this.send(from, …).`,
   };
 }
