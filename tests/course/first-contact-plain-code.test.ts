@@ -56,10 +56,22 @@ test.each([
   ['A2', 'request: job.request', 'request: job', /Its retry \(#\d+\) has another value there/],
   ['A4', 'if (!open) return;', '', /c1 had answered r1 at #\d+/],
   ['A4', 'this.send(from,', "this.send('c1',", /s1 replies to c1 each time, and never to c2/],
+  [
+    'A4',
+    'delete this.todo[n];',
+    'this.todo[n] = null; (this.old ??= []).push(open);',
+    /fields of c1 grew/,
+  ],
   ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
   ['B3', 'return Math.min(', 'return this.count; Math.min(', /had .*low 1, and the copies .*low 2/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   expect(await reportOn(PLAIN.replace(was, now), id)).toMatch(words);
+});
+
+test('A4 accepts a client that keeps the numbers of answered requests', async () => {
+  expect(
+    await reportOn(PLAIN.replace('delete this.todo[n];', 'this.todo[n] = null;'), 'A4'),
+  ).toBeUndefined();
 });
 
 test('an error at a first reply is not put down to a late one', async () => {

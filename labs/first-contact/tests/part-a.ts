@@ -3,10 +3,11 @@ import { linkFaults, requests, scene, type LabTest, type Subject } from '@netspl
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
-import { answered, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
+import { answered, ask, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
+import { sizeOf } from './memory.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.
@@ -181,6 +182,7 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       fromServer[operations.length],
     );
     await expectSecondReplyIgnored(subject);
+    await expectRequestsForgotten(subject);
   },
 });
 
@@ -191,6 +193,27 @@ async function expectSecondReplyIgnored(subject: Subject<FirstContact>): Promise
   const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
   await answered(cluster, 'a request is answered, though its first reply is late', hello);
   await cluster.runFor(lateMs);
+}
+
+/** Fails a client that keeps each answered request. The texts are long, so that a client may keep numbers and ids. */
+async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<void> {
+  const echoes = 20;
+  const textLength = 200;
+  const cluster = exchange(subject);
+  const sizes: number[] = [];
+  for (let made = 0; made <= echoes; made++) {
+    await ask(cluster, 'c1', { kind: 'echo', text: `text ${made}`.padEnd(textLength, '.') });
+    // A client may clear up when its timer fires.
+    await cluster.runFor(LONGEST_PAUSE_MS);
+    sizes.push(sizeOf(cluster.inspect('c1')));
+  }
+  const grownBy = (sizes.at(-1) ?? 0) - (sizes[0] ?? 0);
+  cluster.expect(
+    grownBy < echoes * textLength,
+    `the fields of c1 grew by ${grownBy} characters while it answered ${echoes} echoes of ${textLength} characters: c1 keeps their texts`,
+    cluster.operations.at(-1),
+    'When the client responds, let it delete the request from its fields, and keep no answer. It knows a second reply by the missing entry.',
+  );
 }
 
 const aPartitionOnlyDelays = labTest<FirstContact>({
