@@ -2,6 +2,12 @@ import { expect, test } from 'vitest';
 import { failuresWith } from './edited-reference.ts';
 
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
+const PERFORMED = 'this.perform(client, request)';
+/** Begins a block that runs for a request that has waited, after its reply. */
+const AFTER_WAITING = `const waited = session.servedAt === this.now() && this.now() > 20; session.servedAt = this.now();
+  if (waited) { this.reply(client, session, number);`;
+const KEEPS_NO_SECOND = `${AFTER_WAITING} session.answers.delete(number); }`;
+const OVERWRITES_FIRST = `${AFTER_WAITING} session.answers.set(number - 1, session.answers.get(number)); }`;
 
 test.each([
   ['A1', 'session.next += 1;', '', /r2 has no answer: s1 got a message of c1 at #6/],
@@ -22,6 +28,30 @@ test.each([
   ],
   ['B3', CONFIRMED, 'const answeredBelow = number;', /c1 must confirm none that it still waits/],
   ['B7', 'answers += session.answers.size', 'answers += 0', /none of its outputs 'remembers'/],
+  [
+    'B1',
+    'if (response === undefined) return;',
+    'if (response === undefined) return; if (this.now() > 20) this.forget(session, number + 1);',
+    /Sending an answer/,
+  ],
+  [
+    'C2',
+    PERFORMED,
+    'this.perform(client, (session.first ??= request))',
+    /one addition, and s1 made 2/,
+  ],
+  [
+    'C2',
+    'session.next += 1;',
+    `session.next += 1; ${KEEPS_NO_SECOND}`,
+    /r2 has no answer[^]*Store each/,
+  ],
+  [
+    'C2',
+    'session.next += 1;',
+    `session.next += 1; ${OVERWRITES_FIRST}`,
+    /value 2, not 1[^]*Store each/,
+  ],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text).toMatch(words);

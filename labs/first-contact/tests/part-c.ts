@@ -14,7 +14,11 @@ import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
 import { MOST_REMEMBERED } from './memory.ts';
 import { aClientHadSeveralRequestsOpen, aMessageOvertookAnother } from './needs.ts';
 import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts';
-import { expectEchoInTurn, expectWaitersForgotten } from './part-c/waiting-requests.ts';
+import {
+  expectEchoInTurn,
+  expectOwnAnswers,
+  expectWaitersForgotten,
+} from './part-c/waiting-requests.ts';
 
 // Part C: a counter store that a partition may stall and never break.
 
@@ -101,14 +105,22 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
     await cluster.runFor(4);
     const reading = cluster.request('c1', read('apples'));
     await answered(cluster, 'an addition and a reading are answered', addition, reading);
+    const added = cluster.outputs('added');
+    cluster.expect(
+      added.length <= 1,
+      `c1 asked for one addition, and ${SERVER} made ${added.length}`,
+      added[1],
+      'When the turn of a waiting request comes, perform that request, not the one in the message that has just arrived. A copy of a request adds nothing.',
+    );
     expectValue(cluster, addition, 7);
     cluster.expect(
-      valueOf(reading) === 7,
+      valueOf(reading) !== 0,
       `${addition.id} added 7 to apples, and after it ${told(reading)}: the reading took effect before the addition`,
       reading,
     );
+    expectValue(cluster, reading, 7);
     cluster.expect(
-      cluster.outputs('added').length > 0,
+      added.length > 0,
       `${told(addition)}, and ${SERVER} did not tell of it: output('added', { client, counter, amount, value })`,
       addition,
       'First make C1 pass: this test reads the order of the effects from the outputs of the server.',
@@ -117,6 +129,7 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
     await expectEchoInTurn(subject);
     await expectManyToWait(subject);
     await expectLongWait(subject);
+    await expectOwnAnswers(subject);
   },
 });
 

@@ -30,8 +30,8 @@ export function forgotTooEarly(cluster: Cluster<FirstContact>): Cause {
         sentence: `${SERVER} forgot an answer too early: after #${act.event} it keeps ${answers}, and its clients still lack ${owed}`,
         at: act,
         advice:
-          'The server may delete an answer only when its client has it. Check the number that the client reports (its ' +
-          'smallest open one), and which answers the server deletes (only those below that number).',
+          'The server may delete an answer only when its client has it. Sending an answer, even again, does not show that: the reply may be lost. ' +
+          'Check the number that the client reports (its smallest open one), and which answers the server deletes (only those below that number).',
       };
     }
     kept = answers;

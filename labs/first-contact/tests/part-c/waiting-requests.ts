@@ -4,6 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { FirstContact, Request } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
+import { ANSWER_WITHIN_MS, told, valueOf } from '../exchange.ts';
 import { sizeOf } from '../memory.ts';
 
 const ADD: Request = { kind: 'add', counter: 'apples', amount: 1 };
@@ -39,6 +40,33 @@ export async function expectEchoInTurn(subject: Subject<FirstContact>): Promise<
       };
     },
   });
+}
+
+/** Fails a server that does not remember the answer to a request that has waited, or remembers it under another number. */
+export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<void> {
+  const advice =
+    'Store each answer under the number of its own request, also if that request has waited for its turn. ' +
+    'Keep it until the client has it, and give a copy that answer, not the present value.';
+  const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 10 * ROUND_TRIP_MS)] });
+  await overtake(cluster, ADD);
+  for (const [index, addition] of cluster.operations.entries()) {
+    await cluster.runUntil(() => addition.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what: 'two additions are answered, though the first request and the first replies were lost',
+      cause: () => {
+        const at = cluster.outputs('added')[index];
+        if (at === undefined) return undefined;
+        const sentence = `${addition.id} has no answer, and ${SERVER} made this addition at #${at.event}`;
+        return { sentence, at, advice };
+      },
+    });
+    cluster.expect(
+      valueOf(addition) === index + 1,
+      `${told(addition)}, not ${index + 1}`,
+      cluster.outputs('added')[index] ?? addition,
+      advice,
+    );
+  }
 }
 
 /** Fails a server that keeps each request that has waited. */
