@@ -14,6 +14,22 @@ export class Separation {
     this.#nodes = trace.header.nodes.map(({ id }) => id);
   }
 
+  /** The links that are blocked at the end of a run. */
+  static atEndOf(trace: Trace): Separation {
+    const separation = new Separation(trace);
+    for (const event of trace.events) {
+      const fault = trace.faultOf(event);
+      if (event.kind === 'fault' && fault !== undefined) separation.sees(event, fault);
+    }
+    return separation;
+  }
+
+  blocks(from: NodeId, to: NodeId): boolean {
+    return [...this.#cuts.values()].some((links) =>
+      links.some((link) => link[0] === from && link[1] === to),
+    );
+  }
+
   /** Takes the begin or end of a fault into account. Returns false if this kind of fault blocks and heals no links. */
   sees(event: Extract<TraceEvent, { readonly kind: 'fault' }>, fault: Fault): boolean {
     switch (fault.kind) {
