@@ -5,9 +5,12 @@ import { join, resolve } from 'node:path';
 import { gradeSubmission } from '@netsplit/grader';
 import type { LabTest } from '@netsplit/harness';
 import { sized } from './size.ts';
+import { table } from './table.ts';
 
 const SEEDS = [1, 2];
-const AT_ONCE = sized([1, 4, 16, 64], [16]);
+const AT_ONCE = sized([1, 16, 64], [16]);
+/** The hosts take turns, because a machine's speed drifts by more than the jail costs. */
+const ROUNDS = sized(3, 1);
 
 interface Cost {
   readonly ms: number;
@@ -16,6 +19,11 @@ interface Cost {
   /** Of the student's. */
   readonly childCpuMs: number;
   readonly events: number;
+}
+
+interface Round {
+  readonly direct: Cost;
+  readonly jailed: readonly Cost[];
 }
 
 const lab = process.argv[2] ?? 'raft';
@@ -53,17 +61,19 @@ async function graded(host: 'direct' | 'jail', atOnce = 1, cases = runs): Promis
   };
 }
 
-const perEvent = (ms: number, { events }: Cost): string =>
-  `${((ms * 1000) / events).toFixed(1)} µs`;
-
-function row(name: string, cost: Cost): void {
-  const { ms, ownCpuMs, childCpuMs } = cost;
-  const cpuMs = ownCpuMs + childCpuMs;
-  const more = cpuMs - direct.ownCpuMs;
-  console.log(
-    `${name.padEnd(18)}${perEvent(ms, cost)} an event, ${(ms / direct.ms).toFixed(1)} times; ` +
-      `${perEvent(cpuMs, cost)} of processors, ${perEvent(childCpuMs, cost)} of them the child’s: ${perEvent(more, cost)} more`,
-  );
+/** The medians over all rounds. */
+function row(name: string, costIn: (round: Round) => Cost): string[] {
+  const median = (msOf: (cost: Cost, direct: Cost) => number): string => {
+    const all = rounds.map((round) => msOf(costIn(round), round.direct) / round.direct.events);
+    return (1000 * (all.toSorted((a, b) => a - b)[ROUNDS >> 1] ?? NaN)).toFixed(1);
+  };
+  return [
+    name,
+    median(({ ms }) => ms),
+    median(({ ownCpuMs, childCpuMs }) => ownCpuMs + childCpuMs),
+    median(({ childCpuMs }) => childCpuMs),
+    median(({ ownCpuMs, childCpuMs }, direct) => ownCpuMs + childCpuMs - direct.ownCpuMs),
+  ];
 }
 
 console.log(
@@ -72,6 +82,21 @@ console.log(
 // Once for the engine to know the code.
 await graded('direct', 1, 2);
 await graded('jail', 1, 2);
-const direct = await graded('direct');
-row('direct', direct);
-for (const atOnce of AT_ONCE) row(`jail, ${atOnce} at once`, await graded('jail', atOnce));
+const rounds: Round[] = [];
+for (let round = 0; round < ROUNDS; round++) {
+  const direct = await graded('direct');
+  const jailed: Cost[] = [];
+  for (const atOnce of AT_ONCE) jailed.push(await graded('jail', atOnce));
+  rounds.push({ direct, jailed });
+}
+console.log(
+  table(
+    ['µs an event', 'real time', 'processor time', 'in the child', 'more than direct'],
+    [
+      row('direct', ({ direct }) => direct),
+      ...AT_ONCE.map((atOnce, at) =>
+        row(`jail, ${atOnce} at once`, ({ jailed }) => jailed[at] as Cost),
+      ),
+    ],
+  ),
+);
