@@ -66,7 +66,8 @@ export const anOldVoteStaysBehind = labTest<Raft>({
   guide:
     'Clear votedFor before you write a later term, and write both in one record. In onStart, take votedFor from the last record, also if it is null.',
   run: async (subject, { seed }) => {
-    for (let round = 0; round < 2; round++) {
+    // Not every round reaches the vote. With two rounds, 3 seeds of 20 missed the mistake.
+    for (let round = 0; round < 6; round++) {
       const cluster = raftCluster(subject, { seed: seed + round, servers: SERVERS, invariants });
       await play(cluster, 'disk', expectVote);
     }
