@@ -111,3 +111,10 @@ test('E4 lets a process deliver during the cut what it knows to be settled', asy
   );
   expect(failures).toEqual([]);
 });
+
+test('B5 blames no timer while the receiver sends no acknowledgements', async () => {
+  const ack = "this.send(from, { kind: 'ack', below: (isDue ? number : delivered) + 1 });";
+  const report = await reportOf('B5', 'endpoint', ack, '');
+  expect(report).toContain('p2 has sent p1 no acknowledgement');
+  expect(report).not.toContain('The timer measures silence');
+});
