@@ -4,6 +4,7 @@
 import { join, resolve } from 'node:path';
 import { gradeSubmission } from '@netsplit/grader';
 import type { LabTest } from '@netsplit/harness';
+import { median } from './rounds.ts';
 import { sized } from './size.ts';
 import { table } from './table.ts';
 
@@ -63,16 +64,16 @@ async function graded(host: 'direct' | 'jail', atOnce = 1, cases = runs): Promis
 
 /** The medians over all rounds. */
 function row(name: string, costIn: (round: Round) => Cost): string[] {
-  const median = (msOf: (cost: Cost, direct: Cost) => number): string => {
+  const perEvent = (msOf: (cost: Cost, direct: Cost) => number): string => {
     const all = rounds.map((round) => msOf(costIn(round), round.direct) / round.direct.events);
-    return (1000 * (all.toSorted((a, b) => a - b)[ROUNDS >> 1] ?? NaN)).toFixed(1);
+    return (1000 * median(all)).toFixed(1);
   };
   return [
     name,
-    median(({ ms }) => ms),
-    median(({ ownCpuMs, childCpuMs }) => ownCpuMs + childCpuMs),
-    median(({ childCpuMs }) => childCpuMs),
-    median(({ ownCpuMs, childCpuMs }, direct) => ownCpuMs + childCpuMs - direct.ownCpuMs),
+    perEvent(({ ms }) => ms),
+    perEvent(({ ownCpuMs, childCpuMs }) => ownCpuMs + childCpuMs),
+    perEvent(({ childCpuMs }) => childCpuMs),
+    perEvent(({ ownCpuMs, childCpuMs }, direct) => ownCpuMs + childCpuMs - direct.ownCpuMs),
   ];
 }
 
