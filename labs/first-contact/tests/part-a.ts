@@ -143,7 +143,7 @@ const aLostReplyIsAskedForAgain = labTest<FirstContact>({
 
 const anAnswerEndsTheRetries = labTest<FirstContact>({
   id: 'A4',
-  title: 'a client does not retry before an answer can have come, nor after it has come',
+  title: 'a client retries only when an answer is overdue, and forgets an answered request',
   reading: {
     work: 'birrell-nelson-1984',
     section: 'Packet-Level Transport Protocol: Simple Calls',
