@@ -1,4 +1,5 @@
-// A test may keep a link cut. The report of a stall must not ask for another copy of a message on that link.
+// A test may keep a link blocked. The report of a stall must not ask for another copy of a message on that link.
+import type { Fault } from '@netsplit/simulator';
 import { Node } from '@netsplit/simulator/node';
 import { expect, test } from 'vitest';
 import { labTest, runTests, subjectOf, type FailureReport } from '../src/index.ts';
@@ -16,8 +17,8 @@ class Greeter extends Node<{ kind: string }> {
   }
 }
 
-/** The greeting is lost in a partition. Then the network heals, and one node is cut off for good. */
-async function stallWithout(alone: string): Promise<FailureReport | undefined> {
+/** The greeting is lost in a partition. Then the network heals, and another fault begins. */
+async function stallWith(fault: object): Promise<FailureReport | undefined> {
   const waits = labTest({
     id: 'A1',
     title: 'the work gets done',
@@ -28,10 +29,7 @@ async function stallWithout(alone: string): Promise<FailureReport | undefined> {
       cluster.partition(['n1'], ['n2'], ['n3']);
       await cluster.runFor(100);
       cluster.heal();
-      cluster.partition(
-        [alone],
-        cluster.nodes.filter((node) => node !== alone),
-      );
+      cluster.inject({ ...fault, atMs: 101 } as Fault);
       await cluster.runUntil(() => false, { withinMs: 1000, what: 'the work is done' });
     },
   });
@@ -39,10 +37,28 @@ async function stallWithout(alone: string): Promise<FailureReport | undefined> {
   return result?.failure;
 }
 
-test('a stall blames a lost message whose link works again', async () => {
-  expect((await stallWithout('n3'))?.advice).toContain('Let it send the message again');
+const DROP = { kind: 'rule', verdict: 'drop' };
+const LINK = { kind: 'link', from: 'n1', to: 'n2' };
+
+test.each([
+  { kind: 'partition', groups: [['n3'], ['n1', 'n2']] },
+  { ...DROP, to: 'n3' },
+  { ...DROP, message: 'goodbye' },
+  { ...DROP, nth: 1 },
+  { ...DROP, forMs: 100 },
+  { ...LINK, lossProbability: 0.5 },
+  { kind: 'hold', links: [['n2', 'n1']] },
+])('a stall blames a lost message if a copy could arrive despite %j', async (fault) => {
+  expect((await stallWith(fault))?.advice).toContain('Let it send the message again');
 });
 
-test('a stall does not blame a lost message whose link is still cut', async () => {
-  expect((await stallWithout('n2'))?.advice).toBe(`General advice for this test: ${GUIDE}`);
+test.each([
+  { kind: 'partition', groups: [['n2'], ['n1', 'n3']] },
+  { ...DROP, to: 'n2' },
+  { ...DROP, message: 'hello' },
+  { ...LINK, lossProbability: 1 },
+  { kind: 'hold', nodes: ['n2'] },
+  { kind: 'hold', links: [['n1', 'n2']] },
+])('a stall does not blame a lost message if %j stops every copy', async (fault) => {
+  expect((await stallWith(fault))?.advice).toBe(`General advice for this test: ${GUIDE}`);
 });

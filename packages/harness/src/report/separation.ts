@@ -14,22 +14,6 @@ export class Separation {
     this.#nodes = trace.header.nodes.map(({ id }) => id);
   }
 
-  /** The links that are blocked at the end of a run. */
-  static atEndOf(trace: Trace): Separation {
-    const separation = new Separation(trace);
-    for (const event of trace.events) {
-      const fault = trace.faultOf(event);
-      if (event.kind === 'fault' && fault !== undefined) separation.sees(event, fault);
-    }
-    return separation;
-  }
-
-  blocks(from: NodeId, to: NodeId): boolean {
-    return [...this.#cuts.values()].some((links) =>
-      links.some((link) => link[0] === from && link[1] === to),
-    );
-  }
-
   /** Takes the begin or end of a fault into account. Returns false if this kind of fault blocks and heals no links. */
   sees(event: Extract<TraceEvent, { readonly kind: 'fault' }>, fault: Fault): boolean {
     switch (fault.kind) {
@@ -91,7 +75,10 @@ export class Separation {
   }
 }
 
-function linksOf(fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>): readonly Link[] {
+/** The directions that a fault blocks. */
+export function linksOf(
+  fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>,
+): readonly Link[] {
   if (fault.kind === 'cut') return fault.links;
   return fault.groups.flatMap((group, index) =>
     fault.groups.flatMap((other, at) =>

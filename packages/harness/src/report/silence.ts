@@ -1,8 +1,8 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { LastingFaults } from './lasting-faults.ts';
 import { lossOf } from './loss.ts';
 import type { NodeTimers } from './open-timers.ts';
 import { hasSent } from './sent.ts';
-import { Separation } from './separation.ts';
 import type { Stall } from './stall-explanation.ts';
 
 /** A node counts as silent after this part of the time that the test waited. */
@@ -26,7 +26,7 @@ export function silentSince(
   const lastFault = trace.events.findLast(({ kind }) => kind === 'fault')?.n ?? 0;
   const latestUs = end.t - withinMs * LONG_SILENCE * 1000;
   const { heard, sent } = lastContacts(trace);
-  const separation = Separation.atEndOf(trace);
+  const faults = new LastingFaults(trace);
   for (const event of trace.events.toReversed()) {
     if (event.kind === 'drop' && event.why === 'down') continue;
     // No fault has ended since, so the link is still cut, and another copy would be lost as well.
@@ -43,7 +43,7 @@ export function silentSince(
       event.t < latestUs &&
       (heard.get(to) ?? 0) <= cause.n &&
       (sent.get(`${cause.node} ${to}`) ?? 0) <= cause.n;
-    if (!isSilent || separation.blocks(cause.node, to)) continue;
+    if (!isSilent || faults.stop(cause.node, to, message)) continue;
     const where = event.kind === 'drop' ? ` (#${event.n})` : '';
     const restart = trace.events.findLast(
       ({ n, kind, node }) => kind === 'start' && node === cause.node && n > cause.n,
