@@ -27,7 +27,7 @@ export function Header({ session }: { readonly session: Session }) {
             </span>
           )}
           {header.subject !== undefined && (
-            <span class="run-name" title={header.subject}>
+            <span class="run-name subject" title={header.subject}>
               {header.subject}
             </span>
           )}

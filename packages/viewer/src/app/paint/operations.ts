@@ -1,6 +1,7 @@
 import { operationStretch } from '../../model/operation-places.ts';
 import { operationAfter, type Operation } from '../../model/operations.ts';
 import { starOf } from '../../model/scene.ts';
+import { shorten } from '../../model/shorten.ts';
 import { faded, FONT, type Surface } from './surface.ts';
 
 /** Least height of a bar with a label, in pixels. */
@@ -104,13 +105,10 @@ function paintWords(
   }
   if (room < LEAST_WORDS) return;
   context.save();
-  context.beginPath();
-  context.rect(start - 2, middle - 9, room + 2, 18);
-  context.clip();
   context.font = `${isCulprit ? 650 : 500} 11px ${FONT}`;
   context.textAlign = 'left';
   context.textBaseline = 'middle';
-  const words = answered === undefined ? asked : `${asked} → ${answered}`;
+  const words = fitted(answered === undefined ? asked : `${asked} → ${answered}`, room, context);
   // The cursor's line crosses words that are longer than their bar. An outline keeps them readable.
   context.lineWidth = 3;
   context.lineJoin = 'round';
@@ -119,4 +117,15 @@ function paintWords(
   context.fillStyle = palette.ink;
   context.fillText(words, start, middle + 0.5);
   context.restore();
+}
+
+/** Shortens words to a width in pixels. The cut is marked, or the answer 123 would read as 12. */
+function fitted(words: string, room: number, context: Surface['context']): string {
+  const { width } = context.measureText(words);
+  if (width <= room) return words;
+  return fitted(
+    shorten(words, Math.max(1, Math.floor((words.length * room) / width))),
+    room,
+    context,
+  );
 }
