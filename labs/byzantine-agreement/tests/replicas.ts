@@ -16,6 +16,7 @@ import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Pbft } from '../contract.ts';
 import type { PbftMessage } from '../given.ts';
+import { missingPhase } from './causes/missing-phase.ts';
 import { pbftRules } from './pbft-rules.ts';
 import { mixed, numbered } from './traitors.ts';
 
@@ -51,6 +52,7 @@ export async function append(
   await cluster.runUntil(() => asked.every(({ answered }) => answered), {
     withinMs,
     what: `${client} has its answers`,
+    cause: () => missingPhase(cluster, client),
   });
 }
 

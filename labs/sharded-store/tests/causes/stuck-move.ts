@@ -97,6 +97,8 @@ function withoutConfiguration(cluster: Store, servers: Party, move: Move, duty: 
   return {
     ...step,
     advice: `If ${servers.name} has come to configuration ${move.number}, it has to ${duty}. If it has not, follow the next configuration to its log. ${step.advice}`,
+    // The group uses its log, and still has not got its first shards. No scene is about that.
+    isCertain: move.from === null && entries(cluster, servers).length > 0,
   };
 }
 
@@ -114,8 +116,12 @@ function fromMasters(cluster: Store, servers: Party): Finding {
         'A server asks the masters for the next configuration, not for the latest, also if it has no shards. If it waits for a shard instead, find out why that shard does not come.',
     };
   }
+  const silence = `${servers.name} still asks the masters (#${question?.event}), and none answers`;
   return {
-    sentence: `${servers.name} still asks the masters (#${question?.event}), and none answers`,
+    sentence:
+      heard === undefined
+        ? silence
+        : `${silence} any more. ${heard.from} last did at #${heard.event}`,
     at: question,
     advice: `Look at which configuration ${servers.name} asks for: it has to take each one in turn, and the masters have to tell any that they have made.`,
   };

@@ -57,6 +57,9 @@ export const waitsAlone: Explainer<Transactions> = (cluster, violation) => {
     const { key } = statement;
     if (open.some((one) => one !== waiter && uses(one, key))) continue;
     const sentence = `No other open transaction uses ${key}`;
+    if (cluster.spec.nodes[DATABASE] === 'database-snapshots') {
+      return { sentence, advice: 'So the statement can go on at once: end it with this.finish.' };
+    }
     const [end] = cluster.operations
       .filter((one) => one.answered && uses(one, key))
       .flatMap(({ id }) => about(id).at(-1) ?? [])
