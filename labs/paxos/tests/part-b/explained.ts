@@ -20,6 +20,7 @@ import { savedSlots } from './saved-slots.ts';
 import { sharedBallots } from './shared-ballots.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { statedVotes } from './stated-votes.ts';
+import { answersOnlyCopies, nobodyStands } from '../causes/first-leader.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { wrongAnswer, wrongStore } from '../causes/wrong-results.ts';
 
@@ -47,6 +48,6 @@ const specialCases = [
 ];
 
 export const explainedB: readonly LabTest[] = [
-  ...explained(partB, ...causes),
+  ...explained(partB, ...causes, nobodyStands, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
 ];
