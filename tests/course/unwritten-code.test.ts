@@ -38,6 +38,42 @@ test.each([
     '}: ShardData): void {',
     /If g1 has come to configuration 1, it has to say so/,
   ],
+  ['paxos B1 replica.ts', 'waitForLeader(): void {', /none has asked for promises/],
+  ['paxos B4 replica.ts', '}: Request, result: string): void {', /until it asked again at #/],
 ])('%s: the report names the missing code after %s', async (place, head, words) => {
   expect(await reportWithout(place, head)).toMatch(words);
+});
+
+test.each([
+  ['transactions G4 groups.ts', 'onTimer(id: string): void {', 'the timer r2 fired at c2'],
+  [
+    'transactions A1 two-phase.ts',
+    'vote(transaction: string): void {',
+    'the message prepare reached p1, p2 and p3',
+  ],
+  [
+    'byzantine-agreement B1 signing-general.ts',
+    '{ order }: Command): void {',
+    'the request command reached g1',
+  ],
+  ['consistent-hashing E2 member.ts', "case 'stored':", 'the message stored reached n1'],
+])('%s: the report names the handler that never acts after %s', async (place, head, words) => {
+  const report = await reportWithout(place, head);
+  const [, first] =
+    new RegExp(`In short +${words}.*? in (#\\d+)\\. Its handler`).exec(report) ?? [];
+  expect(report).toContain(`\n    ${first} `);
+});
+
+test.each([
+  ['a late refusal', 'paxos B1 client.ts', 'ask(): void {'],
+  ['a heartbeat without news', 'paxos E1 slot-synods.ts', 'ask(question: Question): void {'],
+  [
+    'an unchanged configuration',
+    'transactions G1 groups.ts',
+    'post(letters: readonly Letter[]): void {',
+  ],
+])('the report does not blame the handler that ignores %s', async (_, place, head) => {
+  const report = await reportWithout(place, head);
+  expect(report).toContain('this did not happen');
+  expect(report).not.toContain('Its handler');
 });

@@ -27,6 +27,7 @@ import { awaitedIn, idleSince, stallOf } from './stall.ts';
 import { MOST_EVENTS, withSurroundings } from './surroundings.ts';
 import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
+import { explainsBetter, unhandledIn } from './unhandled.ts';
 
 /** An event of a recorded run, as a sentence. */
 export interface ToldEvent {
@@ -54,6 +55,17 @@ export interface Story {
   readonly at?: number;
 }
 
+interface StoryOptions {
+  /** The requests to leave out, because they only steer the test. */
+  readonly steering?: ReadonlySet<RequestId>;
+  /** The events that a random walk took out of order. */
+  readonly disturbed?: readonly number[] | undefined;
+  /** Chooses the fields that a crowded sentence shows. */
+  readonly isOwn?: IsOwnField;
+  /** The roles whose handlers may be named for never acting. */
+  readonly ownRoles?: readonly string[];
+}
+
 /** The length of the chain of causes that is followed back from an event. */
 const CHAIN = 6;
 /** How many earlier events are added as context to an event that its causes do not explain. */
@@ -67,21 +79,15 @@ const ENTRY_CHANGES = 5;
  * Tells in a few events how a run came to its violation. The violating event is the last one.
  *
  * If there is room, includes faults and lost messages between these events: a lost answer does not cause a retry, but explains it.
- *
- * @param steering the requests to leave out, because they only steer the test
- * @param disturbed the events that a random walk took out of order
- * @param isOwn chooses the fields that a crowded sentence shows
  */
 export function storyOf(
   text: string,
   violation: Violation,
-  steering: ReadonlySet<RequestId> = new Set(),
-  disturbed: readonly number[] = [],
-  isOwn: IsOwnField = () => true,
+  { steering = new Set(), disturbed = [], isOwn = () => true, ownRoles = [] }: StoryOptions = {},
 ): Story {
   const { trace } = readTrace(text);
   if (trace === undefined) return { events: [], printed: [], script: [] };
-  const story = storyIn(trace, violation);
+  const story = withUnhandled(storyIn(trace, violation), trace, violation, ownRoles);
   const isTold = ({ n }: ToldEvent): boolean => {
     const event = trace.eventAt(n);
     return event?.kind !== 'request' || !steering.has(event.id);
@@ -137,6 +143,42 @@ function storyIn(trace: Trace, violation: Violation): Story {
     script: [...networkOf(trace), ...scriptOf(trace, Infinity)],
     until: undefined,
   };
+}
+
+/** Names a handler that never acts, unless the test or the story has a better cause. */
+function withUnhandled(
+  story: Story,
+  trace: Trace,
+  violation: Violation,
+  ownRoles: readonly string[],
+): Story {
+  if (violation.kind === 'stalled') {
+    if (violation.advice !== undefined) return story;
+    const awaited = awaitedIn(trace, { ...violation, unanswered: violation.unanswered ?? [] });
+    const found = unhandledIn(trace, awaited, ownRoles);
+    if (found === undefined || explainsBetter(story, found)) return story;
+    const {
+      events: [first],
+      conclusion,
+      advice,
+    } = found;
+    return { ...including(first, story, trace), at: first.n, conclusion, advice, needsGuide: true };
+  }
+  if (violation.kind !== 'expectation' && violation.kind !== 'invariant') return story;
+  const found = story.conclusion === undefined ? unhandledIn(trace, [], ownRoles) : undefined;
+  if (found === undefined || found.events[0].n > (story.until ?? 0)) return story;
+  return { ...including(found.events[0], story, trace), conclusion: found.conclusion };
+}
+
+/** Adds an event and its cause to a story. */
+function including(event: TraceEvent, story: Story, trace: Trace): Story {
+  const added = [event.cause[0], event.n]
+    .filter((n) => story.events.every((one) => one.n !== n))
+    .flatMap((n) => trace.eventAt(n) ?? []);
+  const events = [...story.events, ...told(added, trace).events].toSorted(
+    (one, other) => one.n - other.n,
+  );
+  return { ...story, events, printed: printedIn(trace, events.at(-1)?.n ?? 0) };
 }
 
 function storyOfRunaway(trace: Trace, violation: Violation): Story {

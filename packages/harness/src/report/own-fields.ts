@@ -25,6 +25,13 @@ export function ownFieldsOf({ code }: WithSource): IsOwnField {
   return (field, role = '') => used.has(field) || code.contract.given?.[role] !== undefined;
 }
 
+/** The roles that keep all their state in the student's fields. None without a source: a service or a program may hide variables. */
+export function ownRolesOf({ code }: WithSource): readonly string[] {
+  return Object.keys(code?.contract.roles ?? {}).filter(
+    (role) => code?.contract.given?.[role] === undefined,
+  );
+}
+
 /**
  * The same words for an event, with the changes of the student's fields that change least often.
  *

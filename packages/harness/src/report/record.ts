@@ -66,8 +66,11 @@ export interface RecordedFailure {
  * seconds, and nobody steps through so many events.
  */
 export const MOST_EVENTS_WITH_STATE = 5000;
-/** A test may wait long before it looks at a wrong value, and only the states show where the value came from. */
-const MOST_EVENTS_BEFORE_A_LOOK = 20_000;
+/** A test may wait long before it fails. Only the states show where a wrong value came from, or that a handler did nothing. */
+const MORE_EVENTS_WITH_STATE: Readonly<Record<string, number>> = {
+  expectation: 20_000,
+  stalled: 10_000,
+};
 
 /** Runs a failing test again and records the cluster that failed. Undefined if the failure concerns no cluster. */
 export async function recordFailure(
@@ -92,8 +95,7 @@ export async function recordFailure(
   const { name, codeHash, lab, picture } = subject;
   const text = new TraceText();
   const { kind, event = 0, noticedAt = event } = failure.violation;
-  const withState =
-    noticedAt <= (kind === 'expectation' ? MOST_EVENTS_BEFORE_A_LOOK : MOST_EVENTS_WITH_STATE);
+  const withState = noticedAt <= (MORE_EVENTS_WITH_STATE[kind] ?? MOST_EVENTS_WITH_STATE);
   const recorder: ClusterRecorder = (cluster) =>
     cluster === ordinal
       ? new TraceWriter(text, { lab, subject: name, codeHash, origin, picture }, { withState })

@@ -9,7 +9,7 @@ import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
 import { type Story, storyOf } from './narrative.ts';
-import { ownFieldsOf } from './own-fields.ts';
+import { ownFieldsOf, ownRolesOf } from './own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
 import { searchedStory } from './searched-story.ts';
@@ -50,7 +50,13 @@ export async function reportFailure(
   const timed =
     recorded === undefined
       ? NO_STORY
-      : storyOf(recorded.text, violation, recorded.steering, walk?.events, ownFieldsOf(subject));
+      : storyOf(recorded.text, violation, {
+          steering: recorded.steering,
+          disturbed: walk?.events,
+          isOwn: ownFieldsOf(subject),
+          // A shrunk or searched run is too short to show that a handler never acts.
+          ownRoles: test.kind === 'example' ? ownRolesOf(subject) : [],
+        });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
   const story = isSearched ? searchedStory(timed, recorded.text) : timed;
   const { events, printed, conclusion } = story;

@@ -1,0 +1,116 @@
+// Finds a kind of event that the code never reacts to. Its handler may not be written yet.
+
+import { isOfTransport, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { didNothing } from './did-nothing.ts';
+import { followersOf } from './followers.ts';
+import type { Asked } from './heartbeats.ts';
+import { listed } from './listed.ts';
+
+type Input = Extract<TraceEvent, { readonly kind: 'message' | 'timer' | 'request' }>;
+type Inputs = readonly [Input, ...Input[]];
+
+/** All events of one kind at the nodes of one role. None of them had an effect. */
+interface Unhandled {
+  readonly events: Inputs;
+  readonly conclusion: string;
+  readonly advice: string;
+}
+
+/** A handler that works for other messages has to ignore this many: one or two may have come too late. */
+const OFTEN = 3;
+/** A sentence names this many nodes, and counts more. */
+const MOST_NAMED = 4;
+
+/**
+ * The earliest kind of event that had no effect in a whole run, and probably needs one. Right code ignores events too:
+ * an outdated timer, an invalid message of the test, or gossip without news. Such kinds do not count.
+ *
+ * @param awaited the requests that a stalled test waits for, the oldest first
+ * @param ownRoles the roles of the code under test
+ */
+export function unhandledIn(
+  trace: Trace,
+  awaited: readonly Asked[],
+  ownRoles: readonly string[],
+): Unhandled | undefined {
+  const roles = new Map(trace.header.nodes.map(({ id, role }) => [id, role]));
+  const isOwn = ({ node }: TraceEvent): boolean => ownRoles.includes(roles.get(node) ?? '');
+  const handlerOf = ({ node, kind }: Input): string => `${roles.get(node)} ${kind}`;
+  const inputs = trace.events.filter(isInput).filter(isOwn);
+  const working = new Set(inputs.filter((event) => !didNothing(event, trace)).map(handlerOf));
+  const followers = awaited[0] && followersOf(awaited[0], trace);
+  const needsEffect = (all: Inputs): boolean => {
+    const [first] = all;
+    const isHandlerIdle = !working.has(handlerOf(first));
+    const cause = trace.eventAt(first.cause[0]);
+    switch (first.kind) {
+      case 'request':
+        return isHandlerIdle;
+      case 'timer':
+        return (
+          isHandlerIdle &&
+          (cause?.kind === 'start' ||
+            awaited.some(({ node, n }) => node === first.node && n <= first.cause[0]))
+        );
+      case 'message':
+        if (cause === undefined || !isOwn(cause)) return false;
+        if (followers === undefined) return isHandlerIdle && all.length > 1;
+        if (isHandlerIdle) return all.some(({ n }) => followers.has(n));
+        return all.length >= OFTEN && followers.has(first.n);
+    }
+  };
+  const kinds = new Map<string, [Input, ...Input[]]>();
+  for (const event of inputs) {
+    const key = `${handlerOf(event)} ${nameOfInput(event)}`;
+    if (kinds.has(key)) kinds.get(key)?.push(event);
+    else kinds.set(key, [event]);
+  }
+  const events = [...kinds.values()].find(
+    (all) => all.every((event) => didNothing(event, trace)) && needsEffect(all),
+  );
+  return events && { events, ...wordsFor(events) };
+}
+
+/** Whether another explanation of a stall says more: it is about the same events, or knows why a message was dropped. */
+export function explainsBetter(
+  {
+    at,
+    advice,
+    needsGuide,
+  }: { readonly at?: number; readonly advice?: string; readonly needsGuide?: true },
+  { events }: Unhandled,
+): boolean {
+  if (events[0].kind === 'message') return advice !== undefined && needsGuide !== true;
+  return (advice !== undefined || needsGuide === true) && events.some(({ n }) => n === at);
+}
+
+function isInput(event: TraceEvent): event is Input {
+  if (event.kind === 'message') return !isOfTransport(event.message);
+  return event.kind === 'timer' || event.kind === 'request';
+}
+
+function nameOfInput(event: Input): string {
+  return event.kind === 'timer'
+    ? event.timer
+    : nameOf(event.kind === 'message' ? event.message : event.request);
+}
+
+function wordsFor(events: Inputs): Omit<Unhandled, 'events'> {
+  const [first] = events;
+  const nodes = [...new Set(events.map(({ node }) => node))].toSorted();
+  const named = nodes.length > MOST_NAMED ? `${nodes.length} nodes` : listed(nodes);
+  const input = `${first.kind} ${nameOfInput(first)}`;
+  const came = first.kind === 'timer' ? 'fired at' : 'reached';
+  const conclusion =
+    events.length === 1
+      ? `the ${input} ${came} ${named} in #${first.n}. Its handler changed no field, sent nothing and set no timer`
+      : `the ${input} ${came} ${named} ${events.length} times, first in #${first.n}. Its handler never changed a field, sent anything or set a timer`;
+  const sender =
+    first.kind === 'message'
+      ? ` If ${first.node} is right to drop it, look at #${first.cause[0]}, where ${first.from} sent it.`
+      : '';
+  return {
+    conclusion,
+    advice: `Write the code for the ${input}. If you have that code, find the condition that skips it in #${first.n}.${sender}`,
+  };
+}
