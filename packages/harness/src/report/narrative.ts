@@ -7,6 +7,7 @@ import {
   type Trace,
   type TraceEvent,
 } from '@netsplit/simulator';
+import type { Contract } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { conclusionOf } from './conclusion.ts';
@@ -62,8 +63,8 @@ interface StoryOptions {
   readonly disturbed?: readonly number[] | undefined;
   /** Chooses the fields that a crowded sentence shows. */
   readonly isOwn?: IsOwnField;
-  /** The roles whose handlers may be named for never acting. */
-  readonly ownRoles?: readonly string[];
+  /** Role → class. The story may name a handler of these classes that never acts. */
+  readonly ownRoles?: Contract['roles'];
 }
 
 /** The length of the chain of causes that is followed back from an event. */
@@ -83,7 +84,7 @@ const ENTRY_CHANGES = 5;
 export function storyOf(
   text: string,
   violation: Violation,
-  { steering = new Set(), disturbed = [], isOwn = () => true, ownRoles = [] }: StoryOptions = {},
+  { steering = new Set(), disturbed = [], isOwn = () => true, ownRoles = {} }: StoryOptions = {},
 ): Story {
   const { trace } = readTrace(text);
   if (trace === undefined) return { events: [], printed: [], script: [] };
@@ -150,7 +151,7 @@ function withUnhandled(
   story: Story,
   trace: Trace,
   violation: Violation,
-  ownRoles: readonly string[],
+  ownRoles: Contract['roles'],
 ): Story {
   if (violation.kind === 'stalled') {
     if (violation.advice !== undefined) return story;

@@ -25,11 +25,9 @@ export function ownFieldsOf({ code }: WithSource): IsOwnField {
   return (field, role = '') => used.has(field) || code.contract.given?.[role] !== undefined;
 }
 
-/** The roles that keep all their state in the student's fields. None without a source: a service or a program may hide variables. */
-export function ownRolesOf({ code }: WithSource): readonly string[] {
-  return Object.keys(code?.contract.roles ?? {}).filter(
-    (role) => code?.contract.given?.[role] === undefined,
-  );
+/** Role → the student's class, whose fields hold all its state. Empty without a source: a service or a program may hide variables. */
+export function ownRolesOf({ code }: WithSource): Contract['roles'] {
+  return code?.contract.roles ?? {};
 }
 
 /**

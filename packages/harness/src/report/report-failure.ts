@@ -55,7 +55,7 @@ export async function reportFailure(
           disturbed: walk?.events,
           isOwn: ownFieldsOf(subject),
           // A shrunk or searched run is too short to show that a handler never acts.
-          ownRoles: test.kind === 'example' ? ownRolesOf(subject) : [],
+          ownRoles: test.kind === 'example' ? ownRolesOf(subject) : {},
         });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
   const story = isSearched ? searchedStory(timed, recorded.text) : timed;

@@ -1,6 +1,7 @@
 // Finds a kind of event that the code never reacts to. Its handler may not be written yet.
 
 import { isOfTransport, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import type { Contract } from '../contract/contract.ts';
 import { didNothing } from './did-nothing.ts';
 import { followersOf } from './followers.ts';
 import type { Asked } from './heartbeats.ts';
@@ -9,7 +10,7 @@ import { listed } from './listed.ts';
 type Input = Extract<TraceEvent, { readonly kind: 'message' | 'timer' | 'request' }>;
 type Inputs = readonly [Input, ...Input[]];
 
-/** All events of one kind at the nodes of one role. None of them had an effect. */
+/** All events of one kind at the nodes of one class. None of them had an effect. */
 interface Unhandled {
   readonly events: Inputs;
   readonly conclusion: string;
@@ -26,16 +27,16 @@ const MOST_NAMED = 4;
  * an outdated timer, an invalid message of the test, or gossip without news. Such kinds do not count.
  *
  * @param awaited the requests that a stalled test waits for, the oldest first
- * @param ownRoles the roles of the code under test
+ * @param ownRoles the class of each role of the code under test
  */
 export function unhandledIn(
   trace: Trace,
   awaited: readonly Asked[],
-  ownRoles: readonly string[],
+  ownRoles: Contract['roles'],
 ): Unhandled | undefined {
-  const roles = new Map(trace.header.nodes.map(({ id, role }) => [id, role]));
-  const isOwn = ({ node }: TraceEvent): boolean => ownRoles.includes(roles.get(node) ?? '');
-  const handlerOf = ({ node, kind }: Input): string => `${roles.get(node)} ${kind}`;
+  const classes = new Map(trace.header.nodes.map(({ id, role = '' }) => [id, ownRoles[role]]));
+  const isOwn = ({ node }: TraceEvent): boolean => classes.get(node) !== undefined;
+  const handlerOf = ({ node, kind }: Input): string => `${classes.get(node)} ${kind}`;
   const inputs = trace.events.filter(isInput).filter(isOwn);
   const working = new Set(inputs.filter((event) => !didNothing(event, trace)).map(handlerOf));
   const followers = awaited[0] && followersOf(awaited[0], trace);
