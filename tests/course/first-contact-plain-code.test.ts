@@ -63,6 +63,12 @@ test.each([
     /fields of c1 grew/,
   ],
   ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
+  [
+    'B1',
+    'user.done[n] ??=',
+    "this.output('remembers', { answers: 0 }); user.done[n] =",
+    /It said at #5 that it keeps no answer/,
+  ],
   ['B3', 'return Math.min(', 'return this.count; Math.min(', /had .*low 1, and the copies .*low 2/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   expect(await reportOn(PLAIN.replace(was, now), id)).toMatch(words);

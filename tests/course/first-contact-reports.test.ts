@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { failuresWith } from './edited-reference.ts';
 
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
+const REPLY = "{ kind: 'reply', number, response }";
 const PERFORMED = 'this.perform(client, request)';
 /** Begins a block that runs for a request that has waited, after its reply. */
 const AFTER_WAITING = `const waited = session.servedAt === this.now() && this.now() > 20; session.servedAt = this.now();
@@ -52,6 +53,27 @@ test.each([
     `session.next += 1; ${OVERWRITES_FIRST}`,
     /value 2, not 1[^]*Store each/,
   ],
+  ['A1', REPLY, 'response', /sent the response alone/],
+  ['B1', REPLY, `this.now() > 20 ? response : ${REPLY}`, /sent the response alone/],
+  [
+    'B1',
+    'ask.number >= session.next',
+    'session.next = ask.number',
+    /It said at #5 that it keeps an answer/,
+  ],
+  ['B7', 'of session.answers.keys()', 'in session.answers', /answeredBelow 1 → 5[^]*for…in/],
+  ['B7', CONFIRMED, 'const answeredBelow = 1;', /Let each message of a client say/],
+  ['C1', 'next: 1,', 'next: 0,', /has never replied to anybody/],
+  [
+    'C1',
+    'next: 1,',
+    "next: this.sessions.get('c1')?.next ?? 1,",
+    /has replied to c1, and never to c2/,
+  ],
+  ['C1', 'session.next += 1;', '', /has answered r2, a request of the same kind/],
+  ['C1', 'this.countOf(counter) +', "this.countOf('apples') +", /apples stood at 3/],
+  ['C3', "'count', counter: request", "'read', counter: request", /It has to be a Count/],
+  ['C4', 'early: new Map()', 'early: (this.early ??= new Map())', /only c1 has asked for that/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text).toMatch(words);

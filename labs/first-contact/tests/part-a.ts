@@ -1,11 +1,19 @@
 import { clusterProperty, invariant, labTest, oneWayCuts, partitions } from '@netsplit/harness';
-import { linkFaults, requests, scene, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explained,
+  linkFaults,
+  requests,
+  scene,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
+import { bareResponse } from './causes/bare-response.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { sizeOf } from './memory.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
@@ -398,9 +406,9 @@ function expectEcho(cluster: Exchange, operation: Asked): void {
 }
 
 export const partA: readonly LabTest[] = [
-  aRequestIsAnswered,
+  ...explained([aRequestIsAnswered], bareResponse),
   aLostRequestIsSentAgain,
-  aLostReplyIsAskedForAgain,
+  ...explained([aLostReplyIsAskedForAgain], bareResponse),
   anAnswerEndsTheRetries,
   aPartitionOnlyDelays,
   everyRequestIsAnswered,

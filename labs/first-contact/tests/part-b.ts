@@ -1,5 +1,5 @@
 import { clusterExploration, clusterProperty, labTest } from '@netsplit/harness';
-import { linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
+import { explained, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
 import { requests, scene, type Exploration, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
@@ -11,6 +11,8 @@ import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './
 import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
+import { bareResponse } from './causes/bare-response.ts';
+import { neverDeletes, whyPrintedAgain } from './causes/remembered-answers.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
@@ -540,13 +542,13 @@ function times(count: number): string {
 }
 
 export const partB: readonly LabTest[] = [
-  aRetryDoesNotPrintTwice,
+  ...explained([aRetryDoesNotPrintTwice], bareResponse, whyPrintedAgain),
   aDuplicateDoesNotPrintTwice,
   clientsAreNotConfused,
   aLateReplyAnswersNothingElse,
   anAnswerIsKeptWhileItMayBeNeeded,
   anOldCopyIsNotANewRequest,
-  memoryStaysBounded,
+  ...explained([memoryStaysBounded], neverDeletes),
   eachRequestTakesEffectOnce,
   allIsForgottenInTheEnd,
   inEveryRun,

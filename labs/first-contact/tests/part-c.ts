@@ -1,9 +1,10 @@
 import { clusterProperty, labTest, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
-import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
@@ -220,6 +221,7 @@ const readingsNeverGoBack = labTest<FirstContact>({
     const cluster = exchange(subject, {
       clients: 2,
       network: { delayMs: { kind: 'uniform', minMs: 1, maxMs: 60 }, lossProbability: 0.2 },
+      invariants: [anAnswerNamesItsCounter],
     });
     const readings: Asked[] = [];
     for (let round = 0; round < 15; round++) {
@@ -276,9 +278,11 @@ const aPartitionStallsOnlyTheCutOff = labTest<FirstContact>({
     );
     cluster.heal();
     await answered(cluster, 'c1 is answered once the network has healed', before, ...open);
-    expectValue(cluster, before, 10);
-    expectValue(cluster, await ask(cluster, 'c2', read('apples')), 115);
-    expectValue(cluster, await ask(cluster, 'c2', read('pears')), 1);
+    const advice =
+      'First make C1 and C2 pass. Then look for a Map or a number of the server that two clients share: each client needs its own answers, its own waiting requests and its own number that is due. Only the counters are shared.';
+    expectValue(cluster, before, 10, advice);
+    expectValue(cluster, await ask(cluster, 'c2', read('apples')), 115, advice);
+    expectValue(cluster, await ask(cluster, 'c2', read('pears')), 1, advice);
   },
 });
 
@@ -438,19 +442,20 @@ async function expectTotals(
   }
 }
 
-function expectValue(cluster: Exchange, operation: Asked, value: number): void {
+function expectValue(cluster: Exchange, operation: Asked, value: number, advice?: string): void {
   cluster.expect(
     valueOf(operation) === value,
     `${told(operation)}: it is ${value} by then`,
     operation,
+    advice,
   );
 }
 
 export const partC: readonly LabTest[] = [
-  countersCount,
+  ...explained([countersCount], turnNeverComes, countersAreMixed),
   requestsKeepTheirOrder,
   readingsNeverGoBack,
-  aPartitionStallsOnlyTheCutOff,
+  ...explained([aPartitionStallsOnlyTheCutOff], clientsAreMixed),
   manyOpenRequestsAddUp,
   theStoreIsNeverBroken,
 ];

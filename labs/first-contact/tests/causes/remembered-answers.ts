@@ -1,0 +1,59 @@
+// Part B. Explains a failure by the number of answers that the server says it keeps.
+
+import type { Explainer } from '@netsplit/harness';
+import type { FirstContact } from '../../contract.ts';
+import { SERVER } from '../../given.ts';
+import type { Exchange } from '../exchange.ts';
+import { MOST_REMEMBERED } from '../memory.ts';
+
+/** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines. */
+export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
+  const [first, second] = cluster.outputs('printed');
+  if (advice !== undefined || first === undefined || second === undefined) return undefined;
+  if (second.event !== event || first.data.line !== second.data.line) return undefined;
+  const told = cluster.outputs('remembers').findLast((act) => act.event < second.event);
+  if (told === undefined || first.event === second.event) return undefined;
+  // A retry with another number is the client's mistake.
+  if (risingFields(cluster, first.event, second.event).length > 0) return undefined;
+  const said = `${SERVER} got the request again. It said at #${told.event} that it keeps`;
+  if (told.data.answers === 0) {
+    return {
+      sentence: `${said} no answer`,
+      advice:
+        'Store the answer in a field of the server when it prints, keep it until the client has it, and give it to a copy. If you make a new Map for a client, store that Map too: `get(from) ?? new Map()` alone does not.',
+    };
+  }
+  return {
+    sentence: `${said} an answer`,
+    advice: `Follow #${second.event} through the server. It has to look for the answer before it prints, under the same key as at #${first.event}. If it deletes answers first, it must keep this one: "all below 1" does not include 1.`,
+  };
+};
+
+/** Finds a server whose count of answers never falls, though its only client sends a second number that rises. */
+export const neverDeletes: Explainer<FirstContact> = (cluster, { event }) => {
+  const gauge = cluster.outputs('remembers');
+  const printed = cluster.outputs('printed');
+  const over = gauge.find(({ data }) => data.answers > MOST_REMEMBERED);
+  if (over === undefined || over.event !== event) return undefined;
+  if (gauge.at(-1)?.data.answers !== printed.length) return undefined;
+  const rising = risingFields(cluster, printed[0]?.event, over.event);
+  if (rising.length < 2) return undefined;
+  return {
+    sentence: `The numbers in the messages of c1 rose (${rising.join(', ')}), and ${SERVER} still counts every answer`,
+    advice:
+      'If one of these numbers confirms answers, the client does its part. Let the server delete the answers below it, and count those that are left. If you have that loop, check what it visits: for…in and Object.keys find nothing in a Map, and for…of gives pairs. Use `for (const number of answers.keys())` and `answers.delete(number)`.',
+  };
+};
+
+/** The fields that hold a greater number in the message of the later event: `below 1 → 5`. */
+function risingFields(cluster: Exchange, earlier: number | undefined, later: number): string[] {
+  const fieldsAt = (n?: number): [string, unknown][] =>
+    Object.entries(cluster.delivered(({ event }) => event === n)[0]?.message ?? {});
+  const before = new Map(fieldsAt(earlier));
+  return fieldsAt(later).flatMap(([name, now]) => {
+    const was = before.get(name);
+    return typeof was === 'number' && typeof now === 'number' && now > was
+      ? [`${name} ${was} → ${now}`]
+      : [];
+  });
+}

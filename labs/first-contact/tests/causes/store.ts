@@ -1,0 +1,80 @@
+// Part C. Explains the failures of a store that mixes up its turns, its clients or its counters.
+
+import type { Explainer } from '@netsplit/harness';
+import type { FirstContact } from '../../contract.ts';
+import { SERVER } from '../../given.ts';
+
+/** Explains a request without any reply by those that had one. For a run without faults, with one request at a time. */
+export const turnNeverComes: Explainer<FirstContact> = (cluster, { kind }) => {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (kind !== 'stalled' || open === undefined) return undefined;
+  const [at] = cluster.delivered(({ from, atMs }) => from === open.node && atMs > open.invokedAtMs);
+  const lastReply = cluster.sent(({ node }) => node === SERVER).at(-1);
+  if (at === undefined || (lastReply?.event ?? 0) >= at.event) return undefined;
+  const silent = `${SERVER} got a message of ${open.node} at #${at.event}, and sent nothing back`;
+  if (lastReply === undefined) {
+    return {
+      sentence: `${silent}. It has never replied to anybody`,
+      at,
+      advice: `Let the server perform '${open.request.kind}' (see contract.ts), and reply. If your code does that, compare the number in this message with the one that the server waits for: both ends have to begin with the same number.`,
+    };
+  }
+  const alike = cluster.operations.findLast(
+    ({ answered, request }) => answered && request.kind === open.request.kind,
+  );
+  if (alike === undefined) return undefined;
+  if (cluster.sent(({ to }) => to === open.node).length === 0) {
+    return {
+      sentence: `${silent}. It has replied to ${alike.node}, and never to ${open.node}`,
+      at,
+      advice:
+        'Each client numbers its requests by itself. Let the server keep for each client apart which number is due, and which numbers are old.',
+    };
+  }
+  if (alike.node !== open.node) return undefined;
+  return {
+    sentence: `${silent}. It has answered ${alike.id}, a request of the same kind and the same client`,
+    at,
+    advice:
+      'Compare the number in this message with the one that the server waits for. After each request that it performs, the server has to add 1 to that number, and store it in its fields.',
+  };
+};
+
+/** Finds that the first addition to a counter began from the value of another counter. */
+export const countersAreMixed: Explainer<FirstContact> = (cluster) => {
+  const [first, second] = cluster.outputs('added');
+  if (first === undefined || second === undefined) return undefined;
+  const { counter, amount, value } = second.data;
+  if (counter === first.data.counter || value !== first.data.value + amount) return undefined;
+  return {
+    sentence: `The counter ${first.data.counter} stood at ${first.data.value}, and ${first.data.value} + ${amount} is ${value}`,
+    advice:
+      'Each counter has a value of its own. Keep the values in a Map, under the name in request.counter.',
+  };
+};
+
+/** Finds an addition that the server made in the name of the wrong client. */
+export const clientsAreMixed: Explainer<FirstContact> = (cluster) => {
+  for (const at of cluster.outputs('added')) {
+    const { client, counter, amount } = at.data;
+    const askers = cluster.operations
+      .filter(
+        ({ request }) =>
+          request.kind === 'add' && request.counter === counter && request.amount === amount,
+      )
+      .map(({ node }) => node);
+    if (
+      askers.length !== 1 ||
+      askers.includes(client) ||
+      !cluster.nodesOf('client').includes(client)
+    )
+      continue;
+    return {
+      sentence: `At #${at.event} ${SERVER} added ${amount} to ${counter} for ${client}, and only ${askers[0]} has asked for that`,
+      at,
+      advice:
+        'Two clients use the same numbers. Keep a request that waits for its turn under its client and its number, and perform it for that client.',
+    };
+  }
+  return undefined;
+};
