@@ -29,7 +29,8 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
   override onRequest(_id: RequestId, _request: Transmit): void {
     // Step 1: give the text the next number of this direction, and send it:
     //   this.send(request.to, { kind: 'data', number, text: request.text });
-    // Step 3: nothing says that it arrived. Keep it, and set a timer that is named for the receiver:
+    // Step 3: nothing says that it arrived. Keep it. If no earlier text waits for this receiver, set a timer
+    // that is named for the receiver:
     //   this.setTimer(request.to, RESEND_AFTER_MS);
   }
 
@@ -38,6 +39,7 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
     //   this.output('delivered', { from, text: message.text });
     // Step 2: only if it is the one that is due. What else may have come?
     // Step 4: acknowledge the texts that have arrived. When an ack comes, forget the confirmed texts.
+    // If it confirms the oldest, begin the timer again for the rest, or cancel it if none is left.
   }
 
   override onTimer(_to: TimerName): void {

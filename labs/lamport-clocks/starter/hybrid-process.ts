@@ -16,7 +16,7 @@ export class HybridProcess extends Node<HybridMessage, Act | Tell, never, Hybrid
   }
 
   override onMessage(_from: NodeId, _message: HybridMessage): void {
-    // Step 3: three times meet here: that of the event before, that of the sending, and the wall's. The
+    // Step 2: three times meet here: that of the event before, that of the sending, and the wall's. The
     // greatest `l` wins. What is `c`, if it was the first of them, the second, both, or the wall?
   }
 }

@@ -10,6 +10,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
 import { whatBecameOf } from './causes/first-attempt.ts';
+import { whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
@@ -83,7 +84,8 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
   for (const { node: from, request } of cluster.operations) {
     const { to } = request;
     const delivered = deliveredTexts(cluster, from, to);
-    const requested = requestsOn(cluster, from, to)[delivered.length];
+    const requests = requestsOn(cluster, from, to);
+    const requested = requests[delivered.length];
     if (requested === undefined) continue;
     const due = requested.request.text;
     const last = cluster.sent((act) => act.node === from && act.to === to).at(-1);
@@ -110,7 +112,10 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const previous = cluster
       .outputs('delivered')
       .findLast(({ node, data }) => node === to && data.from === from);
-    const fate = whatBecameOf(cluster, requested, previous?.event ?? 0, hasStopped);
+    const dueSince = previous?.event ?? 0;
+    const fate =
+      whatBecameOf(cluster, requested, dueSince, hasStopped) ??
+      whatRetriesCarry(cluster, requested, requests, dueSince);
     const advice = fate?.advice ?? (hasStopped ? whenStopped : COMPARE_THE_NUMBERS);
     return {
       sentence: fate === undefined ? sentence : `${missing}. ${fate.sentence}`,

@@ -4,6 +4,7 @@ import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
 import type { Broadcasting } from '../broadcast.ts';
+import { vectorText } from '../vectors.ts';
 import { linksBypassed } from './link-misuse.ts';
 import { type Carried, handedOver, transmitted } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
@@ -89,21 +90,37 @@ export function whyHeldBack(
     const sentence = `${node} has not delivered '${payload.text}' of ${from}. Its vector ${wrong}`;
     return { sentence, at: sending, advice: COUNT_DELIVERIES };
   }
-  const due = held.find(({ node, from, payload }) =>
-    nodes.every(
-      (process) =>
-        process === from || (payload.vector[process] ?? 0) <= deliveries(acts, node, process),
-    ),
-  );
+  const due = held
+    .toSorted((a, b) => a.act.event - b.act.event)
+    .find(({ node, from, payload }) =>
+      nodes.every(
+        (process) =>
+          process === from || (payload.vector[process] ?? 0) <= deliveries(acts, node, process),
+      ),
+    );
   if (due === undefined) return undefined;
-  const latest = cluster.outputs('delivered').findLast(({ node }) => node === due.node);
-  const cameLast = latest === undefined || latest.event < due.act.event;
+  const { node, from, act, payload } = due;
+  const sentence = `${node} got '${payload.text}' of ${from} at #${act.event}. It has delivered all causes of that broadcast, and not the broadcast itself`;
+  const lastCause = cluster
+    .outputs('delivered')
+    .findLast(
+      (one) => one.node === node && one.data.number <= (payload.vector[one.data.from] ?? 0),
+    );
+  if (lastCause !== undefined && lastCause.event >= act.event) {
+    return {
+      sentence: `${sentence}. The broadcast came too early, and is due since #${lastCause.event}`,
+      at: lastCause,
+      advice:
+        'Keep a broadcast that comes too early: several of one sender may wait. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing.',
+    };
+  }
+  const before = acts.filter(({ event }) => event < act.event);
+  const had = Object.fromEntries(nodes.map((one) => [one, deliveries(before, node, one)]));
   return {
-    sentence: `${due.node} got '${due.payload.text}' of ${due.from} at #${due.act.event}. It has delivered all causes of that broadcast, and not the broadcast itself`,
-    at: cameLast ? due.act : latest,
-    advice: cameLast
-      ? 'A broadcast is due if it is the next one of its sender, and no other entry of its vector is greater than what you have delivered. A missing entry is 0. Look at every waiting broadcast, not only at the oldest.'
-      : 'Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. And lose none of them: several broadcasts of one sender may wait.',
+    sentence: `${sentence}. The broadcast was due when it came: its vector is ${vectorText(payload.vector, nodes)}, and ${node} had delivered ${vectorText(had, nodes)}`,
+    at: act,
+    advice:
+      "In onDelivery, deliver each broadcast that is due. Try your rule on these two vectors: the sender's entry has to be 1 more than what you have delivered, and each other entry may be equal or smaller. A missing entry is 0. Look at every waiting broadcast, not only at the oldest.",
   };
 }
 
@@ -161,11 +178,56 @@ export function whyNotSettled(
         'That is enough to deliver it, so try your rule on the fields of that process. The broadcast has to be in its queue, under the time in its message. The process needs no later word of the sender, because the link keeps the order, and none of itself. Check for what is settled after every message.',
     };
   }
+  const settled = `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`;
+  const missed = missedLook(cluster, node, from, time);
+  if (missed !== undefined) return { ...missed, sentence: `${settled}. ${missed.sentence}` };
   return {
-    sentence: `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`,
+    sentence: settled,
     at,
     advice:
       "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself.",
+  };
+}
+
+/** Finds where a process should have looked at its queue once more, for the settled broadcast of `from` with this time. */
+function missedLook(
+  cluster: Cluster<TotalOrderBroadcast>,
+  node: NodeId,
+  from: NodeId,
+  time: number,
+): StallCause<TotalOrderBroadcast> | undefined {
+  const delivered = cluster.outputs('delivered');
+  const links = cluster.nodes
+    .filter((peer) => peer !== node)
+    .map((peer) =>
+      handedOver(cluster.acts, peer, node).filter(({ payload }) =>
+        peer === from ? payload.time >= time : payload.time > time,
+      ),
+    );
+  const settledAt = Math.max(...links.map(([word]) => word?.act.event ?? Infinity));
+  const since = links
+    .flat()
+    .filter(({ act }) => act.event >= settledAt)
+    .toSorted((a, b) => a.act.event - b.act.event);
+  const [first] = since;
+  if (first === undefined || delivered.length === 0) return undefined;
+  const own = delivered.filter((act) => act.node === node);
+  const last = own.at(-1);
+  const isOneAtATime = new Set(own.map(({ event }) => event)).size === own.length;
+  if (last !== undefined && last.event === since.at(-1)?.act.event && isOneAtATime) {
+    return {
+      sentence: `At #${last.event} it delivered another broadcast, and stopped`,
+      at: last,
+      advice:
+        'One message may settle several broadcasts. Deliver from the front of the queue in a loop, until its first is not settled. If you have that loop, check that this broadcast is in the queue, and that a delivery keeps what you have heard.',
+    };
+  }
+  if (since.some(({ payload }) => payload.kind !== 'broadcast')) return undefined;
+  return {
+    sentence: `A broadcast settled it at #${settledAt}, and no acknowledgement has come since`,
+    at: first.act,
+    advice:
+      "A broadcast tells its sender's time, as an acknowledgement does. Note that time and look at the queue after both kinds of message. If your code does that, try your rule on the fields of that process: it needs no acknowledgement of the sender, and none of itself.",
   };
 }
 

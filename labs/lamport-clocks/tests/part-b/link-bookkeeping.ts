@@ -57,7 +57,7 @@ const sendersAreKeptApart = labTest<FifoLinks>({
   title: 'texts of two senders that come too early are not mixed up',
   reading: IN_ORDER,
   guide:
-    'Each sender numbers its texts from 1. If you keep texts that came too early, keep them by sender and number.',
+    'Each sender numbers its texts from 1, so the receiver keeps the number that is due for each sender apart. If you keep texts that came too early, keep them by sender and number.',
   run: async (subject) => {
     const senders = ['p1', 'p2'];
     const cluster = endpoints(subject, {

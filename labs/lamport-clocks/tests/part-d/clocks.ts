@@ -123,7 +123,13 @@ const theExercise = labTest<VectorClocks>({
       const solved = events.map(({ vector: [A, B, C, D] }): Vector => ({ A, B, C, D }));
       expectVectors(cluster, node, solved, 'see the drawing in the handout');
       const times = events.map(({ time }) => time);
-      expectTimes(lamport, node, times, 'see the drawing in the handout, and part A');
+      expectTimes(
+        lamport,
+        node,
+        times,
+        'see the drawing in the handout, and part A',
+        'These are the Lamport times of your class Process, not the vectors. First make part A pass.',
+      );
       events.forEach(({ event }, at) => vectors.set(event, solved[at] ?? {}));
     }
     const pairs = EXERCISE_TABLE.map(([a, b]): [Vector, Vector] => [
@@ -244,6 +250,7 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   }),
   check: async (cluster) => {
     await cluster.runFor(1000);
+    expectEveryTellSent(cluster);
     expectEveryEventStamped(cluster, 'vectors');
     expectVectorsTellCausality(cluster);
     const some = cluster.outputs('stamped').slice(0, 8);
@@ -266,6 +273,24 @@ const vectorsTellCausality = clusterProperty<VectorClocks>({
   },
   needs: [aPartitionCutAMessageOff, twoEventsWereConcurrent, causalityCameThroughAThird],
 });
+
+/** Without messages, all vectors are right and show nothing. */
+function expectEveryTellSent(cluster: Cluster<VectorClocks>): void {
+  for (const asked of cluster.acts) {
+    if (asked.kind !== 'requested' || asked.request.kind !== 'tell') continue;
+    const {
+      node,
+      event,
+      request: { to },
+    } = asked;
+    cluster.expect(
+      to === node || cluster.sent((sent) => sent.event === event && sent.to === to).length > 0,
+      `${node} was asked to tell ${to} something, and sent it no message`,
+      asked,
+      "In onRequest, for 'tell': count the event, and then send the vector to request.to with this.send.",
+    );
+  }
+}
 
 function act(what: string): VectorRequest {
   return { kind: 'act', what };

@@ -1,0 +1,63 @@
+// Part B: explains why a text is not delivered while its sender goes on sending, by the texts that the retries carry.
+
+import type { Cluster, RequestedAct, StallCause } from '@netsplit/harness';
+import type { FifoLinks } from '../../contract.ts';
+
+/** Fewer retries may be those of a sender that has not come to the text yet. */
+const MANY_RETRIES = 10;
+
+const LEFT_OUT =
+  'Look for this text in the fields of the sender. If it is there, onTimer leaves it out: the oldest text that waits has to be sent again. If it is gone, a new text has replaced it, or an acknowledgement has taken it out. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.';
+const IGNORED =
+  'Compare the number in that retry with the one that the receiver waits for. A retry carries the number that its text had the first time, and each link has its own row of numbers. If the two are equal, look at the receiver: it has to deliver the text that is due, also if it has seen that number before. As texts, 10 sorts before 2.';
+
+/**
+ * Finds that the retries leave a text out, or that the receiver ignores it. Students design the messages, so this finds
+ * nothing unless the first attempt has the text in a field, and no other request of the link has the same text.
+ * @param requests all requests of the link, in order
+ * @param dueSince the event in which the link delivered the text before this one
+ */
+export function whatRetriesCarry(
+  cluster: Cluster<FifoLinks>,
+  due: RequestedAct<FifoLinks>,
+  requests: readonly RequestedAct<FifoLinks>[],
+  dueSince: number,
+): StallCause<FifoLinks> | undefined {
+  const {
+    node: from,
+    request: { to, text },
+  } = due;
+  const texts = requests.map(({ request }) => request.text);
+  if (texts.indexOf(text) !== texts.lastIndexOf(text)) return undefined;
+  const sent = cluster.sent((act) => act.node === from && act.to === to);
+  const first = sent.find(({ event }) => event === due.event);
+  const [field, other] = Object.entries(first?.message ?? {}).filter(([, value]) => value === text);
+  if (field === undefined || other !== undefined) return undefined;
+  const textOf = (message: unknown): unknown =>
+    new Map(Object.entries(message ?? {})).get(field[0]);
+  const [ignored] = cluster.delivered(
+    (act) =>
+      act.node === to &&
+      act.from === from &&
+      act.event > dueSince &&
+      act.sentBy > due.event &&
+      textOf(act.message) === text,
+  );
+  if (ignored !== undefined) {
+    const sentence = `A retry with this text arrived at #${ignored.event}, when all earlier texts were delivered`;
+    return { sentence, at: ignored, advice: IGNORED };
+  }
+  // A retry may carry several texts, in another field.
+  const last = sent.findLast(({ message }) =>
+    JSON.stringify(message).includes(JSON.stringify(text)),
+  );
+  const since = Math.max(last?.event ?? 0, dueSince);
+  const timers = new Set(cluster.acts.flatMap((act) => (act.kind === 'timer' ? [act.event] : [])));
+  const later = new Set<unknown>(texts.filter((one) => texts.indexOf(one) > texts.indexOf(text)));
+  const retries = sent.filter(
+    ({ event, message }) => event > since && timers.has(event) && later.has(textOf(message)),
+  );
+  if (new Set(retries.map(({ event }) => event)).size < MANY_RETRIES) return undefined;
+  const sentence = `${from} sends later texts again, and has not sent this one since #${last?.event}`;
+  return { sentence, at: retries[0], advice: LEFT_OUT };
+}
