@@ -14,13 +14,13 @@ export class Aggregator extends Node<
   epoch = 1;
   sum = 0;
   weight = 0;
-  // Step 2: which transfers may not have come, and which you have added already.
+  // Step 3: which transfers may not have come, and which you have added already.
 
   override onStart(): void {
     // Step 1: your mass is measurement(this.id), with weight 1. Whenever it changes, and now:
     //   this.output('holds', { epoch, sum, weight });
     // The first round: this.setTimer('round', untilNextCycle(this.now()));
-    // Step 3: was there an epoch before? this.disk.read('epoch') survives a crash.
+    // Step 4: was there an epoch before? this.disk.read('epoch') survives a crash.
   }
 
   override onRequest(_id: RequestId, _request: Estimate): void {
@@ -31,14 +31,14 @@ export class Aggregator extends Node<
     // Step 1: a round begins. Keep half of your mass, and send the other half to one of this.peers:
     //   this.send(to, { kind: 'transfer', epoch, number, sum, weight });
     // and set the timer again.
-    // Step 2: first send again each transfer without a receipt.
+    // Step 3: first send again each transfer without a receipt.
   }
 
   override onMessage(_from: NodeId, _message: AggregatorMessage): void {
     // Step 1: 'transfer': add it to what you have, and say so:
     //   this.send(from, { kind: 'receipt', epoch, number });
-    // Step 2: a copy is acknowledged, and not added. 'receipt': that transfer has come.
-    // Step 3: a message of a later epoch: join that epoch, with your own mass and nothing else. A transfer of an earlier one:
+    // Step 3: a copy is acknowledged, and not added. 'receipt': that transfer has come.
+    // Step 4: a message of a later epoch: join that epoch, with your own mass and nothing else. A transfer of an earlier one:
     //   this.send(from, { kind: 'outdated', epoch });
   }
 }

@@ -12,11 +12,12 @@ export class Broadcaster extends Node<
   BroadcastOutputs
 > {
   // Step 1: the texts that are here: texts = noTexts(). Each has a source and a number: a source that no
-  // other node and no earlier life of this one has (step 6).
-  // Step 2: which links are of the tree. At first all are: new Set(neighboursOf(this.id, this.peers)).
+  // other node and no earlier life of this one has (step 5).
+  // Step 2: which links are of the tree. Begin with an empty Set: a field cannot read this.id or this.peers.
 
   override onStart(): void {
-    // Step 3: set a timer, to tell the neighbours from time to time which texts are here.
+    // Step 2: at first all links are of the tree: new Set(neighboursOf(this.id, this.peers)).
+    // Set a timer, to tell the neighbours from time to time which texts are here.
   }
 
   override onRequest(_id: RequestId, _request: BroadcastRequest): void {
@@ -29,13 +30,13 @@ export class Broadcaster extends Node<
     // Step 1: a text. If keep(…) says that it is new, deliver it and pass it on; not to where it came from.
     // Step 2: if it is not: this link brings nothing. Say so to its sender, and both leave it out of the tree.
     // Step 3: a digest announces texts. Is one missing here? It may be on its way: wait for a while.
-    // Step 4: a neighbour asks for texts that it lacks: send them, and put the link back into the tree.
+    // Step 3: a neighbour asks for texts that it lacks: send them, and put the link back into the tree.
   }
 
   override onTimer(_timer: TimerName): void {
-    // Step 3: send digestOf(this.texts) along the links that are not of the tree.
-    // Step 4: a missing text did not come: ask the neighbour that announced it; after a while, the next.
-    // Step 5: one neighbour in turn hears from you even without news.
+    // Step 2: send digestOf(this.texts) along the links that are not of the tree.
+    // Step 3: a missing text did not come: ask the neighbour that announced it; after a while, the next.
+    // Step 4: one neighbour in turn hears from you even without news.
   }
 }
 

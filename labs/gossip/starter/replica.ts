@@ -21,7 +21,7 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
     //     than that of the replaced entry. this.respond(id, { kind: 'written', stamp });
     //   'read': this.respond(id, { kind: 'found', value });
     //   'resolve': remember the direction. this.respond(id, { kind: 'resolving' });
-    //   'delete' (step 4): an entry too, a death certificate, with RETENTION_SITES sites drawn to retain it.
+    //   'delete': an entry too, a death certificate. From step 5 on, RETENTION_SITES sites retain it.
     //     this.respond(id, { kind: 'deleted', stamp, retainedBy });
     // Whenever you have another version of a key than before, from any source:
     //   this.output('changed', { key, value, stamp });
@@ -36,7 +36,7 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
   override onMessage(_from: NodeId, _message: ReplicaMessage): void {
     // Step 2: 'compare': the same checksum? Then there is nothing to do. Otherwise
     //   this.send(from, { kind: 'digest', direction: message.direction, versions });
-    // Step 3: 'digest': you began this contact, and see both lists. Which entries do you give, which do you want?
+    // 'digest': you began this contact, and see both lists. Which entries do you give, which do you want?
     //   this.send(from, { kind: 'update', entries, wanted });
     // 'update': take the entries that are newer than yours, and answer with the wanted ones.
     // Step 5: an old item that meets a sleeping certificate awakens it:
