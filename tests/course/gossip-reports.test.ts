@@ -68,6 +68,102 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /Check that probability/,
     ['rumour-site.ts', '1 / manner.k', '2 / manner.k'],
   ],
+
+  [
+    'a rumour that is not learned',
+    'A1',
+    /got "tea" at #\d+, and has not output/,
+    ['rumour-site.ts', 'this.learn(rumour, message.manner);', ''],
+  ],
+  [
+    'a judgement before the first contact',
+    'A3',
+    /had not spread it yet/,
+    ['rumour-site.ts', "if (contact === 'none') return false;", ''],
+  ],
+  [
+    'the wrong side of the coin',
+    'A3',
+    /k = 1.*probability to stop/,
+    ['rumour-site.ts', '1 / manner.k', '1 - 1 / manner.k'],
+  ],
+  [
+    'no deletion',
+    'B1',
+    /death certificate/,
+    ['replica.ts', "case 'delete': {", "case 'delete': { if (request.key) return;"],
+  ],
+  [
+    'a push that pulls',
+    'B2',
+    /asked for entries in a push/,
+    ['replica.ts', "direction === 'push' ? [] : ", ''],
+  ],
+  [
+    'a pull that pushes',
+    'B2',
+    /sent entries in a pull/,
+    ['replica.ts', "direction === 'pull' ? [] : ", ''],
+  ],
+  [
+    'no output for the entry of another site',
+    'B3',
+    /has output no change of that key/,
+    ['replica.ts', "this.output('changed'", "if (stamp.site === this.id) this.output('changed'"],
+  ],
+  [
+    'a certificate that never awakens',
+    'B6',
+    /retains the certificate, and got the old item/,
+    ['replica.ts', '|| activatedMs !== null', '|| key'],
+  ],
+  [
+    'an awakening with the old activation',
+    'B6',
+    /set its activatedMs to this\.now/,
+    [
+      'replica.ts',
+      'this.keep(activate(certificate, this.now()));',
+      'this.entries.set(key, certificate);',
+    ],
+  ],
+  [
+    'an age that counts from the stamp',
+    'B12',
+    /not from its stamp/,
+    ['death-certificate.ts', '{ activatedMs }: Death', '{ stamp: { time: activatedMs } }: Death'],
+  ],
+  [
+    'no receipts',
+    'D1',
+    /got that transfer at #\d+, and sent no receipt/,
+    ['aggregator.ts', "this.send(from, { kind: 'receipt', epoch, number });", ''],
+    ['aggregator.ts', 'unacknowledged.set(to, transfer);', ''],
+  ],
+  [
+    'a retry after the receipt',
+    'D1',
+    /although its receipt had come at #\d+/,
+    ['aggregator.ts', 'this.unacknowledged.delete(from)', 'void from'],
+    ['aggregator.ts', 'this.random, ready', 'this.random, peers'],
+  ],
+  [
+    'one number for all senders',
+    'D1',
+    /Each sender counts for itself/,
+    ['aggregator.ts', 'added.get(from)', "added.get('')"],
+    ['aggregator.ts', 'added.set(from', "added.set(''"],
+  ],
+  [
+    'a text that is not passed on',
+    'C1',
+    /and has sent it to no other node/,
+    [
+      'broadcaster.ts',
+      '  override onStart(',
+      '  override send(to: NodeId, message: TreeMessage): void { if (this.broadcasts > 0) super.send(to, message); }\n  override onStart(',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

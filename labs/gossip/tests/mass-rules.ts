@@ -2,6 +2,7 @@ import { invariant, type Act, type Report as ReportOf } from '@netsplit/harness'
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation, AggregatorOutputs } from '../contract.ts';
 import { measurement, type AggregatorMessage, type Transfer } from '../given.ts';
+import { whyWaiting } from './causes/waiting-transfer.ts';
 
 type Mass = AggregatorOutputs['holds'];
 type Report = ReportOf<Aggregation>;
@@ -115,11 +116,20 @@ export const receiptsAreTrue = invariant<Aggregation>(
   },
 );
 
+/** A transfer that its sender has sent, and for which no receipt has come since. */
+interface Waiting {
+  readonly epoch: number;
+  readonly number: number;
+  /** The event in which it was sent. */
+  readonly event: number;
+  otherReceipt?: string;
+}
+
 /** Transfers without a receipt are bounded. Otherwise an unreachable node would drain the mass of the others. */
 export const oneAtATime = invariant<Aggregation>(
   'a node makes a new transfer to another only when it has the receipt for its last one',
-  (report) => {
-    const waiting = new Map<string, { epoch: number; number: number; otherReceipt?: string }>();
+  (report, cluster) => {
+    const waiting = new Map<string, Waiting>();
     return (act) => {
       if (act.kind === 'delivered' && act.message.kind === 'receipt') {
         const link = `${act.node} ${act.from}`;
@@ -135,12 +145,16 @@ export const oneAtATime = invariant<Aggregation>(
       const { epoch, number } = act.message;
       const last = waiting.get(link);
       if (last?.epoch === epoch && last.number < number) {
+        const { sentence, advice } = whyWaiting(cluster, act, last);
         report(
-          `${act.node} sent ${act.to} transfer ${number}, and has no receipt yet for transfer ${last.number} of epoch ${epoch}${last.otherReceipt ?? ''}`,
+          `${act.node} sent ${act.to} transfer ${number}, and ${sentence}${last.otherReceipt ?? ''}`,
+          act,
+          advice,
         );
       }
       // A transfer that is sent again is in the map already. The first one of a new epoch replaces the old entry.
-      if (last === undefined || last.epoch < epoch) waiting.set(link, { epoch, number });
+      if (last === undefined || last.epoch < epoch)
+        waiting.set(link, { epoch, number, event: act.event });
     };
   },
   {
@@ -175,7 +189,7 @@ function ruleFor({ mass, added }: Account, from: NodeId, message: AggregatorMess
     return 'Do not add a transfer of an earlier epoch. Answer it with outdated.';
   return added.has(`${from} ${message.number}`)
     ? 'This transfer had arrived before. Remember the last number added from each sender: acknowledge a copy, and do not add it.'
-    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). If you did, look at the round before: halve only when you send a new transfer, not for a retry.";
+    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). Each sender counts for itself: the same number from another sender is no copy. If you added it, look at the round before: halve only when you send a new transfer, not for a retry.";
 }
 
 function arrive(node: NodeId, account: Account, from: NodeId, message: AggregatorMessage): void {

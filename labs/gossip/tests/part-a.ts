@@ -167,6 +167,7 @@ const interestIsLost = labTest<Gossip>({
       await cluster.runFor(cycles(2));
     }
     await flipCoins(subject, seed);
+    await flipASureCoin(subject);
   },
 });
 
@@ -188,6 +189,22 @@ async function flipCoins(subject: Subject<Gossip>, seed: number): Promise<void> 
       'With a coin, only this.random.chance(1 / k) ends the interest. Check that probability, and that you do not count contacts as well.',
     );
   }
+}
+
+/** With k = 2, both sides of the coin are equally likely. With k = 1, it shows which side ends the interest. */
+async function flipASureCoin(subject: Subject<Gossip>): Promise<void> {
+  const manner = { counts: 'blind', by: 'coin', k: 1 } as const;
+  const cluster = sites(subject, 10);
+  for (const site of cluster.nodes) cluster.request(site, tell('tea', manner));
+  await cluster.runFor(cycles(3));
+  const contacts = cluster.sent(isRumour);
+  const second = contacts.find((act) => act !== contacts.find(({ node }) => node === act.node));
+  cluster.expect(
+    second === undefined,
+    `${second?.node} spread "tea" a second time (${mannerText(manner)}): this coin always ends the interest after the first contact`,
+    second,
+    'Lose interest if this.random.chance(1 / k) is true, with the k of the rumour. 1/k is the probability to stop, not to go on.',
+  );
 }
 
 const manners: fc.Arbitrary<Manner> = fc.record({

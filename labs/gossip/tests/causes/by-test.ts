@@ -1,0 +1,30 @@
+// Says which causes each test looks for after a failure.
+
+import { explained, type LabTest } from '@netsplit/harness';
+import { missedAwakening, noDeletion, shortAwakening } from './certificates.ts';
+import { unshownEntry, wrongDirection } from './entries.ts';
+import { tiredBeforeAContact, unlearnedRumour } from './rumours.ts';
+import { stoppedFlood } from './stopped-flood.ts';
+
+/** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
+export function withCauses(test: LabTest): readonly LabTest[] {
+  switch (test.id) {
+    case 'A1':
+      return explained([test], unlearnedRumour);
+    case 'A3':
+      return explained([test], tiredBeforeAContact);
+    case 'B1':
+      return explained([test], noDeletion);
+    case 'B2':
+      return explained([test], wrongDirection);
+    case 'B3':
+      return explained([test], unshownEntry);
+    case 'B6':
+    case 'B12':
+      return explained([test], shortAwakening, missedAwakening);
+    case 'C1':
+      return explained([test], stoppedFlood);
+    default:
+      return [test];
+  }
+}

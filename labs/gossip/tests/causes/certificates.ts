@@ -1,0 +1,86 @@
+// Part B: finds the step in the life of a death certificate that a site lacks. For runs that delete one key.
+
+import type { Explainer } from '@netsplit/harness';
+import type { AntiEntropy } from '../../contract.ts';
+import { ACTIVE_MS, checksum, CYCLE_MS, versionOf } from '../../given.ts';
+import type { ReplicaMessage, Version } from '../../given.ts';
+import { changes } from '../replicas.ts';
+
+/** The first request without an answer is a deletion. */
+export const noDeletion: Explainer<AntiEntropy> = (cluster, { kind }) => {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (kind !== 'expectation' || open?.request.kind !== 'delete') return undefined;
+  return {
+    advice:
+      "A deletion is a write of a death certificate, also if the key has no item. Stamp and keep it like an item, output 'changed' with the value null, and respond with { kind: 'deleted', stamp, retainedBy }. Until certificates end, retainedBy may be [this.id].",
+  };
+};
+
+/** No certificate has awakened, although the old item reached a retention site after ACTIVE_MS. */
+export const missedAwakening: Explainer<AntiEntropy> = (cluster, { kind, advice }) => {
+  if (kind !== 'stalled' || advice !== undefined || cluster.outputs('awakened').length > 0)
+    return undefined;
+  const deleted = cluster.operations.find(({ request }) => request.kind === 'delete')?.response;
+  if (deleted?.kind !== 'deleted') return undefined;
+  const dormantMs = deleted.stamp.time + ACTIVE_MS;
+  const retainers = changes(cluster)
+    .filter(
+      ({ node, data, atMs }) =>
+        data.value === null && atMs < dormantMs && deleted.retainedBy.includes(node),
+    )
+    .map(({ node }) => node);
+  const [at] = cluster.delivered(
+    ({ node, atMs, message }) =>
+      retainers.includes(node) &&
+      atMs > dormantMs + CYCLE_MS &&
+      message.kind === 'update' &&
+      message.entries.some((entry) => entry.kind === 'item'),
+  );
+  return (
+    at && {
+      sentence: `${at.node} retains the certificate, and got the old item at #${at.event}`,
+      at,
+      advice:
+        "Compare each item that arrives with your dormant certificates. If the item is older, make the certificate an entry again, with this.now() as activatedMs, and call output('awakened', { key, stamp }).",
+    }
+  );
+};
+
+/** Soon after the first awakening, its site sent the old activation, or the checksum of an empty database. */
+export const shortAwakening: Explainer<AntiEntropy> = (cluster) => {
+  const [awakened] = cluster.outputs('awakened');
+  if (awakened === undefined) return undefined;
+  const { node, event, atMs } = awakened;
+  const soon = cluster.sent(
+    (act) => act.node === node && act.event >= event && act.atMs < atMs + ACTIVE_MS / 2,
+  );
+  const stale = soon.find(({ message }) =>
+    versionsIn(message).some(
+      ({ activatedMs }) => activatedMs !== null && activatedMs <= atMs - ACTIVE_MS,
+    ),
+  );
+  const advice =
+    'When a certificate awakens, set its activatedMs to this.now(), and keep its stamp.';
+  if (stale !== undefined) {
+    return {
+      sentence: `${node} awakened the certificate at #${event}, and sent it with its old activation`,
+      at: stale,
+      advice,
+    };
+  }
+  const at = soon.find(
+    ({ message }) => message.kind === 'compare' && message.checksum === checksum([]),
+  );
+  return (
+    at && {
+      sentence: `${node} awakened the certificate at #${event}, and ${Math.round(at.atMs - atMs)} ms later it sent the checksum of an empty database`,
+      at,
+      advice: `${advice} It is then an entry again for ACTIVE_MS. Count that time from its activatedMs, not from its stamp.`,
+    }
+  );
+};
+
+function versionsIn(message: ReplicaMessage): readonly Version[] {
+  if (message.kind === 'compare') return [];
+  return message.kind === 'digest' ? message.versions : message.entries.map(versionOf);
+}

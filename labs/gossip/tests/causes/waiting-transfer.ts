@@ -1,0 +1,50 @@
+// Part D: says why a transfer still waited when its sender made the next one.
+
+import type { Cluster, SentAct } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Aggregation } from '../../contract.ts';
+
+/** The sentence goes on after the sender's name. `event` is the one since which the transfer waits. */
+export function whyWaiting(
+  cluster: Cluster<Aggregation>,
+  { node: sender, to: receiver }: SentAct<Aggregation>,
+  {
+    epoch,
+    number,
+    event,
+  }: { readonly epoch: number; readonly number: number; readonly event: number },
+): { readonly sentence: string; readonly advice?: string } {
+  const arrival = (kind: 'transfer' | 'receipt', from: NodeId, to: NodeId) =>
+    cluster.delivered(
+      ({ message, ...act }) =>
+        act.from === from &&
+        act.node === to &&
+        message.kind === kind &&
+        message.epoch === epoch &&
+        message.number === number,
+    )[0];
+  const named = `transfer ${number} of epoch ${epoch}`;
+  const receipt = arrival('receipt', receiver, sender);
+  if (receipt !== undefined) {
+    return {
+      sentence: `had sent ${named} again at #${event}, although its receipt had come at #${receipt.event}`,
+      advice:
+        'When a receipt names the epoch and the number of a waiting transfer, forget that transfer, and send it no more.',
+    };
+  }
+  const sentence = `has no receipt yet for ${named}`;
+  const came = arrival('transfer', sender, receiver);
+  if (came === undefined) return { sentence };
+  // A node in another epoch owes no receipt.
+  const held = cluster
+    .outputs('holds')
+    .findLast((act) => act.node === receiver && act.event < came.event);
+  const answers = cluster.sent(
+    (act) => act.node === receiver && act.event >= came.event && act.message.kind === 'receipt',
+  );
+  if (held?.data.epoch !== epoch || answers.length > 0) return { sentence };
+  return {
+    sentence: `${sentence}. ${receiver} got that transfer at #${came.event}, and sent no receipt`,
+    advice: "Answer each transfer of your epoch at once with { kind: 'receipt', epoch, number }.",
+  };
+}
