@@ -60,6 +60,8 @@ interface Period {
 interface Patient {
   /** The rules that fit all its periods so far. */
   rules: readonly Rule[];
+  /** The period that fitted only one of the rules, in words. The mistake may be in that period. */
+  choice?: string;
   last: Period | undefined;
   probe: Probe | undefined;
   /** The nodes that this member takes for failed. A ping to one of them is no probe. */
@@ -71,7 +73,7 @@ interface Patient {
 }
 
 const COUNT_THE_HEALTH =
-  'When a period ends, subtract 1 from health if the probe was acked, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
+  'When a period ends, subtract 1 from health if the probe was acked, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. Both add 1 for each suspicion of yourself that you refute. A proxy that forwards the ack of another life is not silent. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
 
 const STRETCH_THE_WAIT =
   'the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.';
@@ -141,10 +143,13 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     if (fitting.length === 0) {
       const isOtherRule = isPace(lastedMs, PERIOD_MS, healthBy(RULES, last));
       report(
-        `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}${answersIn(last)}`,
+        `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}${answersIn(last)}${isOtherRule ? patient.choice : ''}`,
         act,
       );
-    } else patient.rules = fitting;
+    } else if (fitting.length < rules.length) {
+      patient.rules = fitting;
+      patient.choice = `. If you follow the other rule, the wrong period is the one that began at ${Math.round(probe.sinceMs)} ms and lasted ${Math.round(lastedMs)} ms. Before that one, ${story(last)}`;
+    }
     patient.last = { health: healthShown(lastedMs, PERIOD_MS) ?? health.least, itsProbe: probe };
   }
   const fresh = {

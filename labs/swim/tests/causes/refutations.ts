@@ -1,0 +1,59 @@
+// Finds the step between a failed probe and its refutation that a member lacks.
+
+import type { Explainer, Finding } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Swim } from '../../contract.ts';
+import type { Update } from '../../given.ts';
+import { FIRST_INCARNATION, isReport, type Group } from '../group.ts';
+import { toldOfItself } from './evidence.ts';
+
+/** The first report of the run is a confirmation, as in parts A and B. */
+export const noSuspicion: Explainer<Swim> = (cluster) => {
+  const first = cluster.outputs('believes').find(isReport);
+  if (first?.data.state !== 'confirmed') return undefined;
+  return {
+    sentence: 'No member had output a suspicion before',
+    advice:
+      "From part C on, a failed probe makes its target 'suspect', not 'confirmed'. Output and spread that, with the incarnation that you know of the target.",
+  };
+};
+
+/** The test failed at a belief about a member that heard of its suspicion, and never output or never sent a refutation. */
+export const noRefutation: Explainer<Swim> = (cluster, { kind, event }) => {
+  // A broken rule ends the run, perhaps before the suspect could answer.
+  if (kind === 'invariant') return undefined;
+  const wrong = cluster.outputs('believes').filter((act) => act.event === event);
+  return wrong.map(({ data }) => missingStep(cluster, data.member)).find(Boolean);
+};
+
+function missingStep(cluster: Group, node: NodeId): Finding<Swim> | undefined {
+  const heard = toldOfItself(cluster, 'suspect', { node });
+  if (heard === undefined) return undefined;
+  const refutes = ({ member, state, incarnation }: Update): boolean =>
+    member === node && state === 'alive' && incarnation > FIRST_INCARNATION;
+  const later = cluster.sent((act) => act.node === node && act.event >= heard.event);
+  const output = cluster.outputs('believes').find((act) => act.node === node && refutes(act.data));
+  const sent = later.find(({ message }) => message.updates.some(refutes));
+  if (sent !== undefined && output === undefined) {
+    return {
+      sentence: `${node} sent its refutation at #${sent.event}, and has not output it`,
+      at: sent,
+      advice: "Call output('believes', …) about yourself, too, when you raise your incarnation.",
+    };
+  }
+  const next = later.find(({ event }) => event > (output ?? heard).event);
+  if (sent !== undefined || next === undefined) return undefined;
+  if (output !== undefined) {
+    return {
+      sentence: `${node} raised its incarnation at #${output.event}, and none of its later messages carries that update`,
+      at: next,
+      advice: 'Spread that you are alive, with the new incarnation, like any other update.',
+    };
+  }
+  return {
+    sentence: `${node} got a suspicion of itself at #${heard.event}, and has neither output nor sent that it is alive with a greater incarnation`,
+    at: heard,
+    advice:
+      'Look for your own name in each update. If you are suspected, raise your incarnation above the one suspected. Then output and spread that you are alive with it.',
+  };
+}

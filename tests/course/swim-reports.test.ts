@@ -1,0 +1,85 @@
+import { expect, it } from 'vitest';
+import { type Edit, failuresWith } from './edited-reference.ts';
+
+const REFUTE = 'this.spread(this.myself());';
+
+const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
+  [
+    'an ack that does not count',
+    'A1',
+    /had got the ack of that probe at #\d+/,
+    ['prober.ts', 'probe.isAnswered = true;', ''],
+  ],
+  [
+    'a period timer that is set once',
+    'A1',
+    /began its last period at 1000 ms.*again each time/,
+    ['prober.ts', "this.setTimer('period'", "if (this.now() === 0) this.setTimer('period'"],
+  ],
+  [
+    'a failed probe that still confirms',
+    'C2',
+    /a failed probe makes its target 'suspect'/,
+    ['prober.ts', "state: 'suspect'", "state: 'confirmed'"],
+  ],
+  [
+    'no refutation',
+    'C2',
+    /Look for your own name/,
+    ['believer.ts', 'return this.hearOfMyself(update);', 'return;'],
+  ],
+  [
+    'a refutation that is only output',
+    'C2',
+    /none of its later messages/,
+    ['believer.ts', REFUTE, "this.output('believes', this.myself());"],
+  ],
+  [
+    'a refutation that is only sent',
+    'C2',
+    /has not output it/,
+    ['believer.ts', REFUTE, 'this.rumours.set(this.id, { update: this.myself(), sent: 0 });'],
+  ],
+  [
+    'probes after a departure',
+    'D2',
+    /m3 answered the leave at #\d+, and still sent a ping/,
+    ['member.ts', 'return this.goOut();', 'this.goOut();'],
+    ['believer.ts', 'if (node === this.id)', 'if (this.isLeaving || node === this.id)'],
+  ],
+  [
+    'the first name in an ack',
+    'D3',
+    /with "m3" as `member`/,
+    ['member.ts', 'member: this.name()', 'member: this.id'],
+  ],
+  [
+    'the first name as the sender',
+    'D4',
+    /with "m4" as `from`/,
+    ['believer.ts', 'from: this.name()', 'from: this.id'],
+  ],
+  [
+    'no periods after a join',
+    'D3',
+    /Begin your periods again/,
+    ['member.ts', 'this.resumeSuspicions();\n      this.beginPeriod();', ''],
+  ],
+  [
+    'a subclass that takes all timers',
+    'E1',
+    /super\.onTimer/,
+    ['lifeguard.ts', 'return super.onTimer(timer);', 'return;'],
+  ],
+  [
+    'a refutation that costs no health',
+    'E2',
+    /had to refute.*each suspicion of yourself/,
+    ['believer.ts', 'this.hasRefuted();', ''],
+  ],
+];
+
+it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {
+  const [failure] = await failuresWith('swim', edits, id);
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
