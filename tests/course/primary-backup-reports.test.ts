@@ -68,6 +68,15 @@ test.each([
     /took the state from s2/,
     /^Only the primary/,
   ],
+
+  [
+    'C5',
+    'chain-server.ts',
+    'if (!isUnderWay)',
+    "if (isUnderWay) this.send(asked.client, { kind: 'answer', ...this.state.answered.get(asked.client) }); else",
+    /cannot have come further than s2/,
+    /no other server may answer/,
+  ],
   [
     'B7',
     'client.ts',
@@ -209,4 +218,17 @@ test('C8 shows the write whose number a former head has kept', async () => {
   );
   expect(failure?.violation.sentence).toMatch(/did not happen.*as head of chain 2/);
   expect(failure?.advice).toMatch(/With an old number/);
+});
+
+test('B2 asks for the copy if the primary sends its backup nothing', async () => {
+  const [failure] = await failuresWith(
+    'primary-backup',
+    [
+      ['server.ts', 'if (backup === null) {', 'if (true) {'],
+      ['view-service.ts', 'this.isCopied && ', ''],
+    ],
+    'B2',
+  );
+  expect(failure?.violation.sentence).toMatch(/No message of s1 reached s2/);
+  expect(failure?.advice).toMatch(/sends it the whole state/);
 });

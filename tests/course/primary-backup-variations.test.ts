@@ -41,3 +41,22 @@ describe('if a primary waits half a second before it sends the state again', () 
     expect(sentencesOf(await failuresWith('primary-backup', all, ids))).toEqual([]);
   });
 });
+
+test('C2 passes if the head answers the retry of a write that the tail has confirmed', async () => {
+  const edits: Edit[] = [
+    ['chain-client.ts', '4 * ROUND_TRIP_MS', '6 * ROUND_TRIP_MS'],
+    [
+      'chain-server.ts',
+      'if (!isUnderWay)',
+      "const last = this.state.answered.get(asked.client); if (!isUnderWay && last?.number === asked.number) this.send(asked.client, { kind: 'answer', ...last }); else $&",
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'C2 C5'))).toEqual([]);
+});
+
+test("the tests of steps 1 to 4 of part C pass without the output 'joined' of step 5", async () => {
+  const edits: Edit[] = [['chain-server.ts', "this.output('joined', { chain: since });", '']];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'C1 C2 C3 C4 C5 C6 C7'))).toEqual(
+    [],
+  );
+});

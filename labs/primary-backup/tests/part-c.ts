@@ -120,7 +120,8 @@ const theHeadFails = labTest<PrimaryBackup>({
   guide:
     'The next server is the head now. The client sends its write again, and the new head may have applied it: what clients were answered is part of the state of every server.',
   run: async (subject) => {
-    const cluster = await chainOf(subject, { servers: 3, clients: 1, invariants });
+    // The rules of chains demand the output 'joined', which a later step of the handout brings.
+    const cluster = await chainOf(subject, { servers: 3, clients: 1 });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.cutOneWay('s3', 'c1');
     const write = cluster.request('c1', append('x', 'b'));
@@ -152,6 +153,16 @@ const theMiddleFails = labTest<PrimaryBackup>({
     cluster.crash('s3');
     cluster.heal();
     await reachChain(cluster, ['s1', 's2', 's4'], 's3 has crashed');
+    const bypasses = cluster.delivered(
+      ({ from, node, atMs }) =>
+        node === 's4' && ['s1', 's2'].includes(from) && atMs > first.invokedAtMs,
+    );
+    cluster.expect(
+      !first.answered || bypasses.length > 0,
+      `c1 was told that x holds '${first.response?.result ?? ''}', and its write cannot have come further than s2: the tail is s4`,
+      first,
+      'A write is done only when the tail has it. Until then, no other server may answer it or confirm it to the server before, also when the write comes a second time.',
+    );
     await answerTo(cluster, first, ': s2 has it');
     await answerTo(cluster, second, ': s2 has it');
     await expectValue(cluster, 'c3', 'x', 'abc', 'the head had b and then c');

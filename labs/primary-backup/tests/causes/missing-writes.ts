@@ -76,14 +76,19 @@ export function missedAsBackup(cluster: Service, violation: Violation): Finding 
   };
 }
 
-/** Part B, on a good network. A backup has taken over without the output `copied`, although its primary has sent it messages. */
+/** Part B, on a good network. A backup has taken over without the output `copied`. Tells whether its primary has sent it anything. */
 export function copyWithoutOutput(cluster: Service, violation: Violation): Finding | undefined {
   const view = lineUpsOf(cluster).at(-2);
   const [primary = '', backup] = view?.servers ?? [];
   if (!view || !backup || !violation.sentence.includes('has not said that it copied'))
     return undefined;
   const [first] = new Traffic(cluster).arrivals(primary, backup, view.act.event);
-  if (first === undefined) return undefined;
+  if (first === undefined) {
+    return {
+      sentence: `No message of ${primary} reached ${backup} in that view`,
+      advice: `When a view has a backup, the primary sends it the whole state. The backup takes it, and says output('copied', { view: ${view.number} }).`,
+    };
+  }
   return {
     sentence: `The first message of ${primary} in that view reached ${backup} at #${first.event}`,
     advice: `If ${backup} has taken the state, it has to say output('copied', { view: ${view.number} }) then: the tests see a copy only by that output. If it has not, find out why, and let it take over only after ${primary} has reported the copy with a ping.`,

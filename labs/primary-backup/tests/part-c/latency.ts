@@ -48,14 +48,16 @@ export async function measuredMs(
   const work = (writes: boolean): void => {
     for (const [at, from] of chain.entries()) {
       const workMs = writes ? (at === 0 ? WRITE_AT_HEAD_MS : WRITE_ELSEWHERE_MS) : READ_MS;
-      const to = chain[at + 1] ?? 'c1';
-      cluster.inject({
+      const link = {
         kind: 'link',
         atMs: cluster.nowMs,
         from,
-        to,
         delayMs: workMs + MESSAGE_MS,
-      });
+      } as const;
+      const next = chain[at + 1];
+      // The tail confirms after its work, too. Otherwise the head could rightly answer a retry before the answer of the tail arrives.
+      const receivers = next === undefined ? ['c1', ...chain.slice(0, at)] : [next];
+      for (const to of receivers) cluster.inject({ ...link, to });
     }
   };
   const timed = async (asked: Asked): Promise<number> => {
