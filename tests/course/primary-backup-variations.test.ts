@@ -29,11 +29,11 @@ const THE_PRIMARY_HEARS_FIRST: readonly Edit[] = [
 
 describe('if a primary waits half a second before it sends the state again', () => {
   test.each([
-    ['pings wait for their timer', 'B31 B46', PINGS_WAIT_FOR_THE_TIMER],
+    ['pings wait for their timer', 'B20 B30 B31 B46 B49 B50', PINGS_WAIT_FOR_THE_TIMER],
     ['the primary hears of a view first', 'B21', THE_PRIMARY_HEARS_FIRST],
     [
       'both of these hold',
-      'B2 B5 B7 B8 B23 B34',
+      'B2 B5 B7 B8 B23 B30 B32 B34 B37 B42 B49 B50',
       [...PINGS_WAIT_FOR_THE_TIMER, ...THE_PRIMARY_HEARS_FIRST],
     ],
   ])('and %s, %s pass', { timeout: 60_000 }, async (_how, ids, edits) => {
@@ -57,6 +57,19 @@ test('C2 passes if the head answers the retry of a write that the tail has confi
 test("the tests of steps 1 to 4 of part C pass without the output 'joined' of step 5", async () => {
   const edits: Edit[] = [['chain-server.ts', "this.output('joined', { chain: since });", '']];
   expect(sentencesOf(await failuresWith('primary-backup', edits, 'C1 C2 C3 C4 C5 C6 C7'))).toEqual(
+    [],
+  );
+});
+
+test('a server of a chain may wait half a second before it sends anything again', async () => {
+  const edits: Edit[] = [
+    [
+      'chain-server.ts',
+      'this.ping();\n    this.goOn();',
+      'this.ping(); if (this.now() % 500 < PING_EVERY_MS) this.goOn();',
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'C25 C31 C34 C42 C43'))).toEqual(
     [],
   );
 });

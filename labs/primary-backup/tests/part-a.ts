@@ -205,6 +205,19 @@ const aRestartIsADeath = labTest<PrimaryBackup>({
       withinMs: NEXT_VIEW_WITHIN_MS,
       what: `there is a view after view ${before}: its backup s1 has restarted, and has to copy the data again`,
     });
+
+    const alone = service(subject, { servers: 1, invariants });
+    await reachView(alone, 's1', null, 'it is the only server');
+    await alone.runFor(4 * PING_EVERY_MS);
+    restart(alone, 's1');
+    await alone.runFor(NEXT_VIEW_WITHIN_MS);
+    const [, next] = alone.outputs('view');
+    alone.expect(
+      next === undefined,
+      `s1 was primary without a backup, and has restarted with nothing. Yet ${toldView(next)} begins`,
+      next,
+      'A server that has restarted is idle, also if it is the only one. Nobody has the data then, so no view follows.',
+    );
   },
 });
 

@@ -4,12 +4,14 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
-import { append, done, expectValue, get, put } from '../clients.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { leaveTimeToCopy } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
+import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import {
   cutOff,
+  latestView,
   NEXT_VIEW_WITHIN_MS,
   primaryAndBackup,
   reachView,
@@ -81,9 +83,66 @@ const eachBackupCopies = labTest<PrimaryBackup>({
   },
 });
 
+const SAME_PAIR =
+  'Two views may have the same primary and backup, so the sender does not show the view of a message. Put the number of the view into each message between servers, and ignore those of other views.';
+
+/** Long enough for a backup to lose its part, return and copy the state. */
+const RETURN_MS = 2 * LATE_MS;
+
+/** Makes a cluster in which s2 is backup for the second time. On one link, the messages about the first write are still under way. */
+async function samePairAgain(
+  subject: Subject<PrimaryBackup>,
+  from: NodeId,
+  to: NodeId,
+): Promise<Service> {
+  const cluster = await both(pairOfB, subject, 1);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from, to, delayMs: RETURN_MS });
+  const write = cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cutOff(cluster, 's2');
+  await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);
+  await answerTo(cluster, write, ': s1 serves alone');
+  cluster.heal();
+  await join(pairOfB, cluster, 's1', 's2');
+  return cluster;
+}
+
+async function confirmLateToTheSamePair(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await samePairAgain(subject, 's2', 's1');
+  cluster.cutOneWay('s1', 's2');
+  const write = cluster.request('c1', append('x', 'b'));
+  await cluster.runFor(RETURN_MS);
+  const late = cluster.delivered(
+    ({ from, node, atMs }) =>
+      from === 's2' &&
+      node === 's1' &&
+      atMs > write.invokedAtMs &&
+      atMs <= (write.answeredAtMs ?? 0),
+  );
+  cluster.expect(
+    !write.answered || latestView(cluster)?.data.backup !== 's2',
+    `c1 was told that x holds '${write.response?.result ?? ''}', and b cannot have come to the backup s2. s2 has confirmed only a, in an earlier view`,
+    write,
+    late.length > 0
+      ? SAME_PAIR
+      : 'The primary answers only when its backup has confirmed the command, however long that takes.',
+  );
+}
+
+async function forwardLateToTheSamePair(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await samePairAgain(subject, 's1', 's2');
+  await cluster.runFor(RETURN_MS);
+  await done(cluster, 'c1', append('x', 'b'));
+  cluster.crash('s1');
+  const why =
+    'c1 appended a and b. s1 had forwarded a in an earlier view, and that message reached s2 between its new copy and b';
+  await expectValue(cluster, 'c1', 'x', 'ab', why, () => SAME_PAIR);
+}
+
 const lateConfirmation = labTest<PrimaryBackup>({
   id: 'B20',
-  title: 'a confirmation from the backup of an earlier view does not complete a write',
+  title:
+    'a confirmation or a forwarded command of an earlier view does not count for a later write',
   reading,
   guide:
     'The old backup has the command, and the new one may not. Put the number of the view into each confirmation, and ignore those of other views.',
@@ -100,6 +159,8 @@ const lateConfirmation = labTest<PrimaryBackup>({
       what: "the new backup s3 outputs 'copied'",
     });
     await releaseAndCrash(cluster);
+    await confirmLateToTheSamePair(subject);
+    await forwardLateToTheSamePair(subject);
   },
 });
 

@@ -37,10 +37,10 @@ const crashBeforeTheCopy = labTest<PrimaryBackup>({
 
 const sameNameAgain = labTest<PrimaryBackup>({
   id: 'B42',
-  title: 'a backup that has restarted does not take over because it had the state before',
+  title: 'a backup without the state does not take over, whether it or its primary has restarted',
   reading,
   guide:
-    'Forget the report of the copy in each new view, also if the backup has the same name as before.',
+    'Forget the report of the copy in each new view, also if the backup has the same name as before. If the primary restarts before it has reported the copy, nobody may serve.',
   run: async (subject) => {
     const cluster = await both(pairOfB, subject, 1);
     await done(cluster, 'c1', put('x', 'a'));
@@ -54,6 +54,16 @@ const sameNameAgain = labTest<PrimaryBackup>({
     cluster.request('c1', get('x'));
     await cluster.runFor(NEXT_VIEW_WITHIN_MS);
     expectLinearizable(cluster);
+
+    // The rules of views fail this scene if s2 takes over.
+    const early = await pairOfB.begin(subject, 1);
+    await done(early, 'c1', put('x', 'a'));
+    await beginWithoutCopy(early);
+    early.crash('s1');
+    early.restart('s1');
+    early.request('c1', get('x'));
+    await early.runFor(NEXT_VIEW_WITHIN_MS);
+    expectLinearizable(early);
   },
 });
 

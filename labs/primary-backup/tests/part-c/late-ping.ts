@@ -1,16 +1,36 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
-import { chainOf, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
-import { done, expectValue, put } from '../clients.ts';
+import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, toldChain } from '../chain.ts';
+import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, put } from '../clients.ts';
 
 /** Long enough for a restarted server to lose its place, get a new one, and copy the state. */
 const LATE_MS = 2 * NEXT_CHAIN_WITHIN_MS;
 
+async function restartBetweenPings(subject: Subject<PrimaryBackup>, server: NodeId): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 3, clients: 1, invariants });
+  await done(cluster, 'c1', put('x', 'a'));
+  await cluster.runFor(NEXT_CHAIN_WITHIN_MS);
+  const before = latestChain(cluster);
+  cluster.crash(server);
+  cluster.restart(server);
+  const write = cluster.request('c1', append('x', 'b'));
+  await cluster.runFor(ANSWER_WITHIN_MS);
+  cluster.expect(
+    write.answered || latestChain(cluster)?.event !== before?.event,
+    `${server} restarted with nothing between two pings. ${ANSWER_WITHIN_MS} ms later, ${MASTER} still keeps ${toldChain(before)}, and the write of c1 has no answer`,
+    write,
+    'The pings of a server have to show that it has restarted. It then loses its place, wherever in the chain that is, and begins anew behind the tail.',
+  );
+  await answerTo(cluster, write, `, though ${server} has restarted`);
+  await expectValue(cluster, 'c1', 'x', 'ab', `only ${server} has restarted`);
+}
+
 export const latePing = labTest<PrimaryBackup>({
   id: 'C25',
-  title: 'a late ping from before its restart does not cost a server its new place',
+  title: 'a server that restarts loses its place, and a late ping does not cost it the new one',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },
   guide:
     'The master must not take a ping of an earlier life for another restart. Remember the lives that have ended, or name each life by the time of its start.',
@@ -30,5 +50,6 @@ export const latePing = labTest<PrimaryBackup>({
       'a',
       `s2 restarted long before s1 crashed, and then ${MASTER} got pings from before that restart`,
     );
+    for (const server of ['s1', 's2', 's3']) await restartBetweenPings(subject, server);
   },
 });

@@ -1,8 +1,8 @@
 // Part C: the master waits for the end of a lease, also if it looks just before that.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
-import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { done, get, put } from '../clients.ts';
@@ -13,6 +13,34 @@ const MESSAGE_MS = 0.125;
 
 /** The tail pings this long after the timers of the other nodes. So its lease ends just after one of them fires. */
 const SHIFT_MS = 2;
+
+/** The tail s3 hears late of a new chain. Its lease is from a ping that it sent before that. */
+async function pingWithAnOldChain(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 3, clients: 2, invariants });
+  await done(cluster, 'c1', put('x', 'old'));
+  cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [[MASTER, 's3']] });
+  cluster.crash('s2');
+  await reachChain(cluster, ['s1', 's3'], 's2 has crashed');
+  await cluster.runFor(3 * PING_EVERY_MS);
+  cluster.heal();
+  cluster.cutOneWay('s3', MASTER);
+  await cluster.runFor(ROUND_TRIP_MS);
+  cutOff(cluster, 's3', 'c1');
+  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s3`);
+  const ping = cluster.delivered(({ from, node }) => from === 's3' && node === MASTER).at(-1);
+  const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(PING_EVERY_MS);
+  cluster.expect(
+    read.response?.result !== 'old',
+    `${MASTER} replaced s3 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s3 still counts on its lease, and c1 reads 'old' there`,
+    read,
+    silentMs < DEAD_AFTER_MS
+      ? 'The master waits for DEAD_AFTER_MS after each ping whose answer gives a lease, also if that ping names an old chain.'
+      : 'A lease ends DEAD_AFTER_MS after the tail sent the ping, however late the answer comes.',
+  );
+}
 
 export const wholeLease = labTest<PrimaryBackup>({
   id: 'C34',
@@ -37,5 +65,6 @@ export const wholeLease = labTest<PrimaryBackup>({
       `${MASTER} has replaced s2, and x holds 'new'. But s2 still counts on its lease, and c1 reads '${read.response?.result ?? ''}' there`,
       read,
     );
+    await pingWithAnOldChain(subject);
   },
 });

@@ -44,11 +44,19 @@ const emptyBesideFull = labTest<PrimaryBackup>({
   title: 'a reader writes back the first value of a key, and the empty text',
   reading,
   guide:
-    'A reader may leave out the second question only if a majority has answered with the same number and writer. A server that has no value differs from one that has, and the empty text is a value like any other.',
+    'A reader may leave out the second question only if a majority has answered with the same number and writer. A server that has no value differs from one that has, and the empty text is a value like any other. What the reader knows of another key does not count.',
   run: async (subject) => {
-    for (const value of ['a', '']) {
+    for (const [value, knowsAnotherKey] of [
+      ['a', false],
+      ['', false],
+      ['a', true],
+    ] as const) {
       const cluster = registers(subject, { clients: 3 });
       if (value === '') await done(cluster, 'c1', put('x', 'old'));
+      if (knowsAnotherKey) {
+        await done(cluster, 'c1', put('y', value));
+        await done(cluster, 'c2', get('y'));
+      }
       cluster.request('c1', put('x', value));
       await cluster.runFor(ASKED_MS);
       for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);

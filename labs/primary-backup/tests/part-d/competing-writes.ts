@@ -66,22 +66,27 @@ const lateWrite = labTest<PrimaryBackup>({
   title: 'a write that reaches a server late does not replace a later one',
   reading,
   guide:
-    'A server compares the number of a new value with that of the value that it has, and keeps the later one. It confirms in both cases.',
+    'A server compares the number of a new value with that of the value that it has, and keeps the later one. It confirms in both cases. The name of the writer counts only between equal numbers.',
   run: async (subject) => {
-    const cluster = registers(subject);
-    cluster.inject({ kind: 'hold', atMs: 0, links: [['c1', 's2']] });
-    await done(cluster, 'c1', put('x', 'a'));
-    cluster.cutOneWay('c2', 's3');
-    await done(cluster, 'c2', put('x', 'b'));
-    await cluster.runFor(20);
-    reachOnly(cluster, 's2', 's3');
-    await expectValue(
-      cluster,
-      'c2',
-      'x',
-      'b',
-      'c2 wrote it to s1 and s2, and only then did the earlier write of c1 reach s2',
-    );
+    for (const [first, second] of [
+      ['c1', 'c2'],
+      ['c2', 'c1'],
+    ] as const) {
+      const cluster = registers(subject);
+      cluster.inject({ kind: 'hold', atMs: 0, links: [[first, 's2']] });
+      await done(cluster, first, put('x', 'a'));
+      cluster.cutOneWay(second, 's3');
+      await done(cluster, second, put('x', 'b'));
+      await cluster.runFor(20);
+      reachOnly(cluster, 's2', 's3');
+      await expectValue(
+        cluster,
+        second,
+        'x',
+        'b',
+        `${second} wrote it to s1 and s2, and only then did the earlier write of ${first} reach s2`,
+      );
+    }
   },
 });
 

@@ -13,8 +13,12 @@ const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
 const SERVERS = ['s1', 's2', 's3'];
 
-/** The name of the reader lies between those of the writers, whichever way names break a tie. */
-const [WRITERS, READER] = [['c1', 'c3'], 'c2'];
+/** A reader and two writers. The name of the reader lies between theirs, before them, and after them. */
+const CASTS = [
+  ['c2', 'c1', 'c3'],
+  ['c1', 'c2', 'c3'],
+  ['c3', 'c1', 'c2'],
+] as const;
 
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
@@ -35,11 +39,16 @@ async function writeToOne(
 }
 
 /** Reads once without each of these servers, while the writers are cut off, and checks all answers. */
-async function readWithout(cluster: Service, servers: readonly NodeId[]): Promise<void> {
+async function readWithout(
+  cluster: Service,
+  servers: readonly NodeId[],
+  reader = 'c2',
+): Promise<void> {
+  const writers = cluster.nodesOf('client-of-register').filter((client) => client !== reader);
   for (const away of servers) {
     cluster.heal();
-    cluster.partition([READER, ...allBut(away)], [away], WRITERS);
-    await done(cluster, READER, get('x'));
+    cluster.partition([reader, ...allBut(away)], [away], writers);
+    await done(cluster, reader, get('x'));
   }
   expectLinearizable(cluster);
 }
@@ -70,7 +79,7 @@ const sameNumberOrValue = labTest<PrimaryBackup>({
   title: 'a reader tells unfinished writes apart that have the same number or the same value',
   reading,
   guide:
-    'First make D7 and D9 pass. Among answers with the same number, a reader chooses by the writer, as a server does. It writes the value back with the number and the writer that it came with. It may leave that out only if a majority has answered with this number and this writer.',
+    'First make D7 and D9 pass. Among answers with the same number, a reader chooses by the writer, as a server does. It writes the value back with the number and the writer that it came with, and a server compares that writer, not the sender. A reader may leave the writing back out only if a majority has answered with this number and this writer.',
   run: async (subject) => {
     for (const [one, other] of [
       ['s3', 's1'],
@@ -78,13 +87,16 @@ const sameNumberOrValue = labTest<PrimaryBackup>({
       ['s1', 's3'],
       ['s2', 's3'],
     ] as const) {
-      const cluster = registers(subject, { clients: 3 });
-      await writeToOne(cluster, ['c1', 'a', 's1'], ['c3', 'b', 's2']);
-      await readWithout(cluster, [one, other, one]);
+      for (const [reader, first, second] of CASTS) {
+        const cluster = registers(subject, { clients: 3 });
+        await writeToOne(cluster, [first, 'a', 's1'], [second, 'b', 's2']);
+        await readWithout(cluster, [one, other, one], reader);
+      }
     }
     // In the end s1 has the second a, s2 the first, and s3 the b between them.
     const cluster = registers(subject, { clients: 3 });
     await done(cluster, 'c1', put('x', 'a'));
+    await done(cluster, 'c2', get('x'));
     reachOnly(cluster, 's1', 's3');
     await done(cluster, 'c1', put('x', 'b'));
     await writeToOne(cluster, ['c1', 'a', 's1']);

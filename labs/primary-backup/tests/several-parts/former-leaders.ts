@@ -1,10 +1,10 @@
 // Parts B and C: a primary or a head has lost its part, and messages from the time before are still under way.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
-import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
-import { answerTo, append, done, get, put } from '../clients.ts';
+import { type Command, PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
@@ -23,10 +23,38 @@ function leaveS1WithC1(cluster: Service): void {
   }
 }
 
+/** s2 hears that it follows s1, while s1 and c1 believe that s1 serves alone. */
+async function missTheSecondServer(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 1);
+  await done(cluster, 'c1', append('x', 'a'));
+  await cluster.runFor(4 * PING_EVERY_MS);
+  cluster.heal();
+  for (const to of ['s1', 'c1']) cluster.cutOneWay(pair.decider, to);
+  await pair.reach(cluster, 's1', 's2', `${pair.decider} hears s2 now`);
+  await cluster.runFor(2 * PING_EVERY_MS);
+  const copy = cluster
+    .outputs()
+    .find(({ node, output }) => node === 's2' && (output === 'copied' || output === 'joined'));
+  const write = cluster.request('c1', append('x', 'b'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.heal();
+  await answerTo(cluster, write, ' once the network has healed');
+  // s1 has ignored s2 so far, so s2 may have backed off.
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  await join(pair, cluster, 's1', 's2');
+  cluster.crash('s1');
+  const why = `c1 appended b before ${pair.decider} could tell s1 of s2`;
+  await expectValue(cluster, 'c1', 'x', 'ab', why, () =>
+    copy === undefined
+      ? 'The copy of the state has to bring every write that s1 performed alone.'
+      : `s2 took the state at #${copy.event}, before b. A server gives its state away only for the ${pair.decision} that it knows: until then it serves alone, and the copy misses its writes.`,
+  );
+}
+
 const lateDecision = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
-    title: `a server does not return to an old ${pair.decision} in which it served alone`,
+    title: `a server that served alone loses no write because a ${pair.decision} reaches it late`,
     reading: pair.reading,
     guide: `Messages of ${pair.decider} may overtake each other. Take a ${pair.decision} only if its number is higher than that of the ${pair.decision} that you know.`,
     run: async (subject) => {
@@ -49,8 +77,32 @@ const lateDecision = (id: string, pair: Pair): LabTest =>
           `The first ${pair.decision} has reached s1 again, ${LATE_MS} ms late`,
         write,
       );
+      await missTheSecondServer(pair, subject);
     },
   });
+
+/** A read reaches the deposed s1 while the confirmation of an earlier command is under way. */
+async function readBehind(subject: Subject<PrimaryBackup>, earlier: Command): Promise<void> {
+  const cluster = await both(pairOfB, subject, 3);
+  for (const client of ['c1', 'c3']) await done(cluster, client, put('x', 'old'));
+  cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [['s2', 's1']] });
+  cluster.request('c3', earlier);
+  await cluster.runFor(2 * PING_EVERY_MS);
+  leaveS1WithC1(cluster);
+  await pairOfB.reach(cluster, 's2', null, `${pairOfB.decider} hears nothing from s1`);
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(TWO_MESSAGES_MS);
+  cluster.heal();
+  leaveS1WithC1(cluster);
+  await cluster.runFor(4 * PING_EVERY_MS);
+  cluster.expect(
+    !read.answered || read.response?.result === 'new',
+    `c1 reads '${read.response?.result ?? ''}' from x at s1. But s2 had replaced s1 and answered x ← new before c1 asked. s2 has confirmed only earlier commands`,
+    read,
+    'A read cannot share the confirmation of a command that is under way already. The backup has to confirm a message that the primary sent after the read came.',
+  );
+}
 
 const lateLease = labTest<PrimaryBackup>({
   id: 'B32',
@@ -80,6 +132,7 @@ const lateLease = labTest<PrimaryBackup>({
       `c1 reads '${read.response?.result ?? ''}' from x at s1. But s2 had replaced s1 and answered x ← new. s1 got only messages that were sent before that`,
       read,
     );
+    for (const earlier of [get('x'), put('y', 'other')]) await readBehind(subject, earlier);
   },
 });
 

@@ -15,22 +15,26 @@ const lateCommand = (id: string, pair: Pair): LabTest =>
     title: 'a command that arrives again after the next one of its client has no second effect',
     reading,
     guide:
-      'A server remembers the number of the last command of each client. A command with a lower number is not new either.',
+      'A server remembers the number of the last command of each client. A command with a lower number is not new either. A read does not let the server forget that number.',
     run: async (subject) => {
-      const cluster = await both(pair, subject, 1);
-      await done(cluster, 'c1', get('x'));
-      const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS];
-      cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
-      await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
-      await done(cluster, 'c1', append('x', 'b'));
-      await cluster.runFor(delayMs + 2 * PING_EVERY_MS);
-      await expectValue(
-        cluster,
-        'c1',
-        'x',
-        'ab',
-        'c1 appended a and then b, and its first message with a reached s1 after both',
-      );
+      // A server that is alone gets the reads as well as the writes.
+      for (const isAlone of [false, true]) {
+        const cluster = await (isAlone ? pair.begin(subject, 1) : both(pair, subject, 1));
+        await done(cluster, 'c1', get('x'));
+        const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS];
+        cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+        await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
+        await done(cluster, 'c1', append('x', 'b'));
+        if (isAlone) await done(cluster, 'c1', get('x'));
+        await cluster.runFor(delayMs + 2 * PING_EVERY_MS);
+        await expectValue(
+          cluster,
+          'c1',
+          'x',
+          'ab',
+          `c1 appended a and then b, and its first message with a reached s1 after both${isAlone ? ' and a read' : ''}`,
+        );
+      }
     },
   });
 

@@ -1,6 +1,6 @@
 // Parts B and C: a command seems to need less care, because it changes nothing or has an empty result.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, done, expectValue, get, put } from '../clients.ts';
@@ -85,9 +85,35 @@ export const repeatedRead = labTest<PrimaryBackup>({
   },
 });
 
+/** A write of the old chain reaches the replaced tail s2, and a read follows it at once. */
+async function readAfterALateWrite(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfC, subject, 2);
+  await done(cluster, 'c1', put('x', 'old'));
+  const leaveS2 = (): void => {
+    cluster.partition(['s2', 'c1'], [MASTER]);
+    cluster.partition(['c1'], ['s1']);
+  };
+  cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [['s1', 's2']] });
+  cluster.request('c2', put('y', 'other'));
+  leaveS2();
+  await pairOfC.reach(cluster, 's1', null, `${MASTER} hears nothing from s2`);
+  await done(cluster, 'c2', put('x', 'new'));
+  cluster.heal();
+  leaveS2();
+  await cluster.runFor(1);
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(4 * PING_EVERY_MS);
+  cluster.expect(
+    read.response?.result !== 'old',
+    "c1 reads 'old' from x at the replaced tail s2, and x holds 'new'. A late write of the old chain had just reached s2",
+    read,
+    'Only the answer to a ping gives a lease. A message of another server may be old, and the master knows nothing of it.',
+  );
+}
+
 const waitingRead = labTest<PrimaryBackup>({
   id: 'C42',
-  title: 'a late answer of the master does not let a replaced tail answer a read that waits',
+  title: 'a late answer of the master or a late write does not let a replaced tail answer a read',
   reading: { work: 'lampson-1996', section: 'leases' },
   guide:
     'Look at the lease at the moment of each answer, also for a read that has waited. The answer to an old ping brings a lease that is over already.',
@@ -104,6 +130,7 @@ const waitingRead = labTest<PrimaryBackup>({
     cluster.request('c1', get('x'));
     await cluster.runFor(delayMs);
     expectLinearizable(cluster);
+    await readAfterALateWrite(subject);
   },
 });
 

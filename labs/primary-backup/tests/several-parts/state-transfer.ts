@@ -1,6 +1,6 @@
 // Parts B and C: a copy of the state has to arrive, and to replace what an earlier part has left.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, put } from '../clients.ts';
@@ -32,10 +32,59 @@ export const lostState = labTest<PrimaryBackup>({
   },
 });
 
+/** A text with the characters that a format of one's own may use as separators. */
+const ANY_TEXT = 'a=b, c:d; "e"|f';
+
+/** The servers take over from each other three times. Meanwhile nobody writes, and c1 cannot repeat a write whose answer was lost. */
+async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 2);
+  const entries = [
+    ['y', 'old'],
+    ['z', ANY_TEXT],
+  ] as const;
+  for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
+  cluster.cutOneWay('s1', 'c1');
+  const write = cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  for (const [first, second] of [
+    ['s1', 's2'],
+    ['s2', 's1'],
+    ['s1', 's2'],
+  ] as const) {
+    cluster.heal();
+    cutOff(cluster, 'c1');
+    await join(pair, cluster, first, second);
+    cluster.cutOneWay(first, pair.decider);
+    await pair.reach(cluster, second, null, `${pair.decider} hears nothing from ${first}`);
+  }
+  cluster.crash('s1');
+  cluster.heal();
+  const copies = 'and then the state was copied three times';
+  for (const [key, value] of entries) {
+    await expectValue(cluster, 'c2', key, value, `c1 wrote it, ${copies}`, () =>
+      key === 'y'
+        ? 'A copy has the whole store, also the values that its sender got with a copy.'
+        : 'Keys and values may be any text. Send the store as a list of pairs, [...store]: in a joined text, a value may contain the separator.',
+    );
+  }
+  await answerTo(cluster, write, ' once the network has healed');
+  await expectValue(
+    cluster,
+    'c2',
+    'x',
+    'a',
+    `c1 appended a once, ${copies} before c1 could repeat it`,
+    (result) =>
+      result === 'aa'
+        ? 'A copy has the last answer to each client, however old it is. The client may still wait for it.'
+        : undefined,
+  );
+}
+
 function olderEntries(id: string, pair: Pair): LabTest {
   return labTest<PrimaryBackup>({
     id,
-    title: 'a server that returns replaces its older values and answers with those of the copy',
+    title: 'a copy replaces older values and answers, and a copy of a copy still has them all',
     reading: pair.reading,
     guide:
       'A copy of the state replaces all that the server had: each value, the empty text too, and the last answer to each client, also to one that the server knows already.',
@@ -62,6 +111,7 @@ function olderEntries(id: string, pair: Pair): LabTest {
       const away = `while s2 was away, and s2 last copied a state at #${copy?.event}`;
       await expectValue(cluster, 'c2', 'x', 'ab', `c1 appended b once ${away}`);
       await expectValue(cluster, 'c2', 'y', '', `c2 wrote the empty text ${away}`);
+      await copyACopy(pair, subject);
     },
   });
 }
