@@ -39,7 +39,8 @@ function context(): NodeContext {
   if (current === undefined) {
     throw new Error(
       'a node can act only inside onStart, onMessage, onTimer or onRequest, while the handler runs: ' +
-        'not in a field, the constructor, or a callback that runs later',
+        'not in a field, the constructor, or a callback that runs later. The same holds for reading ' +
+        'this.id and this.peers: set a field that needs them in onStart',
     );
   }
   return current;

@@ -59,7 +59,10 @@ function secondReply(end: TraceEvent, trace: Trace): ErrorCause | undefined {
   return {
     events: [answer],
     conclusion: `${end.node} had answered ${requestIn(asked, trace)} at #${answer.n}. #${end.n} is a late reply to the same request`,
-    advice: `A request that was sent twice may get two replies. If the line needs something that #${answer.n} has removed, let onMessage return when it is gone.`,
+    advice:
+      hasChanged(asked) && !hasChanged(answer)
+        ? `${end.node} changed no field when it responded at #${answer.n}. Let it forget the request and cancel its timer there, and ignore replies to forgotten requests.`
+        : `A request that was sent twice may get two replies. If the line needs something that #${answer.n} has removed, let onMessage return when it is gone.`,
   };
 }
 
