@@ -6,7 +6,7 @@ import type { NodeId } from '@netsplit/simulator/node';
  * and the outputs of the server.
  *
  * The messages between client and server are not here. They are yours to design: the tests see that
- * messages pass, how many and when, and never look inside.
+ * messages pass, how many and when. No verdict depends on their content.
  */
 export const contract = defineContract({
   lab: 'first-contact',

@@ -1,6 +1,6 @@
 // Students run the tests most often on half a program. The report has to name the step that is missing.
 import { expect, test } from 'vitest';
-import { failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith } from './edited-reference.ts';
 
 /** The report on a reference that returns right after `head`: the head of a method, or a case. */
 async function reportWithout(place: string, head: string): Promise<string> {
@@ -76,4 +76,29 @@ test.each([
   const report = await reportWithout(place, head);
   expect(report).toContain('this did not happen');
   expect(report).not.toContain('Its handler');
+});
+
+test('a client that keeps an answered request is told to forget it', async () => {
+  const edits: Edit[] = [
+    ['index.ts', 'this.waiting.delete(reply.number);', ''],
+    ['index.ts', 'this.cancelTimer(String(reply.number));', ''],
+  ];
+  const [failure] = await failuresWith('first-contact', edits, 'A1');
+  expect(failure?.advice).toMatch(/changed no field.*forget the request and cancel its timer/);
+});
+
+test('a field that reads this.id is told to wait for onStart', async () => {
+  const edit: Edit = ['index.ts', 'waiting = new Map', 'me = this.id; waiting = new Map'];
+  const text = await failuresWith('first-contact', [edit], 'A1').then(([one]) => one?.text, String);
+  expect(text).toMatch(/this\.id and this\.peers.*in onStart/);
+});
+
+test('a member that drops the result of shuffle is told that it is a new list', async () => {
+  const edit: Edit = [
+    'prober.ts',
+    'this.random.shuffle(this.others());',
+    'this.others(); this.random.shuffle(this.order);',
+  ];
+  const [failure] = await failuresWith('swim', [edit], 'A5');
+  expect(failure?.advice).toContain('returns a new list');
 });

@@ -235,7 +235,7 @@ const withinTheThriftyBudget = labTest<TreeBroadcast>({
   title: 'batches of texts need fewer messages than the tree has links',
   reading: TREE,
   guide:
-    'ThriftyBroadcaster: let texts wait for a while, and send all that go the same way in one message. The wait is ' +
+    'First make C6 pass. In ThriftyBroadcaster, let texts wait for a while, and send all that go the same way in one message. The wait is ' +
     'paid at each link of the way. So wait longer before you graft. A timer that each new text sets back may never fire.',
   run: async (subject, { seed }) => {
     const cluster = await settled(subject, { role: 'thrifty', seed, from: 'b1' });

@@ -347,6 +347,7 @@ const everyoneHasATurnInEachRound = labTest<Swim>({
       orders.size > (size * rounds) / 2,
       `the ${size} members made ${size * rounds} rounds in only ${orders.size} different orders: shuffle anew for each round, or all probe the same one at once, and nobody another`,
       probesOf(cluster, 'm1')[size - 1],
+      'Shuffle the others at the end of each round, and keep the result: this.random.shuffle returns a new list, and leaves the old one as it is.',
     );
     await expectTurnsAfterCrashes(subject);
   },
