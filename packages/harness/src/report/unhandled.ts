@@ -17,8 +17,8 @@ interface Unhandled {
   readonly advice: string;
 }
 
-/** A handler that works for other messages has to ignore this many: one or two may have come too late. */
-const OFTEN = 3;
+/** A handler that works for other messages has to ignore this many: a few may have come too late. */
+const OFTEN = 10;
 /** A sentence names this many nodes, and counts more. */
 const MOST_NAMED = 4;
 
@@ -39,7 +39,8 @@ export function unhandledIn(
   const handlerOf = ({ node, kind }: Input): string => `${classes.get(node)} ${kind}`;
   const inputs = trace.events.filter(isInput).filter(isOwn);
   const working = new Set(inputs.filter((event) => !didNothing(event, trace)).map(handlerOf));
-  const followers = awaited[0] && followersOf(awaited[0], trace);
+  const [oldest] = awaited;
+  const followers = oldest && followersOf(oldest, trace);
   const needsEffect = (all: Inputs): boolean => {
     const [first] = all;
     const isHandlerIdle = !working.has(handlerOf(first));
@@ -57,6 +58,8 @@ export function unhandledIn(
         if (cause === undefined || !isOwn(cause)) return false;
         if (followers === undefined) return isHandlerIdle && all.length > 1;
         if (isHandlerIdle) return all.some(({ n }) => followers.has(n));
+        // Other nodes may be right to ignore each other while they wait for the same thing.
+        if (first.from !== oldest?.node && first.node !== oldest?.node) return false;
         return all.length >= OFTEN && followers.has(first.n);
     }
   };
