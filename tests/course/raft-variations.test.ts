@@ -62,6 +62,37 @@ describe.each([
   });
 });
 
+describe('B3', () => {
+  test('lets a heartbeat repeat entries that are not acknowledged', async () => {
+    const repeats: Edit = [
+      'replication.ts',
+      'follower, progress.nextIndex, []);',
+      'follower, progress.matchIndex + 1, entriesFrom(step.state.log, progress.matchIndex + 1));',
+    ];
+    // So short that a heartbeat falls into each round trip.
+    const often: Edit = ['replication.ts', 'step.state.times.heartbeatMs', '15'];
+    expect(await verdictsWith([repeats, often], 'B3')).toEqual(PASSED);
+  });
+
+  test('rejects a leader whose nextIndex goes back with each reply', async () => {
+    const edit: Edit = [
+      'leader.ts',
+      'Math.max(progress.nextIndex, progress.matchIndex + 1)',
+      'matchIndex + 1',
+    ];
+    expect(await verdictsWith([edit], 'B3')).toEqual(failedWith(/allows 5 times/));
+  });
+
+  test('rejects heartbeats that carry the whole log', async () => {
+    const edit: Edit = [
+      'replication.ts',
+      'progress.nextIndex, []);',
+      '1, step.state.log.entries);',
+    ];
+    expect(await verdictsWith([edit], 'B3')).toEqual(failedWith(/had acknowledged it/));
+  });
+});
+
 const READS_WAIT_FOR_THE_TIMER: readonly Edit[] = [
   ['reads.ts', 'else sendHeartbeats(step, leader);', 'else void sendHeartbeats;'],
   // A leader that is the only member gets no reply, so it confirms the round itself.

@@ -19,6 +19,7 @@ import { append, put, told } from './commands.ts';
 import { figure7 } from './part-b/figure-7.ts';
 import { safetyInvariants } from './invariants.ts';
 import { logProperties } from './part-b/log-properties.ts';
+import { littleWaste } from './part-b/waste.ts';
 import { aLeaderWasCutOff, aLeaderWasReplaced } from './needs.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from './raft-cluster.ts';
 import { aReplyOfAnEarlierTerm } from './several-parts/stale-replies.ts';
@@ -77,54 +78,6 @@ const aFollowerComesBack = labTest<Raft>({
     for (const value of [2, 3, 4, 5]) await agreeOn(cluster, put('x', value), { by: rest });
     cluster.heal();
     for (const value of [6, 7]) await agreeOn(cluster, put('x', value));
-  },
-});
-
-const eachEntryOnce = labTest<Raft>({
-  id: 'B3',
-  title: 'while nothing is lost, each entry is sent once to each follower, and not much else',
-  reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
-  guide:
-    'When you have sent entries to a follower, move its nextIndex on at once: what was sent is not sent again, unless the ' +
-    'follower says that it lacks something.',
-  run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants, network: { delayMs: 8 } });
-    const leader = await agreeOn(cluster, put('x', 'first'));
-    await cluster.runFor(2 * HEARTBEAT_MS);
-    const fromMs = cluster.nowMs;
-    const commands = Array.from({ length: 10 }, (_, number) => put('x', `command ${number}`));
-    for (const command of commands) {
-      propose(cluster, leader, command);
-      await cluster.runFor(5);
-    }
-    await agreeOn(cluster, put('x', 'last'));
-    const sent = cluster.sent(({ node, atMs }) => node === leader && atMs >= fromMs);
-    for (const follower of except(cluster, leader)) {
-      for (const command of commands) {
-        const times = sent.filter(
-          ({ to, message }) =>
-            to === follower &&
-            message.kind === 'AppendEntries' &&
-            message.entries.some(
-              (entry) => entry.kind === 'command' && told(entry.command) === told(command),
-            ),
-        );
-        cluster.expect(
-          times.length === 1,
-          `${leader} sent ${told(command)} ${times.length} times to ${follower}, and nothing was lost`,
-          times[1],
-        );
-      }
-    }
-    const elapsedMs = cluster.nowMs - fromMs;
-    // For each of the two followers: two messages for each command, and four times as many heartbeats as necessary.
-    const most = 2 * (2 * (commands.length + 1) + (4 * elapsedMs) / HEARTBEAT_MS);
-    cluster.expect(
-      sent.length <= most,
-      `${leader} sent ${sent.length} messages for ${commands.length} commands in ${Math.round(elapsedMs)} ms: ${Math.floor(most)} are plenty`,
-      sent.at(-1),
-      'Send AppendEntries for a new entry, for a heartbeat, and after a refusal. A successful reply needs no answer if the follower has every entry.',
-    );
   },
 });
 
@@ -410,7 +363,7 @@ const logSafety = clusterProperty<Raft>({
 export const partB: readonly LabTest[] = [
   agreement,
   aFollowerComesBack,
-  eachEntryOnce,
+  littleWaste,
   noMajorityNoAgreement,
   manyAtOnce,
   uncommittedEntriesGo,
