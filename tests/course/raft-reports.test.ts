@@ -646,6 +646,40 @@ const MISTAKES: readonly (readonly [
     /refused an AppendEntries .* but its entry at index \d+ must be/,
     /with the entry’s own term/,
   ],
+  [
+    'votes that are kept from the last election',
+    'A10',
+    [
+      NO_PRE_VOTE,
+      [
+        'election.ts',
+        'votes: new Set([id])',
+        "votes: state.role.kind === 'candidate' ? state.role.votes : new Set([id])",
+      ],
+    ],
+    /only with votes of earlier elections: s2 in term 1/,
+    /^Begin each election with a new set/,
+  ],
+  [
+    'a vote that comes after its election',
+    'A10',
+    [NO_PRE_VOTE, ['election.ts', ' || reply.term !== term', '']],
+    /only with votes of earlier elections/,
+    /^Drop a reply/,
+  ],
+  [
+    'a follower that counts votes',
+    'C15',
+    [
+      [
+        'election.ts',
+        'const { role, currentTerm } = step.state;',
+        "if (step.state.role.kind === 'follower') step.state.role = { kind: 'candidate', isPreVote: false, votes: new Set() }; const { role, currentTerm } = step.state;",
+      ],
+    ],
+    /has not asked for votes since its crash/,
+    /^Count a vote only while/,
+  ],
 ];
 
 test.each(MISTAKES)(

@@ -9,6 +9,8 @@ import { aVoteOutlivesAnInstallation } from '../part-d/installed-vote.ts';
 import { misplacedRecord } from './journal-steps.ts';
 import { aLostBurst } from '../part-b/lost-burst.ts';
 import { lostSnapshot } from './lost-snapshot.ts';
+import { outdatedVotes } from './counted-votes.ts';
+import { anOwnVoteSurvives } from '../part-c/own-vote.ts';
 import { partA } from '../part-a.ts';
 import { partB } from '../part-b.ts';
 import { partC } from '../part-c.ts';
@@ -25,7 +27,7 @@ import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
 import { unsentEntry } from './unsent-entries.ts';
 
 export const explainedScenes = {
-  A: explained(partA, firstMisstep),
+  A: explained(partA, firstMisstep, outdatedVotes),
   B: explained(partB, firstMisstep),
   C: explained(partC, firstMisstep),
   D: explained(partD, misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
@@ -38,6 +40,7 @@ export const explainedScenes = {
   commitLimits: explained(commitLimits, firstMisstep),
   oldEntries: explained([aCommandDuringOldEntries], firstMisstep),
   lostBurst: explained([aLostBurst], unsentEntry),
+  ownVote: explained([anOwnVoteSurvives], outdatedVotes),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
   restartedLogs: explained(restartedLogs.D, misplacedRecord),
   snapshotReply: explained([aSnapshotBeforeOldEntries], snapshotMisstep),

@@ -1,13 +1,13 @@
-// A scene of part A: a candidate's second election is under way when the votes of its first one arrive.
+// Scenes of part A in which the votes of a candidate's first election must not count in its second one.
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { leaderOf } from '../cluster-scenes.ts';
 import { runUntilSeen } from '../entries.ts';
 import { electionInvariants } from '../invariants.ts';
-import { raftCluster, type RaftCluster } from '../raft-cluster.ts';
-import { untilItStands } from '../stopped-clocks.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { stopClock, untilItStands } from '../stopped-clocks.ts';
 
 const VOTERS = ['s2', 's3'] as const;
 
@@ -22,10 +22,10 @@ const LATE_MS = ELECTION_TIMEOUT_MAX_MS + 3;
 
 export const lateVotes = labTest<Raft>({
   id: 'A10',
-  title: 'votes that come when their election is over count nothing in the next one',
+  title: 'the votes of one election count nothing in the next one, also if they come late',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.1' },
   guide:
-    'A reply has the term of its sender. If that is not your currentTerm, it is about another election than the present one: drop it.',
+    'A reply has the term of its sender. If that is not your currentTerm, it is about another election than the present one: drop it. Each election begins with your own vote only.',
   run: async (subject) => {
     const cluster = raftCluster(subject, {
       invariants: electionInvariants,
@@ -50,8 +50,25 @@ export const lateVotes = labTest<Raft>({
     await cluster.runFor(LATE_MS);
     cluster.heal();
     await leaderOf(cluster, { what: 'after two elections in vain, somebody is elected' });
+    await oneVoteInEachElection(
+      raftCluster(subject, { servers: 5, invariants: electionInvariants }),
+    );
   },
 });
+
+/** Only the votes of both elections together would be a majority. */
+async function oneVoteInEachElection(cluster: RaftCluster): Promise<void> {
+  const others = except(cluster, 's1');
+  for (const node of others) stopClock(cluster, node);
+  for (const voter of VOTERS) {
+    await untilItStands(cluster, 's1', others);
+    cutOff(cluster, 's1', voter);
+    await cluster.runFor(HEARTBEAT_MS);
+    // A candidate that repeats its request may win in one term. Then the scene shows nothing.
+    if (cluster.outputs('elected').length > 0) return;
+    cluster.heal();
+  }
+}
 
 /** Lets time pass until s1 asks for votes. A pre-vote does not count. */
 function untilCandidacy(cluster: RaftCluster): Promise<void> {

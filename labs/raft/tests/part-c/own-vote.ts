@@ -1,20 +1,21 @@
-// A scene of part C: a candidate restarts, and then another candidate of the same term asks for its vote.
+// Scenes of part C: a server stands for election and restarts, and then messages of that election arrive.
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
-import { leaderOf } from '../cluster-scenes.ts';
+import { LEADER_WITHIN_MS, leaderOf } from '../cluster-scenes.ts';
 import { safetyInvariants } from '../invariants.ts';
 import { holdLink } from '../next-message.ts';
-import { raftCluster } from '../raft-cluster.ts';
+import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
 
 export const anOwnVoteSurvives = labTest<Raft>({
   id: 'C15',
-  title: 'a candidate that restarts remembers that it has voted for itself',
+  title:
+    'a server that restarts remembers its vote for itself, and does not win the same term again',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
-    'A vote for yourself is a vote like any other. Write it with the new term, and sync before you send RequestVote.',
+    'A vote for yourself is a vote like any other. Write it with the new term, and sync before you send RequestVote. A restarted server is a follower, and counts no votes.',
   run: async (subject, { seed }) => {
     // The restarted server may begin a new term before the other request arrives. Then the round shows nothing.
     for (let round = 1; round <= 3; round++) {
@@ -38,5 +39,25 @@ export const anOwnVoteSurvives = labTest<Raft>({
       for (const node of [rival, voter]) cluster.resume(node);
       await leaderOf(cluster);
     }
+    const network = { delayMs: { kind: 'uniform', minMs: 1, maxMs: 10 } } as const;
+    await votesAfterARestart(raftCluster(subject, { network, invariants: safetyInvariants }));
   },
 });
+
+/** Each vote comes twice. The first one elects a leader, and the rest arrive after its restart. */
+async function votesAfterARestart(cluster: RaftCluster): Promise<void> {
+  cluster.inject({ kind: 'rule', atMs: 0, message: 'RequestVoteReply', verdict: 'duplicate' });
+  const what = 'a server is elected';
+  await cluster.runUntil(() => cluster.outputs('elected').length > 0, {
+    withinMs: LEADER_WITHIN_MS,
+    what,
+  });
+  const { node: leader } = cluster.need(cluster.outputs('elected')[0], what);
+  for (const voter of except(cluster, leader)) holdLink(cluster, voter, leader);
+  await cluster.runFor(HEARTBEAT_MS / 2);
+  cluster.crash(leader, { disk: 'synced' });
+  cluster.restart(leader);
+  await cluster.runFor(1);
+  cluster.heal();
+  await cluster.runFor(HEARTBEAT_MS);
+}
