@@ -680,6 +680,24 @@ const MISTAKES: readonly (readonly [
     /has not asked for votes since its crash/,
     /^Count a vote only while/,
   ],
+  [
+    'a commit before the check of the log',
+    'B30',
+    [
+      [
+        'follower.ts',
+        'followLeader(step, from);',
+        'followLeader(step, from); state.commitIndex = Math.max(state.commitIndex, Math.min(request.leaderCommit, request.prevLogIndex));',
+      ],
+      [
+        'follower.ts',
+        'appendNew(step, request);',
+        'appendNew(step, request); applyCommitted(step);',
+      ],
+    ],
+    /had refused an AppendEntries with leaderCommit/,
+    /^Raise commitIndex only after/,
+  ],
 ];
 
 test.each(MISTAKES)(

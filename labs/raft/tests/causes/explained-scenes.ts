@@ -20,6 +20,8 @@ import { partE2 } from '../part-e2.ts';
 import { partE3 } from '../part-e3.ts';
 import { partF } from '../part-f.ts';
 import { partF2 } from '../part-f2.ts';
+import { refusals } from '../part-b/refusals.ts';
+import { refusedCommit } from './early-commit.ts';
 import { restartedLogs } from '../several-parts/restarted-logs.ts';
 import { snapshotSenders } from '../part-d/snapshot-senders.ts';
 import { snapshotMisstep } from './snapshot-steps.ts';
@@ -40,6 +42,7 @@ export const explainedScenes = {
   commitLimits: explained(commitLimits, firstMisstep),
   oldEntries: explained([aCommandDuringOldEntries], firstMisstep),
   lostBurst: explained([aLostBurst], unsentEntry),
+  refusals: explained(refusals, refusedCommit),
   ownVote: explained([anOwnVoteSurvives], outdatedVotes),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
   restartedLogs: explained(restartedLogs.D, misplacedRecord),

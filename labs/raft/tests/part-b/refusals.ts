@@ -12,14 +12,16 @@ import { safetyInvariants as invariants } from '../invariants.ts';
 import { expectLogReaches } from '../log-end.ts';
 import { cutOff, except, raftCluster, scatter } from '../raft-cluster.ts';
 import { connect, hearOneWay } from '../reigns.ts';
+import { aRefusalCommitsNothing } from './refused-commit.ts';
 
 const aRefusalKeepsEarlierEntries = labTest<Raft>({
   id: 'B30',
-  title: 'a follower that refuses entries keeps those before the conflict',
+  title: 'a follower that refuses entries keeps those before the conflict, and commits nothing',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
   guide:
-    'conflictIndex only tells the leader where to try next. Earlier entries of conflictTerm may be committed, although you have not heard of it. Delete only from an entry that conflicts.',
+    'conflictIndex only tells the leader where to try next. Earlier entries of conflictTerm may be committed, although you have not heard of it. Delete only from an entry that conflicts. Use leaderCommit only after the message has passed the check of prevLogIndex and prevLogTerm.',
   run: async (subject) => {
+    await aRefusalCommitsNothing(subject);
     const cluster = raftCluster(subject, { servers: 5, invariants });
     const first = await agreeOn(cluster, put('x', 1));
     const [follower = ''] = except(cluster, first);
