@@ -698,6 +698,56 @@ const MISTAKES: readonly (readonly [
     /had refused an AppendEntries with leaderCommit/,
     /^Raise commitIndex only after/,
   ],
+  [
+    'a follower that ignores InstallSnapshot',
+    'D3',
+    [['installation.ts', 'followLeader(step, from);', 'if (index > 0) return;']],
+    /no server has ever sent an InstallSnapshotReply/,
+    /^Handle InstallSnapshot/,
+  ],
+  [
+    'lastApplied that stays behind an installed snapshot',
+    'D3',
+    [
+      ['installation.ts', 'state.lastApplied = index;', ''],
+      ['commit.ts', 'entry === undefined || ', ''],
+    ],
+    /TypeError/,
+    /lastApplied to lastIncludedIndex/,
+  ],
+  [
+    'a snapshot before its last command',
+    'D28',
+    [
+      [
+        'commit.ts',
+        'const { term, command } = entry;',
+        'const { term, command } = entry; if (index - log.snapshotIndex >= SNAPSHOT_AFTER_ENTRIES) takeSnapshot(step);',
+      ],
+    ],
+    /announced its snapshot up to index \d+ \(#\d+\) before/,
+    /^Perform the command first/,
+  ],
+  [
+    'lastApplied that survives a restart',
+    'C1',
+    [
+      [
+        'server.ts',
+        'if (end > 0)',
+        'this.state.lastApplied = this.state.log.entries.length; if (end > 0)',
+      ],
+    ],
+    /has not applied index \d+ again/,
+    /^A crash empties the store/,
+  ],
+  [
+    'a journal that begins at 0 after a restart',
+    'C1',
+    [['server.ts', 'this.journalEnd = end;', 'this.journalEnd = 0;']],
+    /wrote journal\/0/,
+    /^Keep the end/,
+  ],
 ];
 
 test.each(MISTAKES)(

@@ -6,6 +6,7 @@ import { catchingUp } from '../part-b/catching-up.ts';
 import { aCommandDuringOldEntries, commitLimits } from '../part-b/commit-limits.ts';
 import { firstMisstep } from './explained.ts';
 import { aVoteOutlivesAnInstallation } from '../part-d/installed-vote.ts';
+import { incompleteStore } from './incomplete-stores.ts';
 import { misplacedRecord } from './journal-steps.ts';
 import { aLostBurst } from '../part-b/lost-burst.ts';
 import { lostSnapshot } from './lost-snapshot.ts';
@@ -26,12 +27,13 @@ import { restartedLogs } from '../several-parts/restarted-logs.ts';
 import { snapshotSenders } from '../part-d/snapshot-senders.ts';
 import { snapshotMisstep } from './snapshot-steps.ts';
 import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
+import { aBoundedLog, aCommitPassesTheLimit } from '../part-d/trailing-entries.ts';
 import { unsentEntry } from './unsent-entries.ts';
 
 export const explainedScenes = {
   A: explained(partA, firstMisstep, outdatedVotes),
   B: explained(partB, firstMisstep),
-  C: explained(partC, firstMisstep),
+  C: explained(partC, misplacedRecord, firstMisstep, incompleteStore),
   D: explained(partD, misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
   E1: explained(partE1, firstMisstep),
   E2: explained(partE2, firstMisstep),
@@ -46,6 +48,8 @@ export const explainedScenes = {
   ownVote: explained([anOwnVoteSurvives], outdatedVotes),
   installedVote: explained([aVoteOutlivesAnInstallation], lostSnapshot),
   restartedLogs: explained(restartedLogs.D, misplacedRecord),
+  boundedLog: explained([aBoundedLog], incompleteStore),
+  passedLimit: explained([aCommitPassesTheLimit], incompleteStore),
   snapshotReply: explained([aSnapshotBeforeOldEntries], snapshotMisstep),
   snapshotSenders: explained(snapshotSenders, lostSnapshot, unsentEntry),
 };

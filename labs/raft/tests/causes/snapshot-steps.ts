@@ -1,7 +1,8 @@
-// Explains a failure by a snapshot that a server did not install, or stored with too many entries.
+// Explains a failure by a snapshot that a server did not answer or install, or stored with too many entries.
 
 import type { Finding, Violation } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { commandOf, told } from '../commands.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { actsOf, gotIn, sentIn } from './steps.ts';
@@ -9,8 +10,22 @@ import { actsOf, gotIn, sentIn } from './steps.ts';
 type Found = Finding<Raft> | undefined;
 
 export function snapshotMisstep(cluster: RaftCluster, violation: Violation): Found {
-  if (violation.kind === 'stalled') return ignoredSnapshot(cluster);
+  if (violation.kind === 'stalled') return unansweredSnapshot(cluster) ?? ignoredSnapshot(cluster);
   return violation.kind === 'expectation' ? returnedEntry(cluster) : undefined;
+}
+
+function unansweredSnapshot(cluster: RaftCluster): Found {
+  const [at] = gotIn(cluster, 'InstallSnapshot');
+  if (at === undefined || cluster.nowMs - at.atMs < ELECTION_TIMEOUT_MAX_MS) return undefined;
+  const hasCrashed = actsOf(cluster, at.node, at.event).acts.some(({ kind }) => kind === 'crashed');
+  if (hasCrashed || sentIn(cluster, 'InstallSnapshotReply').length > 0) return undefined;
+  return {
+    sentence: `${at.node} got InstallSnapshot from ${at.from}, and no server has ever sent an InstallSnapshotReply`,
+    isWhole: true,
+    at,
+    advice:
+      "Handle InstallSnapshot in onMessage. If it ends after commitIndex, take over its store, set commitIndex and lastApplied to its index, and call output('snapshot-installed', { index }). Always reply, with matchIndex.",
+  };
 }
 
 /** A follower that acknowledges a snapshot, and never gets the commands in it. */
