@@ -4,7 +4,7 @@ import { clusterProperty, labTest, type LabTest, requests, scene, swarm } from '
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Raft } from '../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
 import { Chronicle } from './chronicle.ts';
 import {
   agreeOn,

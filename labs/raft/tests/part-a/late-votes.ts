@@ -6,6 +6,7 @@ import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { leaderOf } from '../cluster-scenes.ts';
 import { runUntilSeen } from '../entries.ts';
 import { electionInvariants } from '../invariants.ts';
+import { lose } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
 
@@ -63,9 +64,9 @@ async function oneVoteInEachElection(cluster: RaftCluster): Promise<void> {
   for (const voter of VOTERS) {
     await untilItStands(cluster, 's1', others);
     cutOff(cluster, 's1', voter);
+    // A request that is repeated meanwhile must not outlast the cut.
+    lose(cluster, { from: 's1' });
     await cluster.runFor(HEARTBEAT_MS);
-    // A candidate that repeats its request may win in one term. Then the scene shows nothing.
-    if (cluster.outputs('elected').length > 0) return;
     cluster.heal();
   }
 }
