@@ -63,6 +63,9 @@ async function thirdLeader(cluster: RaftCluster, old: NodeId): Promise<void> {
   const second = await leaderOf(cluster, { among: by });
   cutOff(cluster, second);
   await leaderOf(cluster, { among: except(cluster, old, second) });
+  cluster.heal();
+  cutOff(cluster, second);
+  await cluster.runFor(2 * HEARTBEAT_MS);
 }
 
 /** The leader's clock stops, too, so that it begins no election. */

@@ -38,9 +38,11 @@ export const anOwnVoteSurvives = labTest<Raft>({
       await cluster.runFor(HEARTBEAT_MS);
       for (const node of [rival, voter]) cluster.resume(node);
       await leaderOf(cluster);
+      const network = { delayMs: { kind: 'uniform', minMs: 1, maxMs: 10 } } as const;
+      await votesAfterARestart(
+        raftCluster(subject, { seed: seed + round, network, invariants: safetyInvariants }),
+      );
     }
-    const network = { delayMs: { kind: 'uniform', minMs: 1, maxMs: 10 } } as const;
-    await votesAfterARestart(raftCluster(subject, { network, invariants: safetyInvariants }));
   },
 });
 
