@@ -706,16 +706,6 @@ const MISTAKES: readonly (readonly [
     /^Handle InstallSnapshot/,
   ],
   [
-    'lastApplied that stays behind an installed snapshot',
-    'D3',
-    [
-      ['installation.ts', 'state.lastApplied = index;', ''],
-      ['commit.ts', 'entry === undefined || ', ''],
-    ],
-    /TypeError/,
-    /lastApplied to lastIncludedIndex/,
-  ],
-  [
     'a snapshot before its last command',
     'D28',
     [

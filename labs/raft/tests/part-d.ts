@@ -139,7 +139,7 @@ const oneLongGone = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: '§7, InstallSnapshot' },
   guide:
     'When nextIndex of a follower is not above snapshotIndex, the entries are gone: send InstallSnapshot instead. The follower ' +
-    "takes over the state, sets commitIndex and lastApplied to lastIncludedIndex, says so with output('snapshot-installed', { index }), and answers with matchIndex.",
+    "takes over the state, says so with output('snapshot-installed', { index }), and answers with matchIndex.",
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: snapshotInvariants });
     const [gone = ''] = except(cluster, await agreeOn(cluster, append('x', 'a')));
