@@ -1,8 +1,8 @@
 // Part A. The nodes keep several transactions apart, and forget none.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { PATIENCE_MS } from '../../given.ts';
+import { PATIENCE_MS, RETRY_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
 import {
   agreement,
@@ -11,12 +11,17 @@ import {
   settle,
   twoPhaseRules,
   validity,
+  work,
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
 import { ends, isolate, type Run, WITHIN_MS } from '../run.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
 const OLD_DECISIONS = 24;
+const SILENCE_MS = 80;
+
+/** A node may look at its deadlines only on a periodic timer. */
+const TICK_MS = 2 * RETRY_MS;
 
 async function missesTwoVotes(cluster: Run): Promise<void> {
   isolate(cluster, 'p2');
@@ -46,6 +51,55 @@ async function missesTwoVotes(cluster: Run): Promise<void> {
     );
 }
 
+/** t1 needs a second request for the vote of p2, and the coordinator gets another request before that. */
+async function outlastsOtherRequests(subject: Subject<Transactions>): Promise<void> {
+  const withSilence = () =>
+    subject.cluster({
+      ...spec,
+      faults: [{ kind: 'cut', atMs: 0, links: [['c1', 'p2']], forMs: SILENCE_MS }],
+    });
+  const although = `all participants had their work for t1, and p2 was silent for only ${SILENCE_MS} ms`;
+  const beside = withSilence();
+  const open = begin(beside);
+  begin(beside, 't2', 'p3');
+  await ends(
+    beside,
+    open,
+    'committed',
+    `${although}. Meanwhile p3 had no work for t2`,
+    'Repeat the request for each missing vote of each open transaction. The end of one transaction must not cancel the timer of another one, or clear its votes.',
+  );
+  const repeated = withSilence();
+  const first = begin(repeated);
+  const again = repeated.request('c1', first.request, { atMs: SILENCE_MS / 2 });
+  for (const asked of [again, first])
+    await ends(
+      repeated,
+      asked,
+      'committed',
+      `${although}. ${again.id} repeats ${first.id} while the votes are open`,
+      'A repeated request joins the open voting, and gets its outcome. Only a no or the end of PATIENCE_MS aborts.',
+    );
+}
+
+async function isNeverAsked(cluster: Run): Promise<void> {
+  isolate(cluster, 'p2');
+  const times = [0, 300, 600, 900, 1200];
+  for (const [at, atMs] of times.entries()) work(cluster, 'p2', `t${at + 1}`, atMs);
+  await cluster.runFor(Math.max(...times));
+  await settle(cluster);
+  for (const [at, atMs] of times.entries()) {
+    const abort = cluster.outputs('decided').find(({ data }) => data?.transaction === `t${at + 1}`);
+    const waitedMs = Math.round((abort?.atMs ?? cluster.nowMs) - atMs);
+    cluster.expect(
+      waitedMs >= PATIENCE_MS - TICK_MS && waitedMs <= 2 * PATIENCE_MS + TICK_MS,
+      `p2 gave up on t${at + 1} ${waitedMs} ms after its work, and must wait from ${PATIENCE_MS} to ${2 * PATIENCE_MS} ms. It got work for ${times.length} transactions, and no request for a vote`,
+      abort,
+      'At a participant too, each transaction has its own deadline: PATIENCE_MS after its work. setTimer replaces a timer of the same name.',
+    );
+  }
+}
+
 async function missesTwoDecisions(cluster: Run): Promise<void> {
   const asked = [begin(cluster), begin(cluster, 't2')];
   await cluster.runUntil(
@@ -63,13 +117,15 @@ async function missesTwoDecisions(cluster: Run): Promise<void> {
 export const openCommits: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'A11',
-    title: 'each open transaction has its own patience, and ends after a restart',
+    title: 'each open transaction has its own retries and patience, and ends after a restart',
     reading,
     guide:
       'Give each transaction its own timers. In onStart, a participant goes on with every transaction that is in doubt.',
     run: async (subject) => {
       await missesTwoVotes(subject.cluster(spec));
       await missesTwoDecisions(subject.cluster(spec));
+      await outlastsOtherRequests(subject);
+      await isNeverAsked(subject.cluster(spec));
     },
   }),
   labTest<Transactions>({

@@ -13,6 +13,7 @@ import {
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
 import { crashPoints, spread, WITHIN_MS } from '../run.ts';
+import { answeredIn } from '../stalls.ts';
 
 const guide =
   'Keep the state and the timers of each transaction apart. Each participant needs a turn of its own as the new coordinator, however many there are.';
@@ -55,5 +56,18 @@ export const fiveParticipants = labTest<Transactions>({
         crash,
         ...['p1', 'p2'].map((node): Fault => ({ kind: 'crash', node, atMs: crash.atMs + 15 })),
       );
+    // t2 can end on a no, while t1 still needs its timeout.
+    const silent = subject.cluster(spec);
+    const asked = [begin(silent), begin(silent, 't2', 'p2')];
+    await silent.runFor(1);
+    silent.crash('p5');
+    for (const one of asked)
+      await answeredIn(
+        silent,
+        one,
+        'p5 crashed before its votes on t1 and t2, and p2 had no work for t2',
+        'The coordinator aborts when a vote does not come. Give each transaction its own timer, which the end of another one does not cancel.',
+      );
+    await settle(silent);
   },
 });

@@ -1,4 +1,4 @@
-// Part B. At the first decision of three-phase commit, all nodes but one crash.
+// Part B. At the first decision of three-phase commit, the node that decides crashes, or all nodes but one do.
 
 import { labTest } from '@netsplit/harness';
 import type { FaultOf } from '@netsplit/simulator';
@@ -16,13 +16,15 @@ import { afterEachSend, crashPoints, spread } from '../run.ts';
 
 type Crash = FaultOf<'crash'>;
 
+const MOST_EFFECTS = 8;
+
 const guide =
   'A node may decide only when each running participant, left alone, would decide the same. This also holds for a coordinator that misses an acknowledgement, and for a new one that has collected the states.';
 const invariants = [validity, agreement(guide)];
 
 export const lastSurvivor = labTest<Transactions>({
   id: 'B9',
-  title: 'with three phases, any single survivor agrees with the first decision',
+  title: 'with three phases, the survivors agree with the first decision, even a single one',
   reading,
   guide,
   run: async (subject) => {
@@ -47,6 +49,9 @@ export const lastSurvivor = labTest<Transactions>({
       if (decision === undefined || decision.node === first.node) continue;
       const { node, atMs, event } = decision;
       const effects = acts.filter((act) => act.event === event).indexOf(decision);
+      // The node may tell its decision before it shows it, and reach only some participants.
+      for (let afterEffects = 1; afterEffects < Math.min(effects, MOST_EFFECTS); afterEffects++)
+        await runWith(first, { kind: 'crash', node, atMs, afterEffects });
       const others = nodes.filter((other) => other !== node && other !== first.node);
       for (const survivor of participantsOf(others)) {
         const rest = others

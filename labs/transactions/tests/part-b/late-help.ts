@@ -29,6 +29,30 @@ async function hearsNothingForLong(cluster: Run): Promise<void> {
   await settle(cluster);
 }
 
+async function hasOneHelper(cluster: Run, helper: string, gone: string): Promise<void> {
+  const decisionOf = (node: string) => cluster.outputs('decided').find((act) => act.node === node);
+  begin(cluster);
+  await untilPrepared(cluster, 'p1', 'p2', 'p3');
+  for (const from of ['c1', helper, gone]) cluster.cutOneWay(from, 'p2');
+  await cluster.runUntil(() => decisionOf(helper) !== undefined, {
+    withinMs: WITHIN_MS,
+    what: `${helper} learns the outcome and outputs 'decided'`,
+  });
+  for (const node of ['c1', gone]) cluster.crash(node);
+  await cluster.runFor(20);
+  cluster.heal();
+  await cluster.runUntil(() => decisionOf('p2') !== undefined, {
+    withinMs: WITHIN_MS,
+    what: "p2 learns the outcome and outputs 'decided'",
+    cause: () => ({
+      sentence: `c1 and ${gone} have crashed, but ${helper} runs and knows the outcome`,
+      at: decisionOf(helper),
+      advice:
+        'A participant in doubt asks all other participants, because any of them may be down. One reply with the outcome is enough.',
+    }),
+  });
+}
+
 /** The request for the vote of p3 arrives shortly before its patience ends. */
 async function asksBeforeTheVote(cluster: Run, workAtMs: number): Promise<void> {
   const delayMs = workAtMs + PATIENCE_MS - 50;
@@ -52,12 +76,14 @@ async function asksBeforeTheVote(cluster: Run, workAtMs: number): Promise<void> 
 
 export const lateHelp = labTest<Transactions>({
   id: 'B10',
-  title: 'a participant in doubt keeps asking the others, and one that has not voted aborts',
+  title: 'a participant in doubt keeps asking all others, and one that has not voted aborts',
   reading,
   guide:
     "A participant in doubt asks all others until it knows the outcome. One that aborts for an asker outputs 'decided' too.",
   run: async (subject) => {
     await hearsNothingForLong(subject.cluster(spec));
+    await hasOneHelper(subject.cluster(spec), 'p1', 'p3');
+    await hasOneHelper(subject.cluster(spec), 'p3', 'p1');
     // The first question comes after PATIENCE_MS, or up to twice as late.
     for (const workAtMs of [400, 800]) await asksBeforeTheVote(subject.cluster(spec), workAtMs);
   },

@@ -15,7 +15,12 @@ import { crashPoints, type Run, spread } from '../run.ts';
 
 const guide =
   'Announce that all voted yes, and commit only when every running participant has that message: wait for acknowledgements, or for more than 10 ms. A new coordinator does the same.';
-const invariants = [validity, agreement(guide)];
+const invariants = [
+  validity,
+  agreement(
+    `Only one participant at a time takes the place of the coordinator: the next one waits until that turn must be over. Here each message takes the full 10 ms. ${guide}`,
+  ),
+];
 
 /** No output shows a participant's state. But a participant that got no message since its vote is uncertain. */
 function expectNobodyUncertain(cluster: Run): void {

@@ -43,7 +43,7 @@ export const longSchedules: readonly LabTest[] = [
     reading: SNAPSHOTS.reading,
     guide: SNAPSHOTS.guide,
     run: async (subject) => {
-      const advice = `${LATER_COMMITS} transactions committed while two slow ones were open. Keep all versions of all keys, and compare timestamps as numbers: as texts, '10' is less than '2'.`;
+      const advice = `${LATER_COMMITS} transactions committed while slow ones were open. Keep all versions of all keys, and compare timestamps as numbers: as texts, '10' is less than '2'.`;
       await play(
         subject,
         { ...SNAPSHOTS, rule: isolation('snapshot-isolation', advice) },
@@ -53,6 +53,8 @@ export const longSchedules: readonly LabTest[] = [
         ['read z, append z', 22, 200],
         ['read z, append z', 30, 0],
         ...planned(LATER_COMMITS, (at) => ['append x, append y', 40 + 10 * at, 0]),
+        // The oldest open snapshot is not the only one.
+        ['read y, read x', 105, 100],
       );
     },
   }),

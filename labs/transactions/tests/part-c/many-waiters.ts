@@ -1,19 +1,61 @@
 // Part C. One wait or one commit concerns several transactions that wait for a lock.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { transact } from '../../scenarios/clusters.ts';
-import { LOCKS, play, specOf } from './schedules.ts';
+import { ends } from '../run.ts';
+import { LOCKS, type Planned, play, specOf } from './schedules.ts';
 import { answeredIn } from '../stalls.ts';
 import { audit } from '../workloads.ts';
 
 const { reading } = LOCKS;
 const SLOW_MS = 2000;
 
+async function twoPathsMeet(subject: Subject<Transactions>): Promise<void> {
+  const { cluster, asked } = await play(
+    subject,
+    LOCKS,
+    ['append z', 0, 400],
+    ['append y, append z', 10, 20],
+    ['read x, read y', 50, 20],
+    ['read x, read y', 60, 20],
+    ['append x', 150, 0],
+  );
+  for (const one of asked)
+    await ends(
+      cluster,
+      one,
+      'committed',
+      'the waits have no cycle: r5 waits for r3 and r4, both wait for r2, and r2 waits for r1',
+      'A search may reach one transaction on two paths. That is no deadlock. Only a path that leads back to one of its own transactions is a cycle.',
+    );
+}
+
+/** The writer of x waits for two readers, and only one of them waits for the writer. The other one is older than both, or younger. */
+async function onePathLeadsAway(subject: Subject<Transactions>, atMs: number): Promise<void> {
+  const bystander: Planned = ['read x, append z', atMs, 100];
+  const plan: Planned[] = [
+    ['append z', 0, 600],
+    ['append y, append x', 20, 300],
+    ['read w, read x, append y', 30, 100],
+    bystander,
+  ];
+  plan.sort((one, other) => one[1] - other[1]);
+  const { cluster, asked } = await play(subject, LOCKS, ...plan);
+  for (const one of asked.filter((_, at) => plan[at] === bystander))
+    await ends(
+      cluster,
+      one,
+      'committed',
+      'it is not on the cycle of waits: it waits only for r1, which waits for no transaction',
+      'Choose the victim from the cycle itself. The search also visits transactions whose waits do not lead back.',
+    );
+}
+
 export const manyWaiters: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'C16',
-    title: 'locks: a wait that closes two cycles leaves no deadlock',
+    title: 'locks: a wait for two readers leaves no deadlock, and aborts only on a cycle',
     reading,
     guide: 'First make C4 pass.',
     run: async (subject) => {
@@ -35,6 +77,8 @@ export const manyWaiters: readonly LabTest[] = [
           );
         await audit(cluster);
       }
+      await twoPathsMeet(subject);
+      for (const atMs of [10, 40]) await onePathLeadsAway(subject, atMs);
     },
   }),
   labTest<Transactions>({

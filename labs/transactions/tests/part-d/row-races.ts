@@ -6,7 +6,7 @@ import { ORACLE, PATIENCE_MS } from '../../given.ts';
 import { nodesOf, transact } from '../../scenarios/clusters.ts';
 import { isolation } from '../history.ts';
 import { untilAct, untilLocked } from './row-changes.ts';
-import { afterEachSend, answered, type Asked, isolate, type Run } from '../run.ts';
+import { afterEachSend, answered, type Asked, ends, isolate, type Run } from '../run.ts';
 import { audit, commits } from '../workloads.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
@@ -70,15 +70,15 @@ async function commitWins(subject: Subject<Transactions>, key: string): Promise<
   await audit(cluster, 'c3');
 }
 
-async function cleanUpWins(subject: Subject<Transactions>): Promise<void> {
+async function cleanUpWins(subject: Subject<Transactions>, rival: string): Promise<void> {
   const cluster = scene(
     subject,
-    "c2 removed the primary lock before the commit of c1 arrived. Answer 'committed' only when the primary row shows your write. A new version of the row does not prove that.",
+    "c2 removed the primary lock before the commit of c1 arrived. Answer 'committed' only when the primary row shows your write. Neither a new version of the row nor the write of another transaction proves that.",
   );
   const writer = await untilLocked(cluster, 'c1', KEYS);
   await untilWriteIsSent(cluster, writer);
   isolate(cluster, 'c1');
-  await answered(cluster, cluster.request('c2', transact(BOTH)));
+  await answered(cluster, cluster.request('c2', transact(rival)));
   cluster.heal();
   await answered(cluster, writer);
   await audit(cluster, 'c3');
@@ -134,6 +134,52 @@ async function cleanUpMeetsNewLock(
   await audit(cluster, 'c3');
 }
 
+/** c4 finishes the commit of c1 while `slow` is cut off. Then c2 locks the same rows and crashes, and `slow` goes on. */
+async function comesBackToNewLocks(cluster: Run, slow: Asked): Promise<void> {
+  isolate(cluster, slow.node);
+  await answered(cluster, cluster.request('c4', transact(BOTH)));
+  await untilLocked(cluster, 'c2', KEYS);
+  cluster.crash('c2');
+  cluster.heal();
+  await answered(cluster, slow);
+  await cluster.runFor(2 * PATIENCE_MS);
+  await audit(cluster, 'c4');
+}
+
+async function finishMeetsNewLocks(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c1 was cut off after its commit, c4 rolled its other lock forward, and c2 locked both rows. Replace a secondary lock only if it has your own start timestamp.',
+  );
+  const writer = await untilLocked(cluster, 'c1', KEYS);
+  await untilRowChanges(cluster, writer);
+  await comesBackToNewLocks(cluster, writer);
+}
+
+async function rollForwardMeetsNewLocks(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c3 was cut off while it rolled a lock of c1 forward. c4 did that instead, and c2 locked both rows. Only its start timestamp identifies a lock: check it in every reply.',
+  );
+  await untilRowChanges(cluster, await untilLocked(cluster, 'c1', KEYS));
+  cluster.crash('c1');
+  const cleaner = cluster.request('c3', transact(BOTH));
+  await untilWriteIsSent(cluster, cleaner);
+  await comesBackToNewLocks(cluster, cleaner);
+}
+
+async function rivalsShareAClient(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c1 ran two transactions at once, and both append to y. A lock belongs to a transaction, and not to its client: compare start timestamps.',
+  );
+  const asked = [1, 2].map((n) =>
+    cluster.request('c1', transact(`append x${n}, append y, append z${n}`)),
+  );
+  await answered(cluster, ...asked);
+  await audit(cluster, 'c3');
+}
+
 /** The reader gets its start timestamp now, and reads only when it is resumed. */
 async function pausedReader(cluster: Run, client: string): Promise<Asked> {
   const asked = cluster.request(client, transact(BOTH));
@@ -155,18 +201,21 @@ export const rowRaces: readonly LabTest[] = [
     guide: 'A write-row may fail, or lose its reply. Only the primary row tells the outcome.',
     run: async (subject) => {
       for (const key of KEYS) await commitWins(subject, key);
-      await cleanUpWins(subject);
+      for (const rival of [BOTH, `${BOTH}, append x, append y`]) await cleanUpWins(subject, rival);
       await replyIsLost(subject);
     },
   }),
   labTest<Transactions>({
     id: 'D12',
-    title: 'neither a commit nor a clean-up takes a new lock for the one that is gone',
+    title: 'no prewrite, commit or clean-up takes the lock of one transaction for that of another',
     reading,
     guide: 'Check the owner of a lock before you replace or remove it.',
     run: async (subject) => {
       await commitMeetsNewLock(subject);
       for (const [primary, other] of ROLES) await cleanUpMeetsNewLock(subject, primary, other);
+      await finishMeetsNewLocks(subject);
+      await rollForwardMeetsNewLocks(subject);
+      await rivalsShareAClient(subject);
     },
   }),
   labTest<Transactions>({
@@ -222,7 +271,7 @@ export const rowRaces: readonly LabTest[] = [
   }),
   labTest<Transactions>({
     id: 'D15',
-    title: 'a late start timestamp is not taken for the commit timestamp',
+    title: 'a late start timestamp aborts no reader, and is not taken for the commit timestamp',
     reading,
     guide: 'Repeat each call until it has a reply, and ignore replies to earlier calls.',
     run: async (subject) => {
@@ -239,6 +288,18 @@ export const rowRaces: readonly LabTest[] = [
         cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: [['c1', ORACLE]], forMs: 300 });
         await answered(cluster, writer, reader);
       }
+      const advice =
+        'A transaction that only reads always commits. Repeat its call to the oracle until it has a reply, however long that takes.';
+      const cluster = scene(subject, advice);
+      const forMs = 4 * PATIENCE_MS;
+      cluster.inject({ kind: 'cut', atMs: 0, links: [[ORACLE, 'c1']], forMs });
+      await ends(
+        cluster,
+        cluster.request('c1', transact(BOTH)),
+        'committed',
+        `it only reads. The oracle was silent for ${forMs} ms`,
+        advice,
+      );
     },
   }),
 ];

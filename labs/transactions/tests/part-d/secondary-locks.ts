@@ -1,4 +1,4 @@
-// Part D. A secondary lock comes late, or stays when the primary row has the next lock.
+// Part D. A secondary lock comes late, or stays after the commit.
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
@@ -23,6 +23,26 @@ async function untilNextWrite(cluster: Run, asked: Asked): Promise<void> {
     'changes a row',
     (act) => act.kind === 'wrote' && act.node !== ORACLE,
   );
+}
+
+/** The first key and the last one are only read, so neither can be the primary. */
+async function leavesTwoSecondaries(subject: Subject<Transactions>, first: string): Promise<void> {
+  const cluster = scene(
+    subject,
+    `c1 appended to three of its five keys and crashed after its commit. Then c2 read ${first}. All locks of a transaction name the same primary: a key that it appends to, and whose lock it replaces first.`,
+  );
+  const writer = cluster.request('c1', transact('read w, append x, append y, append z, read z2'));
+  const unchanged = new Set(['x', 'y', 'z']);
+  await untilAct(
+    cluster,
+    writer,
+    'locks x, y and z',
+    (act) => act.kind === 'wrote' && unchanged.delete(act.key) && unchanged.size === 0,
+  );
+  await untilNextWrite(cluster, writer);
+  cluster.crash('c1');
+  await answered(cluster, cluster.request('c2', transact(`read ${first}`)));
+  await audit(cluster, 'c3');
 }
 
 export const secondaryLocks: readonly LabTest[] = [
@@ -50,7 +70,7 @@ export const secondaryLocks: readonly LabTest[] = [
   }),
   labTest<Transactions>({
     id: 'D19',
-    title: 'a lock is rolled forward although its primary row has a new lock',
+    title: 'each lock of a commit is rolled forward, also if its primary row has a new lock',
     reading,
     guide: 'First make D4 pass.',
     run: async (subject) => {
@@ -70,6 +90,7 @@ export const secondaryLocks: readonly LabTest[] = [
         await answered(cluster, cluster.request('c3', transact(`read ${other}`)));
         await audit(cluster, 'c3');
       }
+      for (const first of ['z', 'x']) await leavesTwoSecondaries(subject, first);
     },
   }),
 ];

@@ -50,7 +50,9 @@ function compensate(course: Course, node: string): Wrong {
   if (at < 0 || at >= performed)
     return [
       `${did}, which it had not performed`,
-      'A compensation may overtake its step. Then there is nothing to undo: record it, and output nothing.',
+      steps[at]?.isPossible === false
+        ? 'A refusal may be lost, so a compensation may come for a refused step. There is nothing to undo: reply, and output nothing.'
+        : 'A compensation may overtake its step. Then there is nothing to undo: record it, and output nothing.',
     ];
   if (at >= inEffect) return [`${did} a second time`, ONCE];
   if (answer !== undefined)

@@ -24,7 +24,8 @@ function beginWithLateStep(cluster: Run) {
 
 export const serviceMemory = labTest<Transactions>({
   id: 'E7',
-  title: 'a service remembers a compensation after a restart, and after many other sagas',
+  title:
+    'a service undoes no refused step, and remembers a compensation after a restart and many sagas',
   reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
   guide: 'A service syncs each change of a step, and keeps that record.',
   run: async (subject) => {
@@ -45,5 +46,10 @@ export const serviceMemory = labTest<Transactions>({
     for (let count = 0; count < LATER_SAGAS; count++)
       await answered(busy, busy.request('c1', POSSIBLE));
     await busy.runFor(LATE_MS);
+
+    // The refusal is lost, so the coordinator sends a compensation for the refused step.
+    const unheard = subject.cluster(spec);
+    unheard.inject({ kind: 'cut', atMs: 0, links: [['s2', 'c1']], forMs: LATE_MS });
+    await answered(unheard, unheard.request('c1', REFUSED));
   },
 });
