@@ -206,6 +206,68 @@ const CASES: readonly Case[] = [
     /never asked the next service/,
     /through onMessage/,
   ],
+  [
+    'a participant that gives up too soon',
+    'A3',
+    [
+      'two-phase.ts',
+      'return this.setTimer(transaction, PATIENCE_MS);',
+      'return this.setTimer(transaction, 300);',
+    ],
+    /p2 gave up on a timer in #\d+, only 300 ms after its work/,
+    /at least PATIENCE_MS/,
+  ],
+  [
+    'a participant that asks no other one',
+    'B1',
+    [
+      'two-phase.ts',
+      "this.broadcast({ kind: 'which-outcome'",
+      "this.send(COORDINATOR, { kind: 'which-outcome'",
+    ],
+    /p1 knows the outcome, but p2 never sent it a message/,
+    /all other participants/,
+  ],
+  [
+    'a participant without work that does not help',
+    'B1',
+    [
+      'two-phase.ts',
+      "if (state === 'prepared') return;",
+      "if (state === 'prepared' || !state) return;",
+    ],
+    /p3 has not voted. It got a message from p1 in #\d+, and never replied/,
+    /even without work/,
+  ],
+  [
+    'a commit that is hidden by a new lock',
+    'D12',
+    ['percolator.ts', 'commitOf(row, own.start)', 'row.lock ? null : commitOf(row, own.start)'],
+    /G1a/,
+    /search all writes of the primary row/,
+  ],
+  [
+    'a service without a journal',
+    'E2',
+    [
+      'saga.ts',
+      'const before = this.disk.read(saga)',
+      "this.steps ??= {}; const old = this.steps[saga]; const now = kind === 'perform' && isPossible && old !== 'closed' ? 'in-effect' : 'closed'; this.steps[saga] = now; if (now === 'in-effect' && !old) this.output('performed', { saga }); return this.send(from, { kind: now, saga }); const before = this.disk.read(saga)",
+    ],
+    /s1 performed its step in #\d+ and crashed in #\d+/,
+    /A crash erases fields/,
+  ],
+  [
+    'a refused step that is compensated',
+    'E7',
+    [
+      'saga.ts',
+      'if (after !== before) {',
+      "if (kind === 'compensate' && !isPossible) this.output('compensated', { saga }); if (after !== before) {",
+    ],
+    /which it had not performed/,
+    /A refusal may be lost/,
+  ],
 ];
 
 test.each(CASES)(
