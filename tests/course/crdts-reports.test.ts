@@ -131,6 +131,58 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /after write 1 \(t\d plans.*compare your `plan`/,
     ['todo-list.ts', 'tasks.some(({ title })', 'tasks.every(({ title })'],
   ],
+  [
+    'a device that sends nothing',
+    'F2',
+    /t3 has sent no message since its write in #\d+.*set a timer/,
+    ['todo-device.ts', "this.setTimer('gossip', GOSSIP_MS);", ''],
+  ],
+  [
+    'a device that sends only to the primary',
+    'F2',
+    /none has reached t2.*every peer/,
+    ['todo-device.ts', 'this.broadcast(', 'if (this.id !== PRIMARY) this.send(PRIMARY, '],
+  ],
+  [
+    'a device that ignores all messages',
+    'F2',
+    /t2 sends, saves and outputs nothing when it gets one\. In onMessage/,
+    ['todo-device.ts', 'const { commits } = message;', '$& if (commits >= 0) return;'],
+  ],
+  [
+    'a received write that is not output',
+    'F2',
+    /t2 saved something new.*has made no output since/,
+    ['todo-device.ts', 'this.reorder();', "this.disk.write('log', this.log);"],
+  ],
+  [
+    'a received write that is not taken',
+    'F2',
+    /t2 handles the messages of t3.*carries its tentative write/,
+    ['todo-device.ts', 'this.version(), message.tentative', 'this.version(), []'],
+  ],
+  [
+    'a device that ignores labels',
+    'F5',
+    /Keep a request with `after` until/,
+    ['todo-device.ts', 'if (!covers(this.version(), after)) continue;', ''],
+  ],
+  [
+    'a commit that is saved after its write',
+    'F6',
+    /t1 restarted in #\d+ with that write, but without its commit/,
+    [
+      'todo-device.ts',
+      'if (this.id === PRIMARY)',
+      "this.disk.write('log', log); this.disk.sync(); $&",
+    ],
+  ],
+  [
+    'timestamps that are compared as text',
+    'A3',
+    /Compare timestamps as numbers/,
+    ['registers.ts', 'one.time > other.time', 'String(one.time) > String(other.time)'],
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {

@@ -42,7 +42,7 @@ export const partA: readonly LabTest[] = [
       title: 'the last writer wins although clocks are wrong or equal',
       reading: REGISTERS,
       guide:
-        'In registers.ts, give a write a timestamp above the one that it replaces. A merge returns the write with the greater timestamp, on whichever side it is. Let the name of the replica decide between equal timestamps.',
+        'In registers.ts, give a write a timestamp above the one that it replaces. A merge returns the write with the greater timestamp, on whichever side it is. Let the name of the replica decide between equal timestamps. Compare timestamps as numbers: as text, 10 sorts before 9.',
     },
     [
       [at('a', red, 900), merges('b'), at('b', blue, 100), merges('a')],

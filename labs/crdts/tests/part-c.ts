@@ -4,7 +4,7 @@ import type { Crdts } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
 import { at, histories, History, severalWriters, type Step, toldSteps } from './history.ts';
 import { DELTAS, INTERVALS } from './readings.ts';
-import { ask, expectSettled, reboot, replicas, settle } from './replicas.ts';
+import { ask, cut, expectSettled, reboot, replicas, settle } from './replicas.ts';
 import { elementsOf, wrongSet } from './rules.ts';
 import { addWinsAcrossACut, setRules, setsConverge, setsInEveryRun } from './set-replicas.ts';
 import { adviceOnSize, jsonLength, storedBy } from './sizes.ts';
@@ -150,18 +150,25 @@ export const partC: readonly LabTest[] = [
     title: 'an acknowledgement stays true when its sender or its receiver restarts',
     reading: INTERVALS,
     guide:
-      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state.',
+      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state, also after a received delta.',
     run: async (subject) => {
-      for (const restarted of ['d2', 'd1']) {
-        const cluster = replicas(subject, { delta: 2 }, setRules);
+      for (const [restarted, writer] of [
+        ['d2', 'd1'],
+        ['d1', 'd1'],
+        ['d1', 'd3'],
+      ] as const) {
+        const cluster = replicas(subject, { delta: writer === 'd3' ? 3 : 2 }, setRules);
+        // The deltas of d3 get their numbers for d2 in onMessage of d1.
+        if (writer === 'd3') cut(cluster, ['d2', 'd3']);
         cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: 1000, forMs: 500 });
-        for (const element of ['milk', 'tea']) await ask(cluster, 'd1', add(element));
+        for (const element of ['milk', 'tea']) await ask(cluster, writer, add(element));
         await cluster.runFor(500);
         cluster.cutOneWay('d1', 'd2');
         await reboot(cluster, restarted);
         await ask(cluster, 'd1', add('jam'));
         await cluster.runFor(1100);
         cluster.heal();
+        if (writer === 'd3') cut(cluster, ['d2', 'd3']);
         await expectSettled(
           cluster,
           ['milk', 'tea', 'jam'],

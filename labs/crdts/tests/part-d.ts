@@ -13,6 +13,7 @@ import {
   neverTooMuch,
   runToMessage,
 } from './handoff-rules.ts';
+import { expectCountToStay, expectSafeWithOtherGateway } from './part-d/retirement.ts';
 import { HANDOFF } from './readings.ts';
 import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import { wrongCount } from './rules.ts';
@@ -175,17 +176,9 @@ export const partD: readonly LabTest[] = [
           forMs: 500,
         });
         await expectRetired(cluster, [retirement], 500 + SETTLE_MS);
-        cluster.crash('p1');
-        await settle(cluster, () => {
-          const objection = wrongCount(cluster);
-          return (
-            objection && {
-              sentence: `${objection.sentence}. p1 was switched off when it answered retire`,
-              at: retirement,
-            }
-          );
-        });
+        await expectCountToStay(cluster, retirement);
       }
+      await expectSafeWithOtherGateway(subject);
     },
   }),
   labTest<Crdts>({

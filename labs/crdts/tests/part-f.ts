@@ -2,7 +2,9 @@ import { functionProperty, labTest, type LabTest, type Operation } from '@netspl
 import fc from 'fast-check';
 import type { Crdts, Listed, TodoUpdate, TodoWrite } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
+import { missingWrite, uncommittedAfterCrashes } from './causes/missing-write.ts';
 import { convergence, everyRun } from './convergence.ts';
+import { expectAnyTitleToWork } from './part-f/titles.ts';
 import { COMMITMENT, CONFLICTS, LABELS } from './readings.ts';
 import { ask, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import {
@@ -86,7 +88,10 @@ export const partF: readonly LabTest[] = [
         );
       const rightAfter = (length: number): string =>
         toldTasks(expectedTasks(writes.slice(0, length)));
-      if (listAfter(writes.length) === rightAfter(writes.length)) return;
+      if (listAfter(writes.length) === rightAfter(writes.length)) {
+        expectAnyTitleToWork(functions, writes);
+        return;
+      }
       // The first write that makes the list wrong tells which of the three rules is broken.
       for (const [index, write] of writes.entries()) {
         const [tasks, expected] = [listAfter(index + 1), rightAfter(index + 1)];
@@ -117,17 +122,23 @@ export const partF: readonly LabTest[] = [
       await ask(cluster, 't2', plan('shop', 9, 10));
       await ask(cluster, 't3', plan('cook', 9, 11));
       await cluster.runFor(SETTLE_MS);
-      for (const node of ['t2', 't3']) {
+      for (const [node, writer] of [
+        ['t2', 't3'],
+        ['t3', 't2'],
+      ] as const) {
         const act = listedBy(cluster, node);
         cluster.expect(
           act?.data.committed.length === 0,
           `${node} lists a write as committed, but the primary t1 has been cut off all the time`,
           act,
         );
+        if (act?.data.tentative.length === 2) continue;
+        const { sentence, at, advice } = missingWrite(cluster, writer, node);
         cluster.expect(
-          act?.data.tentative.length === 2,
-          `${node} lacks the write of the other device, although t2 and t3 are connected`,
-          act,
+          false,
+          `${node} does not list the write of ${writer}, although the two are connected. ${sentence}`,
+          at,
+          advice,
         );
       }
       cluster.heal();
@@ -222,7 +233,7 @@ export const partF: readonly LabTest[] = [
           't4 answered without the write that plans shop, although the label of the request is from a list with that write',
           early,
           waiting.every(({ answered }) => answered)
-            ? 'The label of every answer, also of a read, stands for all writes of the log, whichever device made them. Compare it device by device: a device of which the log has no write counts as 0.'
+            ? 'Keep a request with `after` until the log has all writes of that label. The label of every answer, also of a read, stands for all writes of the log, whichever device made them. Compare it device by device: a device of which the log has no write counts as 0.'
             : 'Another request with the same label still waits. Every kind of request waits for its label.',
         );
         cluster.heal();
@@ -263,7 +274,7 @@ export const partF: readonly LabTest[] = [
     to: 'todo',
     request: updates,
     invariants: todoRules,
-    judge: uncommitted,
+    judge: uncommittedAfterCrashes,
   }),
   everyRun<Listing>({
     id: 'F7',

@@ -2,14 +2,35 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
+import { expectPassedOn } from '../passed-on.ts';
 import { INTERVALS } from '../readings.ts';
-import { ask, cut, expectSettled, replicas } from '../replicas.ts';
+import { ask, cut, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { setRules } from '../set-replicas.ts';
+import { expectSecondAddToSurvive } from '../several-parts/saved-dots.ts';
 import { add, remove } from '../specifications.ts';
+
+async function expectReceivedDotToSurvive(cluster: Replicas): Promise<void> {
+  await ask(cluster, 'd1', add('milk'));
+  await expectSettled(cluster, ['milk'], 'd1 added it');
+  await ask(cluster, 'd1', add('milk'));
+  await expectSettled(cluster, ['milk'], 'd1 added it twice');
+  await reboot(cluster, 'd2');
+  // A design may fetch a lost delta again instead of saving it.
+  await expectSettled(cluster, ['milk'], 'd1 added it twice, and d2 restarted');
+  await ask(cluster, 'd2', remove('milk'));
+  await expectPassedOn(cluster, {
+    writer: 'd2',
+    value: [],
+    story:
+      'd1 added milk twice, and d2 restarted and removed it when both adds had had time to reach it',
+    advice: () =>
+      'Check that d2 has the second dot after its restart. Save a received delta before you acknowledge it, even if the value stays the same.',
+  });
+}
 
 export const unseenDelta = labTest<Crdts>({
   id: 'C13',
-  title: 'a delta that changes only dots is merged and passed on',
+  title: 'a delta that changes only dots is merged, saved and passed on',
   reading: INTERVALS,
   guide:
     'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not.',
@@ -24,5 +45,7 @@ export const unseenDelta = labTest<Crdts>({
       [],
       'each replica added milk, and d3 removed it when all three adds had had time to reach it',
     );
+    await expectSecondAddToSurvive(replicas(subject, { delta: 2 }, setRules), 'd1', 'd2');
+    await expectReceivedDotToSurvive(replicas(subject, { delta: 2 }, setRules));
   },
 });

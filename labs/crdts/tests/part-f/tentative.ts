@@ -7,10 +7,13 @@ import { COMMITMENT, CONFLICTS } from '../readings.ts';
 import { ask, cut, replicas, settle } from '../replicas.ts';
 import { expectListed, plan, todoRules, uncommitted } from '../todo-rules.ts';
 
+/** More than the usual limits of a message: 20, 50 and 64. */
+const MANY_WRITES = 70;
+
 export const tentativeWrites: readonly LabTest[] = [
   labTest<Crdts>({
     id: 'F12',
-    title: 'a dozen tentative writes of two devices keep their order when they commit',
+    title: 'many tentative writes all arrive, and keep their order when they commit',
     reading: COMMITMENT,
     guide:
       'First make F3 pass. Compare timestamps as numbers, and commit the writes of one message in the order of their timestamps.',
@@ -26,6 +29,13 @@ export const tentativeWrites: readonly LabTest[] = [
       cluster.heal();
       cut(cluster, ['t1', 't3']);
       await settle(cluster, uncommitted);
+
+      const offline = replicas(subject, { todo: 2 }, todoRules);
+      offline.partition(['t1'], ['t2']);
+      for (let number = 1; number <= MANY_WRITES; number++)
+        await ask(offline, 't2', plan('shop', 9));
+      offline.heal();
+      await settle(offline, uncommitted);
     },
   }),
   labTest<Crdts>({

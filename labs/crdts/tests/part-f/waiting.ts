@@ -6,7 +6,7 @@ import { SETTLE_MS } from '../../given.ts';
 import { labelOf } from '../labels.ts';
 import { LABELS } from '../readings.ts';
 import { ask, replicas, type Replicas, settle } from '../replicas.ts';
-import { plan, todoRules, uncommitted } from '../todo-rules.ts';
+import { listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
 
 /** The first request waits for a device that stays away. The others must pass it. */
 async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
@@ -63,14 +63,67 @@ async function expectTwoDigitsToCount(cluster: Replicas): Promise<void> {
   await ask(cluster, 't1', { kind: 'read', after: old });
 }
 
+/** The label comes from a request that had an older label itself, and goes to the primary, too. */
+async function expectLabelsToGrow(cluster: Replicas): Promise<void> {
+  cluster.partition(['t1'], ['t2'], ['t3']);
+  const old = await labelOf(cluster, 't2', { kind: 'read' });
+  const written = await labelOf(cluster, 't2', plan('shop', 9));
+  const after = await labelOf(cluster, 't2', { kind: 'read', after: old });
+  const atPrimary = cluster.request('t1', { kind: 'read', after: written });
+  const atOther = cluster.request('t3', { kind: 'read', after });
+  await cluster.runFor(300);
+  cluster.expect(
+    !atPrimary.answered,
+    'the primary t1 answered without the write that plans shop, although the label of the request stands for that write',
+    atPrimary,
+    'The primary waits for a label like any other device: it has all commits, but not all tentative writes.',
+  );
+  cluster.expect(
+    !atOther.answered,
+    't3 answered without the write that plans shop, although the label is from a read that listed shop. That read had an older label in `after`',
+    atOther,
+    'Make the label of each answer from the whole log. The label of the request may stand for fewer writes.',
+  );
+  cluster.heal();
+  await cluster.runUntil(() => atPrimary.answered && atOther.answered, {
+    withinMs: SETTLE_MS,
+    what: 't1 and t3 get the write of their labels, and answer',
+  });
+}
+
+/** The label has higher timestamps than the log of t2 when the request arrives. No commit mends the order. */
+async function expectWriteAfterItsLabel(cluster: Replicas): Promise<void> {
+  cluster.partition(['t1'], ['t2'], ['t3']);
+  await ask(cluster, 't3', plan('call', 8));
+  const after = await labelOf(cluster, 't3', plan('shop', 9));
+  const write = cluster.request('t2', { kind: 'finish', title: 'shop', after });
+  await cluster.runFor(300);
+  cluster.heal();
+  cluster.partition(['t1'], ['t2', 't3']);
+  await cluster.runUntil(() => write.answered, {
+    withinMs: SETTLE_MS,
+    what: 't2 gets the writes of the label, and answers',
+  });
+  const log = listedBy(cluster, 't2')?.data?.tentative;
+  cluster.expect(
+    Array.isArray(log) && log.indexOf(write.id) === 2,
+    't2 does not list its finish of shop after the two tentative writes of its label',
+    write,
+    'Give a waiting update its timestamp when you perform it, not when its request arrives. It must be above those of the writes that came meanwhile.',
+  );
+}
+
 export const waitingRequests = labTest<Crdts>({
   id: 'F10',
-  title: 'each request waits for its own label, also after ten writes',
+  title: 'each request follows its own label, also at the primary and after ten writes',
   reading: LABELS,
   guide:
     'First make F5 pass. When writes arrive, look at every waiting request, not only at the oldest. Compare the entries of a label as numbers.',
   run: async (subject) => {
     await expectEachToWaitAlone(replicas(subject, { todo: 3 }, todoRules));
     await expectTwoDigitsToCount(replicas(subject, { todo: 2 }, todoRules));
+    await expectLabelsToGrow(replicas(subject, { todo: 3 }, todoRules));
+    // The rule of causal order would fail first, with advice that does not mention the wait.
+    await expectWriteAfterItsLabel(replicas(subject, { todo: 3 }, []));
   },
 });

@@ -7,10 +7,10 @@ import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
 import { labelOf } from '../labels.ts';
 import { CONVERGENCE, HANDOFF, INTERVALS, LABELS } from '../readings.ts';
-import { ask, expectSettled, replicas, type Replicas, settle } from '../replicas.ts';
+import { ask, expectSettled, fail, replicas, type Replicas, settle, shownBy } from '../replicas.ts';
 import { updatesAreLocal, wrongCount, wrongSet } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
-import { add, count } from '../specifications.ts';
+import { add, count, told } from '../specifications.ts';
 import { plan, todoRules } from '../todo-rules.ts';
 
 /** A pause that doubles from GOSSIP_MS ends after 25 s, and the next one after 51 s. */
@@ -30,9 +30,27 @@ async function healAfterRound(cluster: Replicas, node: NodeId): Promise<void> {
   cluster.heal();
 }
 
+/** Among three replicas, two fixed neighbours are all peers. So this needs four. */
+async function expectOneLinkToDo(cluster: Replicas, peer: NodeId): Promise<void> {
+  cluster.partition(
+    ['c1', peer],
+    cluster.nodes.filter((node) => node !== 'c1' && node !== peer),
+  );
+  await ask(cluster, 'c1', count(5));
+  await cluster.runFor(SETTLE_MS);
+  const at = shownBy(cluster, peer);
+  if (at?.data?.value !== 5)
+    fail(cluster, {
+      sentence: `${peer} shows ${told(at?.data?.value)} instead of 5: c1 counted 5, and of its three peers it can reach only ${peer}`,
+      at,
+      advice:
+        'Send the state to every peer, not only to fixed neighbours. Any link may be the only one that works.',
+    });
+}
+
 export const countersApart = labTest<Crdts>({
   id: 'A14',
-  title: 'counters agree soon after a long partition',
+  title: 'counters agree soon after a long partition, and over any single link',
   reading: CONVERGENCE,
   guide: `First make A8 pass. ${KEEP_SENDING}`,
   run: async (subject) => {
@@ -43,6 +61,8 @@ export const countersApart = labTest<Crdts>({
     await cluster.runFor(2 * LONG_MS);
     await healAfterRound(cluster, 'c1');
     await settle(cluster, wrongCount);
+    for (const peer of ['c2', 'c3', 'c4'])
+      await expectOneLinkToDo(replicas(subject, { counter: 4 }, [updatesAreLocal]), peer);
   },
 });
 

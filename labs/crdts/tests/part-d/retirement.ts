@@ -1,0 +1,56 @@
+// Part D: a phone asks to retire while the destination of its token is away.
+
+import type { Operation, Subject } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { CHAIN, expectRetired, invariants, runToMessage } from '../handoff-rules.ts';
+import { ask, reboot, replicas, type Replicas, settle } from '../replicas.ts';
+import { wrongCount } from '../rules.ts';
+import { count } from '../specifications.ts';
+
+/** Switches p1 off, and expects its count at all other nodes. */
+export async function expectCountToStay(
+  cluster: Replicas,
+  retirement: Operation<Crdts>,
+  advice?: string,
+): Promise<void> {
+  if (cluster.isUp('p1')) cluster.crash('p1');
+  await settle(cluster, () => {
+    const objection = wrongCount(cluster);
+    return (
+      objection && {
+        sentence: `${objection.sentence}. p1 was switched off when it answered retire`,
+        at: retirement,
+        advice,
+      }
+    );
+  });
+}
+
+/** A phone may leave its token to the cache of the other gateway, if that cache survives a crash. */
+export async function expectSafeWithOtherGateway(subject: Subject<Crdts>): Promise<void> {
+  for (const [away, other] of [
+    ['g1', 'g2'],
+    ['g2', 'g1'],
+  ] as const) {
+    for (const moment of [2, 4]) {
+      const cluster = replicas(subject, { ...CHAIN, gateway: 2 }, invariants);
+      await ask(cluster, 'p1', count(1));
+      await runToMessage(cluster, 'p1', moment);
+      cluster.partition([away], ['p1', other, 'h1']);
+      const retirement = cluster.request('p1', { kind: 'retire' });
+      await runToMessage(cluster, 'p1', 10, () => retirement.answered);
+      const isEarly = retirement.answered;
+      if (isEarly) cluster.crash('p1');
+      await reboot(cluster, other);
+      cluster.heal();
+      await expectRetired(cluster, [retirement]);
+      await expectCountToStay(
+        cluster,
+        retirement,
+        isEarly
+          ? `p1 answered while ${away} was away, and then ${other} restarted. Answer retire when the phone holds no count and no token. Only a state of its destination ends a token. A cached copy is safe only on a disk.`
+          : undefined,
+      );
+    }
+  }
+}
