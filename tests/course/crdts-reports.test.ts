@@ -169,7 +169,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   ],
   [
     'a commit that is saved after its write',
-    'F6',
+    'F8',
     /t1 restarted in #\d+ with that write, but without its commit/,
     [
       'todo-device.ts',

@@ -1,6 +1,12 @@
 // The test of parts C, D and F that crashes a node between the effects of one handler.
 
-import { type Invariant, labTest, type LabTest, type TestDescription } from '@netsplit/harness';
+import {
+  type Invariant,
+  labTest,
+  type LabTest,
+  type Subject,
+  type TestDescription,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS } from '../given.ts';
@@ -27,10 +33,12 @@ interface HandlerCrashes extends TestDescription {
   readonly reader: NodeId;
   /** An update before the crash, and one after it. */
   readonly updates: readonly [Request, Request];
+  /** A scene that only one part needs. */
+  readonly lastScene?: (subject: Subject<Crdts>) => Promise<void>;
 }
 
 const UPDATE_AT_MS = 30;
-const MOST_EFFECTS = 8;
+export const MOST_EFFECTS = 8;
 
 async function expectOutputAtRestart(cluster: Replicas, node: NodeId): Promise<void> {
   const since = cluster.eventCount;
@@ -53,6 +61,7 @@ export function handlerCrashes({
   writer,
   reader,
   updates: [first, second],
+  lastScene,
   ...description
 }: HandlerCrashes): LabTest {
   return labTest<Crdts>({
@@ -94,6 +103,7 @@ export function handlerCrashes({
           await settle(cluster, judge);
         }
       }
+      await lastScene?.(subject);
     },
   });
 }

@@ -1,17 +1,33 @@
 // Part F: a device crashes inside a handler, or must catch up without the primary.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
-import { SETTLE_MS } from '../../given.ts';
-import { handlerCrashes } from '../handler-crashes.ts';
+import { PRIMARY, SETTLE_MS } from '../../given.ts';
+import { uncommittedAfterCrashes } from '../causes/missing-write.ts';
+import { handlerCrashes, MOST_EFFECTS } from '../handler-crashes.ts';
 import { COMMITMENT } from '../readings.ts';
-import { ask, replicas } from '../replicas.ts';
+import { ask, reboot, replicas, settle } from '../replicas.ts';
 import { expectListed, plan, todoRules, uncommitted } from '../todo-rules.ts';
+
+/** No update follows the crash, because its commit would take the open write along. */
+async function expectCommitAfterCrash(subject: Subject<Crdts>): Promise<void> {
+  for (let afterEffects = 1; afterEffects < MOST_EFFECTS; afterEffects++) {
+    const cluster = replicas(subject, { todo: 2 }, todoRules);
+    await cluster.runFor(30);
+    cluster.crash(PRIMARY, { afterEffects });
+    cluster.request(PRIMARY, plan('shop', 9));
+    await cluster.runFor(2);
+    if (cluster.isUp(PRIMARY)) cluster.resume(PRIMARY);
+    await reboot(cluster, PRIMARY);
+    await settle(cluster, uncommittedAfterCrashes);
+  }
+}
 
 export const outagesOfDevices: readonly LabTest[] = [
   handlerCrashes({
     id: 'F8',
-    title: 'a crash inside a handler loses no write or commit that was listed',
+    title:
+      'a crash inside a handler loses nothing that was listed, and leaves no write uncommitted',
     reading: COMMITMENT,
     guide: 'Write and sync the log first. Only then output it, answer, or send it.',
     roles: { todo: 2 },
@@ -20,6 +36,7 @@ export const outagesOfDevices: readonly LabTest[] = [
     writer: 't2',
     reader: 't1',
     updates: [plan('shop', 9), plan('cook', 9, 10)],
+    lastScene: expectCommitAfterCrash,
   }),
   labTest<Crdts>({
     id: 'F9',
