@@ -102,3 +102,31 @@ test('a member that drops the result of shuffle is told that it is a new list', 
   const [failure] = await failuresWith('swim', [edit], 'A5');
   expect(failure?.advice).toContain('returns a new list');
 });
+
+test.each([
+  [
+    'C7',
+    'return this.reply(client);',
+    'return;',
+    /got the request again .* not repeated its reply/,
+  ],
+  [
+    'C1',
+    '...this.accepted.keys()) + 1;',
+    '...this.accepted.keys());',
+    /sequence number 0, and 1 is due/,
+  ],
+])('PBFT %s: the report explains the lack of %s', async (id, was, now, words) => {
+  const noViewChange: Edit = ['replica.ts', 'onTimer(): void {', 'onTimer(): void { return;'];
+  const [failure] = await failuresWith(
+    'byzantine-agreement',
+    [['normal-case.ts', was, now], noViewChange],
+    id,
+  );
+  expect(failure?.violation.sentence).toMatch(words);
+});
+
+test('PBFT: the report names a client that never asks again', async () => {
+  const report = await reportWithout('byzantine-agreement C7 client.ts', 'onTimer(): void {');
+  expect(report).toContain('c1 has not sent its request since');
+});

@@ -26,7 +26,7 @@ export const RULES = {
   ],
   timestamps: [
     'a client gives each request one timestamp of its own',
-    'Take the next timestamp when a request begins. A retry is the same signed message again.',
+    'Take the next timestamp when a request begins. A retry is the same signed message again. Forget a request when you respond, so that its further replies do not answer the next one.',
   ],
   answer: [
     'a client accepts a result only from f + 1 different replicas',

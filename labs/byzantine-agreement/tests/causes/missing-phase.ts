@@ -21,7 +21,7 @@ const DUTIES = {
   'pre-prepare':
     'The primary gives each new request the next sequence number, from 1, and sends a signed pre-prepare to every backup.',
   prepare:
-    'A backup that accepts a pre-prepare sends a prepare to every other replica. If you have that code, find the check that refuses this pre-prepare. Sequence numbers begin at 1.',
+    'A backup that accepts a pre-prepare sends a prepare to every other replica. If you have that code, find the check that refuses this pre-prepare.',
   commit:
     'Keep the pre-prepare and the prepares, your own too. With 2f matching prepares of different backups, send a commit to every other replica. The primary does that as well.',
   reply:
@@ -69,9 +69,11 @@ class Phases {
     return (
       this.#unusedReplies() ??
       this.#unsent([primary], [1, 'request'], 'pre-prepare') ??
+      this.#wrongFirstNumber() ??
       this.#unsent(backups, [1, 'pre-prepare'], 'prepare') ??
       this.#unsent(replicas, [2 * f, 'prepare'], 'commit') ??
-      this.#unsent(replicas, [2 * f + 1, 'commit'], 'reply')
+      this.#unsent(replicas, [2 * f + 1, 'commit'], 'reply') ??
+      this.#lostReply()
     );
   }
 
@@ -85,6 +87,42 @@ class Phases {
       advice:
         'Let the client keep the replies with the timestamp of its request, also while it asks again. Respond as soon as f + 1 different replicas have sent the same result.',
     };
+  }
+
+  #wrongFirstNumber(): Cause {
+    const [at] = this.#cluster.sent(({ message }) => message.kind === 'pre-prepare');
+    if (at?.message.kind !== 'pre-prepare' || at.message.sequence === 1) return undefined;
+    return {
+      sentence: `${at.node} gave the first request the sequence number ${at.message.sequence}, and 1 is due`,
+      at,
+      advice: DUTIES['pre-prepare'],
+    };
+  }
+
+  /** If the last reply was lost, either the client has not asked again, or a replica has not replied again. */
+  #lostReply(): Cause {
+    const client = this.#request.signer;
+    const reply = this.#cluster.sent(({ message }) => this.#is(message, 'reply')).at(-1);
+    if (reply?.lost !== true) return undefined;
+    const lost = `The reply of ${reply.node} was lost (#${reply.event})`;
+    const isCopy = (act: { event: number; message: PbftMessage }): boolean =>
+      act.event > reply.event && this.#is(act.message, 'request');
+    if (this.#cluster.sent(isCopy).every(({ node }) => node !== client)) {
+      return {
+        sentence: `${lost}, and ${client} has not sent its request since`,
+        at: reply,
+        advice:
+          'Set a timer for RETRY_MS with each request. In onTimer, send the same request to all replicas, and set the timer again.',
+      };
+    }
+    const at = this.#cluster.delivered(isCopy).find(({ node }) => node === reply.node);
+    return (
+      at && {
+        sentence: `${lost}. ${at.node} got the request again at #${at.event}, and has not repeated its reply`,
+        at,
+        advice: 'A replica that has executed a request answers each copy with the same reply.',
+      }
+    );
   }
 
   /** Finds a node that has enough messages of one kind, and has not sent the next kind to all its receivers. */
