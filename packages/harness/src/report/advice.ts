@@ -4,7 +4,7 @@ import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { TestKind } from '../testing/test-description.ts';
 import { type HowRun, testCommand } from './commands.ts';
-import type { Story } from './narrative.ts';
+import type { Story } from './story.ts';
 
 /** The most specific advice for a failure: that of the violation, of a `guide` function, of the events, or of the test. */
 export function adviceFor(

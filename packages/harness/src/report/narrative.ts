@@ -2,7 +2,6 @@ import {
   causality,
   isOfTransport,
   readTrace,
-  sentence,
   type RequestId,
   type Trace,
   type TraceEvent,
@@ -14,47 +13,20 @@ import { conclusionOf } from './conclusion.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
-import { printedIn, type PrintedLine } from './printed.ts';
 import { nodesIn } from './named.ts';
 import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from './question.ts';
 import { didNothing } from './did-nothing.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
-import { lostWriteWords } from './lost-writes.ts';
 import { networkOf, scriptOf } from './script.ts';
-import { lastChangesOf, lossesOf, speaksOfTimers } from './spoken.ts';
+import { lastChangesOf, lossesOf } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from './stall.ts';
-import { MOST_EVENTS, withSurroundings } from './surroundings.ts';
+import { type Story, told, type ToldEvent } from './story.ts';
+import { withSurroundings } from './surroundings.ts';
 import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
-import { explainsBetter, unhandledIn } from './unhandled.ts';
-
-/** An event of a recorded run, as a sentence. */
-export interface ToldEvent {
-  readonly n: number;
-  readonly atMs: number;
-  readonly sentence: string;
-}
-
-/** The events that led to a violation, and what they mean. */
-export interface Story {
-  readonly events: readonly ToldEvent[];
-  /** The test's requests and faults up to the last of these events, one line each. */
-  readonly script: readonly string[];
-  /** The last event that the script covers; absent if it covers the whole run. */
-  readonly until?: number;
-  /** The lines that the nodes printed up to the last of these events. */
-  readonly printed: readonly PrintedLine[];
-  /** The cause of the violation in one sentence, if the events show it. */
-  readonly conclusion?: string;
-  /** Advice, if the events allow a better one than the test's. */
-  readonly advice?: string;
-  /** The events do not show what the code has to do: it did nothing at all, or a node waits for an unknown reason. */
-  readonly needsGuide?: true;
-  /** The event to look at first, if it is not the violation's own. */
-  readonly at?: number;
-}
+import { withUnhandled } from './unhandled-story.ts';
 
 interface StoryOptions {
   /** The requests to leave out, because they only steer the test. */
@@ -144,42 +116,6 @@ function storyIn(trace: Trace, violation: Violation): Story {
     script: [...networkOf(trace), ...scriptOf(trace, Infinity)],
     until: undefined,
   };
-}
-
-/** Names a handler that never acts, unless the test or the story has a better cause. */
-function withUnhandled(
-  story: Story,
-  trace: Trace,
-  violation: Violation,
-  ownRoles: Contract['roles'],
-): Story {
-  if (violation.kind === 'stalled') {
-    if (violation.advice !== undefined) return story;
-    const awaited = awaitedIn(trace, { ...violation, unanswered: violation.unanswered ?? [] });
-    const found = unhandledIn(trace, awaited, ownRoles);
-    if (found === undefined || explainsBetter(story, found)) return story;
-    const {
-      events: [first],
-      conclusion,
-      advice,
-    } = found;
-    return { ...including(first, story, trace), at: first.n, conclusion, advice, needsGuide: true };
-  }
-  if (violation.kind !== 'expectation' && violation.kind !== 'invariant') return story;
-  const found = story.conclusion === undefined ? unhandledIn(trace, [], ownRoles) : undefined;
-  if (found === undefined || found.events[0].n > (story.until ?? 0)) return story;
-  return { ...including(found.events[0], story, trace), conclusion: found.conclusion };
-}
-
-/** Adds an event and its cause to a story. */
-function including(event: TraceEvent, story: Story, trace: Trace): Story {
-  const added = [event.cause[0], event.n]
-    .filter((n) => story.events.every((one) => one.n !== n))
-    .flatMap((n) => trace.eventAt(n) ?? []);
-  const events = [...story.events, ...told(added, trace).events].toSorted(
-    (one, other) => one.n - other.n,
-  );
-  return { ...story, events, printed: printedIn(trace, events.at(-1)?.n ?? 0) };
 }
 
 function storyOfRunaway(trace: Trace, violation: Violation): Story {
@@ -315,35 +251,6 @@ function chainTo({ n }: TraceEvent, trace: Trace): readonly (TraceEvent | undefi
     .filter((event) => event?.kind !== 'message' || !isOfTransport(event.message))
     .slice(-CHAIN)
     .toReversed();
-}
-
-/** @param said the sentence that the events explain. If it mentions timers, each event also tells which timers it set */
-function told(events: readonly TraceEvent[], trace: Trace, said = ''): Story {
-  const timers = speaksOfTimers(said) ? timerWords : () => '';
-  const end = events.at(-1)?.n ?? 0;
-  return {
-    script: [...networkOf(trace), ...scriptOf(trace, end)],
-    until: end,
-    printed: printedIn(trace, end),
-    events: events.slice(-MOST_EVENTS).map((event) => ({
-      n: event.n,
-      atMs: event.t / 1000,
-      sentence: sentence(event, trace) + timers(event) + lostWriteWords(event, trace),
-    })),
-  };
-}
-
-/** The timers that an event set or cancelled: `; set its timer election for 560 ms`. */
-function timerWords({ effects, t }: TraceEvent): string {
-  const words = new Map<string, string>();
-  for (const effect of effects) {
-    if (effect.do === 'cancel') words.set(effect.name, `cancelled its timer ${effect.name}`);
-    if (effect.do !== 'timer') continue;
-    const due =
-      effect.dueMs === undefined ? '' : ` for ${Math.round(effect.dueMs * 10 - t / 100) / 10} ms`;
-    words.set(effect.name, `set its timer ${effect.name}${due}`);
-  }
-  return [...words.values()].map((said) => `; ${said}`).join('');
 }
 
 function storyOfStall(

@@ -7,7 +7,7 @@ import type { PlannedOperation, SceneCase } from '../property/arbitrary/scene.ts
 import type { FailureReport } from './failure-report.ts';
 import { listed } from './listed.ts';
 import { requestText } from './request-text.ts';
-import type { Story } from './narrative.ts';
+import type { Story } from './story.ts';
 import { isQuestion } from './question.ts';
 import type { RecordedFailure } from './record.ts';
 import { scriptOf } from './script.ts';

@@ -8,13 +8,14 @@ import type { FailureReport } from './failure-report.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
-import { type Story, storyOf } from './narrative.ts';
+import { storyOf } from './narrative.ts';
 import { ownFieldsOf, ownRolesOf } from './own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
 import { searchedStory } from './searched-story.ts';
 import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
+import type { Story } from './story.ts';
 import { ruleOf } from '../contract/violation.ts';
 
 /** The run that failed, how its readings are cited, and where its trace is saved. */

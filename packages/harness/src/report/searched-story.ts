@@ -1,7 +1,7 @@
 // A search has no clock. Its run is played with a long pause after each step, and these times would mislead a reader.
 
 import { readTrace, type Trace } from '@netsplit/simulator';
-import type { Story, ToldEvent } from './narrative.ts';
+import type { Story, ToldEvent } from './story.ts';
 import { networkOf, stepsOf } from './script.ts';
 
 const ANY_ORDER = 'the search chose the order of all events, however long a delay or a timeout is';

@@ -11,7 +11,7 @@ type Input = Extract<TraceEvent, { readonly kind: 'message' | 'timer' | 'request
 type Inputs = readonly [Input, ...Input[]];
 
 /** All events of one kind at the nodes of one class. None of them had an effect. */
-interface Unhandled {
+export interface Unhandled {
   readonly events: Inputs;
   readonly conclusion: string;
   readonly advice: string;
@@ -73,19 +73,6 @@ export function unhandledIn(
     (all) => all.every((event) => didNothing(event, trace)) && needsEffect(all),
   );
   return events && { events, ...wordsFor(events) };
-}
-
-/** Whether another explanation of a stall says more: it is about the same events, or knows why a message was dropped. */
-export function explainsBetter(
-  {
-    at,
-    advice,
-    needsGuide,
-  }: { readonly at?: number; readonly advice?: string; readonly needsGuide?: true },
-  { events }: Unhandled,
-): boolean {
-  if (events[0].kind === 'message') return advice !== undefined && needsGuide !== true;
-  return (advice !== undefined || needsGuide === true) && events.some(({ n }) => n === at);
 }
 
 function isInput(event: TraceEvent): event is Input {
