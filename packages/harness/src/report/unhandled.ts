@@ -95,7 +95,7 @@ function wordsFor(events: Inputs): Omit<Unhandled, 'events'> {
   const conclusion =
     events.length === 1
       ? `the ${input} ${came} ${named} in #${first.n}. Its handler changed no field, sent nothing and set no timer`
-      : `the ${input} ${came} ${named} ${events.length} times, first in #${first.n}. Its handler changed no field, sent nothing and set no timer in these events`;
+      : `the ${input} ${came} ${named} in ${events.length} events, first in #${first.n}. Its handler changed no field, sent nothing and set no timer in these events`;
   const sender =
     first.kind === 'message'
       ? ` If ${first.node} is right to drop it, look at #${first.cause[0]}, where ${first.from} sent it.`
