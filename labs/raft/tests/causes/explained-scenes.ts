@@ -1,13 +1,13 @@
 // Tests with the explainers of their failures. They are joined here, so that a changed explainer makes the mutants' record stale
 // for these examples only: not for the properties of their modules, nor for all of index.ts.
 
-import { explained } from '@netsplit/harness';
+import { explained, explainedStops, type LabTest } from '@netsplit/harness';
 import { catchingUp } from '../part-b/catching-up.ts';
 import { aCommandDuringOldEntries, commitLimits } from '../part-b/commit-limits.ts';
-import { firstMisstep } from './explained.ts';
+import { firstMisstep, stepBeforeStop } from './explained.ts';
 import { aVoteOutlivesAnInstallation } from '../part-d/installed-vote.ts';
 import { incompleteStore } from './incomplete-stores.ts';
-import { misplacedRecord } from './journal-steps.ts';
+import { misplacedRecord, misplacedWrite } from './journal-steps.ts';
 import { aLostBurst } from '../part-b/lost-burst.ts';
 import { lostSnapshot } from './lost-snapshot.ts';
 import { outdatedVotes } from './counted-votes.ts';
@@ -30,11 +30,14 @@ import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
 import { aBoundedLog, aCommitPassesTheLimit } from '../part-d/trailing-entries.ts';
 import { unsentEntry } from './unsent-entries.ts';
 
+const withStops = (tests: readonly LabTest[]): readonly LabTest[] =>
+  explainedStops(tests, misplacedWrite, stepBeforeStop);
+
 export const explainedScenes = {
-  A: explained(partA, firstMisstep, outdatedVotes),
-  B: explained(partB, firstMisstep),
-  C: explained(partC, misplacedRecord, firstMisstep, incompleteStore),
-  D: explained(partD, misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
+  A: explained(withStops(partA), firstMisstep, outdatedVotes),
+  B: explained(withStops(partB), firstMisstep),
+  C: explained(withStops(partC), misplacedRecord, firstMisstep, incompleteStore),
+  D: explained(withStops(partD), misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
   E1: explained(partE1, firstMisstep),
   E2: explained(partE2, firstMisstep),
   E3: explained(partE3, firstMisstep),

@@ -1,6 +1,6 @@
 // Lets the report of an example begin at the first wrong step of its run.
 
-import type { Finding, Violation } from '@netsplit/harness';
+import type { Finding, StopExplainer, Violation } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { firstWrongStep, type Scene } from './first-wrong-step.ts';
 import { missingMembershipStep } from './membership-steps.ts';
@@ -45,6 +45,10 @@ export function firstMisstep(
   const cause = isOrdinary ? causeOf(violation, cluster, scene) : firstWrongStep(cluster, scene);
   return cause && { ...cause, sentence: sentenceWith(violation, cause), isWhole: true };
 }
+
+/** The first wrong step of an ordinary scene that an error or the limit of events has stopped. */
+export const stepBeforeStop: StopExplainer<Raft> = (cluster, _violation, scene) =>
+  ORDINARY_SCENES.includes(scene.id) ? firstWrongStep(cluster, scene) : undefined;
 
 function causeOf(violation: Violation, cluster: RaftCluster, scene: Scene): WrongStep | undefined {
   if (violation.kind === 'stalled') return wrongOrMissingStep(cluster, scene);

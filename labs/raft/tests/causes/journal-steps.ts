@@ -3,9 +3,14 @@
 import type { Finding } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import type { RaftAct, RaftCluster } from '../raft-cluster.ts';
-import { actsOf } from './steps.ts';
+import { actsOf, type WrongStep } from './steps.ts';
 
 export function misplacedRecord(cluster: RaftCluster): Finding<Raft> | undefined {
+  const step = misplacedWrite(cluster);
+  return step && { ...step, sentence: `It goes wrong at #${step.at.event}: ${step.sentence}` };
+}
+
+export function misplacedWrite(cluster: RaftCluster): WrongStep | undefined {
   for (const node of cluster.nodes) {
     const { acts } = actsOf(cluster, node);
     const lastStart = acts.findLast(({ kind }) => kind === 'started')?.event ?? 0;
@@ -21,7 +26,7 @@ export function misplacedRecord(cluster: RaftCluster): Finding<Raft> | undefined
       if (number === undefined) continue;
       if (number <= written) {
         return {
-          sentence: `It goes wrong at #${act.event}: ${node} wrote journal/${number}, but its journal had reached journal/${written} already`,
+          sentence: `${node} wrote journal/${number}, but its journal had reached journal/${written} already`,
           at: act,
           advice:
             'Keep the end that writeRecord(…), restartJournal(…) and readJournal(…) return, and pass it to the next call. Read the journal in onStart. After a snapshot, its end is more than the number of its records.',

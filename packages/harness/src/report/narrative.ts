@@ -120,6 +120,8 @@ function storyIn(trace: Trace, violation: Violation): Story {
 
 function storyOfRunaway(trace: Trace, violation: Violation): Story {
   const story = storyOfEvent(trace, violation);
+  // The test has found a wrong step before the loop.
+  if (violation.noticedAt !== undefined) return story;
   const loop = endlessLoopIn(trace);
   if (loop === undefined) return story;
   const { events, conclusion, advice } = loop;

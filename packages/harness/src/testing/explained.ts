@@ -26,7 +26,15 @@ export type Explainer<P extends Protocol = Protocol> = (
   test: LabTest,
 ) => Finding<P> | undefined;
 
-/** Failures of other kinds, such as errors, show their cause themselves. */
+/** Looks for a wrong act in a run that an error or the limit of events has stopped. `sentence` describes that act. */
+export type StopExplainer<P extends Protocol = Protocol> = (
+  ...failure: Parameters<Explainer<P>>
+) => Required<Pick<Finding<P>, 'sentence' | 'at' | 'advice'>> | undefined;
+
+/** Returns the violation with its cause, or undefined if none is found. */
+type AddCause<P extends Protocol> = (...failure: Parameters<Explainer<P>>) => Violation | undefined;
+
+/** Failures of other kinds stop a run midway, when right code has steps left to take. */
 const KINDS: ReadonlySet<Violation['kind']> = new Set(['invariant', 'expectation', 'stalled']);
 
 /**
@@ -39,13 +47,40 @@ export function explained<P extends Protocol>(
   tests: readonly LabTest[],
   ...explainers: readonly Explainer<P>[]
 ): readonly LabTest[] {
-  return tests.map((test) => (test.kind === 'example' ? withCause(test, explainers) : test));
+  const addCause: AddCause<P> = (cluster, violation, test) => {
+    if (!KINDS.has(violation.kind)) return undefined;
+    const found = firstFinding(explainers, [cluster, violation, test]);
+    return found && withFinding(violation, found, cluster.eventCount);
+  };
+  return tests.map((test) => withCause(test, addCause));
 }
 
-function withCause<P extends Protocol>(
-  test: LabTest,
-  explainers: readonly Explainer<P>[],
-): LabTest {
+/**
+ * Like {@link explained}, for examples that an error in a handler or the limit of events stops. The explainers must not look
+ * for missing steps, because the run had no time for them. An act of the handler that failed is ignored.
+ */
+export function explainedStops<P extends Protocol>(
+  tests: readonly LabTest[],
+  ...explainers: readonly StopExplainer<P>[]
+): readonly LabTest[] {
+  const addCause: AddCause<P> = (cluster, violation, test) => {
+    const isLoop = violation.kind === 'runaway' && violation.limit === 'events';
+    if (!isLoop && violation.kind !== 'code') return undefined;
+    const found = firstFinding(explainers, [cluster, violation, test]);
+    if (found === undefined || found.at.event >= (violation.event ?? 0)) return undefined;
+    const cause = `may follow from #${found.at.event}: ${found.sentence}`;
+    if (violation.kind === 'code') {
+      // The report of an error stays at its line of code.
+      const advice = [`The error ${cause}.`, found.advice, violation.cure ?? []].flat().join(' ');
+      return { ...violation, advice };
+    }
+    return withFinding(violation, { ...found, sentence: `That ${cause}` }, cluster.eventCount);
+  };
+  return tests.map((test) => withCause(test, addCause));
+}
+
+function withCause<P extends Protocol>(test: LabTest, addCause: AddCause<P>): LabTest {
+  if (test.kind !== 'example') return test;
   const run: LabTest['run'] = async (subject, options) => {
     const clusters: Cluster[] = [];
     const cluster: Subject['cluster'] = (spec, place) => {
@@ -56,11 +91,10 @@ function withCause<P extends Protocol>(
     try {
       return await test.run({ ...subject, cluster }, options);
     } catch (thrown) {
-      if (!(thrown instanceof LabFailure) || !KINDS.has(thrown.violation.kind)) throw thrown;
+      if (!(thrown instanceof LabFailure)) throw thrown;
       const failed = clusters[thrown.cluster ?? -1] as Cluster<P> | undefined;
-      const found = failed && firstFinding(explainers, [failed, thrown.violation, test]);
-      if (failed === undefined || found === undefined) throw thrown;
-      const violation = withFinding(thrown.violation, found, failed.eventCount);
+      const violation = failed && addCause(failed, thrown.violation, test);
+      if (violation === undefined) throw thrown;
       const { violates, ran } = thrown;
       throw new LabFailure({
         test: thrown.test,
@@ -74,10 +108,10 @@ function withCause<P extends Protocol>(
   return { ...test, run };
 }
 
-function firstFinding<P extends Protocol>(
-  explainers: readonly Explainer<P>[],
+function firstFinding<P extends Protocol, Found>(
+  explainers: readonly ((...failure: Parameters<Explainer<P>>) => Found | undefined)[],
   failure: Parameters<Explainer<P>>,
-): Finding<P> | undefined {
+): Found | undefined {
   for (const explain of explainers) {
     try {
       const found = explain(...failure);
