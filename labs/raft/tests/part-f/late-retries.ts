@@ -1,6 +1,6 @@
 // Scenes of part F in which much happens between a command and its retry.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
@@ -14,6 +14,7 @@ import { type Asked, cutOff, except, raftCluster, type RaftCluster } from '../ra
 
 /** A server that keeps only the latest hundred sessions, or fewer, has forgotten the first one. */
 const OTHER_SESSIONS = 101;
+const LATE_MS = 2000;
 
 /** Lets a command of c1 take effect. Then c1 is cut off, and has no answer. */
 async function applyWithoutAnswer(cluster: RaftCluster, command: Command): Promise<Asked> {
@@ -96,9 +97,39 @@ const fromAnInstalledSnapshot = labTest<Raft>({
   },
 });
 
+/** The first try of a command arrives when its client has restarted, and has used a new session. */
+async function afterARestart(subject: Subject<Raft>): Promise<void> {
+  const cluster = raftCluster(subject, { clients: 1, invariants: contractInvariants });
+  await getDone(cluster, 'c1', put('x', 'a'));
+  const to = await leaderOf(cluster);
+  cluster.inject({
+    kind: 'link',
+    atMs: cluster.nowMs,
+    from: 'c1',
+    to,
+    delayMs: LATE_MS,
+    forMs: 20,
+  });
+  await getDone(cluster, 'c1', append('x', 'b'));
+  cluster.crash('c1');
+  cluster.restart('c1');
+  await cluster.runFor(1);
+  await getDone(cluster, 'c1', append('x', 'c'));
+  await cluster.runFor(LATE_MS);
+  const last = cluster.outputs('applied').at(-1);
+  const value = await getDone(cluster, 'c1', get('x'));
+  cluster.expect(
+    value === 'abc',
+    `c1 appended b to 'a', restarted, and appended c. Then its first try to append b arrived, and now x holds '${value}'`,
+    last,
+    'A client takes a new name for its session when it restarts. Servers keep the sessions by that name, and keep the old one too: its commands may still be under way.',
+  );
+}
+
 const afterManySessions = labTest<Raft>({
   id: 'F.14',
-  title: 'a retry is recognised after many other sessions, also if its result is empty',
+  title:
+    'a retry is recognised after many other sessions or a restart of its client, also if its result is empty',
   reading: { work: 'ongaro-2014', section: '§6.3, Implementing linearizable semantics' },
   guide:
     'Keep the session of every client for ever. Recognise a retry by its sequence number, and not by its result: the empty text is a result, too.',
@@ -123,6 +154,7 @@ const afterManySessions = labTest<Raft>({
       `c1 wrote the empty text to x, and its answer was lost. ${OTHER_SESSIONS} other clients wrote 'later'. Then c1 asked again, and now x holds '${value}'`,
       again,
     );
+    await afterARestart(subject);
   },
 });
 
