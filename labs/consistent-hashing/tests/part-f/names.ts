@@ -5,6 +5,7 @@ import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from 
 import { stored, storeOf } from '../store.ts';
 
 const OVERWRITES = 25;
+const WRITES_OF_EACH = 12;
 
 export const aWriteReplacesWhatItSaw = labTest<ConsistentHashing>({
   id: 'F10',
@@ -17,6 +18,7 @@ export const aWriteReplacesWhatItSaw = labTest<ConsistentHashing>({
     await writeTheSameValue(subject, 'n2', 'n1');
     await writeAfterComingBack(subject);
     await missManyWrites(subject);
+    await writeOnThreeSides(subject);
   },
 });
 
@@ -71,5 +73,28 @@ async function missManyWrites(subject: Subject<ConsistentHashing>): Promise<void
     `n2 has v0 and missed ${OVERWRITES} writes, of which each replaced the one before. So only v${OVERWRITES} stands, but a read of both keepers gave ${JSON.stringify(values)}`,
     store.operations.at(-1),
     'A context names the versions that were read and their whole pasts. Store all of it with the write, however long it is.',
+  );
+}
+
+async function writeOnThreeSides(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 3 });
+  store.partition(['n1'], ['n2'], ['n3']);
+  const writers = new Map<string, string>();
+  for (const node of store.nodes) {
+    for (let number = 1; number <= WRITES_OF_EACH; number++) {
+      const value = `v${writers.size + 1}`;
+      writers.set(value, node);
+      await storedAlone(store, put(store, node, 'k1', value));
+    }
+  }
+  await store.runFor(500);
+  store.heal();
+  const { values } = await found(store, 'n1', 'k1', 3);
+  const [lost, writer] = [...writers].find(([value]) => !values.includes(value)) ?? [];
+  store.expect(
+    lost === undefined,
+    `Each of three keepers took ${WRITES_OF_EACH} writes of k1 without a context (w = 1). A read of all three found ${values.length} values, and not ${lost} of ${writer}`,
+    store.operations.at(-1),
+    'A read waits for r answers, and reconciles all of them. Any number of values may stand side by side: drop none of them.',
   );
 }

@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, expectKept, put, storeOf } from '../store.ts';
 
 export const manyKeysCatchUp = labTest<ConsistentHashing>({
@@ -11,7 +11,7 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     section: '4.7 Handling permanent failures: Replica synchronization',
   },
   guide:
-    'Keep every hint, however many there are. If you compare only some keys at a time, take others the next time.',
+    'Keep every hint, however many there are. If you compare only some keys at a time, take others the next time. Never stop comparing: a cut may end long after the last write.',
   run: async (subject) => {
     // With one copy, n1 stands in for n2. With two, n1 is a keeper, and only comparing repairs n2.
     await missManyKeys(subject, 1);
@@ -27,7 +27,7 @@ async function missManyKeys(subject: Subject<ConsistentHashing>, copies: number)
     store,
     ...keys.map((key) => put(store, 'n1', key, 'one', { sloppy: copies === 1 })),
   );
-  await store.runFor(300);
+  await store.runFor(copies === 1 ? 300 : LONG_CUT_MS);
   store.heal();
   await store.runFor(600);
   await expectKept(store, store.nodes, copies, oneUnderEach(keys));
