@@ -268,6 +268,53 @@ const CASES: readonly Case[] = [
     /which it had not performed/,
     /A refusal may be lost/,
   ],
+  [
+    'a client that knows one server of each group',
+    'G4',
+    [
+      'groups.ts',
+      'of serversOf(group, this.peers))',
+      'of serversOf(group, this.peers).slice(0, 1))',
+    ],
+    /c2 still sends to s2 in #\d+, which has crashed\. s5 of the same group runs/,
+    /Send to all of them/,
+  ],
+  [
+    'a server that knows one server of each group',
+    'G4',
+    [
+      'groups.ts',
+      'pick(serversOf(group, this.peers))',
+      'pick(serversOf(group, this.peers).slice(0, 1))',
+    ],
+    /s4 still sends to s2 in #\d+, which has crashed/,
+    /Send to all of them/,
+  ],
+  [
+    'a client that does not retry',
+    'G4',
+    ['groups.ts', 'this.setTimer(id, 2 * RETRY_MS);', ''],
+    /c2 has sent no server anything since #\d+/,
+    /client repeats its request/,
+  ],
+  [
+    'a participant that asks the others too soon',
+    'A3',
+    [
+      'two-phase.ts',
+      'return this.setTimer(transaction, PATIENCE_MS);',
+      "return this.setTimer(transaction, state === 'working' ? PATIENCE_MS : RETRY_MS);",
+    ],
+    /p2 aborted in #\d+ on a message of p\d, which had been in doubt for only \d+ ms/,
+    /ask only the coordinator at first/,
+  ],
+  [
+    'a client that never cleans up',
+    'D14',
+    ['percolator.ts', 'this.setTimer(`patience ${own.id}`, PATIENCE_MS);', ';'],
+    /c1 last changed x in #\d+/,
+    /PATIENCE_MS/,
+  ],
 ];
 
 test.each(CASES)(

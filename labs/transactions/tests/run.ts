@@ -11,6 +11,8 @@ export type Asked = Operation<Transactions>;
 
 /** The bound on every wait after the faults have ended. */
 export const WITHIN_MS = 10_000;
+/** A long cut. It outlasts every limit on retries that code may derive from `WITHIN_MS`. */
+export const CUT_MS = 12_000;
 
 /** A request with its steps: `r1 (read x, append y)`. */
 function named({ id, request }: Asked): string {
@@ -20,7 +22,7 @@ function named({ id, request }: Asked): string {
 
 /** Parts D and G have given nodes, whose messages can explain a stall. */
 export function whyUnanswered(cluster: Run, awaited?: Asked): StallCause<Transactions> | undefined {
-  return endlessCalls(cluster) ?? stuckGroups(cluster, awaited);
+  return endlessCalls(cluster, awaited) ?? stuckGroups(cluster, awaited);
 }
 
 export async function answered(cluster: Run, ...asked: readonly Asked[]): Promise<void> {

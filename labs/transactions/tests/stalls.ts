@@ -1,3 +1,4 @@
+import { PATIENCE_MS } from '../given.ts';
 import { type Asked, type Run, WITHIN_MS } from './run.ts';
 
 /** Waits for the answer. If none comes, the report tells the `situation` that the test has made, and gives this advice. */
@@ -12,4 +13,11 @@ export async function answeredIn(
     what: `${asked.node} answers ${asked.id}`,
     cause: () => ({ sentence: situation, at: asked, advice }),
   });
+}
+
+/** Ends a long cut. A node that doubles its interval may try again only when as much time has passed once more. */
+export async function healFor(cluster: Run, asked: Asked): Promise<void> {
+  cluster.heal();
+  const untilMs = 2 * cluster.nowMs - asked.invokedAtMs;
+  while (!asked.answered && cluster.nowMs < untilMs) await cluster.runFor(PATIENCE_MS);
 }

@@ -1,6 +1,6 @@
 // The messages of part D are given, so a failure can name the row that holds a client up, and the write that left it so.
 
-import type { Act, Cluster, StallCause } from '@netsplit/harness';
+import type { Act, Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { ORACLE, PATIENCE_MS, type RowCall } from '../../given.ts';
 
@@ -42,8 +42,12 @@ function lastChange({ client, call, act }: Call): string {
 }
 
 /** Explains a stall in which a client still calls the stores. The harness explains a client that is silent. */
-export function endlessCalls(cluster: Cluster<Transactions>): StallCause<Transactions> | undefined {
-  const client = cluster.operations.find((one) => !one.answered && !one.abandoned)?.node;
+export function endlessCalls(
+  cluster: Cluster<Transactions>,
+  awaited?: Operation<Transactions>,
+): StallCause<Transactions> | undefined {
+  const client = (awaited ?? cluster.operations.find((one) => !one.answered && !one.abandoned))
+    ?.node;
   const calls = callsOf(cluster);
   const recent = calls.filter(
     (one) => one.client === client && one.act.atMs > cluster.nowMs - 2 * PATIENCE_MS,

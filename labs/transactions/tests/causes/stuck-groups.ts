@@ -13,6 +13,7 @@ import {
   shardOf,
   type WhichConfiguration,
 } from '../../given.ts';
+import { crashedReceivers } from './crashed-receivers.ts';
 
 type Run = Cluster<Transactions>;
 type Asked = Operation<Transactions>;
@@ -148,9 +149,19 @@ function lastStep(cluster: Run, asked: Asked): Cause | undefined {
   if (replies.some(({ atMs }) => atMs > cluster.nowMs - RECENT_MS)) return undefined;
   const at = firstCopies(entriesOf(cluster)).at(-1);
   if (at === undefined || at.atMs < asked.invokedAtMs) return undefined;
+  const tried = cluster.sent(({ node, to }) => node === asked.node && isServer(to)).at(-1);
+  // A client that doubles its interval has sent in the second half of its wait.
+  const isSilent =
+    tried !== undefined && 3 * (tried.atMs - asked.invokedAtMs) < cluster.nowMs - asked.invokedAtMs;
+  const last = `The last new entry of any log came from ${at.from} in #${at.event}`;
+  const hasFaults = cluster.acts.some(({ kind }) => kind === 'dropped' || kind === 'crashed');
+  if (!isSilent || !hasFaults)
+    return { sentence: `${last}. The step after it is missing, or waits for a lock`, at };
   return {
-    sentence: `The last new entry of any log came from ${at.from} in #${at.event}. The step after it is missing, or waits for a lock`,
+    sentence: `${last}. ${asked.node} has sent no server anything since #${tried.event}`,
     at,
+    advice:
+      'A request, its entry or its answer may be lost, so a client repeats its request until it has the answer. Servers repeat their open messages in onTick.',
   };
 }
 
@@ -182,6 +193,8 @@ export function stuckGroups(cluster: Run, awaited?: Asked): Cause | undefined {
       at: asked,
     };
   }
+  const crashed = crashedReceivers(cluster, asked.node);
+  if (crashed !== undefined) return crashed;
   const assigned = cluster.acts.flatMap((act) =>
     act.kind === 'requested' && act.request.kind === 'assign' ? [act.request.shards] : [],
   );

@@ -4,8 +4,9 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { groups, PERCOLATOR, SPANNER, transact } from '../../scenarios/clusters.ts';
 import { isolation } from '../history.ts';
-import { answered, ends, type Run } from '../run.ts';
-import { answeredIn } from '../stalls.ts';
+import { cutAtTheDecision, cutDuringAMove, lostAnswer } from '../part-g/long-cuts.ts';
+import { answered, CUT_MS, ends, type Run } from '../run.ts';
+import { answeredIn, healFor } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
 
 const IN_D = {
@@ -25,11 +26,13 @@ const IN_G = {
 } as const;
 
 type Part = typeof IN_D | typeof IN_F | typeof IN_G;
+type Scene = (subject: Subject<Transactions>) => Promise<void>;
 
 const WRITER = 'append x, append y';
 const LATER_WRITERS = 20;
 const LATE_MS = 6000;
-const CUT_MS = 12_000;
+const LOCKS_LAST =
+  'A lock never expires, and a read waits for it without a limit: its writer may have committed.';
 
 function clusterOf(subject: Subject<Transactions>, { nodes, level }: Part, advice: string): Run {
   return subject.cluster({
@@ -56,7 +59,7 @@ async function laterWriters(cluster: Run): Promise<void> {
 }
 
 function slowReader(id: string, part: Part): LabTest {
-  const guide = `${LATER_WRITERS} transactions commit while the reader waits for a store. Keep all versions of a key.`;
+  const guide = `${LATER_WRITERS} transactions commit while the reader waits for a store, and one more after ${CUT_MS} ms. Keep all versions of a key, however old they are.`;
   return labTest<Transactions>({
     id,
     title: 'a slow reader keeps its snapshot over many commits',
@@ -70,13 +73,29 @@ function slowReader(id: string, part: Part): LabTest {
       const reader = cluster.request('c1', transact('read x, read y'));
       await cluster.runFor(10);
       await laterWriters(cluster);
-      cluster.heal();
+      await cluster.runFor(CUT_MS);
+      await answered(cluster, cluster.request('c2', transact(WRITER)));
+      await cluster.runFor(10);
+      await healFor(cluster, reader);
       await ends(cluster, reader, 'committed', 'it only reads');
     },
   });
 }
 
-function longCut(id: string, part: Part): LabTest {
+/** The reader reaches the stores, and finds the locks of a writer that has committed and cannot tell them. */
+async function silentWriter(subject: Subject<Transactions>): Promise<void> {
+  const advice = `The stores did not hear of the commit of r1 for ${CUT_MS} ms. ${LOCKS_LAST}`;
+  const cluster = clusterOf(subject, IN_F, advice);
+  await commits(cluster, 'c1', WRITER);
+  const links = linksOf(cluster).filter((link) => !link.includes('c2'));
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links });
+  const reader = cluster.request('c2', transact('read x, read y'));
+  await cluster.runFor(CUT_MS);
+  await healFor(cluster, reader);
+  await ends(cluster, reader, 'committed', 'it only reads', advice);
+}
+
+function longCut(id: string, part: Part, ...more: readonly Scene[]): LabTest {
   const guide = `The network was cut for ${CUT_MS} ms. Repeat each message until it has its reply, with no limit on the tries. This holds for a read and for the release of a lock too.`;
   return labTest<Transactions>({
     id,
@@ -86,18 +105,19 @@ function longCut(id: string, part: Part): LabTest {
     run: async (subject) => {
       // The cut begins while the writer takes its locks, or at its answer.
       for (const isEarly of [true, false]) {
-        const cluster = clusterOf(subject, part, guide);
+        const cluster = clusterOf(subject, part, part === IN_D ? guide : `${guide} ${LOCKS_LAST}`);
         const writer = cluster.request('c1', transact(WRITER));
         await (isEarly ? cluster.runFor(1.5) : answered(cluster, writer));
         cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: linksOf(cluster) });
         const reader = cluster.request('c2', transact('read x, read y'));
         await cluster.runFor(CUT_MS);
-        cluster.heal();
+        await healFor(cluster, reader);
         for (const asked of [writer, reader])
           await answeredIn(cluster, asked, 'The cut is over', guide);
         await ends(cluster, reader, 'committed', 'it only reads', guide);
         await audit(cluster);
       }
+      for (const scene of more) await scene(subject);
     },
   });
 }
@@ -132,5 +152,12 @@ function lateCopies(id: string, part: Part): LabTest {
 }
 
 export const longRunsOfD = [slowReader('D16', IN_D), longCut('D17', IN_D)];
-export const longRunsOfF = [slowReader('F12', IN_F), longCut('F13', IN_F), lateCopies('F14', IN_F)];
-export const longRunsOfG = [longCut('G25', IN_G), lateCopies('G26', IN_G)];
+export const longRunsOfF = [
+  slowReader('F12', IN_F),
+  longCut('F13', IN_F, silentWriter),
+  lateCopies('F14', IN_F),
+];
+export const longRunsOfG = [
+  longCut('G25', IN_G, cutAtTheDecision, lostAnswer, cutDuringAMove),
+  lateCopies('G26', IN_G),
+];
