@@ -44,6 +44,7 @@ import {
   repeatedPut,
   retryAmongMany,
 } from './several-parts/repeated-writes.ts';
+import { shortcuts } from './part-b/shortcuts.ts';
 import { confirmationFromNinth, dataOfNinthMove } from './several-parts/two-digits.ts';
 
 export const tests: readonly LabTest[] = [
@@ -70,6 +71,7 @@ export const tests: readonly LabTest[] = [
   retryAmongMany,
   longQueue,
   twoLateCopies,
+  ...shortcuts,
   ...explained(partC, earlyServes, servedAfterStop, stoppedUnserved),
   ...partCProperties,
   ...longScenes,

@@ -299,6 +299,21 @@ const noOldAnswers = labTest<ShardedStore>({
     cluster.heal();
     const { number } = await configurationFrom(cluster, asked, ' once the network has healed');
     cluster.expect(number === 2, `configuration 2 is the latest, and m1 answers ${number}`, asked);
+
+    cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [[LOG, 'm1']] });
+    cluster.request('m1', query());
+    await cluster.runFor(100);
+    await ask(cluster, join('g3'), { master: 'm2' });
+    const second = cluster.request('m1', query());
+    await cluster.runFor(10);
+    cluster.heal();
+    const latest = await configurationFrom(cluster, second, ' once the network has healed');
+    cluster.expect(
+      latest.number === 3,
+      `while m1 waited for the entry of a query, g3 joined in configuration 3. Then m1 got a second query, and answers that configuration ${latest.number} is the latest`,
+      second,
+      'An entry may be old when it comes back. Answer a query only from an entry that was appended after that query arrived.',
+    );
   },
 });
 

@@ -1,10 +1,11 @@
 // Part C: shards move from one group to another while clients write.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
+import { cutGroups, moveTo, storeWithShard } from './one-shard.ts';
 import { invariants } from './part-b.ts';
 import {
   answerTo,
@@ -173,6 +174,20 @@ const missedChanges = labTest<ShardedStore>({
   },
 });
 
+/** No confirmation reaches g1, so it still has its copy when c1 asks it. */
+async function expectNoReadFromCopy(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1', 'g2'], 2);
+  await moveTo(cluster, 'g2');
+  cutGroups(cluster, 'g2', 'g1');
+  await done(cluster, put(KEY, 'new'), { client: 'c2' });
+  await expectValue(
+    cluster,
+    KEY,
+    'new',
+    `shard ${SHARD} has moved to g2, where c2 wrote that. The copy that g1 keeps for g2 is too old for a get`,
+  );
+}
+
 const theOldGroupIsSilent = labTest<ShardedStore>({
   id: 'C6',
   title: 'a group that has given a shard away serves it no more',
@@ -202,6 +217,7 @@ const theOldGroupIsSilent = labTest<ShardedStore>({
     cluster.heal();
     await expectValue(cluster, KEY, 'new', 'c2 has written it');
     expectLinearizable(cluster);
+    await expectNoReadFromCopy(subject);
   },
 });
 

@@ -29,9 +29,14 @@ import {
 
 const moving = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
+/** Writes the values of `fill` again. */
+async function rewrite(cluster: Store, keys: readonly string[], why: string): Promise<void> {
+  for (const key of keys) await done(cluster, put(key, `${key}1`), { after: `: ${why}` });
+}
+
 const othersGoOn = labTest<ShardedStore>({
   id: 'D1',
-  title: 'a group serves the shards that it has while it waits for others',
+  title: 'a group serves the shards that it has while others wait to come or go',
   reading: moving,
   guide:
     'A shard is served, or it is awaited. That is a state of each shard, and not of the whole group.',
@@ -51,8 +56,19 @@ const othersGoOn = labTest<ShardedStore>({
       'it came from g2. What g3 gets from g1 has to wait: g1 is down',
       come,
     );
+    await rewrite(cluster, come, 'g3 has this shard, and waits for others from g1, which is down');
     start(cluster, 'g1');
     await expectFilled(cluster, 'all groups are up again');
+
+    stop(cluster, 'g1');
+    const [given = '', ...others] = stay;
+    await ask(cluster, move(shardOf(given), 'g1'));
+    await cluster.runFor(300);
+    await rewrite(
+      cluster,
+      others,
+      'g2 has this shard, and keeps another one for g1, which is down',
+    );
   },
 });
 

@@ -20,7 +20,7 @@ const assignment = { work: 'chang-2006', section: '5.2 Tablet Assignment' };
 
 const changeAfterMoves = labTest<ShardedStore>({
   id: 'A18',
-  title: 'a join or leave starts from the shards as the last move left them',
+  title: 'a join or leave starts from the shards as the last move left them, and evens them out',
   reading: assignment,
   guide:
     'Call assign with the shards of the latest configuration, also if a move made it. A join or leave makes a new configuration even if no shard moves.',
@@ -34,6 +34,12 @@ const changeAfterMoves = labTest<ShardedStore>({
     for (const shard of shards.keys())
       await ask(cluster, move(shard, toFirst.includes(shard) ? 'g1' : 'g2'));
     const before = await ask(cluster, query());
+    cluster.expect(
+      before.groups.includes('g3'),
+      'moves took all shards from g3. It has not left, but it is not among the groups any more',
+      cluster.outputs('configuration').find(({ data }) => !data.groups.includes('g3')),
+      'A move changes one shard and nothing else. A group stays in `groups` until it leaves, also without shards.',
+    );
     const after = await ask(cluster, leave('g3'));
     const both = `Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`;
     cluster.expect(
@@ -45,6 +51,16 @@ const changeAfterMoves = labTest<ShardedStore>({
       after.shards.join() === before.shards.join(),
       `moves gave five shards each to g1 and g2. Then g3 left, and shards moved although none had to. ${both}`,
       cluster.operations.at(-1),
+    );
+
+    await ask(cluster, join('g3'));
+    for (const shard of shards.keys()) await ask(cluster, move(shard, 'g1'));
+    const even = await ask(cluster, leave('g3'));
+    cluster.expect(
+      even.shards.filter((group) => group === 'g1').length === shards.length / 2,
+      `moves gave all shards to g1. Then g3 left, and g1 and g2 do not have five each: ${toldConfiguration(even)}`,
+      cluster.operations.at(-1),
+      'Call assign whenever the groups change, also if the group that leaves has no shard.',
     );
   },
 });

@@ -22,9 +22,12 @@ const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement'
 
 const SIZE = 50_000;
 
-/** Makes two groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
-async function storeWithLongValue(subject: Subject<ShardedStore>): Promise<Store> {
-  const cluster = await storeWithShard(subject, ['g1', 'g2']);
+/** Makes the groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
+async function storeWithLongValue(
+  subject: Subject<ShardedStore>,
+  groups = ['g1', 'g2'],
+): Promise<Store> {
+  const cluster = await storeWithShard(subject, groups);
   await done(cluster, put(KEY, 'v'.repeat(SIZE)));
   // A group may keep the last answer of each client, so that answer has to be short.
   await done(cluster, put(NEIGHBOUR, '1'));
@@ -55,12 +58,28 @@ async function expectDeleted(
   );
 }
 
+async function expectDeletedAfterLaterMoves(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithLongValue(subject, ['g1', 'g2', 'g3']);
+  const other = (await moveTo(cluster, 'g2')).shards.indexOf('g1');
+  cutGroups(cluster, 'g1', 'g2');
+  cutGroups(cluster, 'g2', 'g1');
+  for (const to of ['g3', 'g1', 'g3']) await ask(cluster, move(other, to));
+  // These moves need not end: g1 may put off the next configuration until g2 has confirmed.
+  await cluster.runFor(800);
+  cluster.heal();
+  await expectDeleted(cluster, ['s1', 's2'], {
+    story: `shard ${SHARD} moved from g1 to g2. While the groups were cut apart, three later configurations moved shard ${other} between g1 and g3. Then the network healed`,
+    withinMs: 2 * MOVED_WITHIN_MS,
+  });
+}
+
 const shardComesBack = labTest<ShardedStore>({
   id: 'D11',
-  title: 'the old copy is deleted although the shard comes back or the other group leaves',
+  title:
+    'the old copy is deleted although the shard comes back, the other group leaves, or later moves end first',
   reading,
   guide:
-    'A confirmation is about one past move. Ask for it, give it and follow it, whoever has the shard now and whoever has left since.',
+    'A confirmation is about one past move. Ask for it, give it and follow it, whoever has the shard now and whoever has left since. Confirmations may come in any order.',
   run: async (subject) => {
     for (const [change, what] of [
       [move(SHARD, 'g1'), 'the shard was moved back to g1'],
@@ -85,6 +104,7 @@ const shardComesBack = labTest<ShardedStore>({
         limit: hasLongAnswer ? 2 * SIZE : SIZE,
       });
     }
+    await expectDeletedAfterLaterMoves(subject);
   },
 });
 
@@ -98,6 +118,8 @@ const oneServerConfirms = labTest<ShardedStore>({
     for (const [down, up] of [
       [['s1', 's3'], 's2'],
       [['s2', 's4'], 's1'],
+      [['s1', 's4'], 's2'],
+      [['s2', 's3'], 's1'],
     ] as const) {
       const cluster = await storeWithLongValue(subject);
       for (const server of down) cluster.crash(server);

@@ -6,6 +6,7 @@ import type { ShardedStore } from '../../contract.ts';
 import { serversOf, SHARDS } from '../../given.ts';
 import { BusyClients } from '../busy-clients.ts';
 import { commandsOf, expectLinearizable } from '../history.ts';
+import { expectMoveAcrossPlaces } from '../part-c/across-places.ts';
 import { invariants } from '../part-b.ts';
 import { toldConfiguration } from '../rules.ts';
 import {
@@ -149,6 +150,7 @@ const oneOfEachGroup = labTest<ShardedStore>({
     }
     await expectNothingLost(cluster, clients);
     expectWaitsBelow(cluster, 2000);
+    await expectMoveAcrossPlaces(subject);
   },
 });
 

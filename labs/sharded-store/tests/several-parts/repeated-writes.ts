@@ -112,9 +112,9 @@ export const answersTravelOn = labTest<ShardedStore>({
   title: 'a put and an append are not performed again after their shard has moved twice',
   reading: { work: 'lee-2015', section: 'retry rendezvous' },
   guide:
-    'Send the stored answers to all writes with the shard: those to puts too, and those that came with the shard from an earlier group.',
+    'Send the stored answers of all clients with the shard: those to puts too, and those that came with the shard from an earlier group.',
   run: async (subject) => {
-    const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3'], 3);
+    const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3'], CLIENTS + 2);
     const writes = [
       ['c1', { kind: 'append', key: KEY, value: '2' }],
       ['c2', { kind: 'put', key: NEIGHBOUR, value: '2' }],
@@ -125,12 +125,16 @@ export const answersTravelOn = labTest<ShardedStore>({
       for (const group of ['g1', 'g2', 'g3'])
         for (const server of serversOf(group, cluster.nodes)) cluster.cutOneWay(client, server);
     }
+    const others = Array.from({ length: CLIENTS }, (_, at) =>
+      cluster.request(`c${at + 3}`, put(KEY, 'later')),
+    );
+    for (const other of others) await answerTo(cluster, other);
     await moveTo(cluster, 'g2');
     await moveTo(cluster, 'g3');
     cluster.heal();
     for (const { write, asked, hasHappened } of open) {
       await answerTo(cluster, asked);
-      const why = `g1 performed the ${write.kind} of ${asked.node}, and the answer was lost. c3 overwrote the key. The shard moved to g2 and on to g3, where ${asked.node} repeated its ${write.kind}`;
+      const why = `g1 performed the ${write.kind} of ${asked.node}, and the answer was lost. c3 overwrote the key, and ${CLIENTS} clients wrote to the shard. The shard moved to g2 and on to g3, where ${asked.node} repeated its ${write.kind}`;
       if (hasHappened) await expectValue(cluster, write.key, 'later', why, 'c3');
     }
   },
