@@ -42,6 +42,33 @@ interface Mistake {
 
 const MISTAKES: readonly Mistake[] = [
   {
+    mistake: 'a move drops a group without shards',
+    id: 'A18',
+    edits: [
+      [
+        'shard-master.ts',
+        'return { groups, shards: shards.map',
+        'return { groups: groups.filter((one) => shards.with(shard, group).includes(one)), shards: shards.map',
+      ],
+    ],
+    sentence: /has not left/,
+    advice: /stays in `groups`/,
+  },
+  {
+    mistake: 'a client sends its command once',
+    id: 'B1',
+    edits: [['client.ts', "this.setTimer('retry', RETRY_AFTER_MS);", '']],
+    sentence: /g1 began to serve shard 0 only at #\d+/,
+    advice: /send its command again/,
+  },
+  {
+    mistake: 'a client asks one master',
+    id: 'C11',
+    edits: [['client.ts', 'this.attempts % servers.length', 'group === MASTERS ? 0 : $&']],
+    sentence: /sends to m1, which it does not reach, and never to m2/,
+    advice: /Ask the masters in turn/,
+  },
+  {
     mistake: 'a group keeps its own older answer',
     id: 'C37',
     edits: oneTable('!own'),
@@ -185,4 +212,16 @@ describe('a report names the cause', () => {
     expect(failure?.violation.sentence).toMatch(sentence);
     expect(failure?.advice).toMatch(advice);
   });
+});
+
+test.each([
+  ["case 'give': {", /got give\(/, /send the data that it has kept/],
+  ["case 'given':", /got given\(/, /append them to the log of g2/],
+  ['if (!this.isAwaited(entry)) return;', /got given\(/, /onEntry has to take them/],
+  ['this.awaited.delete(entry.shard);', /got given\(/, /to output 'serves'/],
+])('C1 shows the last step of a move whose code ends at %s', SLOW, async (place, event, advice) => {
+  const [failure] = await failuresWith('sharded-store', [[SERVER, place, '$& return;']], 'C1');
+  expect(failure?.events.at(-1)?.sentence).toMatch(event);
+  expect(failure?.advice).toMatch(advice);
+  expect(failure?.conclusion ?? '').not.toContain('have-you');
 });

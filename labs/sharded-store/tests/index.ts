@@ -1,5 +1,7 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { earlyServes } from './causes/early-serves.ts';
+import { firstMove } from './causes/first-move.ts';
+import { askedTooEarly, asksOneMaster } from './causes/unserved-client.ts';
 import { servedAfterStop, stoppedUnserved } from './causes/wrong-owner.ts';
 import { anyDelivery } from './part-c/any-delivery.ts';
 import { anyStep } from './part-c/any-step.ts';
@@ -59,7 +61,7 @@ export const tests: readonly LabTest[] = [
   oldChange,
   patientMaster,
   ...masterDetails,
-  ...partB,
+  ...explained(partB, askedTooEarly),
   everyCommand,
   lateCommand,
   steadyRequests,
@@ -72,9 +74,9 @@ export const tests: readonly LabTest[] = [
   longQueue,
   twoLateCopies,
   ...shortcuts,
-  ...explained(partC, earlyServes, servedAfterStop, stoppedUnserved),
+  ...explained(partC, earlyServes, servedAfterStop, stoppedUnserved, firstMove),
   ...partCProperties,
-  ...longScenes,
+  ...explained(longScenes, asksOneMaster),
   lateShard,
   outdatedRefusal,
   lateEntries,
