@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of the first example that fails.
 
@@ -187,4 +187,36 @@ test.each([
   expect(failure?.violation.sentence).toMatch(cause);
   expect(failure?.advice).toMatch(advice);
   expect(failure?.lost).toBeUndefined();
+});
+
+/** Students add the outputs `accepted` and `chosen` in the last step of part B. */
+const NO_VOTES: Edit = ['log-acceptor.ts', 'this.output(accepted', 'void (accepted'];
+
+test.each([
+  ['B1', 'replica.ts', "case 'promised':", /majority with itself/, /^Count the promises/],
+  ['B1', 'replica.ts', "case 'request':", /only r\d calls the others/, /for its next slot/],
+  ['B1', 'replica.ts', "case 'accept':", /None of them sent anything/, /^Answer a request/],
+  ['B1', 'replica.ts', "case 'accepted':", /sent nothing at any reply/, /^Count the acceptances/],
+  ['B1', 'log-learner.ts', 'applyAll(): void {', /No replica has output/, /^Whenever a slot/],
+  ['B1', 'client.ts', 'onTimer(): void {', /before any replica had asked/, /set a timer/],
+  ['B1', 'replica.ts', "case 'chosen': if (from !== this.id)", /No message was lost/, /tells all/],
+  ['E1', 'slot-synods.ts', 'ask(question: Question): void {', /No message of r1/, /onRequest/],
+  ['E1', 'slot-synods.ts', 'answer: Answer): void {', /nothing at any reply/, /^Count the acc/],
+  ['E1', 'rotating-replica.ts', 'applyChosen(): void {', /No replica has output/, /^Whenever/],
+  ['E2', 'rotating-replica.ts', 'reach(slot: Slot): void {', /slot 1 comes first/, /rule 2/],
+])('%s names the step that is missing in %s after %s', async (id, file, head, cause, advice) => {
+  const edit: Edit = [file, head.replace(/ if .*/, ''), `${head} return;`];
+  const [failure] = await failuresWith('paxos', [NO_VOTES, edit], id);
+  expect(failure?.violation.sentence).toMatch(cause);
+  expect(failure?.advice).toMatch(advice);
+});
+
+test('B7 says that no replica has saved anything', async () => {
+  const unsaved = ['log-acceptor.ts', 'log-acceptor.ts', 'log-learner.ts'].map((file): Edit => [
+    file,
+    'save(this.disk',
+    'void (this.disk',
+  ]);
+  const [failure] = await failuresWith('paxos', [NO_VOTES, ...unsaved], 'B7');
+  expect(failure?.violation.sentence).toMatch(/no replica has saved anything/);
 });

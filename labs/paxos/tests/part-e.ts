@@ -18,6 +18,7 @@ import {
   told,
 } from './log-cluster.ts';
 import { expectLinearizable } from './log-laws.ts';
+import { runAtMost } from './steering.ts';
 import { COORDINATED as reading, DELAY_MS, turnCluster } from './turn-laws.ts';
 import { turnMajorities } from './part-e/turn-majorities.ts';
 import { turnProperties } from './part-e/turn-properties.ts';
@@ -34,7 +35,7 @@ const everybodyServes = labTest<ReplicatedLog>({
   title: 'all replicas take commands at once, each for its own slots',
   reading,
   guide:
-    "In onRequest, ask all replicas to accept the command for your next slot. With a majority it is chosen: tell the others. Apply the slots in order, say output('applied', …), and respond { kind: 'done', result }.",
+    "In onRequest, ask all replicas to accept the command for your next slot. With a majority it is chosen: tell the others. Apply the slots in order, say output('applied', …), and respond { kind: 'done', result } to the request of that slot: two commands may be equal.",
   run: async (subject) => {
     for (const size of [3, 5, 1]) {
       const cluster = turnCluster(subject, size);
@@ -48,8 +49,28 @@ const everybodyServes = labTest<ReplicatedLog>({
       }
       expectLinearizable(cluster);
     }
+    await equalCommands(turnCluster(subject));
   },
 });
+
+/** All replicas get the same command at once, so no slot has to be skipped. The second put changes nothing. */
+async function equalCommands(cluster: LogCluster): Promise<void> {
+  for (const command of [put('x', 'a'), put('x', 'a'), append('x', 'b')]) {
+    const asked = cluster.nodes.map((replica) => cluster.request(replica, command));
+    for (const one of asked) await doneWith(cluster, one);
+    const slots = (): number =>
+      new Set(cluster.outputs('applied').map(({ data }) => data.slot)).size;
+    const { length } = cluster.operations;
+    await runAtMost(cluster, ANSWER_WITHIN_MS, () => slots() >= length);
+    cluster.expect(
+      slots() >= length,
+      `the replicas have answered ${length} commands, and have applied only ${slots()} slots. Each was last asked for ${told(command)}`,
+      asked.at(-1),
+      'Every command takes a slot, also one that equals an earlier one or seems to change nothing: the store of a replica may be old.',
+    );
+  }
+  expectLinearizable(cluster);
+}
 
 const idleReplicasSkip = labTest<ReplicatedLog>({
   id: 'E2',

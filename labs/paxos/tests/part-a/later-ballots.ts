@@ -93,13 +93,26 @@ const moreDigits = labTest<Synod>({
 });
 
 const BOTH_BALLOTS =
-  'An acceptor may have promised a higher ballot than it has accepted. Save both, and take the higher one as the promise after a restart.';
+  'An acceptor may have promised a higher ballot than it has accepted. Save both, and take the higher one as the promise after a restart. The proposal keeps its own ballot.';
 
 const LATE_MS = 1500;
 
+/** a1 promises a ballot in which nothing is proposed, and restarts. Its next promise has to name the old ballot. */
+async function ballotWithoutAProposal(subject: Subject<Synod>): Promise<void> {
+  const { cluster } = await redAtA1(subject, BOTH_BALLOTS);
+  lose(cluster, 'Promised', { to: 'p2' });
+  propose(cluster, 'p2', 'of p2');
+  await cluster.runFor(LATE_MS);
+  cluster.crash('p2');
+  await restart(cluster, 'a1');
+  cutOff(cluster, 'a3');
+  await chosenFor(cluster, propose(cluster, 'p3', 'of p3'));
+}
+
 const promiseAfterAVote = labTest<Synod>({
   id: 'A23',
-  title: 'an acceptor that restarts keeps a promise that it gave after it had accepted',
+  title:
+    'an acceptor that restarts keeps the ballot of its proposal, and a promise that it gave later',
   reading,
   guide: BOTH_BALLOTS,
   run: async (subject) => {
@@ -116,6 +129,7 @@ const promiseAfterAVote = labTest<Synod>({
     }
     await restart(cluster, 'a1');
     await cluster.runFor(LATE_MS + ROUND_TRIP_MS);
+    await ballotWithoutAProposal(subject);
   },
 });
 

@@ -9,9 +9,11 @@ import { barePromise, sameCommand } from '../several-parts/kept-ballots.ts';
 import { leftBehind } from './left-behind.ts';
 import { whereItStops, whoIsBehind } from '../causes/log-stalls.ts';
 import { lonelyCandidate } from '../several-parts/long-outages.ts';
+import { longAbsences } from './long-absences.ts';
 import { minorityVotes } from './minority-votes.ts';
 import { oddTexts } from '../several-parts/odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
+import { oldVoteOfALeader } from '../several-parts/old-votes.ts';
 import { partB } from '../part-b.ts';
 import { quietLog } from './quiet-log.ts';
 import { rareLogs } from './rare-logs.ts';
@@ -21,10 +23,20 @@ import { sharedBallots } from './shared-ballots.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { statedVotes } from './stated-votes.ts';
 import { answersOnlyCopies, nobodyStands } from '../causes/first-leader.ts';
+import { firstCommand } from '../causes/first-command.ts';
+import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { wrongAnswer, wrongStore } from '../causes/wrong-results.ts';
 
-const causes = [wrongStore, whyTwoValues, wrongAnswer, whereItStops, whoIsBehind];
+const causes = [
+  wrongStore,
+  whyTwoValues,
+  wrongAnswer,
+  nothingSaved,
+  whereItStops,
+  behindWithoutLoss,
+  whoIsBehind,
+];
 
 const specialCases = [
   ...quietLog,
@@ -45,9 +57,11 @@ const specialCases = [
   ...minorityVotes,
   statedVotes,
   sharedBallots,
+  oldVoteOfALeader,
+  ...longAbsences,
 ];
 
 export const explainedB: readonly LabTest[] = [
-  ...explained(partB, ...causes, nobodyStands, answersOnlyCopies),
+  ...explained(partB, ...causes, nobodyStands, firstCommand, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
 ];

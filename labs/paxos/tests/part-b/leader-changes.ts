@@ -95,8 +95,26 @@ const aStaleRead = labTest<ReplicatedLog>({
       asked,
     );
     for (let round = 0; round < 3; round++) await readWhileReplaced(subject, `${seed} ${round}`);
+    await writeWhileReplaced(subject);
   },
 });
+
+/** A replaced leader gets a put of the value that its old store holds. */
+async function writeWhileReplaced(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, { clients: 2, invariants });
+  await getDone(cluster, 'c1', put('x', 'old'));
+  const old = lastHeardBy(cluster, 'c1');
+  cluster.partition([old, 'c1'], [...except(cluster, old), 'c2']);
+  await getDone(cluster, 'c2', put('x', 'new'));
+  const asked = cluster.request('c1', put('x', 'old'));
+  await cluster.runFor(500);
+  cluster.expect(
+    !asked.answered,
+    `c1 reaches only ${old}, and answered its second x ← old. At the majority, x is still 'new'`,
+    asked,
+    'The store of a leader may be old. So a put takes a slot, also if it seems to change nothing. Only its number makes a command a copy.',
+  );
+}
 
 /** They begin one after the other, so that one of them retries just when the new leader is elected. */
 const WRITERS = 6;

@@ -59,7 +59,7 @@ const underANoOp = labTest<ReplicatedLog>({
 });
 
 const OLDER_COPIES =
-  'A copy may be chosen after later commands of its client. Skip every number that is not higher than the last one that took effect.';
+  'A copy may be chosen after later commands of its client. Skip every number that is not higher than the last one that took effect. That holds for a put, too: it would undo later writes.';
 
 const olderCopy = labTest<ReplicatedLog>({
   id: 'B44',
@@ -67,26 +67,28 @@ const olderCopy = labTest<ReplicatedLog>({
   reading,
   guide: OLDER_COPIES,
   run: async (subject, { seed }) => {
-    const cluster = await withClients(subject, 4, OLDER_COPIES, `${seed}`);
-    const old = lastHeardBy(cluster, 'c4');
-    // The leader alone accepts four commands. The last is that of c4.
-    connectOnly(cluster, old, ...cluster.nodesOf('client'));
-    for (const client of ['c1', 'c2', 'c3']) {
-      cluster.request(client, append('y', client));
+    for (const write of [append, put]) {
+      const cluster = await withClients(subject, 4, OLDER_COPIES, `${seed}`);
+      const old = lastHeardBy(cluster, 'c4');
+      // The leader alone accepts four commands. The last is that of c4.
+      connectOnly(cluster, old, ...cluster.nodesOf('client'));
+      for (const client of ['c1', 'c2', 'c3']) {
+        cluster.request(client, append('y', client));
+        await cluster.runFor(ACCEPTED_MS);
+      }
+      const asked = cluster.request('c4', write('x', 'a'));
       await cluster.runFor(ACCEPTED_MS);
+      cluster.crash(old);
+      // The others choose that command and the next one of c4, for earlier slots.
+      connectOnly(cluster, ...except(cluster, old), 'c4');
+      await doneWith(cluster, asked);
+      await getDone(cluster, 'c4', append('x', 'b'));
+      connectOnly(cluster, ...except(cluster, lastHeardBy(cluster, 'c4')), 'c4');
+      cluster.restart(old);
+      await cluster.runFor(ALONE_MS);
+      await getDone(cluster, 'c4', get('x'));
+      await finish(cluster);
     }
-    const asked = cluster.request('c4', append('x', 'a'));
-    await cluster.runFor(ACCEPTED_MS);
-    cluster.crash(old);
-    // The others choose that command and the next one of c4, for earlier slots.
-    connectOnly(cluster, ...except(cluster, old), 'c4');
-    await doneWith(cluster, asked);
-    await getDone(cluster, 'c4', append('x', 'b'));
-    connectOnly(cluster, ...except(cluster, lastHeardBy(cluster, 'c4')), 'c4');
-    cluster.restart(old);
-    await cluster.runFor(ALONE_MS);
-    await getDone(cluster, 'c4', get('x'));
-    await finish(cluster);
   },
 });
 

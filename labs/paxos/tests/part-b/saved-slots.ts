@@ -15,7 +15,7 @@ import {
   restart,
 } from '../log-cluster.ts';
 import { sceneTest, type Tested } from '../scene-test.ts';
-import { ALONE_MS, connectOnly, finish, runAtMost } from '../steering.ts';
+import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
 
 /** Three replicas, and clients that know the leader. */
 async function withClients({ subject, invariants }: Tested, clients: number): Promise<LogCluster> {
@@ -102,4 +102,30 @@ const savedNoOp = sceneTest(
   },
 );
 
-export const savedSlots: readonly LabTest[] = [tenthSlot, behindAHole, savedNoOp];
+const lostNoOp = sceneTest(
+  {
+    id: 'B61',
+    title: 'a new leader fills a hole though its first requests are lost',
+    guide:
+      'No client asks again for a command that does nothing. With each heartbeat, repeat the accept requests of all open slots, also of those that you took over.',
+  },
+  withClients,
+  async (begin) => {
+    for (const afterMs of TRIES_AFTER_MS) {
+      for (const place of [0, 1]) {
+        const cluster = await begin(2);
+        const old = await makeHole(cluster, afterMs);
+        const next = except(cluster, old)[place] ?? '';
+        const [voter = ''] = except(cluster, old, next);
+        cluster.crash(old);
+        await favour(cluster, next, [voter]);
+        // The loss is too short for another change of the leader.
+        cluster.cutOneWay(next, voter);
+        await cluster.runFor(HEARTBEAT_MS / 2);
+        await finish(cluster);
+      }
+    }
+  },
+);
+
+export const savedSlots: readonly LabTest[] = [tenthSlot, behindAHole, savedNoOp, lostNoOp];

@@ -7,6 +7,9 @@ import { ruleAndGuide } from '../causes/guides.ts';
 import { voteWithoutPromise } from '../several-parts/kept-ballots.ts';
 import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
 import { lonelyRevoker } from '../several-parts/long-outages.ts';
+import { firstCommand } from '../causes/first-command.ts';
+import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
+import { oldVoteOfAnOwner } from '../several-parts/old-votes.ts';
 import { partE } from '../part-e.ts';
 import { turnBallots } from './turn-ballots.ts';
 import { turnLimits } from './turn-limits.ts';
@@ -21,9 +24,20 @@ const specialCases = [
   voteWithoutPromise,
   ...turnLimits,
   ...turnBallots,
+  oldVoteOfAnOwner,
 ];
 
 export const explainedE: readonly LabTest[] = [
-  ...explained(partE, appliedTooEarly, answeredTooEarly, whoIsBehind, whyNoTurn, ruleAndGuide),
-  ...explained(specialCases, appliedTooEarly, answeredTooEarly, ruleAndGuide),
+  ...explained(
+    partE,
+    appliedTooEarly,
+    answeredTooEarly,
+    behindWithoutLoss,
+    whoIsBehind,
+    whyNoTurn,
+    firstCommand,
+    nothingSaved,
+    ruleAndGuide,
+  ),
+  ...explained(specialCases, appliedTooEarly, answeredTooEarly, nothingSaved, ruleAndGuide),
 ];

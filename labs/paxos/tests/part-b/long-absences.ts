@@ -1,0 +1,94 @@
+// Part B: a replica or a client is away for a long time, while many clients get many commands done.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  appliersOf,
+  cutOff,
+  doneWith,
+  except,
+  expectResult,
+  get,
+  getDone,
+  lastHeardBy,
+  type LogCluster,
+  logCluster,
+  put,
+} from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
+import { lawsWith, runAtMost } from '../steering.ts';
+
+const reading = { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' };
+
+const COMMANDS = 130;
+const AWAY_MS = 12_000;
+
+/** The handout sets no pace for catching up. This is enough for one slot in each time-out. */
+const CATCH_UP_MS = 60_000;
+
+/** All clients but c1 take turns with their commands. */
+async function goOn(cluster: LogCluster): Promise<void> {
+  const untilMs = cluster.nowMs + AWAY_MS;
+  const others = cluster.nodesOf('client').length - 1;
+  for (let at = 0; at < COMMANDS; at++)
+    await getDone(cluster, `c${2 + (at % others)}`, put('y', at));
+  await cluster.runFor(Math.max(1, untilMs - cluster.nowMs));
+}
+
+const absentReplica = labTest<ReplicatedLog>({
+  id: 'B62',
+  title: `a replica that has missed ${COMMANDS} commands catches up`,
+  reading,
+  guide:
+    'Keep a slot until every replica has applied it, however long one is silent and however long the log grows.',
+  run: async (subject) => {
+    const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
+    await getDone(cluster, 'c1', put('x', 'a'));
+    const [away = ''] = except(cluster, lastHeardBy(cluster, 'c1'));
+    cluster.crash(away);
+    await goOn(cluster);
+    cluster.restart(away);
+    // A replica that is sent a whole store applies only later commands, so commands keep coming.
+    const untilMs = cluster.nowMs + CATCH_UP_MS;
+    for (let waitMs = 250; cluster.nowMs < untilMs; waitMs *= 2) {
+      await cluster.runFor(waitMs);
+      const command = append('x', waitMs);
+      await getDone(cluster, 'c2', command);
+      await cluster.runFor(2 * HEARTBEAT_MS);
+      if (appliersOf(cluster, command).has(away)) return;
+    }
+    const last = append('x', 'z');
+    await getDone(cluster, 'c2', last);
+    await cluster.runUntil(() => appliersOf(cluster, last).has(away), {
+      withinMs: ANSWER_WITHIN_MS,
+      what: `${away} applies a new command, a minute after its restart`,
+    });
+  },
+});
+
+const KEEP_EVERY_CLIENT =
+  'A client asks until it is answered, however long that takes. So keep the last number and result of every client, without a limit on their age or their count.';
+
+const absentClient = labTest<ReplicatedLog>({
+  id: 'B63',
+  title:
+    'a client that was cut off for a long time gets its answer, and its command takes effect once',
+  reading,
+  guide: KEEP_EVERY_CLIENT,
+  run: async (subject) => {
+    const cluster = logCluster(subject, { clients: 21, invariants: lawsWith(KEEP_EVERY_CLIENT) });
+    const command = append('x', 'a');
+    const asked = cluster.request('c1', command);
+    await runAtMost(cluster, ANSWER_WITHIN_MS, () => appliersOf(cluster, command).size > 0);
+    cutOff(cluster, 'c1');
+    await goOn(cluster);
+    cluster.heal();
+    await doneWith(cluster, asked);
+    await expectResult(cluster, 'c2', get('x'), 'a');
+  },
+});
+
+export const longAbsences: readonly LabTest[] = [absentReplica, absentClient];
