@@ -9,10 +9,12 @@ import { barePromise, sameCommand } from '../several-parts/kept-ballots.ts';
 import { leftBehind } from './left-behind.ts';
 import { whereItStops, whoIsBehind } from '../causes/log-stalls.ts';
 import { lonelyCandidate } from '../several-parts/long-outages.ts';
+import { laterVotesStay } from './later-votes.ts';
 import { longAbsences } from './long-absences.ts';
 import { minorityVotes } from './minority-votes.ts';
 import { oddTexts } from '../several-parts/odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
+import { getOfALeader } from '../several-parts/saved-gets.ts';
 import { oldVoteOfALeader } from '../several-parts/old-votes.ts';
 import { partB } from '../part-b.ts';
 import { quietLog } from './quiet-log.ts';
@@ -59,6 +61,8 @@ const specialCases = [
   sharedBallots,
   oldVoteOfALeader,
   ...longAbsences,
+  getOfALeader,
+  laterVotesStay,
 ];
 
 export const explainedB: readonly LabTest[] = [

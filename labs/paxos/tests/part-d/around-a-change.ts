@@ -66,16 +66,20 @@ const repeatedBehind = sceneTest(
     id: 'D13',
     title: 'a leader that repeats its requests gets nothing chosen behind a change',
     guide:
-      'A command waits until all slots before it are applied. Check that also where a heartbeat repeats the accept requests.',
+      'A command waits until all slots before it are applied, a get too. Check that also where a heartbeat repeats the accept requests.',
   },
   withTwoClients,
   async (begin) => {
-    for (const nth of [1, 2]) {
+    const commands = [append('x', 'b'), get('x')];
+    for (const { nth, command } of commands.flatMap((one) => [
+      { nth: 1, command: one },
+      { nth: 2, command: one },
+    ])) {
       const { cluster, leader, second, third } = await begin();
       crash(cluster, second, third);
       cluster.request('c1', TO_R4);
       await cluster.runFor(1);
-      cluster.request('c2', append('x', 'b'));
+      cluster.request('c2', command);
       await cluster.runFor(20);
       await runUntilSent(cluster, leader);
       await cluster.runFor(10);

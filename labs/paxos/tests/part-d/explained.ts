@@ -2,6 +2,7 @@
 
 import { explained, type LabTest } from '@netsplit/harness';
 import { aroundAChange } from './around-a-change.ts';
+import { fewerMembers } from './fewer-members.ts';
 import { firstMembers } from './first-members.ts';
 import { withGuide } from '../causes/guides.ts';
 import { whereItStops } from '../causes/log-stalls.ts';
@@ -12,7 +13,7 @@ import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
 export const explainedD: readonly LabTest[] = explained(
-  [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers],
+  [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers, fewerMembers],
   chosenByOthers,
   answeredEarly,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),

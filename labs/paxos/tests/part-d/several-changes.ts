@@ -13,6 +13,7 @@ import {
   type LogCluster,
   put,
   restart,
+  told,
 } from '../log-cluster.ts';
 import { type Led, sceneTest, type Tested } from '../scene-test.ts';
 import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
@@ -167,9 +168,40 @@ const leaderAmongTheNew = sceneTest(
   },
 );
 
+const halfOfTheMembers = sceneTest(
+  {
+    id: 'D23',
+    title: 'half of the members choose nothing',
+    guide:
+      'A majority is more than half: two of two, and three of four. Use majority(members.length) for acceptances as for promises.',
+  },
+  withOneClient,
+  async (begin) => {
+    for (const size of [2, 4]) {
+      const { cluster, leader, second, third } = await begin();
+      const all = [leader, second, third, 'r4'].slice(0, size);
+      cluster.restart('r4');
+      await doneWith(cluster, cluster.request('c1', members(...all)));
+      await getDone(cluster, 'c1', append('x', 'b'));
+      // The leader has its promises, and stays up.
+      const down = all.filter((one) => one !== lastHeardBy(cluster, 'c1')).slice(0, size / 2);
+      crash(cluster, ...down);
+      const command = append('x', 'c');
+      cluster.request('c1', command);
+      await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, command).size > 0);
+      cluster.expect(
+        appliersOf(cluster, command).size === 0,
+        `${told(command)} was applied without ${down.join(' and ')}, half of the members ${all.toSorted().join(' ')}`,
+        cluster.outputs('applied').at(-1),
+      );
+    }
+  },
+);
+
 export const severalChanges: readonly LabTest[] = [
   aMajorityOfTheNew,
   replacedChange,
   lateChange,
   leaderAmongTheNew,
+  halfOfTheMembers,
 ];

@@ -9,6 +9,9 @@ import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
 import { lonelyRevoker } from '../several-parts/long-outages.ts';
 import { firstCommand } from '../causes/first-command.ts';
 import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
+import { getOfAnOwner } from '../several-parts/saved-gets.ts';
+import { lostTurns } from './lost-turns.ts';
+import { keptPromises } from './turns-by-hand.ts';
 import { oldVoteOfAnOwner } from '../several-parts/old-votes.ts';
 import { partE } from '../part-e.ts';
 import { turnBallots } from './turn-ballots.ts';
@@ -25,6 +28,9 @@ const specialCases = [
   ...turnLimits,
   ...turnBallots,
   oldVoteOfAnOwner,
+  getOfAnOwner,
+  keptPromises,
+  lostTurns,
 ];
 
 export const explainedE: readonly LabTest[] = [

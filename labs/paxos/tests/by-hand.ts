@@ -1,0 +1,83 @@
+// Steps for a cluster with `isByHand`, in which a message or a timer waits until a step names it. Any node may be that slow, so
+// the rules of safety hold. Code that needs more steps than a scene takes gets nothing done, and does not fail for that.
+
+import type { NodeId, PendingDescription } from '@netsplit/simulator';
+import type { Command } from '../contract.ts';
+import { LEADER_TIMEOUT_MAX_MS, type Members } from '../given.ts';
+import { append, getDone, type LogCluster } from './log-cluster.ts';
+import { ALONE_MS } from './steering.ts';
+
+type Pending = PendingDescription;
+
+/** A node may keep a message to itself under way in place of a timer. */
+const MOST_OWN_EVENTS = 100;
+
+/** Code that does nothing keeps every rule of safety. So a test by hand begins with a command in an ordinary cluster. */
+export async function expectAnAnswer(cluster: LogCluster): Promise<void> {
+  await getDone(cluster, cluster.nodesOf('client')[0] ?? 'r1', append('x', 'a'));
+}
+
+export class ByHand {
+  readonly #cluster: LogCluster;
+
+  constructor(cluster: LogCluster) {
+    this.#cluster = cluster;
+    this.#takeOwnEvents();
+  }
+
+  ask(node: NodeId, command: Command | Members): void {
+    this.#cluster.request(node, command);
+    this.#takeOwnEvents();
+  }
+
+  /** Lets a client retry until it has tried every replica. Only `replica` gets the command. */
+  askThrough(client: NodeId, replica: NodeId, command: Command | Members): void {
+    this.ask(client, command);
+    this.wake(client, ALONE_MS);
+    this.#deliver(({ from, node }) => from === client && node === replica);
+  }
+
+  /** Runs the timers of one node. By default they run long enough for a new ballot. */
+  wake(node: NodeId, forMs: number = LEADER_TIMEOUT_MAX_MS): void {
+    const untilMs = this.#cluster.nowMs + forMs;
+    const isDue = (event: Pending): boolean =>
+      event.kind === 'timer' && event.node === node && event.atMs <= untilMs;
+    while (this.#takeFirst(isDue)) this.#takeOwnEvents();
+  }
+
+  /** Delivers the waiting messages of `caller` to the callees, and then the replies to them. */
+  roundTrip(caller: NodeId, ...callees: readonly NodeId[]): void {
+    const before = this.#cluster.eventCount;
+    this.#deliver(({ from, node }) => from === caller && callees.includes(node));
+    this.#deliver(({ node, cause }) => node === caller && cause > before);
+  }
+
+  deliverFirst(sender: NodeId, receiver: NodeId, count: number): void {
+    this.#deliver(({ from, node }) => from === sender && node === receiver, count);
+  }
+
+  restart(node: NodeId): void {
+    this.#cluster.crash(node);
+    this.#cluster.restart(node);
+    this.#takeOwnEvents();
+  }
+
+  #deliver(isWanted: (message: Pending) => boolean, most = Infinity): void {
+    const messages = this.#cluster.pending().filter(({ kind }) => kind === 'message');
+    for (const message of messages.filter(isWanted).slice(0, most)) this.#cluster.take(message);
+    this.#takeOwnEvents();
+  }
+
+  /** Takes starts, faults, requests, and messages of a node to itself. */
+  #takeOwnEvents(): void {
+    const isOwn = ({ kind, from, node }: Pending): boolean =>
+      kind === 'message' ? from === node : kind !== 'timer';
+    let left = MOST_OWN_EVENTS;
+    while (left > 0 && this.#takeFirst(isOwn)) left -= 1;
+  }
+
+  #takeFirst(isWanted: (event: Pending) => boolean): boolean {
+    const event = this.#cluster.pending().find(isWanted);
+    return event !== undefined && this.#cluster.take(event);
+  }
+}

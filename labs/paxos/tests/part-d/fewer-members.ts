@@ -1,0 +1,50 @@
+// Part D: five members become three.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { append } from '../log-cluster.ts';
+import { ALONE_MS, lawsWith } from '../steering.ts';
+
+const FIVE = ['r1', 'r2', 'r3', 'r4', 'r5'];
+const NODES = Object.fromEntries([
+  ...FIVE.map((replica) => [replica, 'replica-with-members'] as const),
+  ...['c1', 'c2', 'c3', 'c4'].map((client) => [client, 'client'] as const),
+]);
+const guide =
+  'In this scene r3 gets the promises of r3, r4 and r5, and only r3 of these stays a member. Ask for promises after every change, also after one that adds no member.';
+
+export const fewerMembers: LabTest = labTest<ReplicatedLog>({
+  id: 'D24',
+  title: 'a leader needs new promises after a change that only removes members',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide,
+  run: async (subject) => {
+    const invariants = lawsWith(guide);
+    await expectAnAnswer(subject.cluster({ nodes: NODES, network: { delayMs: 5 } }));
+    const hand = new ByHand(
+      subject.cluster({ nodes: NODES, invariants, network: { delayMs: 5 }, isByHand: true }),
+    );
+    const others = FIVE.slice(1);
+    hand.wake('r1');
+    hand.roundTrip('r1', ...others);
+    hand.askThrough('c1', 'r1', { kind: 'members', replicas: FIVE });
+    hand.roundTrip('r1', ...others);
+    hand.wake('r1', HEARTBEAT_MS);
+    hand.roundTrip('r1', ...others);
+    // r4 and r5 vote for their removal. Then r1 and r2 choose b, and only r1 knows that.
+    hand.askThrough('c2', 'r1', { kind: 'members', replicas: ['r1', 'r2', 'r3'] });
+    hand.roundTrip('r1', 'r4', 'r5');
+    hand.wake('r1', HEARTBEAT_MS);
+    hand.roundTrip('r1', 'r2');
+    hand.askThrough('c3', 'r1', append('x', 'b'));
+    hand.roundTrip('r1', 'r2');
+    // r3 leads r4 and r5, has the change chosen again, and meets r2.
+    hand.wake('r3', ALONE_MS);
+    hand.roundTrip('r3', 'r4', 'r5');
+    hand.roundTrip('r3', 'r4', 'r5');
+    hand.askThrough('c4', 'r3', append('x', 'c'));
+    hand.roundTrip('r3', 'r2');
+  },
+});

@@ -1,0 +1,39 @@
+// Part E: the slots of a command are revoked again and again.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { ANSWER_WITHIN_MS, append, getDone } from '../log-cluster.ts';
+import { expectLinearizable } from '../log-laws.ts';
+import { COORDINATED, turnCluster } from '../turn-laws.ts';
+
+const REVOCATIONS = 12;
+const guide =
+  'Give a command your next slot each time that its slot gets a no-op, with no limit on the tries (rule 4).';
+
+export const lostTurns: LabTest = labTest<ReplicatedLog>({
+  id: 'E40',
+  title: 'a command takes effect though many of its slots are revoked',
+  reading: COORDINATED,
+  guide,
+  run: async (subject) => {
+    const cluster = turnCluster(subject);
+    for (const other of ['r2', 'r3']) cluster.cutOneWay('r1', other);
+    const asked = cluster.request('r1', append('x', 'a'));
+    for (let count = 0; count < REVOCATIONS; count++) {
+      await getDone(cluster, 'r2', append('y', count));
+      await cluster.runFor(HEARTBEAT_MS);
+    }
+    cluster.heal();
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: ANSWER_WITHIN_MS,
+      what: 'r1 answers its command',
+      cause: () => ({
+        sentence: `No replica heard r1 during ${REVOCATIONS} commands of r2. Then the network healed`,
+        at: asked,
+        advice: guide,
+      }),
+    });
+    expectLinearizable(cluster);
+  },
+});

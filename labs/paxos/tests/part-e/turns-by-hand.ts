@@ -1,0 +1,77 @@
+// Part E: the owner of slot 1 and its revokers take each phase in an order that the test sets.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { Command, ReplicatedLog } from '../../contract.ts';
+import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { append } from '../log-cluster.ts';
+import { ALONE_MS } from '../steering.ts';
+import { COORDINATED, DELAY_MS, turnCluster, turnLaws } from '../turn-laws.ts';
+
+const ROLE = 'rotating-replica';
+
+/** Only r1 has voted for its command in slot 1. r2 and r3 have chosen slot 2, and wait for slot 1. */
+export function turnsByHand(
+  subject: Subject<ReplicatedLog>,
+  advice: string,
+  command: Command = append('x', 'a'),
+): ByHand {
+  const hand = new ByHand(
+    subject.cluster({
+      nodes: { r1: ROLE, r2: ROLE, r3: ROLE },
+      network: { delayMs: DELAY_MS },
+      invariants: turnLaws.map((law) => ({
+        ...law,
+        advice: `${advice} In general: ${law.advice ?? ''}`,
+      })),
+      isByHand: true,
+    }),
+  );
+  hand.ask('r1', command);
+  hand.ask('r2', append('x', 'b'));
+  hand.roundTrip('r2', 'r3');
+  hand.roundTrip('r2', 'r3');
+  return hand;
+}
+
+function lateNoOp(subject: Subject<ReplicatedLog>): void {
+  const hand = turnsByHand(
+    subject,
+    'The no-op of r2 reached r3 after a higher ballot of r1. Refuse every request below your promise, also one for a no-op.',
+  );
+  hand.wake('r2');
+  hand.roundTrip('r2', 'r3');
+  hand.wake('r1', 2 * ALONE_MS);
+  hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r2', 'r3');
+}
+
+function promiseAfterAVote(subject: Subject<ReplicatedLog>): void {
+  const hand = turnsByHand(
+    subject,
+    'r3 voted, then promised a higher ballot to r2, and restarted. Save the promise apart from the ballot of the vote, and load both.',
+  );
+  // Three ballots end their phase 1: r3 proposes a no-op, r1 its command, and r2 the no-op of r3.
+  hand.wake('r3');
+  hand.roundTrip('r3', 'r2');
+  hand.wake('r1', 2 * ALONE_MS);
+  hand.roundTrip('r1', 'r2');
+  hand.wake('r2');
+  hand.roundTrip('r2', 'r3');
+  hand.restart('r3');
+  hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r2', 'r3');
+}
+
+export const keptPromises: LabTest = labTest<ReplicatedLog>({
+  id: 'E39',
+  title: 'a promise holds against a no-op, and after a vote and a restart',
+  reading: COORDINATED,
+  guide:
+    'The test holds messages and timers back, so that several ballots for slot 1 are open at once.',
+  run: async (subject) => {
+    await expectAnAnswer(turnCluster(subject));
+    lateNoOp(subject);
+    promiseAfterAVote(subject);
+  },
+});
