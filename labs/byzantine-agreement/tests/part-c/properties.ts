@@ -11,15 +11,18 @@ import { inAnyOrder, type State } from '../any-order.ts';
 import { normalCaseRules } from '../pbft-rules.ts';
 import { NORMAL_CASE } from '../readings.ts';
 import { allAnswered, lyingReplicas, NORMAL_MS, services } from '../replicas.ts';
-import { A, B, commits, phases, proposal } from '../script.ts';
+import { A, B, commits, prepares, proposal } from '../script.ts';
 import { aCutLostAMessage, aLiarSpoke, cutOffs, fromLies, numbered } from '../traitors.ts';
 
 const FIRST = proposal(1, A);
 const RIVAL = proposal(1, B);
 
+// The quorum needs no commit of the traitor s1: a replica may keep only one of its two votes.
+const QUORUMS = [...prepares(FIRST, 's4'), ...commits(FIRST, 's3', 's4')];
+
 const { bounds, hasAll } = inAnyOrder<Pbft>(
   's2',
-  [...phases(FIRST), RIVAL, ...commits(RIVAL, 's1')].map((message) => ({
+  [FIRST, ...QUORUMS, RIVAL, ...commits(RIVAL, 's1')].map((message) => ({
     node: message.signer,
     request: { kind: 'send', to: ['s2'], message },
   })),
