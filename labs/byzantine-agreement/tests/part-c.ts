@@ -1,8 +1,9 @@
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../contract.ts';
 import type { Reply } from '../given.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
 import { append, replicas, Solo } from './replicas.ts';
+import { expectRepliesReachClients } from './reply-receiver.ts';
 import { A, amended, B, commits, forged, phases, prepares, proposal, request } from './script.ts';
 import { signAs } from './signatures.ts';
 
@@ -10,16 +11,40 @@ const FIRST = proposal(1, A);
 /** Votes for these do not match the first pre-prepare. */
 const OTHERS = [proposal(1, B), proposal(2, A), { ...FIRST, view: 4 }];
 
+/** A replica may send messages to itself before it acts. */
+const SETTLE_MS = 20;
+
+/** The client's answer proves little: it needs only f + 1 replies, and a retry fetches them again. */
+function expectFirstReplies(cluster: Cluster<Pbft>): void {
+  for (const replica of cluster.nodesOf('server')) {
+    const last = cluster
+      .delivered(({ node, message }) => node === replica && message.kind === 'commit')
+      .at(-1);
+    if (last === undefined) continue;
+    const replies = cluster.sent(
+      ({ node, message, atMs }) =>
+        node === replica && message.kind === 'reply' && atMs <= last.atMs + SETTLE_MS,
+    );
+    cluster.expect(
+      replies.length > 0,
+      `${replica} sent no reply when it had the commits for "a"`,
+      last,
+      'Every replica, the primary too, executes a request and replies as soon as it has 2f + 1 matching commits. Do not wait for the client’s retry.',
+    );
+    expectRepliesReachClients(cluster, replies);
+  }
+}
+
 const threePhases = labTest<Pbft>({
   id: 'C1',
-  title: 'four replicas order a request with 24 messages among themselves',
+  title: 'four replicas order a request with 24 messages among themselves, and all reply',
   reading: NORMAL_CASE,
   guide:
     'The client sends its signed request to s1. The primary multicasts a pre-prepare, each backup a prepare, and each replica a commit. Then all reply.',
   run: async (subject) => {
     const cluster = replicas(subject);
     await append(cluster, 'a');
-    await cluster.runFor(20);
+    await cluster.runFor(SETTLE_MS);
     for (const [kind, due] of [
       ['pre-prepare', 3],
       ['prepare', 9],
@@ -28,12 +53,14 @@ const threePhases = labTest<Pbft>({
       const sent = cluster.sent(
         ({ node, to, message }) => to !== node && to.startsWith('s') && message.kind === kind,
       );
+      const senders = [...new Set(sent.map(({ node }) => node))].toSorted().join(', ');
       cluster.expect(
         sent.length === due,
-        `the replicas sent each other ${sent.length} ${kind}s, not ${due}`,
+        `the replicas sent each other ${sent.length} ${kind}s, not ${due}${senders && `. They came from ${senders}`}`,
         sent.at(-1),
       );
     }
+    expectFirstReplies(cluster);
     await append(cluster, 'bb');
   },
 });

@@ -18,6 +18,7 @@ import type { Pbft } from '../contract.ts';
 import type { PbftMessage } from '../given.ts';
 import { missingPhase } from './causes/missing-phase.ts';
 import { pbftRules } from './pbft-rules.ts';
+import { expectRepliesReachClients } from './reply-receiver.ts';
 import { mixed, numbered } from './traitors.ts';
 
 /** The handout's bounds for an answer: without a view change, and with any number of them. */
@@ -106,6 +107,11 @@ export class Solo {
       `${this.#node} has sent no ${kind}${words.join('')}, although ${although}`,
       this.cluster.delivered(({ node }) => node === this.#node).at(-1),
       advice,
+    );
+    if (kind !== 'reply') return;
+    expectRepliesReachClients(
+      this.cluster,
+      this.cluster.sent(({ node }) => node === this.#node),
     );
   }
 
