@@ -184,6 +184,17 @@ const twoTraitors = battleTest('general-oral', {
         says(['g1', 'g7'], to, at < attackers ? 'attack' : 'retreat'),
       ]),
     })),
+    // The order of g7 decides, and g2 hears it only from the others.
+    {
+      generals: 7,
+      traitors: ['g1', 'g7'],
+      moves: [
+        ...FIVE.map((to, at) => says(['g1'], to, at < 3 ? 'attack' : 'retreat')),
+        ...FIVE.slice(1).map((to) => says(['g1', 'g7'], to, 'attack')),
+      ],
+      advice:
+        'A missing order is one vote for DEFAULT_ORDER. Its path still has a majority, in which the extensions can outvote it.',
+    },
   ],
 });
 

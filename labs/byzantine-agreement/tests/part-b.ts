@@ -98,13 +98,15 @@ const forgeries = battleTest('general-signed', {
   title: 'an order counts only with the commander’s own signature',
   reading: SIGNED,
   guide:
-    'verify() checks one layer. Call it on every layer, and check that the innermost signer is the commander.',
+    'verify() checks one layer. Call it on every layer, also if you have seen its signature before, and check that the innermost signer is the commander.',
   battles: ORDERS.flatMap((order) => {
     const other = order === 'attack' ? 'retreat' : 'attack';
     return [
       forged(written(other)),
       countersigned(forged(written(other)), 'g3'),
       written(other, 'g3'),
+      // g2 has verified this signature before, under the true order.
+      countersigned({ ...written(other), signature: written(order).signature }, 'g3'),
     ].map((message): Battle => ({
       generals: 3,
       order,

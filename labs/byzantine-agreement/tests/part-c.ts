@@ -4,7 +4,18 @@ import type { Reply } from '../given.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
 import { append, replicas, Solo } from './replicas.ts';
 import { expectRepliesReachClients } from './reply-receiver.ts';
-import { A, amended, B, commits, forged, phases, prepares, proposal, request } from './script.ts';
+import {
+  A,
+  amended,
+  B,
+  commits,
+  forged,
+  phases,
+  prepares,
+  proposal,
+  relabelled,
+  request,
+} from './script.ts';
 import { signAs } from './signatures.ts';
 
 const FIRST = proposal(1, A);
@@ -87,8 +98,15 @@ const validPrePrepares = labTest<Pbft>({
       await new Solo(subject, 's2').gets(invalid);
     }
     await new Solo(subject, 's1').gets(forged(A));
+    // The backup has verified the true request. The primary's copy has its signature and another text.
+    await new Solo(subject, 's2').gets(A, proposal(1, { ...A, text: 'x' }));
+    // The backup may accept or ignore the null request, but must not throw.
+    await new Solo(subject, 's2').gets(...phases(proposal(1, null)));
   },
 });
+
+const EARLY_VOTES =
+  'Keep votes that come early, and count them again after each step. Compare with >=: the count can jump past the quorum.';
 
 const prepareQuorum = labTest<Pbft>({
   id: 'C3',
@@ -104,12 +122,19 @@ const prepareQuorum = labTest<Pbft>({
     for (const useless of [
       ...prepares(FIRST, 's4', 's1', 'c2'),
       ...prepares(FIRST, 's5').map(forged),
+      ...prepares(FIRST, 's4').map((one) => relabelled(one, 's5')),
       ...OTHERS.flatMap((other) => prepares(other, 's6')),
     ]) {
       await new Solo(subject, 's2', 7).gets(...almost, useless);
       await new Solo(subject, 's2', 7).gets(useless, ...almost);
     }
     await new Solo(subject, 's1').gets(A, ...prepares(FIRST, 's2'));
+    const late = await new Solo(subject, 's2').gets(...prepares(FIRST, 's3', 's4'), FIRST);
+    late.expectSent(
+      { kind: 'commit' },
+      'it has the pre-prepare, and two prepares that came before it',
+      EARLY_VOTES,
+    );
   },
 });
 
@@ -130,11 +155,22 @@ const commitQuorum = labTest<Pbft>({
     for (const useless of [
       ...commits(FIRST, 's4', 'c2'),
       ...commits(FIRST, 's5').map(forged),
+      ...commits(FIRST, 's4').map((one) => relabelled(one, 's5')),
       ...OTHERS.flatMap((other) => commits(other, 's6')),
     ]) {
       await new Solo(subject, 's2', 7).gets(...almost, useless);
       await new Solo(subject, 's2', 7).gets(useless, ...almost);
     }
+    const late = await new Solo(subject, 's2').gets(
+      FIRST,
+      ...commits(FIRST, 's1', 's3', 's4'),
+      ...prepares(FIRST, 's4'),
+    );
+    late.expectSent(
+      { kind: 'reply' },
+      'the request has prepared, and three commits came before that',
+      EARLY_VOTES,
+    );
   },
 });
 

@@ -101,3 +101,8 @@ export function amended<Message extends PbftMessage>(
 export function forged<Message extends PbftMessage>(message: Message): Message {
   return { ...message, signature: 'forged' };
 }
+
+/** The message in another node's name, with its old signature. */
+export function relabelled<Message extends PbftMessage>(message: Message, signer: NodeId): Message {
+  return { ...message, signer };
+}

@@ -58,6 +58,19 @@ const wholeProof = labTest<Pbft>({
       'three messages for checkpoint 4 came during its view change',
     );
 
+    const across = await new Solo(subject, 's3').gets(
+      ...checkpoints(4, 's1', 's2'),
+      ...TWO,
+      EMPTY,
+      ...checkpoints(4, 's4'),
+      proposal(9, B, 1),
+    );
+    across.expectSent(
+      { kind: 'prepare', sequence: 9 },
+      'it has three messages for checkpoint 4, two of which came before its view change',
+      'A checkpoint message belongs to no view. Keep it when you leave or enter a view.',
+    );
+
     // The rules judge the proof in its own view-change.
     await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), ...FORGETFUL, ...TWO);
     await new Solo(subject, 's3').gets(
@@ -106,6 +119,23 @@ const cleanProofs = labTest<Pbft>({
     for (const copy of [emptied, forged(emptied)]) {
       await new Solo(subject, 's3').gets(genuine, newView(1, [...TWO, copy]), proposal(1, B, 1));
     }
+
+    // "a" has prepared at s3. The primary forges a view-change of s3 that hides it.
+    const prepared = [nth(1), ...prepares(nth(1), 's4')];
+    await new Solo(subject, 's3').gets(
+      ...prepared,
+      ...TWO,
+      newView(1, [...TWO, forged(viewChange('s3', 1))]),
+      proposal(1, B, 1),
+    );
+
+    // s4 claims a later view for the request that s3 knows, to beat the certificate of "b".
+    const claims = [
+      viewChange('s1', 7, [certificate(proposal(1, B, 1))]),
+      viewChange('s2', 7),
+      viewChange('s4', 7, [{ prePrepare: proposal(1, A, 3), prepares: [] }]),
+    ];
+    await new Solo(subject, 's3').gets(...prepared, newView(7, claims, [proposal(1, A, 7)]));
   },
 });
 

@@ -51,6 +51,7 @@ function unproven(view: number): readonly ViewChange[] {
     checkpoints(4, 'c2'),
     checkpoints(8, 's2'),
     third.map((it) => amended(it, { state: emptyService() })),
+    third.map((it) => amended(it, { state: { ...it.state, last: {} } })),
   ];
   return [
     ...certificates.map((it) => viewChange('s4', view, [it])),
