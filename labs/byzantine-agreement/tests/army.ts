@@ -52,7 +52,9 @@ function traced(cluster: Cluster<Generals>, sentence: string, decision: Act<Gene
   if (early) return [`${sentence}. ${early.node} decided before the end of round ${round}`, early];
   const decided = new Map(decisions.map(({ node, data }) => [node, data.order]));
   const cause = (isOral(cluster) ? oralCause : signedCause)({ cluster, loyal, decided });
-  return cause ? [`${sentence}. ${cause[0]}`, cause[1] ?? decision] : [sentence, decision];
+  return cause
+    ? [`${sentence}. ${cause[0]}`, cause[1] ?? decision, cause[2]]
+    : [sentence, decision];
 }
 
 /** The conditions IC1 and IC2. Many mistakes break them, so each test brings the advice that fits its attack. */

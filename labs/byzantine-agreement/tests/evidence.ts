@@ -21,6 +21,8 @@ import {
   voteFlaw,
 } from './flaws.ts';
 
+export const NO_PRE_PREPARE = 'it has no such pre-prepare';
+
 type Kind = PbftMessage['kind'];
 
 /** The messages that one node has received or sent, with those inside them, and the steps that they justify. */
@@ -68,7 +70,7 @@ export class Evidence {
       .filter((one) => voteFlaw(this.group, one, wanted) === undefined)
       .map((one) => prePrepareFlaw(this.group, one));
     if (flaws.includes(undefined)) return undefined;
-    return flaws.length === 0 ? 'it has no such pre-prepare' : `the pre-prepare ${flaws.at(-1)}`;
+    return flaws.length === 0 ? NO_PRE_PREPARE : `the pre-prepare ${flaws.at(-1)}`;
   }
 
   /** The reason why the predicate prepared is false. */

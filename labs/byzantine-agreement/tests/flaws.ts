@@ -83,9 +83,10 @@ function primaryFlaw(group: Group, message: PrePrepare | NewView): Flaw {
   return `is signed by ${message.signer}, and the primary of view ${message.view} is ${primary}`;
 }
 
+export const WRONG_DIGEST = 'has a digest that is not that of its request';
+
 export function prePrepareFlaw(group: Group, message: PrePrepare): Flaw {
-  if (cachedDigestOf(message.request) !== message.digest)
-    return 'has a digest that is not that of its request';
+  if (cachedDigestOf(message.request) !== message.digest) return WRONG_DIGEST;
   if (message.request && !isGenuine(message.request))
     return 'has a request that its client did not sign';
   return primaryFlaw(group, message);

@@ -13,15 +13,16 @@ import {
   type ViewChange,
   WINDOW,
 } from '../given.ts';
-import type { Evidence } from './evidence.ts';
+import { type Evidence, NO_PRE_PREPARE } from './evidence.ts';
 import {
   baseOf,
   checkpointShortfall,
   prePrepareFlaw,
   requestWords,
   viewChangeFlaw,
+  WRONG_DIGEST,
 } from './flaws.ts';
-import type { Objection } from './pbft-rule-texts.ts';
+import { type Objection, SENDER_ADVICE } from './pbft-rule-texts.ts';
 
 type Vote = PrePrepare | Prepare | Commit;
 
@@ -35,6 +36,7 @@ export function objectionTo(message: PbftMessage, known: Evidence): Objection | 
         found && [
           found[0],
           `sent a ${message.kind} for number ${message.sequence} in view ${message.view}, but ${found[1]}`,
+          found[2],
         ]
       );
     }
@@ -48,7 +50,16 @@ export function objectionTo(message: PbftMessage, known: Evidence): Objection | 
       if (known.own('new-view').some(({ view }) => view === message.view))
         return ['oneNewView', `sent a second, different new-view for view ${message.view}`];
       const flaw = known.flawOf(message);
-      return flaw ? ['newView', `sent a new-view that ${flaw}`] : undefined;
+      if (flaw === undefined) return undefined;
+      // A false digest may also come from a certificate that the primary has not checked.
+      const isOwnDigest =
+        flaw.endsWith(WRONG_DIGEST) &&
+        message.viewChanges.every((one) => !viewChangeFlaw(known.group, one));
+      return [
+        'newView',
+        `sent a new-view that ${flaw}`,
+        isOwnDigest ? SENDER_ADVICE.digest : undefined,
+      ];
     }
     default:
       return undefined;
@@ -65,12 +76,15 @@ function toPhase(vote: Vote, known: Evidence): Objection | undefined {
   }
   if (vote.kind === 'pre-prepare') {
     const flaw = prePrepareFlaw(known.group, vote);
-    return flaw ? ['accepted', `it ${flaw}`] : undefined;
+    const advice = flaw === WRONG_DIGEST ? SENDER_ADVICE.digest : SENDER_ADVICE.proposal;
+    return flaw ? ['accepted', `it ${flaw}`, advice] : undefined;
   }
   if (kind === 'prepare' && known.node === primaryOf(view, known.group)) {
-    return ['prepared', 'it is the primary, whose vote is its pre-prepare'];
+    return ['prepared', 'it is the primary, whose vote is its pre-prepare', SENDER_ADVICE.primary];
   }
   const flaw = kind === 'prepare' ? known.lacksPrePrepare(vote) : known.notPrepared(vote);
+  if (kind === 'prepare' && flaw === NO_PRE_PREPARE)
+    return ['accepted', flaw, SENDER_ADVICE.prepare];
   return flaw ? [kind === 'prepare' ? 'accepted' : 'prepared', flaw] : undefined;
 }
 
@@ -137,9 +151,11 @@ function toReply({ client, timestamp, result }: Reply, known: Evidence): Objecti
   const committed = proposals.find((one) => !known.notCommitted(one));
   if (committed === undefined) {
     const last = proposals.at(-1);
+    if (last) return ['committed', `${deed}, but ${known.notCommitted(last)}`];
     return [
       'committed',
-      `${deed}, but ${last ? known.notCommitted(last) : 'it has no pre-prepare or proven checkpoint with that request'}`,
+      `${deed}, but none of its pre-prepares and proven checkpoints has a request of ${client} with the timestamp ${timestamp}`,
+      SENDER_ADVICE.reply,
     ];
   }
   const why = states.has(committed.sequence)
@@ -164,7 +180,14 @@ function toCheckpoint({ sequence, state }: Checkpoint, known: Evidence): Objecti
 
 function toViewChange(message: ViewChange, known: Evidence): Objection | undefined {
   const flaw = viewChangeFlaw(known.group, message);
-  if (flaw !== undefined) return ['viewChange', `sent a view-change that ${flaw}`];
+  if (flaw !== undefined) {
+    const isOfProof = flaw === viewChangeFlaw(known.group, { ...message, certificates: [] });
+    return [
+      'viewChange',
+      `sent a view-change that ${flaw}`,
+      isOfProof ? SENDER_ADVICE.proof : undefined,
+    ];
+  }
   const omitted = known
     .own('commit')
     .find(

@@ -61,7 +61,7 @@ const defaultOrder = battleTest('general-oral', {
   title: 'a missing order and a tie both mean retreat',
   reading: ORAL,
   guide:
-    'Use DEFAULT_ORDER for each message that did not come, and when no order has more than half of the votes.',
+    'Use DEFAULT_ORDER for each message that did not come, and when no order has more than half of the votes. The order that you got yourself is one of the votes.',
   battles: [
     { generals: 4, traitors: ['g1'] },
     { generals: 4, traitors: ['g1'], moves: [says(['g1'], 'g2', 'attack')] },

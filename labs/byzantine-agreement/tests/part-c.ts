@@ -143,7 +143,7 @@ const commitQuorum = labTest<Pbft>({
   title: 'a request is executed with 2f + 1 matching commits of different replicas',
   reading: NORMAL_CASE,
   guide:
-    'Execute a prepared request and reply as soon as it has 2f + 1 matching commits. The replica’s own commit is one of them.',
+    'Execute a prepared request and reply as soon as it has 2f + 1 matching commits. The replica’s own commit counts, and so does the primary’s.',
   run: async (subject) => {
     const almost = [
       FIRST,
@@ -185,6 +185,13 @@ const inOrderOnce = labTest<Pbft>({
     backup.expectSent({ kind: 'reply', result: 'ab' }, 'numbers 1 and 2 have committed');
     const later = [A, request('c', 2), A, request('d', 3)];
     await backup.gets(...later.flatMap((one, at) => phases(proposal(3 + at, one))));
+    if (backup.sent({ kind: 'reply', result: 'abcd' }) === undefined) {
+      backup.expectSent(
+        { kind: 'prepare', sequence: 3 },
+        'it has a valid pre-prepare for that number',
+        'Run the three phases also for a request that you have executed. Only execution skips it; otherwise its number stays a gap.',
+      );
+    }
     backup.expectSent({ kind: 'reply', result: 'abcd' }, 'numbers 1 to 6 have committed');
   },
 });

@@ -6,7 +6,7 @@ export const RULES = {
   ],
   accepted: [
     'a replica accepts only a valid pre-prepare',
-    'Check four things: the signature, that the signer is the primary of the view, the digest, and the client’s signature on the request.',
+    'Check four things: the signature, that the signer is the primary of the view, the digest, and the client’s signature on the request, even if you know the request.',
   ],
   oneRequest: [
     'a replica votes for one request for each view and sequence number',
@@ -50,7 +50,7 @@ export const RULES = {
   ],
   newView: [
     'a new view follows from 2f + 1 valid view-changes',
-    'Primary and backups do the same work: check every view-change with the proofs inside it, compute O from all of them, and begin the view with O.',
+    'Primary and backups do the same work: check every view-change, also one in your own name, with all proofs inside it, compute O from all of them, and begin the view with O.',
   ],
   oneNewView: [
     'a primary begins its view once',
@@ -58,5 +58,27 @@ export const RULES = {
   ],
 } as const;
 
-/** A broken rule, and a sentence that lacks only the node's name at its beginning. */
-export type Objection = readonly [rule: keyof typeof RULES, deed: string];
+/** Advice for a node that builds a message wrongly. The advice of the rules is about checking the messages of others. */
+export const SENDER_ADVICE = {
+  digest:
+    'The digest in your pre-prepare is digestOf(request), of the whole signed request. For the null request it is digestOf(null).',
+  proposal:
+    'Only the primary of a view signs its pre-prepares. It verifies each request, and puts it into the pre-prepare unchanged.',
+  prepare:
+    'Send a prepare only for a pre-prepare that you have accepted, and copy its view, sequence and digest.',
+  primary:
+    'Only backups send a prepare. The primary keeps its pre-prepare, and waits for 2f prepares.',
+  reply:
+    'Reply only to a request that you have executed. The fields client and timestamp are the signer and the timestamp of that request.',
+  request:
+    'Only clients sign requests. A backup passes a request on unchanged, with its client’s signature.',
+  proof:
+    'A view-change has the number of your last stable checkpoint, or 0, and the 2f + 1 equal messages that made it stable. Keep them also if they came inside a new-view.',
+} as const;
+
+/** A broken rule, a sentence that lacks only the node's name at its beginning, and advice that replaces the rule's. */
+export type Objection = readonly [
+  rule: keyof typeof RULES,
+  deed: string,
+  advice?: string | undefined,
+];

@@ -14,7 +14,7 @@ import { Evidence } from './evidence.ts';
 import { isGenuine, shortfall } from './flaws.ts';
 import { misfit } from './form.ts';
 import { objectionTo } from './objections.ts';
-import { type Objection, RULES } from './pbft-rule-texts.ts';
+import { type Objection, RULES, SENDER_ADVICE } from './pbft-rule-texts.ts';
 import { isTraitor } from './traitors.ts';
 
 /** Follows the acts of one node. */
@@ -61,6 +61,9 @@ class Audit {
     const earlier = this.#known.own('request');
     const last = earlier.at(-1)?.timestamp ?? 0;
     const deed = `signed "${text}" with the timestamp ${timestamp}`;
+    const { group, node } = this.#known;
+    if (group.replicas.includes(node))
+      return ['timestamps', `${deed}, but it is a replica`, SENDER_ADVICE.request];
     if (timestamp <= last) return ['timestamps', `${deed}, which is not above ${last}`];
     const asked = [...this.#asked.values()].filter((one) => one === text).length;
     if (earlier.filter((one) => one.text === text).length < asked) return undefined;
@@ -124,7 +127,8 @@ export const pbftRules: readonly Invariant<Pbft>[] = [
         judges.set(cluster, judge);
         return (act) => {
           const objection = judge(act);
-          if (objection?.[0] === name) report(`${act.node} ${objection[1]}`);
+          if (objection?.[0] === name)
+            report(`${act.node} ${objection[1]}`, undefined, objection[2]);
         };
       },
       { advice },

@@ -5,8 +5,12 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Generals } from '../../contract.ts';
 import { type Order, ROUND_MS } from '../../given.ts';
 
-/** A sentence, and the act at which the report's events end. */
-export type Cause = readonly [sentence: string, at: Act<Generals> | undefined];
+/** A sentence, the act at which the report's events end, and advice that replaces the test's. */
+export type Cause = readonly [
+  sentence: string,
+  at: Act<Generals> | undefined,
+  advice?: string | undefined,
+];
 
 export interface Outcome {
   readonly cluster: Cluster<Generals>;

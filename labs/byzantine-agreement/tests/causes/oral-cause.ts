@@ -83,6 +83,7 @@ function replay({ cluster, loyal, decided }: Outcome, node: NodeId) {
           : [
               `${node} passed on ${wrong.order} for the path ${named(path)}, whose order is ${due}`,
               wrong.act,
+              'For each path, pass on the order that came along that very path, or DEFAULT_ORDER if none has come by the end of its round.',
             ];
       }
       const source = counted(path);

@@ -1,7 +1,7 @@
 // Repeats SM(m) on each loyal lieutenant's messages, to find its first wrong step.
 
 import type { NodeId } from '@netsplit/simulator';
-import { COMMANDER, DEFAULT_ORDER, type SignedOrder, verify } from '../../given.ts';
+import { COMMANDER, DEFAULT_ORDER, signedDepth, type SignedOrder, verify } from '../../given.ts';
 import { type Cause, lateness, type Outcome } from './cause.ts';
 
 export function signedCause(outcome: Outcome): Cause | undefined {
@@ -68,13 +68,34 @@ function wronglyAccepted(outcome: Outcome, node: NodeId): Cause[] {
 }
 
 function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {
-  return inboxOf(outcome, node).accepted.flatMap(({ act, order, words }): Cause[] => {
+  return inboxOf(outcome, node).accepted.flatMap(({ act, order, signers, words }): Cause[] => {
     const left = outcome.loyal.find((other) =>
       inboxOf(outcome, other).accepted.every((one) => one.order !== order),
     );
-    return left
-      ? [[`${words}, but no valid message with that order has reached ${left} in time`, act]]
-      : [];
+    if (left === undefined) return [];
+    const m = signedDepth(outcome.cluster.nodes.length);
+    const copy = outcome.cluster
+      .sent((one) => one.node === node && one.to === left)
+      .map(({ message }) => unwrap(message as SignedOrder))
+      .find((one) => one?.order === order);
+    if (copy === undefined && signers.length <= m)
+      return [
+        [
+          `${words}, and has not passed it on to ${left}, although k is ${signers.length} and m is ${m}`,
+          act,
+          'Pass on each new order with at most m signatures, the second order too. If you have that code, find the check that refuses this message: it is valid, and came in time. An order is new until you have accepted it.',
+        ],
+      ];
+    const due = [...signers, node].join(', ');
+    if (copy !== undefined && copy.signers.length <= signers.length)
+      return [
+        [
+          `${words}, and passed it on signed by [${copy.signers.join(', ')}], where [${due}] is due`,
+          act,
+          'Countersign the whole message that you got. Each signature gives the receiver one more round to accept it.',
+        ],
+      ];
+    return [[`${words}, but no valid message with that order has reached ${left} in time`, act]];
   });
 }
 

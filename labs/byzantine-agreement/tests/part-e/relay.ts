@@ -31,7 +31,12 @@ export const relay = labTest<Mining>({
       [HEAVY, LIGHT],
     ]) {
       const cluster = miners(subject, 3, ['m2', 'm3']);
-      const exchange = async (messages: MinerMessage[], due: MinerMessage, sentence: string) => {
+      const exchange = async (
+        messages: MinerMessage[],
+        due: MinerMessage,
+        sentence: string,
+        advice?: string,
+      ) => {
         const fromMs = cluster.nowMs;
         for (const message of messages) {
           cluster.request('m2', { kind: 'send', to: ['m1'], message });
@@ -43,6 +48,7 @@ export const relay = labTest<Mining>({
           answers.some(({ message }) => digestOf(message) === digestOf(due)),
           sentence,
           cluster.delivered(({ node }) => node === 'm1').at(-1),
+          advice,
         );
       };
       const question = { kind: 'get-block', hash: digestOf(ROOT) } as const;
@@ -56,6 +62,7 @@ export const relay = labTest<Mining>({
         [answer],
         { kind: 'block', block: HEAVY },
         'm1 has not sent m2 its tip, a block of m3, within twice ANNOUNCE_MS',
+        'Broadcast your tip every ANNOUNCE_MS, whoever has mined it. Set the timer again each time, also while your tip is GENESIS.',
       );
       await exchange([question], answer, 'm2 asked for the parent of m1’s tip, and has not got it');
     }

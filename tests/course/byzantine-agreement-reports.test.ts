@@ -1,0 +1,156 @@
+// The first failure of a mistake in lab byzantine-agreement leads to its cause.
+
+import { describe, expect, it } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+const LAB = 'byzantine-agreement';
+const NORMAL = 'normal-case.ts';
+const REPLY = 'this.reply(request.signer);';
+
+const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advice: string][] = [
+  [
+    'a lieutenant passes on the commander’s order for every path',
+    'A6',
+    ['oral-general.ts', 'order: this.received(path)', 'order: this.received([COMMANDER])'],
+    'passed on attack for the path',
+    'along that very path',
+  ],
+  [
+    'a lieutenant does not countersign',
+    'B5',
+    ['signing-general.ts', 'this.send(peer, relayed)', 'this.send(peer, message)'],
+    'passed it on signed by [g1], where [g1, g2] is due',
+    'the whole message',
+  ],
+  [
+    'a lieutenant countersigns only the written order',
+    'B5',
+    ['signing-general.ts', 'inner: message', 'inner: layers[0]'],
+    'where [g1, g4, g2] is due',
+    'the whole message',
+  ],
+  [
+    'a lieutenant stops passing on one round early',
+    'B2',
+    ['signing-general.ts', 'length > this.m()', 'length >= this.m()'],
+    'has not passed it on to g3, although k is 1 and m is 1',
+    'at most m',
+  ],
+  [
+    'the first reply goes to a replica',
+    'C1',
+    [
+      NORMAL,
+      REPLY,
+      "this.send('s2', sign({ kind: 'reply', view: 0, client: request.signer, ...this.service.last[request.signer] }));",
+    ],
+    'sent its reply for c1 to s2',
+    'signer of the request',
+  ],
+  [
+    'a replica replies only to a retry',
+    'C1',
+    [NORMAL, REPLY, ''],
+    's1 sent no reply when it had the commits',
+    'as soon as',
+  ],
+  [
+    'every reply goes to c1',
+    'C5',
+    [NORMAL, 'this.send(client,', "this.send('c1',"],
+    's2 sent its reply for c2 to c1',
+    'signer of the request',
+  ],
+  [
+    'the primary hashes only the text',
+    'C1',
+    [NORMAL, 'digestOf(request)', 'digestOf(request.text)'],
+    's1 sent a pre-prepare',
+    'whole signed request',
+  ],
+  [
+    'the null request has no digest',
+    'D5',
+    ['replica.ts', 'digest: digestOf(request)', "digest: request ? digestOf(request) : ''"],
+    's3 sent a new-view',
+    'digestOf(null)',
+  ],
+  [
+    'a backup hashes the pre-prepare',
+    'C1',
+    [
+      NORMAL,
+      "'prepare', view, sequence, digest",
+      "'prepare', view, sequence, digest: digestOf(prePrepare)",
+    ],
+    'no such pre-prepare',
+    'copy its view, sequence and digest',
+  ],
+  [
+    'the primary sends a prepare',
+    'C1',
+    [
+      NORMAL,
+      'this.multicast(prePrepare);',
+      "this.multicast(prePrepare); this.multicast(sign({ kind: 'prepare', view: 0, sequence, digest }));",
+    ],
+    'it is the primary',
+    'Only backups',
+  ],
+  [
+    'a reply names its replica as the client',
+    'C1',
+    [NORMAL, 'client, ...last', 'client: this.id, ...last'],
+    'with the timestamp 1',
+    'signer and the timestamp',
+  ],
+  [
+    'a backup signs the request that it passes on',
+    'C7',
+    [NORMAL, 'this.primary(), request)', 'this.primary(), sign(request))'],
+    'it is a replica',
+    'unchanged',
+  ],
+  [
+    'a backup refuses a pre-prepare with an executed request',
+    'C5',
+    [
+      NORMAL,
+      'if (this.accepted.has(sequence))',
+      'if (this.accepted.has(sequence) || this.isExecuted(prePrepare.request))',
+    ],
+    'no prepare with sequence 3',
+    'Only execution skips',
+  ],
+  [
+    'a view-change claims the last executed number',
+    'D4',
+    ['replica.ts', 'sequence: this.low', 'sequence: this.executed'],
+    'claims the stable checkpoint 5',
+    'last stable checkpoint',
+  ],
+  [
+    'a miner without a block lets its timer end',
+    'E9',
+    ['miner.ts', 'onTimer(): void {', 'onTimer(): void { if (this.tip === GENESIS) return;'],
+    'has not sent m2 its tip',
+    'Set the timer again',
+  ],
+];
+
+describe('the reports of lab byzantine-agreement', () => {
+  it.each(MISTAKES)('%s', async (_name, id, edit, sentence, advice) => {
+    const [failure] = await failuresWith(LAB, [edit], id);
+    expect(failure?.violation.sentence).toContain(sentence);
+    expect(failure?.advice).toContain(advice);
+  });
+
+  it('a replica may keep one vote of each signer for a view and number', async () => {
+    const edit: Edit = [
+      NORMAL,
+      'matches(one, vote)',
+      'one.view === vote.view && one.sequence === vote.sequence',
+    ];
+    expect(sentencesOf(await failuresWith(LAB, [edit], 'C3 C4 C8'))).toEqual([]);
+  });
+});
