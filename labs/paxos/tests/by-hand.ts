@@ -3,9 +3,8 @@
 
 import type { NodeId, PendingDescription } from '@netsplit/simulator';
 import type { Command } from '../contract.ts';
-import { LEADER_TIMEOUT_MAX_MS, type Members } from '../given.ts';
+import { LEADER_TIMEOUT_MAX_MS, type Members, replicasOf } from '../given.ts';
 import { append, getDone, type LogCluster } from './log-cluster.ts';
-import { ALONE_MS } from './steering.ts';
 
 type Pending = PendingDescription;
 
@@ -19,6 +18,8 @@ export async function expectAnAnswer(cluster: LogCluster): Promise<void> {
 
 export class ByHand {
   readonly #cluster: LogCluster;
+  /** Link → the last event whose messages are lost there. */
+  readonly #lostUpTo = new Map<string, number>();
 
   constructor(cluster: LogCluster) {
     this.#cluster = cluster;
@@ -33,7 +34,7 @@ export class ByHand {
   /** Lets a client retry until it has tried every replica. Only `replica` gets the command. */
   askThrough(client: NodeId, replica: NodeId, command: Command | Members): void {
     this.ask(client, command);
-    this.wake(client, ALONE_MS);
+    this.wake(client, replicasOf(this.#cluster.nodes).length * LEADER_TIMEOUT_MAX_MS);
     this.#deliver(({ from, node }) => from === client && node === replica);
   }
 
@@ -56,6 +57,11 @@ export class ByHand {
     this.#deliver(({ from, node }) => from === sender && node === receiver, count);
   }
 
+  /** No later step delivers the messages that wait on this link. */
+  lose(sender: NodeId, receiver: NodeId): void {
+    this.#lostUpTo.set(`${sender} ${receiver}`, this.#cluster.eventCount);
+  }
+
   restart(node: NodeId): void {
     this.#cluster.crash(node);
     this.#cluster.restart(node);
@@ -63,7 +69,12 @@ export class ByHand {
   }
 
   #deliver(isWanted: (message: Pending) => boolean, most = Infinity): void {
-    const messages = this.#cluster.pending().filter(({ kind }) => kind === 'message');
+    const messages = this.#cluster
+      .pending()
+      .filter(
+        ({ kind, from, node, cause }) =>
+          kind === 'message' && cause > (this.#lostUpTo.get(`${from} ${node}`) ?? 0),
+      );
     for (const message of messages.filter(isWanted).slice(0, most)) this.#cluster.take(message);
     this.#takeOwnEvents();
   }

@@ -17,22 +17,28 @@ export const laterVotesStay: LabTest = labTest<ReplicatedLog>({
   guide,
   run: async (subject) => {
     await expectAnAnswer(logCluster(subject));
-    const spec = { replicas: 5, clients: 3, invariants: lawsWith(guide), isByHand: true };
+    const spec = { replicas: 7, clients: 3, invariants: lawsWith(guide), isByHand: true };
     // The first message of a new leader may be a heartbeat.
     for (const count of [1, 2]) {
       const hand = new ByHand(logCluster(subject, spec));
+      // Four of seven choose b for slot 2. r4 misses a for slot 1.
       hand.wake('r1');
-      hand.roundTrip('r1', ...VOTERS);
+      hand.roundTrip('r1', ...VOTERS, 'r4');
       hand.askThrough('c1', 'r1', append('x', 'a'));
+      hand.lose('r1', 'r4');
       hand.askThrough('c2', 'r1', append('x', 'b'));
-      hand.roundTrip('r1', ...VOTERS);
-      hand.wake('r4', ALONE_MS);
-      hand.roundTrip('r4', ...VOTERS);
-      for (const voter of VOTERS) hand.deliverFirst('r4', voter, count);
-      hand.wake('r5', 2 * ALONE_MS);
-      hand.roundTrip('r5', ...VOTERS);
-      hand.askThrough('c3', 'r5', append('x', 'c'));
-      hand.roundTrip('r5', ...VOTERS);
+      hand.roundTrip('r1', ...VOTERS, 'r4');
+      // r5 hears only of b, and proposes a no-op for slot 1.
+      hand.wake('r5', ALONE_MS);
+      for (const voter of VOTERS) hand.lose('r5', voter);
+      hand.roundTrip('r5', 'r4', 'r6', 'r7');
+      for (const voter of VOTERS) hand.deliverFirst('r5', voter, count);
+      // In the majority of r6, only the two voters can tell of b.
+      hand.wake('r6');
+      hand.roundTrip('r6', ...VOTERS, 'r7');
+      hand.askThrough('c3', 'r6', append('x', 'c'));
+      hand.roundTrip('r6', ...VOTERS, 'r7');
+      hand.roundTrip('r6', 'r1');
     }
   },
 });

@@ -44,6 +44,17 @@ function crash(cluster: LogCluster, ...replicas: readonly NodeId[]): void {
   for (const replica of replicas) if (cluster.isUp(replica)) cluster.crash(replica);
 }
 
+/** The leader is half of the new members, and has the change as soon as it applies it. */
+async function expectNoAnswerOfHalf({ cluster, leader }: Led): Promise<void> {
+  const asked = cluster.request('c1', members(leader, 'r4'));
+  await cluster.runFor(ALONE_MS);
+  cluster.expect(
+    !asked.answered,
+    `c1 answered that the members are ${leader} r4, while r4 is down: one of two is no majority`,
+    asked,
+  );
+}
+
 const aMajorityOfTheNew = sceneTest(
   {
     id: 'D18',
@@ -75,6 +86,7 @@ const aMajorityOfTheNew = sceneTest(
         what: `c1 answers that the members are ${change.replicas.join(' ')}: only ${staysDown} is down, and the others are a majority`,
       });
     }
+    await expectNoAnswerOfHalf(await begin());
   },
 );
 
