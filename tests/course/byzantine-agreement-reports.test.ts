@@ -16,6 +16,17 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'along that very path',
   ],
   [
+    'the rounds are too short',
+    'A11',
+    [
+      'oral-general.ts',
+      "this.round += 1;\n    this.setTimer('round', ROUND_MS);",
+      "this.round += 1;\n    this.setTimer('round', 1);",
+    ],
+    'has not gone on through g2',
+    'the depth is right',
+  ],
+  [
     'a lieutenant does not countersign',
     'B5',
     ['signing-general.ts', 'this.send(peer, relayed)', 'this.send(peer, message)'],

@@ -108,6 +108,7 @@ function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
       [
         `${second.words} as its second order. All loyal lieutenants got both orders in time, so each must keep both and make the same choice`,
         second.act,
+        'The choice must depend on the set of orders alone, not on which came first. If it does, a lieutenant has refused a valid order: accept a message that comes before its round, and a second one of the same sender.',
       ],
     ];
   return decision === first.order

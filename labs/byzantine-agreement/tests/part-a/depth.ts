@@ -86,15 +86,15 @@ const tenGenerals = battleTest('general-oral', {
   battles: [{ generals: 10, traitors: PLAYED, moves: [says(['g1', 'g3'], 'g10', 'attack')] }],
   check: (cluster) => {
     const relays = cluster.sent(
-      ({ message }) =>
-        message.kind === 'oral' &&
-        message.order === 'attack' &&
-        message.path.join() === 'g1,g3,g10,g2',
+      ({ message }) => message.kind === 'oral' && message.path.join() === 'g1,g3,g10,g2',
     );
     cluster.expect(
-      relays.length > 0,
+      relays.some(({ message }) => message.kind === 'oral' && message.order === 'attack'),
       'g10 got attack with the path [g1, g3], but that order has not gone on through g2, with the path [g1, g3, g10, g2]',
       cluster.delivered(({ from }) => from === 'g3').at(-1),
+      relays.length > 0
+        ? 'g2 passed on another order for that path, so the depth is right. Pass on the order that came along that very path. A path of k names may arrive until k × ROUND_MS.'
+        : undefined,
     );
   },
 });
