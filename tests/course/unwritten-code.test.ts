@@ -130,3 +130,15 @@ test('PBFT: the report names a client that never asks again', async () => {
   const report = await reportWithout('byzantine-agreement C7 client.ts', 'onTimer(): void {');
   expect(report).toContain('c1 has not sent its request since');
 });
+
+test('a report names the message that replicas need before they can act on a request', async () => {
+  const [failure] = await failuresWith(
+    'paxos',
+    [
+      ['replica.ts', "case 'promised':", "case 'promised': return;"],
+      ['replica.ts', "this.tell(client, { kind: 'not-leader', number, leader: this.leader });", ''],
+    ],
+    'B64',
+  );
+  expect(failure?.advice).toMatch(/^If r\d needs promised before it can act on request/);
+});

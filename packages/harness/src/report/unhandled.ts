@@ -69,10 +69,27 @@ export function unhandledIn(
     if (kinds.has(key)) kinds.get(key)?.push(event);
     else kinds.set(key, [event]);
   }
-  const events = [...kinds.values()].find(
-    (all) => all.every((event) => didNothing(event, trace)) && needsEffect(all),
+  const idle = [...kinds.values()].filter((all) => all.every((event) => didNothing(event, trace)));
+  const events = idle.find(needsEffect);
+  if (events === undefined) return undefined;
+  const { conclusion, advice } = wordsFor(events);
+  // Servers may rightly drop a client's message until they have agreed on something, such as a leader.
+  const amongThem = idle.filter(
+    ([first, ...others]) =>
+      first !== events[0] &&
+      first.kind === 'message' &&
+      handlerOf(first) === handlerOf(events[0]) &&
+      classes.get(first.from) === classes.get(first.node) &&
+      others.length >= OFTEN,
   );
-  return events && { events, ...wordsFor(events) };
+  const [other] = amongThem.length === 1 ? (amongThem[0] ?? []) : [];
+  if (other === undefined) return { events, conclusion, advice };
+  const name = nameOfInput(other);
+  return {
+    events,
+    conclusion: `${conclusion}. The message ${name} never had an effect either`,
+    advice: `If ${other.node} needs ${name} before it can act on ${nameOfInput(events[0])}, begin with ${name}. ${advice}`,
+  };
 }
 
 function isInput(event: TraceEvent): event is Input {
