@@ -23,6 +23,8 @@ type Configurations = readonly (readonly string[])[];
 
 const RECENT_MS = 2000;
 
+const TO_RETRY =
+  'A request, its entry or its answer may be lost, so a client repeats its request until it has the answer. Servers repeat their open messages in onTick.';
 const TO_MOVE =
   'Repeat the messages of a move until the shard is in the log of its new group, and acknowledge it only then. The old group keeps the shard for that, also after later configurations.';
 
@@ -149,20 +151,25 @@ function lastStep(cluster: Run, asked: Asked): Cause | undefined {
   if (replies.some(({ atMs }) => atMs > cluster.nowMs - RECENT_MS)) return undefined;
   const at = firstCopies(entriesOf(cluster)).at(-1);
   if (at === undefined || at.atMs < asked.invokedAtMs) return undefined;
-  const tried = cluster.sent(({ node, to }) => node === asked.node && isServer(to)).at(-1);
-  // A client that doubles its interval has sent in the second half of its wait.
-  const isSilent =
-    tried !== undefined && 3 * (tried.atMs - asked.invokedAtMs) < cluster.nowMs - asked.invokedAtMs;
   const last = `The last new entry of any log came from ${at.from} in #${at.event}`;
-  const hasFaults = cluster.acts.some(({ kind }) => kind === 'dropped' || kind === 'crashed');
-  if (!isSilent || !hasFaults)
+  const tried = lastTry(cluster, asked);
+  if (tried === undefined)
     return { sentence: `${last}. The step after it is missing, or waits for a lock`, at };
-  return {
-    sentence: `${last}. ${asked.node} has sent no server anything since #${tried.event}`,
-    at,
-    advice:
-      'A request, its entry or its answer may be lost, so a client repeats its request until it has the answer. Servers repeat their open messages in onTick.',
-  };
+  const sentence = `${last}. ${asked.node} has sent no server anything since #${tried}`;
+  // The harness explains a timer that fired without an effect.
+  const hasTimer = cluster.acts.some(
+    ({ kind, node, event }) => kind === 'timer' && node === asked.node && event > tried,
+  );
+  return hasTimer ? { sentence, at } : { sentence, at, advice: TO_RETRY };
+}
+
+/** The event of the client's last message to a server, if the client has given up in a run with faults. */
+function lastTry(cluster: Run, { node: client, invokedAtMs }: Asked): number | undefined {
+  const hasFaults = cluster.acts.some(({ kind }) => kind === 'dropped' || kind === 'crashed');
+  const tried = cluster.sent(({ node, to }) => node === client && isServer(to)).at(-1);
+  if (!hasFaults || tried === undefined) return undefined;
+  // Even a client that doubles its interval sends again after the first third of its wait.
+  return tried.atMs - invokedAtMs < (cluster.nowMs - invokedAtMs) / 3 ? tried.event : undefined;
 }
 
 function firstCopies(entries: readonly DeliveredAct<Transactions>[]): DeliveredAct<Transactions>[] {
