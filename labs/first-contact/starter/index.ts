@@ -30,27 +30,27 @@ export class Client extends Node<Message, Request, Response> {
   // What must a client remember of a request that has no answer yet? Keep it here, by its number:
   // waiting = new Map<number, …>();
 
-  override onRequest(_id: RequestId, _request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     // Part A, step 1: give the request the next number, remember it, and send it:
     //   this.send(SERVER, { kind: 'ask', number, request });
     // Part A, step 2: nothing says that it arrived. Set a timer that is named for the number:
     //   this.setTimer(String(number), RETRY_AFTER_MS);
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Part A, step 1: find the request that this reply answers, by its number, and answer it:
     //   this.respond(id, message.response);
     // Part A, step 3: a request is answered once. What of a second reply to it? And what of its timer?
     //   this.cancelTimer(String(message.number));
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Part A, step 2: no answer yet. Send the same request again, and set the timer again.
   }
 }
 
 export class Server extends Node<Message, never, never, Outputs> {
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Part A, step 1: answer an 'echo' with { kind: 'echoed', text }, sent back to where it came from:
     //   this.send(from, { kind: 'reply', number: message.number, response });
     // Part B: a line must not be printed twice, and yet its answer may be needed again.
