@@ -69,6 +69,13 @@ test.each([
     "this.output('remembers', { answers: 0 }); user.done[n] =",
     /It said at #5 that it keeps no answer/,
   ],
+  ['B1', 'this.users[from] ??=', 'this.users[from] ??', /page of a copy[^]*store that/],
+  [
+    'B1',
+    'user.done[n] ??= this.perform(from, request);',
+    'const made = this.perform(from, request); user.done[n] ??= made;',
+    /remembers the first answer[^]*before it prints/,
+  ],
   ['B3', 'return Math.min(', 'return this.count; Math.min(', /had .*low 1, and the copies .*low 2/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   expect(await reportOn(PLAIN.replace(was, now), id)).toMatch(words);

@@ -3,6 +3,7 @@ import { failuresWith } from './edited-reference.ts';
 
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
 const REPLY = "{ kind: 'reply', number, response }";
+const SERVE = 'this.serve(client, session);';
 const PERFORMED = 'this.perform(client, request)';
 /** Begins a block that runs for a request that has waited, after its reply. */
 const AFTER_WAITING = `const waited = session.servedAt === this.now() && this.now() > 20; session.servedAt = this.now();
@@ -74,7 +75,45 @@ test.each([
   ['C1', 'this.countOf(counter) +', "this.countOf('apples') +", /apples stood at 3/],
   ['C3', "'count', counter: request", "'read', counter: request", /It has to be a Count/],
   ['C4', 'early: new Map()', 'early: (this.early ??= new Map())', /only c1 has asked for that/],
+  ['B1', 'switch (request.kind)', "switch ('echo')", /of the kind 'print', which has no text/],
+  ['C1', "case 'echo':", "case 'echo': case 'read':", /of the kind 'read', which has no text/],
+  ['C1', ' ?? 0', '', /nobody has added to 'apples' before/],
+  [
+    'C1',
+    'this.countOf(request.counter)',
+    'this.counters.get(request.counter)',
+    /nobody has added to 'plums' before/,
+  ],
+  ['C1', 'this.counters.set(counter, value);', '', /began at 0 again[^]*Look at #5/],
+  [
+    'C1',
+    "'count', counter, value }",
+    "'count', counter, value: value - amount }",
+    /value 3 at #5[^]*value before the addition/,
+  ],
+  [
+    'C2',
+    SERVE,
+    `${SERVE} this.send(client, { response: session.answers.get(ask.number) });`,
+    /overtook/,
+  ],
+  [
+    'C5',
+    'this.reply(client, session, ask.number);',
+    '$& session.early.set(ask.number, ask.request);',
+    /a copy of a performed request/,
+  ],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text).toMatch(words);
+});
+
+test.each([
+  ['B1', 'line: request.line', 'line: request.text'],
+  ['C1', '+ amount;', '+ amount + (this.counters.has(counter) ? NaN : 0);'],
+  ['C2', REPLY, "{ kind: 'reply', number, response: undefined }"],
+])('%s names no cause that the run does not show, after a change of %s', async (id, was, now) => {
+  const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
+  expect(failure?.violation.kind).toBe('code');
+  expect(failure?.text).not.toContain('may follow from');
 });

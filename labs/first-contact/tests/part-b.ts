@@ -1,5 +1,5 @@
 import { clusterExploration, clusterProperty, labTest } from '@netsplit/harness';
-import { explained, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
+import { explained, explainedStops, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
 import { requests, scene, type Exploration, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
@@ -12,6 +12,7 @@ import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
+import { takenForAnEcho } from './causes/missing-values.ts';
 import { neverDeletes, whyPrintedAgain } from './causes/remembered-answers.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
@@ -542,7 +543,11 @@ function times(count: number): string {
 }
 
 export const partB: readonly LabTest[] = [
-  ...explained([aRetryDoesNotPrintTwice], bareResponse, whyPrintedAgain),
+  ...explained(
+    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho),
+    bareResponse,
+    whyPrintedAgain,
+  ),
   aDuplicateDoesNotPrintTwice,
   clientsAreNotConfused,
   aLateReplyAnswersNothingElse,

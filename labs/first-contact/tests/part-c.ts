@@ -1,9 +1,16 @@
 import { clusterProperty, labTest, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
-import { explained, requests, scene, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, explainedStops } from '@netsplit/harness';
+import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import {
+  newCounterHasNoValue,
+  repliesBeforeTheTurn,
+  takenForAnEcho,
+} from './causes/missing-values.ts';
+import { answersTheOldValue, beganAgain } from './causes/store.ts';
 import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
@@ -452,8 +459,14 @@ function expectValue(cluster: Exchange, operation: Asked, value: number, advice?
 }
 
 export const partC: readonly LabTest[] = [
-  ...explained([countersCount], turnNeverComes, countersAreMixed),
-  requestsKeepTheirOrder,
+  ...explained(
+    explainedStops([countersCount], takenForAnEcho, newCounterHasNoValue),
+    turnNeverComes,
+    countersAreMixed,
+    beganAgain,
+    answersTheOldValue,
+  ),
+  ...explainedStops([requestsKeepTheirOrder], repliesBeforeTheTurn),
   readingsNeverGoBack,
   ...explained([aPartitionStallsOnlyTheCutOff], clientsAreMixed),
   manyOpenRequestsAddUp,

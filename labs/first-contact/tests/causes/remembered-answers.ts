@@ -1,20 +1,35 @@
-// Part B. Explains a failure by the number of answers that the server says it keeps.
+// Part B. Explains a failure by the answers that the server keeps.
 
 import type { Explainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import type { Exchange } from '../exchange.ts';
+import { type Exchange, pageOf } from '../exchange.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
 
-/** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines. */
+/** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines, in which the first reply is lost. */
 export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
   const [first, second] = cluster.outputs('printed');
   if (advice !== undefined || first === undefined || second === undefined) return undefined;
   if (second.event !== event || first.data.line !== second.data.line) return undefined;
-  const told = cluster.outputs('remembers').findLast((act) => act.event < second.event);
-  if (told === undefined || first.event === second.event) return undefined;
+  if (first.event === second.event) return undefined;
   // A retry with another number is the client's mistake.
   if (risingFields(cluster, first.event, second.event).length > 0) return undefined;
+  const [page] = cluster.operations.map(pageOf);
+  if (page === first.data.page && page !== second.data.page) {
+    return {
+      sentence: `c1 was answered page ${page}: ${SERVER} remembers the first answer, and prints all the same`,
+      advice:
+        'Let the server look for a remembered answer before it prints. If it finds one, it sends that answer, takes no new page and outputs no line.',
+    };
+  }
+  const told = cluster.outputs('remembers').findLast((act) => act.event < second.event);
+  if (told === undefined) {
+    if (page === undefined || page < second.data.page || page === first.data.page) return undefined;
+    return {
+      sentence: `c1 was answered page ${page}, the page of a copy`,
+      advice: `When the server prints, let it store the answer in a field, under the number of the request, and give a copy that answer. If your code does that, see whether #${first.event} shows the stored answer. If not, it may be in a new Map that no field holds: store that Map too. If so, #${second.event} has to look for it before it prints, under the same key: 1 is not '1'.`,
+    };
+  }
   const said = `${SERVER} got the request again. It said at #${told.event} that it keeps`;
   if (told.data.answers === 0) {
     return {

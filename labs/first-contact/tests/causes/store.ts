@@ -3,6 +3,7 @@
 import type { Explainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
+import { valueOf } from '../exchange.ts';
 
 /** Explains a request without any reply by those that had one. For a run without faults, with one request at a time. */
 export const turnNeverComes: Explainer<FirstContact> = (cluster, { kind }) => {
@@ -77,4 +78,32 @@ export const clientsAreMixed: Explainer<FirstContact> = (cluster) => {
     };
   }
   return undefined;
+};
+
+/** Finds that an addition began from 0, though another client had added to its counter. */
+export const beganAgain: Explainer<FirstContact> = (cluster, { event }) => {
+  const additions = cluster.outputs('added');
+  const last = additions.at(-1);
+  if (last === undefined || last.event !== event) return undefined;
+  const { client, counter, amount, value } = last.data;
+  const earlier = additions.find(({ data }) => data.counter === counter && data.client !== client);
+  if (earlier === undefined || value !== amount) return undefined;
+  return {
+    sentence: `The counter began at 0 again, without the addition of ${earlier.data.client} at #${earlier.event}`,
+    advice: `Look at #${earlier.event}. If ${SERVER} did not store the counter's new value there, store it: \`counters.set(name, value)\`. If it did, #${event} has to read it from the same place: all clients share the counters.`,
+  };
+};
+
+/** Finds an addition whose answer lacks its own amount. For a run with one request at a time. */
+export const answersTheOldValue: Explainer<FirstContact> = (cluster, { advice }) => {
+  const operation = cluster.operations.at(-1);
+  const made = cluster.outputs('added').at(-1);
+  if (advice !== undefined || operation?.request.kind !== 'add' || made === undefined)
+    return undefined;
+  const { amount, value } = made.data;
+  if (made.atMs < operation.invokedAtMs || valueOf(operation) !== value - amount) return undefined;
+  return {
+    sentence: `${SERVER} output the value ${value} at #${made.event}, and the answer has the value before the addition`,
+    advice: 'Let the server add first, and put the same value into the output and the answer.',
+  };
 };

@@ -83,6 +83,6 @@ export async function expectWaitersForgotten(subject: Subject<FirstContact>): Pr
     grownBy < ROUNDS * LESS_THAN_A_REQUEST,
     `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} more requests came early and were answered: something in them is never deleted`,
     cluster.outputs('added').at(-1),
-    'Look at the field in which early requests wait. Take a request out of it when its turn comes.',
+    'Look at the field in which early requests wait. Take a request out of it when its turn comes, and do not put a copy of a performed request into it: that turn never comes again. If that field stays small, check that the server forgets its answers (B7).',
   );
 }
