@@ -8,6 +8,7 @@ import {
   copyWithoutOutput,
   missedAsBackup,
   readAfterTheLease,
+  readAfterTheReturn,
   readWithoutState,
 } from './missing-writes.ts';
 import { partA } from '../part-a.ts';
@@ -54,6 +55,7 @@ export const explainedC = explained(
   inTests(['C1'], firstWrongAnswer),
   inTests(['C2'], wayOfTheAnswer),
   inTests(['C11'], readAfterTheLease),
+  inTests(['C11'], readAfterTheReturn),
 );
 
 export const explainedD = explained(

@@ -122,3 +122,20 @@ export function readAfterTheLease(cluster: Service, violation: Violation): Findi
       'The tail answers a read only while its lease holds. Only the answer to a ping gives a lease, and the lease ends DEAD_AFTER_MS after that very ping was sent. So let the answer repeat the time of its ping: do not count from its arrival, or from a later ping.',
   };
 }
+
+/** Part C. Finds a server that has returned to the chain, and has answered a read wrongly after its output `joined`. */
+export function readAfterTheReturn(cluster: Service, violation: Violation): Finding | undefined {
+  const answer = wrongRead(cluster, violation)?.answer;
+  if (answer === undefined) return undefined;
+  const server = answer.from;
+  const chains = lineUpsOf(cluster);
+  const first = chains.find(({ servers }) => servers.includes(server));
+  const away = chains.findLast(({ servers }) => !servers.includes(server));
+  const copy = cluster.outputs('joined').findLast(({ node }) => node === server);
+  if (!first || !away || !copy || away.number < first.number) return undefined;
+  if (copy.event < away.act.event || copy.event > answer.sentBy) return undefined;
+  return {
+    sentence: `${server} had no place in chain ${away.number}. It returned, output 'joined' at #${copy.event}, and answered at #${answer.sentBy}`,
+    advice: `Look at the store of ${server} after #${copy.event}. A server copies the state anew for each place, and the copy replaces all that it had: its old state lacks the writes in between.`,
+  };
+}

@@ -182,7 +182,7 @@ const leadsAgain = (id: string, pair: Pair): LabTest =>
     title: `unfinished writes do not come back when their ${pair.leader} is ${pair.leader} again`,
     reading: pair.reading,
     guide:
-      `The writes a and b were unfinished when s1 lost its part. Three things may bring them back: answers that s1 held back, writes that s2 kept behind a gap, and a late message of the old ${pair.decision}. ` +
+      `The writes a and b were unfinished when s1 lost its part. Three things may bring them back: writes or answers that s1 had yet to send, writes that s2 kept behind a gap, and a late message of the old ${pair.decision}. ` +
       `Drop the first two when the server copies a state, and ignore messages of another ${pair.decision}.`,
     run: async (subject) => {
       // One of the two starts avoids a timer of s1 that would fill the gap.

@@ -42,6 +42,8 @@ const queuedRead = (id: string, store: AnyStore): LabTest =>
     guide:
       'Ask the servers anew for each read. The result of a command that was under way when the read came may be older than a write of another client.',
     run: async (subject) => {
+      // A client that takes any answer fails the scenes below, too. Only this one shows why.
+      for (const writes of [1, 2]) await answerLate(store, subject, writes);
       for (const earlier of [get('x'), put('x', 'a')]) {
         const cluster = await store.begin(subject, 2);
         await done(cluster, 'c1', put('x', 'old'));
@@ -59,7 +61,6 @@ const queuedRead = (id: string, store: AnyStore): LabTest =>
         for (const asked of [first, second]) await answerTo(cluster, asked);
         expectLinearizable(cluster);
       }
-      for (const writes of [1, 2]) await answerLate(store, subject, writes);
     },
   });
 
