@@ -199,6 +199,30 @@ test.each([
     /has sent nothing since/,
     /repeat the question/,
   ],
+  [
+    'B37',
+    'client.ts',
+    ' && message.number === this.number',
+    '',
+    /This read reached no server/,
+    /only an answer with that number/,
+  ],
+  [
+    'C11',
+    'chain-server.ts',
+    'new Map(message.store)',
+    'new Map([...message.store, ...this.state.store])',
+    /s3 had no place in chain 4. It returned/,
+    /the copy replaces all/,
+  ],
+  [
+    'C35',
+    'chain-server.ts',
+    'const { applied, chain } = this;',
+    '$& this.sent = [];',
+    /s2 had sent when it was new/,
+    /keeps its list Sent/,
+  ],
 ])('%s names the cause of a mistake in %s: %s', async (id, file, was, now, cause, advice) => {
   const [failure] = await failuresWith('primary-backup', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(cause);

@@ -195,9 +195,25 @@ const lateState = labTest<PrimaryBackup>({
   },
 });
 
+/** No next view can begin, so the present one still names s1 as primary after its restart. */
+async function restartAlone(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pairOfB.begin(subject, 1);
+  await done(cluster, 'c1', put('x', 'a'));
+  cluster.crash('s1');
+  cluster.restart('s1');
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  cluster.expect(
+    !read.answered,
+    `s1 was primary without a backup and has restarted with nothing, and c1 reads '${read.response?.result ?? ''}' from x, which held 'a'`,
+    read,
+    'The data is gone, so no server may answer. A server must not serve just because a view has its name. Let a view name each server with the number that it drew in onStart, and serve only if that number is your own.',
+  );
+}
+
 const earlierLife = labTest<PrimaryBackup>({
   id: 'B22',
-  title: 'a server that has restarted does not act as the backup of an old view',
+  title: 'a server that has restarted does not act as the primary or backup of an old view',
   reading,
   guide:
     'A late message may bring a restarted server an old view with its name. Let a view name each server with the number that it drew in onStart, and copy or confirm nothing for another number.',
@@ -222,6 +238,7 @@ const earlierLife = labTest<PrimaryBackup>({
       `c1 reads '${read.response?.result ?? ''}' from x. But s2 had replaced s1 and written 'b', before it restarted and got late messages of the old view`,
       read,
     );
+    await restartAlone(subject);
   },
 });
 

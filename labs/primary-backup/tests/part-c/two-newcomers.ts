@@ -1,17 +1,41 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
-import { chainOf, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
-import { done, expectValue, put } from '../clients.ts';
+import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain } from '../chain.ts';
+import { ANSWER_WITHIN_MS, answerTo, done, expectValue, put } from '../clients.ts';
 
 const KEYS = ['x', 'y', 'z'];
 
+/** Long enough for a new tail to ask for the state again, and to get it. */
+const LATE_MS = 2 * ANSWER_WITHIN_MS;
+
+/** The first messages of the new tail s2 reach s1 when s2 has long had the state, and lacks a later write. */
+async function askLate(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 1, idle: 1, clients: 1 });
+  cluster.heal();
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 's2', to: 's1', delayMs: LATE_MS });
+  await reachChain(cluster, ['s1', 's2'], 's2 pings as well now');
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.heal();
+  await done(cluster, 'c1', put('x', 'a'), ', though the first messages of s2 to s1 are late');
+  cluster.cutOneWay('s1', 's2');
+  const write = cluster.request('c1', put('x', 'b'));
+  await cluster.runFor(LATE_MS);
+  cluster.heal();
+  const after =
+    ' once the network has healed. While that write could not get to s2, the messages reached s1 that s2 had sent when it was new';
+  await answerTo(cluster, write, after);
+  await expectValue(cluster, 'c1', 'x', 'b', `c1 was told so${after}`);
+}
+
 export const twoNewcomers = labTest<PrimaryBackup>({
   id: 'C35',
-  title: 'a new server behind another new one serves only when it has the whole state',
+  title:
+    'a new server misses no write, behind another new one or after a late request for the state',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Extending a Chain' },
   guide:
-    'A new server has joined only when it has the whole state. If the server before it passes something on while it is still copying, that is only a part.',
+    'A new server has joined only when it has the whole state. If the server before it passes something on while it is still copying, that is only a part. ' +
+    'A server that sends its state keeps its list Sent: the next server may have taken an earlier copy, and ignore this one.',
   run: async (subject) => {
     for (const nth of [2, 3]) {
       const cluster = await chainOf(subject, { servers: 1, idle: 2, clients: 1 });
@@ -36,5 +60,6 @@ export const twoNewcomers = labTest<PrimaryBackup>({
       for (const key of KEYS.toReversed())
         await expectValue(cluster, 'c1', key, 'a', 'c1 wrote that before s2 and s3 came');
     }
+    await askLate(subject);
   },
 });

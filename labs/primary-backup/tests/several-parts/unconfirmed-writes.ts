@@ -1,6 +1,6 @@
 // Parts B and C: one server has a write that nobody has confirmed, and the members change.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
@@ -8,6 +8,7 @@ import { chainOf, reachChain } from '../chain.ts';
 import { answerTo, append, done, get } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
+import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import {
   type Asked,
@@ -42,6 +43,33 @@ async function returnAndTakeOver(cluster: Service, write: Asked): Promise<void> 
   await cluster.runFor(NEXT_VIEW_WITHIN_MS);
   cluster.crash('s2');
   await done(cluster, 'c2', get('x'), ': s1 had time to copy the state before s2 crashed');
+  cluster.heal();
+  await answerTo(cluster, write, ' once the network has healed');
+  await done(cluster, 'c2', get('x'));
+  expectLinearizable(cluster);
+}
+
+/** The backup s2 gets the first write to a key, and cannot confirm it. s1 may drop that write with the view, or perform it. */
+async function returnAsBackup(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfB, subject, 2);
+  cluster.cutOneWay('s2', 's1');
+  const write = cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(3 * PING_EVERY_MS);
+  for (const node of ['c1', 's2']) cutOff(cluster, node);
+  await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await join(pairOfB, cluster, 's1', 's2');
+  const value = await done(cluster, 'c2', append('x', 'b'));
+  cluster.crash('s1');
+  const read = cluster.request('c2', get('x'));
+  const result = await answerTo(cluster, read, ': s2 had time to copy the state before s1 crashed');
+  // The write of c1 is still open, so it may take effect now.
+  cluster.expect(
+    result === value || result === `${value}a`,
+    `c2 was told that x holds '${value}', and reads '${result}' after s2 has taken over. c1 asked to append a in an earlier view, in which s2 could not confirm it, and s2 has copied the state since`,
+    read,
+  );
   cluster.heal();
   await answerTo(cluster, write, ' once the network has healed');
   await done(cluster, 'c2', get('x'));
@@ -84,7 +112,7 @@ const writeAfterTheCopy = labTest<PrimaryBackup>({
 
 const formerPrimary = labTest<PrimaryBackup>({
   id: 'B28',
-  title: 'a former primary that returns keeps nothing of a write that only it had',
+  title: 'a former primary or backup that returns keeps nothing of a write that only it had',
   reading,
   guide: REPLACE_ALL,
   run: async (subject) => {
@@ -94,6 +122,7 @@ const formerPrimary = labTest<PrimaryBackup>({
     const write = writeToS1Alone(cluster);
     await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
     await returnAndTakeOver(cluster, write);
+    await returnAsBackup(subject);
   },
 });
 
