@@ -133,6 +133,12 @@ test.each([
   ['F2', 'sends-the-wall', /its message carries \(50, 5\)/],
   ['G5', 'stops-at-a-closed-channel', /the snapshot 'two' has nothing/],
   ['G10', 'snapshot-expires', /p2's timer slow fired/],
+  ['B11', 'forgets-an-idle-link', /also while the link is idle/],
+  ['B12', 'text-ends-at-a-colon', /neither split nor trim/],
+  ['D10', 'held-broadcasts-expire', /The cut lasted a minute/],
+  ['E7', 'delivers-ten-at-a-time', /70 broadcasts of p1 are settled/],
+  ['E9', 'broadcasts-put-the-word-off', /never set that timer anew/],
+  ['G10', 'channel-of-64', /got 70 amounts[^]*recorded 64/],
 ])('%s explains the mutant %s', async (id, mutant, words) => {
   const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
   const tests = (await testsOf('lamport-clocks')).filter((one) => one.id === id);
@@ -162,4 +168,23 @@ test('B5 blames no timer while the receiver sends no acknowledgements', async ()
   const report = await reportOf('B5', 'endpoint', ack, '');
   expect(report).toContain('p2 has sent p1 no acknowledgement');
   expect(report).not.toContain('The timer measures silence');
+});
+
+test('D4 shows which entries a vector leaves out', async () => {
+  const report = await reportOf(
+    'D4',
+    'vector-clock',
+    'isWithin && contains',
+    'JSON.stringify(a) === JSON.stringify(b)',
+  );
+  expect(report).toContain('⟨p1 1, p2 0⟩ to ⟨p1 1⟩');
+});
+
+test('C6 says how long a request had waited when a process passed it over', async () => {
+  const heard = 'this.heard.set(from, time);';
+  const expire =
+    'if (this.now() > 30_000) this.queue = this.queue.filter(({ process }) => [this.id, from].includes(process));';
+  expect(await reportOf('C6', 'contender', heard, heard + expire)).toMatch(
+    /No\s+request\s+may\s+expire/,
+  );
 });

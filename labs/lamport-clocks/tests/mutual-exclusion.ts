@@ -6,7 +6,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { ignoredReceipt } from './causes/ignored-receipt.ts';
 import { orderOverLinks } from './link-order.ts';
-import { ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
+import { longWait, ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
 import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
@@ -76,7 +76,7 @@ function enteredTooEarly(
       earlier.data.time < later.data.time
         ? `${heard}, which has the time ${earlier.data.time}, and entered for its own, of time ${later.data.time}`
         : `${heard}, and both have the time ${later.data.time}: then the names decide, at each process alike`,
-    advice: ORDER_OF_THE_QUEUE,
+    advice: longWait(acts, later, earlier.node) + ORDER_OF_THE_QUEUE,
   };
 }
 

@@ -17,6 +17,8 @@ import { expectTimes } from './stamping.ts';
 const LOGICAL_CLOCKS = { work: 'lamport-1978', section: 'Logical Clocks' };
 const TOTAL_ORDER = { work: 'lamport-1978', section: 'Ordering the Events Totally' };
 const AN_HOUR_MS = 3_600_000;
+/** More than one byte can count. */
+const FAR_AHEAD = 300;
 const TWO = { p1: 'process', p2: 'process' };
 const THREE = { ...TWO, p3: 'process' };
 
@@ -53,6 +55,18 @@ const aReceiptIsLaterThanTheSending = labTest<LamportClocks>({
     expectTimes(cluster, 'p1', [1, 2, 3, 4, 5], 'it acted four times and sent');
     expectTimes(cluster, 'p2', [6], 'it received what p1 had sent at time 5');
     expectEveryEventStamped(cluster);
+    const far = subject.cluster({ nodes: TWO });
+    for (let count = 1; count < FAR_AHEAD; count++) far.request('p1', act('something'));
+    await far.runFor(1);
+    far.request('p1', tell('p2', 'hello'));
+    await far.runFor(100);
+    expectTimes(
+      far,
+      'p2',
+      [FAR_AHEAD + 1],
+      `it received what p1 had sent in its event no. ${FAR_AHEAD}`,
+      'A time may have any size, and a message may move a clock by any amount.',
+    );
   },
 });
 

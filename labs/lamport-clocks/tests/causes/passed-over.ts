@@ -5,6 +5,9 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
 import { handedOver } from './payloads.ts';
 
+/** A program might take a request for dead after this time. */
+const LONG_MS = 1000;
+
 /** Finds a request of `other` that the entering process had got, that has a smaller time, and that was not released. */
 export function passedOver(
   acts: readonly Act<Mutex>[],
@@ -27,6 +30,20 @@ export function passedOver(
     why: `${why}. The release that it got at #${release.act.event} was for an earlier request of ${other}`,
     advice: `Rule 4: a process may have several requests in the queue, and its release takes out only the earliest of them. ${ORDER_OF_THE_QUEUE}`,
   };
+}
+
+/** If the latest request that the entering process had got from `other` is old, says so: it may have expired. */
+export function longWait(
+  acts: readonly Act<Mutex>[],
+  entry: OutputAct<Mutex, 'entered'>,
+  other: NodeId,
+): string {
+  const request = handedOver(acts, other, entry.node).findLast(
+    ({ act, payload }) => act.event <= entry.event && payload.kind === 'request',
+  );
+  const waitedMs = Math.round(entry.atMs - (request?.act.atMs ?? entry.atMs));
+  if (waitedMs < LONG_MS) return '';
+  return `${entry.node} had got the request of ${other} ${waitedMs} ms earlier: see whether it was still in the queue. No request may expire, because a cut may last for any time. `;
 }
 
 export const ORDER_OF_THE_QUEUE =

@@ -1,6 +1,13 @@
-// Part B: what an endpoint has to remember of many texts, of equal texts, of two senders, and after a late acknowledgement.
+// Part B: what an endpoint has to remember of many texts, of equal texts, of two senders, and after a late acknowledgement or a pause.
 
-import { explained, labTest, type Cluster, type Finding, type LabTest } from '@netsplit/harness';
+import {
+  explained,
+  labTest,
+  type Cluster,
+  type Finding,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
 import { deliveredTexts, undelivered, whyUndelivered } from '../fifo.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from '../part-b.ts';
@@ -11,6 +18,9 @@ const TEXTS = Array.from({ length: 260 }, (_, index) => `text ${index + 1}`);
 const BUFFERFUL = 140;
 /** Long enough for many attempts. */
 const PATIENCE_MS = 2000;
+const A_MINUTE_MS = 60_000;
+const KEEP_THE_NUMBERS =
+  'Both ends keep their numbers for good, also while the link is idle. The other end counts on, and an old copy may still arrive.';
 
 const manyTextsWait = labTest<FifoLinks>({
   id: 'B9',
@@ -80,11 +90,11 @@ const sendersAreKeptApart = labTest<FifoLinks>({
 
 const aLateAcknowledgementDoesNoHarm = labTest<FifoLinks>({
   id: 'B11',
-  title: 'an acknowledgement that arrives after a newer one does no harm',
+  title: 'an acknowledgement that arrives after a newer one does no harm, nor does an idle minute',
   reading: ACKNOWLEDGEMENTS,
   guide:
     'Acknowledgements may overtake each other too. One that confirms nothing new must change nothing: neither how ' +
-    'far the texts are confirmed, nor the number that the next text gets.',
+    `far the texts are confirmed, nor the number that the next text gets. ${KEEP_THE_NUMBERS}`,
   run: async (subject) => {
     const cluster = endpoints(subject, {
       network: CALM,
@@ -96,16 +106,30 @@ const aLateAcknowledgementDoesNoHarm = labTest<FifoLinks>({
     await cluster.runFor(400);
     transmit(cluster, 'p1', 'p2', 'c');
     await expectAllDelivered(cluster);
+    await expectNumbersOutlastAPause(subject);
   },
 });
 
+/** A retry delivers the first text. Its first attempt arrives a minute later, and then a second text follows. */
+async function expectNumbersOutlastAPause(subject: Subject<FifoLinks>): Promise<void> {
+  const cluster = endpoints(subject, {
+    network: CALM,
+    faults: [{ kind: 'link', atMs: 0, from: 'p1', to: 'p2', delayMs: A_MINUTE_MS, forMs: 1 }],
+  });
+  transmit(cluster, 'p1', 'p2', 'before the pause');
+  await cluster.runFor(A_MINUTE_MS + PATIENCE_MS);
+  transmit(cluster, 'p1', 'p2', 'after the pause');
+  await expectAllDelivered(cluster, KEEP_THE_NUMBERS);
+}
+
 const equalTextsAreKeptApart = labTest<FifoLinks>({
   id: 'B12',
-  title: 'of two equal texts, the one that is lost is sent again',
+  title:
+    'of two equal texts, the one that is lost is sent again, and a text may have any characters',
   reading: ACKNOWLEDGEMENTS,
   guide:
     'Two requests may have the same text, and each is delivered. Keep, confirm and forget a text by its number, ' +
-    'never by what it says. First make B2 pass.',
+    'never by what it says. Send it unchanged, in a field of its own. First make B2 pass.',
   run: async (subject) => {
     // The second text is lost, and in the next run the first.
     for (const atMs of [2, 0]) {
@@ -118,11 +142,28 @@ const equalTextsAreKeptApart = labTest<FifoLinks>({
       transmit(cluster, 'p1', 'p2', 'yes');
       await expectAllDelivered(cluster);
     }
+    await expectATextUnchanged(subject);
   },
 });
 
+async function expectATextUnchanged(subject: Subject<FifoLinks>): Promise<void> {
+  // This run leaves the rule of order out: its advice is about numbers.
+  const cluster = subject.cluster({ nodes: { p1: 'endpoint', p2: 'endpoint' }, network: CALM });
+  const text = ' Ack: 1, 2; a|b #3 "c/d" ';
+  transmit(cluster, 'p1', 'p2', text);
+  await cluster.runFor(PATIENCE_MS);
+  const [first] = cluster.outputs('delivered');
+  const delivered = first === undefined ? 'nothing' : `'${first.data.text}'`;
+  cluster.expect(
+    first?.data.text === text,
+    `p1 was asked to send '${text}', and p2 delivered ${delivered}`,
+    first ?? cluster.operations[0],
+    'A text may have any characters. Send it in a field of its own, and neither split nor trim it.',
+  );
+}
+
 /** Waits for as long as texts are delivered. A sender may send only one text again each time its timer fires. */
-async function expectAllDelivered(cluster: Cluster<FifoLinks>): Promise<void> {
+async function expectAllDelivered(cluster: Cluster<FifoLinks>, advice?: string): Promise<void> {
   for (let before = Infinity; undelivered(cluster) < before;) {
     before = undelivered(cluster);
     await cluster.runFor(PATIENCE_MS);
@@ -134,6 +175,7 @@ async function expectAllDelivered(cluster: Cluster<FifoLinks>): Promise<void> {
     cause?.sentence ??
       `${undelivered(cluster)} texts are not delivered, and their sender sent nothing`,
     cause?.at,
+    advice,
   );
 }
 

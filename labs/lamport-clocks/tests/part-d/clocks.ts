@@ -174,7 +174,7 @@ const vectorsAreCompared = labTest<VectorClocks>({
     for (const [at, [a, b]] of pairs.entries()) {
       cluster.expect(
         answers[at]?.response === related(a, b),
-        `the relation of ${vectorText(a, cluster.nodes)} to ${vectorText(b, cluster.nodes)} is '${related(a, b)}', and p1 answers '${answers[at]?.response}'`,
+        `the relation of ${vectorText(a, Object.keys(a))} to ${vectorText(b, Object.keys(b))} is '${related(a, b)}', and p1 answers '${answers[at]?.response}'`,
         answers[at],
       );
     }

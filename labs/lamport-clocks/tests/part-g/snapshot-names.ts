@@ -1,14 +1,18 @@
-// Part G: names of snapshots that a plain object or a test for truth gets wrong.
+// Part G: names of snapshots that a plain object or a test for truth gets wrong, and names that come again.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Bank } from '../../contract.ts';
 import { whyNotComplete } from '../causes/not-complete.ts';
-import { bank, OUTLINE, snapshot } from '../part-g.ts';
+import { bank, OUTLINE, snapshot, theSnapshotIsComplete } from '../part-g.ts';
 import { expectConsistentCut, isComplete } from '../snapshot.ts';
+
+/** More than a table of 64 holds. */
+const MANY = 70;
+const A_MINUTE_MS = 60_000;
 
 export const aSnapshotMayHaveAnyName = labTest<Bank>({
   id: 'G8',
-  title: 'a snapshot may have any name',
+  title: 'a snapshot may have any name, and a branch remembers every name',
   reading: OUTLINE,
   guide:
     'Take each snapshot as in G2. Keep snapshots in a Map, and ask has(name). A plain object seems to have the key ' +
@@ -26,5 +30,18 @@ export const aSnapshotMayHaveAnyName = labTest<Bank>({
       );
       expectConsistentCut(cluster, name);
     }
+    await expectAnOldNameIsKnown(subject);
   },
 });
+
+/** Asks for the first of many snapshots again, a minute later. A rule of the bank reports a second record. */
+async function expectAnOldNameIsKnown(subject: Subject<Bank>): Promise<void> {
+  const cluster = bank(subject, { nodes: { p1: 'branch', p2: 'branch' } });
+  for (let count = 1; count <= MANY; count++) {
+    cluster.request('p1', snapshot(`s${count}`), { atMs: 2 * count });
+  }
+  await cluster.runFor(A_MINUTE_MS);
+  for (const node of cluster.nodes) cluster.request(node, snapshot('s1'));
+  await cluster.runFor(500);
+  for (const name of ['s1', `s${MANY}`]) await theSnapshotIsComplete(cluster, name, 500);
+}

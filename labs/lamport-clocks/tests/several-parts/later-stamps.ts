@@ -1,6 +1,6 @@
 // Parts C and E: the first of a queue does not wait for those behind it.
 
-import { labTest, type Act, type Cluster } from '@netsplit/harness';
+import { labTest, type Act, type Cluster, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
@@ -14,6 +14,8 @@ const LATECOMERS = ['p1', 'p2'];
 /** So many that the last one has a greater time than the acknowledgement of p3. */
 const LATER = 6;
 const WAIT_MS = 300;
+const EVERY_MS = 2;
+const STREAM_MS = 1000;
 
 export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
   id: 'C11',
@@ -41,7 +43,8 @@ export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
 
 export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
   id: 'E9',
-  title: 'a broadcast is delivered while later ones still lack their acknowledgements',
+  title:
+    'a broadcast is delivered while later ones still lack their acknowledgements, or keep coming',
   reading: TOTAL_ORDER,
   guide:
     'Compare what you have heard with the time of the first broadcast in your queue: not with a later broadcast, and ' +
@@ -60,8 +63,29 @@ export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
       cluster.heal();
       await everythingIsDelivered(cluster, 2000);
     }
+    await expectDeliveryInAStream(subject);
   },
 });
+
+/** p1 broadcasts without a pause. Its first broadcast must not wait for the end of the stream. */
+async function expectDeliveryInAStream(subject: Subject<TotalOrderBroadcast>): Promise<void> {
+  const cluster = processes(subject, {});
+  while (cluster.nowMs < STREAM_MS) {
+    cluster.request('p1', { kind: 'broadcast', text: 'news' });
+    await cluster.runFor(EVERY_MS);
+    if (cluster.outputs('delivered').some(({ node }) => node === 'p1')) return;
+  }
+  const stalled = `p1 made a broadcast every ${EVERY_MS} ms for ${STREAM_MS} ms, and has delivered none`;
+  for (const peer of ['p2', 'p3']) {
+    cluster.expect(
+      transmitted(cluster.acts, peer, 'p1').length > 0,
+      `${stalled}. ${peer} has acknowledged none of them`,
+      handedOver(cluster.acts, 'p1', peer)[1]?.act,
+      'Acknowledge each broadcast at once. If a timer sends your acknowledgements, never set that timer anew while it runs: it would not fire while broadcasts keep coming.',
+    );
+  }
+  cluster.expect(false, stalled, lastWordForTheFirst(cluster));
+}
 
 /** Everyone gets the first request of p1. Before p1 hears from p3, it knows of later requests that do not reach p3. */
 async function askBehindTheFirst<P extends Queueing>(

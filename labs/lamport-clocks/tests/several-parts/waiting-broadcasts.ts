@@ -3,27 +3,44 @@
 import { labTest, type Cluster, type LabTest, type Subject } from '@netsplit/harness';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
 import { textsDelivered, undeliveredBroadcasts, type Broadcasting } from '../broadcast.ts';
+import { whyHeldBack } from '../causes/not-delivered.ts';
+import { handedOver, transmitted } from '../causes/payloads.ts';
 import { CAUSAL_BROADCAST, CAUSAL_THREE, causalOrder } from '../part-d.ts';
 import { everythingIsDelivered as everythingIsFreed } from '../part-d.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
 
 /** More than a buffer of 64 holds. */
 const MANY = Array.from({ length: 70 }, (_, index) => `no. ${index + 1}`);
+const A_MINUTE_MS = 60_000;
 const ANY_TEXT =
   'Two broadcasts may have the same text, and a text may be empty. Never tell broadcasts apart by their texts, and ' +
   'do not ask `if (text)`. The links hand over each message once, so there are no copies to drop.';
 
 const manyAnswersWait = labTest<CausalBroadcast>({
   id: 'D10',
-  title: 'seventy answers wait for the tenth question',
+  title: 'seventy answers wait for the tenth question, and an answer waits for a minute',
   reading: CAUSAL_BROADCAST,
   guide:
-    'Keep every broadcast until its causes are delivered, however many wait. Compare the entries of vectors as ' +
+    'Keep every broadcast until its causes are delivered, however many wait and however long. Compare the entries of vectors as ' +
     'numbers: as texts, 10 is smaller than 9.',
   run: async (subject) => {
     await everythingIsFreed(await answersOvertake(subject, 10, MANY), 2000);
+    await expectAnAnswerOutlastsACut(subject);
   },
 });
+
+async function expectAnAnswerOutlastsACut(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = await answersOvertake(subject, 1, ['answer'], A_MINUTE_MS);
+  await cluster.runFor(A_MINUTE_MS + 2000);
+  if (undeliveredBroadcasts(cluster) === 0) return;
+  const cause = whyHeldBack(cluster);
+  cluster.expect(
+    false,
+    `${cause?.sentence ?? 'a broadcast is not delivered'}. The cut lasted a minute`,
+    cause?.at,
+    'Keep a broadcast until its causes are delivered, however long that takes. The links do not hand it over a second time.',
+  );
+}
 
 const anyTextIsHeldBack = labTest<CausalBroadcast>({
   id: 'D11',
@@ -43,12 +60,13 @@ async function answersOvertake(
   subject: Subject<CausalBroadcast>,
   questions: number,
   answers: readonly string[],
+  cutMs = 80,
 ): Promise<Cluster<CausalBroadcast>> {
   const cluster = subject.cluster({
     nodes: CAUSAL_THREE,
     network: { delayMs: 5 },
     invariants: [causalOrder],
-    faults: [{ kind: 'cut', atMs: 20, links: [['p1', 'p3']], forMs: 80 }],
+    faults: [{ kind: 'cut', atMs: 20, links: [['p1', 'p3']], forMs: cutMs }],
   });
   for (let count = 1; count <= questions; count++) {
     const atMs = count < questions ? 0 : 30;
@@ -61,13 +79,43 @@ async function answersOvertake(
 
 const manyBroadcastsWait = labTest<TotalOrderBroadcast>({
   id: 'E7',
-  title: 'seventy broadcasts wait for the end of a cut',
+  title: 'seventy broadcasts wait for the end of a cut, and one message may settle them all',
   reading: TOTAL_ORDER,
   guide: 'Keep every broadcast in the queue until it is settled, however many wait.',
   run: async (subject) => {
     await everythingIsDelivered(broadcastsInACut(subject, MANY), 2000);
+    await expectOneWordSettlesMany(subject);
   },
 });
+
+/** p3 gets no broadcast of p1, but the acknowledgements of p2 move its clock. So its own broadcast is later than all. */
+async function expectOneWordSettlesMany(subject: Subject<TotalOrderBroadcast>): Promise<void> {
+  const cluster = processes(subject, {});
+  cluster.cutOneWay('p1', 'p3');
+  for (const text of MANY) cluster.request('p1', { kind: 'broadcast', text });
+  await cluster.runFor(30);
+  cluster.request('p3', { kind: 'broadcast', text: 'later' });
+  await cluster.runFor(30);
+  const heard = Math.min(
+    ...['p2', 'p3'].map((peer) => handedOver(cluster.acts, peer, 'p1').at(-1)?.payload.time ?? 0),
+  );
+  const settled = transmitted(cluster.acts, 'p1', 'p2').filter(
+    ({ payload }) => payload.kind === 'broadcast' && payload.time < heard,
+  ).length;
+  const delivered = (): number =>
+    cluster.outputs('delivered').filter(({ node }) => node === 'p1').length;
+  // A process may wait for an acknowledgement of p3 before it begins. It may also deliver the rest from a timer.
+  for (let before = 0; before < delivered() && delivered() < settled;) {
+    before = delivered();
+    await cluster.runFor(300);
+  }
+  cluster.expect(
+    delivered() === 0 || delivered() >= settled,
+    `${settled} broadcasts of p1 are settled: p1 has heard the time ${heard} or a later one from p2 and p3. It delivered ${delivered()}, and stopped`,
+    cluster.outputs('delivered').findLast(({ node }) => node === 'p1'),
+    'One message may settle any number of broadcasts. Deliver from the front of the queue in a loop, until its first is not settled. A delivery keeps what you have heard.',
+  );
+}
 
 const anyTextIsOrdered = labTest<TotalOrderBroadcast>({
   id: 'E8',
