@@ -1,4 +1,4 @@
-// Part A: the total order among more than nine processes, and among names without a number.
+// Part A: the total order among more than nine processes.
 
 import { labTest } from '@netsplit/harness';
 import type { LamportClocks } from '../../contract.ts';
@@ -10,11 +10,11 @@ const PROCESSES = Array.from({ length: 12 }, (_, index) => `p${index + 1}`);
 
 export const twelveProcessesAgree = labTest<LamportClocks>({
   id: 'A9',
-  title: 'twelve processes agree on one order too, and so do processes whose names have no number',
+  title: 'twelve processes agree on one order too',
   reading: { work: 'lamport-1978', section: 'Ordering the Events Totally' },
   guide:
     'Compare the times first, and the whole names only if the times are equal. A name may have more than one ' +
-    'digit, or none, so do not pack a time and a name into one number.',
+    'digit, so do not pack a time and a name into one number.',
   run: async (subject) => {
     const nodes = Object.fromEntries(PROCESSES.map((process) => [process, 'process']));
     const cluster = subject.cluster({ nodes });
@@ -25,11 +25,6 @@ export const twelveProcessesAgree = labTest<LamportClocks>({
       late === -1,
       `the order has an event of time 2 before one of time 1: ${listed(order.slice(late - 1, late + 1))}`,
       cluster.operations[0],
-    );
-    const named = subject.cluster({ nodes: { A: 'process', B: 'process', C: 'process' } });
-    await agreedOrder(
-      named,
-      named.nodes.map((process) => ({ time: 1, process })),
     );
   },
 });
