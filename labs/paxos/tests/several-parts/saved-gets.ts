@@ -39,6 +39,7 @@ export const getOfALeader: LabTest = labTest<ReplicatedLog>({
 export const getOfAnOwner: LabTest = labTest<ReplicatedLog>({
   ...SAVED_GET,
   id: 'E38',
+  guide: 'The test holds messages back, so that only r1 knows that its get is chosen.',
   reading: COORDINATED,
   run: async (subject) => {
     await expectAnAnswer(turnCluster(subject));
