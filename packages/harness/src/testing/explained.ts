@@ -57,7 +57,7 @@ export function explained<P extends Protocol>(
 
 /**
  * Like {@link explained}, for examples that an error in a handler or the limit of events stops. The explainers must not look
- * for missing steps, because the run had no time for them. An act of the handler that failed is ignored.
+ * for missing steps, because the run had no time for them. The event that failed has no acts, so a finding names an earlier one.
  */
 export function explainedStops<P extends Protocol>(
   tests: readonly LabTest[],
