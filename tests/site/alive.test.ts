@@ -1,5 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { Locator, Page } from 'playwright-core';
+import type { Locator, Page, Route } from 'playwright-core';
 import { type FolderServer, serveFolder } from '../../docs/site/serve.ts';
 import { openWindow, type Window } from '../browser/chromium.ts';
 import { findChromium } from '../browser/find-chromium.ts';
@@ -26,8 +26,18 @@ afterAll(async () => {
   await site.close();
 });
 
+/** Opens a page, and waits for its script: the search button of VitePress ignores an earlier click. */
 async function open(address: string): Promise<void> {
   ({ page, troubles } = await look(desk, site.url + address));
+  await page.waitForFunction("'__vue_app__' in document.querySelector('#app')");
+}
+
+/** Opens the first page paused. A playing cluster cuts its own network after 2.5 s, which a slow test would meet. */
+async function openPaused(): Promise<void> {
+  await open('');
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.reload();
+  await page.getByRole('button', { name: 'Play', disabled: false }).waitFor();
 }
 
 afterEach(async () => {
@@ -42,11 +52,12 @@ const settled = async (): Promise<number> =>
 
 describe.skipIf(!canBrowse)('the cluster of the first page', () => {
   it('splits when it is cut, goes on where a majority is, and is one again when it heals', async () => {
-    await open('');
+    await openPaused();
     await button('Cut it').click();
     expect(await told()).toContain('The network is cut: n1 and n2 | n3, n4 and n5.');
     await page.locator('.live-cut').waitFor();
-    await expect.poll(told, PATIENT).toMatch(/n[345] leads epoch/);
+    expect(await told()).toMatch(/n[345] leads epoch/);
+    await button('Play').click();
     await expect.poll(() => button(/^n1 .* leads nobody/).count(), PATIENT).toBe(1);
     const before = await settled();
     await expect.poll(settled, PATIENT).toBeGreaterThan(before + 1);
@@ -56,9 +67,21 @@ describe.skipIf(!canBrowse)('the cluster of the first page', () => {
     await expect.poll(() => button(/^n1 .* follows/).count(), PATIENT).toBe(1);
   });
 
+  it('disables its buttons until the script of the page has arrived', async () => {
+    await openPaused();
+    const held: Route[] = [];
+    await page.route('**/index.md.*.js', (route) => void held.push(route));
+    await page.reload({ waitUntil: 'commit' });
+    expect(await button('Cut it').isDisabled()).toBe(true);
+    expect(await button(/^n4 .* follows/).isDisabled()).toBe(true);
+    await expect.poll(() => held.length, PATIENT).toBe(1);
+    await held[0]?.continue();
+    await button('Cut it').click();
+    expect(await told()).toContain('The network is cut');
+  });
+
   it('is cut where somebody draws a line through it', async () => {
-    await open('');
-    await button('Pause').click();
+    await openPaused();
     const box = await page.locator('.live-scene').boundingBox();
     const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
     await page.mouse.move(x + width * 0.1, y + height * 0.5);
@@ -70,7 +93,7 @@ describe.skipIf(!canBrowse)('the cluster of the first page', () => {
   });
 
   it('loses a node that is clicked, and has it back, by mouse and by keys', async () => {
-    await open('');
+    await openPaused();
     await button(/^n4 .* follows/).click();
     expect(await told()).toContain('n4 has crashed');
     await button('n4 down: restart it').press('Enter');
@@ -78,10 +101,7 @@ describe.skipIf(!canBrowse)('the cluster of the first page', () => {
   });
 
   it('stands still for whoever wants nothing to move, until it is asked to', async () => {
-    await open('');
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.reload();
-    await button('Play').waitFor();
+    await openPaused();
     const facts = (): Promise<string> => page.locator('.live-facts').innerText();
     const before = await facts();
     await page.evaluate(

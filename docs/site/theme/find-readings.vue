@@ -2,21 +2,29 @@
 import { labsOf } from './find.ts';
 import { useFind } from './find-readings.ts';
 import { data } from './works.data.ts';
+import { useLoading } from './loading.ts';
 
 const { asked, shown } = useFind(data);
 const labs = labsOf(data.works);
 const LEVELS = ['beginner', 'intermediate', 'advanced'];
+const isLoading = useLoading();
 </script>
 
 <template>
   <form class="find" role="search" @submit.prevent>
     <label class="find-words">
       <span>Words of a title, an author, a year, a subject</span>
-      <input v-model="asked.words" type="search" placeholder="lamport clocks" autocomplete="off" />
+      <input
+        v-model="asked.words"
+        :disabled="isLoading"
+        type="search"
+        placeholder="lamport clocks"
+        autocomplete="off"
+      />
     </label>
     <label>
       <span>Topic</span>
-      <select v-model="asked.topic">
+      <select v-model="asked.topic" :disabled="isLoading">
         <option value="">any</option>
         <option v-for="topic in data.topics" :key="topic.id" :value="topic.id">
           {{ topic.title }}
@@ -25,14 +33,14 @@ const LEVELS = ['beginner', 'intermediate', 'advanced'];
     </label>
     <label>
       <span>Level</span>
-      <select v-model="asked.level">
+      <select v-model="asked.level" :disabled="isLoading">
         <option value="">any</option>
         <option v-for="level in LEVELS" :key="level" :value="level">{{ level }}</option>
       </select>
     </label>
     <label>
       <span>Lab</span>
-      <select v-model="asked.lab">
+      <select v-model="asked.lab" :disabled="isLoading">
         <option value="">any</option>
         <option v-for="lab in labs" :key="lab" :value="lab">{{ lab }}</option>
       </select>

@@ -1,9 +1,11 @@
 <script setup lang="ts">
 import { useLabStage } from './lab-stage.ts';
 import TraceFrame from './trace-frame.vue';
+import { useLoading } from './loading.ts';
 
 const props = defineProps<{ lab: string }>();
 const { lab, chosen, scenario, src, at, choose } = useLabStage(() => props.lab);
+const isLoading = useLoading();
 </script>
 
 <template>
@@ -25,6 +27,7 @@ const { lab, chosen, scenario, src, at, choose } = useLabStage(() => props.lab);
           v-for="(one, index) in lab.scenarios"
           :key="one.id"
           type="button"
+          :disabled="isLoading"
           :aria-pressed="index === chosen"
           @click="choose(index)"
         >
@@ -43,6 +46,7 @@ const { lab, chosen, scenario, src, at, choose } = useLabStage(() => props.lab);
         <button
           v-if="told.event !== undefined"
           type="button"
+          :disabled="isLoading"
           :aria-pressed="at === told.event"
           @click="at = told.event"
         >

@@ -2,10 +2,12 @@
 import { crashLeader, cutOffLeader, restartAll } from '../demo/story.ts';
 import { labelOf } from '../demo/describe-changes.ts';
 import { useLiveCluster } from './live-cluster.ts';
+import { useLoading } from './loading.ts';
 
 const { picture, fingerprint, isCut, isOneDown, isPlaying, play, pause, act, again, stroke } =
   useLiveCluster();
 const { drawn } = stroke;
+const isLoading = useLoading();
 </script>
 
 <template>
@@ -56,6 +58,7 @@ const { drawn } = stroke;
         :transform="`translate(${member.at.x.toFixed(2)} ${member.at.y.toFixed(2)})`"
         role="button"
         tabindex="0"
+        :aria-disabled="isLoading"
         :aria-label="labelOf(member)"
         @pointerdown.stop
         @click="act((cluster) => cluster.crashOrRestart(member.id))"
@@ -83,16 +86,28 @@ const { drawn } = stroke;
     </svg>
     <canvas ref="strip" class="live-strip" aria-hidden="true" />
     <div class="live-controls">
-      <button v-if="isCut" type="button" class="main" @click="act((cluster) => cluster.heal())">
+      <button
+        v-if="isCut"
+        type="button"
+        :disabled="isLoading"
+        class="main"
+        @click="act((cluster) => cluster.heal())"
+      >
         Heal it
       </button>
-      <button v-else type="button" class="main" @click="act(cutOffLeader)">Cut it</button>
-      <button v-if="isOneDown" type="button" @click="act(restartAll)">Restart</button>
-      <button v-else type="button" @click="act(crashLeader)">Crash the leader</button>
-      <button type="button" @click="isPlaying ? pause() : play()">
+      <button v-else type="button" :disabled="isLoading" class="main" @click="act(cutOffLeader)">
+        Cut it
+      </button>
+      <button v-if="isOneDown" type="button" :disabled="isLoading" @click="act(restartAll)">
+        Restart
+      </button>
+      <button v-else type="button" :disabled="isLoading" @click="act(crashLeader)">
+        Crash the leader
+      </button>
+      <button type="button" :disabled="isLoading" @click="isPlaying ? pause() : play()">
         {{ isPlaying ? 'Pause' : 'Play' }}
       </button>
-      <button type="button" @click="again">From the start</button>
+      <button type="button" :disabled="isLoading" @click="again">From the start</button>
     </div>
     <ol class="live-told" aria-live="polite">
       <li v-for="sentence in picture.sentences" :key="sentence.id">{{ sentence.text }}</li>
