@@ -4,7 +4,7 @@ import type { PbftMessage } from '../given.ts';
 
 /** Part C: a client of the replicas. `groupOf(this.peers)` gives their names and f. */
 export class Client extends Node<PbftMessage, Append, Appended> {
-  override onRequest(_id: RequestId, _append: Append): void {
+  override onRequest(id: RequestId, append: Append): void {
     // Queue the request. When its turn comes, sign it with the next timestamp and send it to the primary.
   }
 
@@ -12,7 +12,7 @@ export class Client extends Node<PbftMessage, Append, Appended> {
     // There is no answer after RETRY_MS: send the same request to all replicas.
   }
 
-  override onMessage(_from: NodeId, _message: PbftMessage): void {
+  override onMessage(from: NodeId, message: PbftMessage): void {
     // Collect the replies to the present request, and respond when enough of them agree.
   }
 }

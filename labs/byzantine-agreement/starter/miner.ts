@@ -10,12 +10,12 @@ export class Miner extends Node<MinerMessage, Mine | FindPayment, Mined | Receip
     this.setTimer('announce', ANNOUNCE_MS);
   }
 
-  override onRequest(_id: RequestId, _request: Mine | FindPayment): void {
+  override onRequest(id: RequestId, request: Mine | FindPayment): void {
     // Step 1: make a block on the tip, adopt it, broadcast it and respond.
     // Step 5: look for a payment in the chain that ends in the tip.
   }
 
-  override onMessage(_from: NodeId, _message: MinerMessage): void {
+  override onMessage(from: NodeId, message: MinerMessage): void {
     // Steps 2 and 3: check a block and keep it. Has its chain more work than yours?
     // Step 4: ask for missing ancestors, and answer such questions.
   }

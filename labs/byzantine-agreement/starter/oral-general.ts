@@ -14,11 +14,11 @@ export class OralGeneral extends Node<Oral, Command, never, Outputs> {
     if (this.id !== COMMANDER) this.setTimer('round', ROUND_MS);
   }
 
-  override onRequest(_id: RequestId, _command: Command): void {
+  override onRequest(id: RequestId, command: Command): void {
     // Step 1: the commander sends its order to every lieutenant.
   }
 
-  override onMessage(_from: NodeId, _message: Oral): void {
+  override onMessage(from: NodeId, message: Oral): void {
     // Step 2: keep the order under its path, unless the message is late or names another sender.
   }
 

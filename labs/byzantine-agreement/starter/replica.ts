@@ -10,7 +10,7 @@ export class Replica extends Node<PbftMessage> {
     return groupOf([this.id, ...this.peers]);
   }
 
-  override onMessage(_from: NodeId, message: PbftMessage): void {
+  override onMessage(from: NodeId, message: PbftMessage): void {
     // First check the signature and the signer.
     switch (message.kind) {
       case 'request':

@@ -12,11 +12,11 @@ export class SigningGeneral extends Node<SignedOrder, Command, never, Outputs> {
     // Step 3: a lieutenant sets a timer for the end of round m + 1.
   }
 
-  override onRequest(_id: RequestId, { order }: Command): void {
+  override onRequest(id: RequestId, { order }: Command): void {
     this.broadcast(sign({ kind: 'written', order }));
   }
 
-  override onMessage(_from: NodeId, _message: SignedOrder): void {
+  override onMessage(from: NodeId, message: SignedOrder): void {
     // Step 1: unwrap the message layer by layer, and check each with verify().
     // Step 2: if its order is new, keep the order, countersign the message and pass it on.
   }

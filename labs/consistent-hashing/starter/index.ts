@@ -16,7 +16,7 @@ export { Member } from './member.ts';
  * Step 4: sort once for all keys, and do not look at every point for every key.
  * Part B: a member of weight 3 has three times as many points.
  */
-export function ringOwners(_membership: Membership, _keys: readonly string[]): readonly string[] {
+export function ringOwners(membership: Membership, keys: readonly string[]): readonly string[] {
   return [];
 }
 
@@ -28,28 +28,28 @@ export function ringOwners(_membership: Membership, _keys: readonly string[]): r
  * Step 3: when all zones have one, take the members that you passed over, in their order.
  */
 export function preferenceLists(
-  _membership: Membership,
-  _count: number,
-  _keys: readonly string[],
+  membership: Membership,
+  count: number,
+  keys: readonly string[],
 ): readonly (readonly string[])[] {
   return [];
 }
 
 /** Part C. No ring: a member's score is placeOf(pairName(member, key), bits), and the highest wins. */
 export function rendezvousOwners(
-  _membership: Membership,
-  _keys: readonly string[],
+  membership: Membership,
+  keys: readonly string[],
 ): readonly string[] {
   return [];
 }
 
 /** Part C. The loop of the paper, for each hash. Its 64 bits are more than a number holds exactly. */
-export function jumpBuckets(_hashes: readonly Hash64[], _buckets: number): readonly number[] {
+export function jumpBuckets(hashes: readonly Hash64[], buckets: number): readonly number[] {
   return [];
 }
 
 /** Part C. The bucket of hash64(key), as an index into the list of members. */
-export function jumpOwners(_membership: Membership, _keys: readonly string[]): readonly string[] {
+export function jumpOwners(membership: Membership, keys: readonly string[]): readonly string[] {
   return [];
 }
 
@@ -57,20 +57,20 @@ export function jumpOwners(_membership: Membership, _keys: readonly string[]): r
  * Part C. Members take turns in the order of their names. In its turn, each takes the first entry on its
  * list that is free: permutationOf(member, size) says where the list begins, and the step to the next entry.
  */
-export function maglevTable(_members: readonly string[], _size: number): readonly string[] {
+export function maglevTable(members: readonly string[], size: number): readonly string[] {
   return [];
 }
 
 /** Part C. A table of MAGLEV_TABLE_SIZE entries, in which a key has entry placeOf(key, 53) % MAGLEV_TABLE_SIZE. */
-export function maglevOwners(_membership: Membership, _keys: readonly string[]): readonly string[] {
+export function maglevOwners(membership: Membership, keys: readonly string[]): readonly string[] {
   return [];
 }
 
 /** Part D. As ringOwners; but a key whose owner is full walks on, to the first member that has room. */
 export function boundedOwners(
-  _membership: Membership,
-  _percent: number,
-  _keys: readonly string[],
+  membership: Membership,
+  percent: number,
+  keys: readonly string[],
 ): readonly string[] {
   return [];
 }

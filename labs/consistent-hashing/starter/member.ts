@@ -17,7 +17,7 @@ export class Member extends GossipingNode<Message, Request, unknown, object> {
   // Key → the value that this node keeps. In part F a key has several versions:
   // kept = new Map<string, …>();
 
-  override onRequest(_id: RequestId, request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     switch (request.kind) {
       case 'join':
         // Step E1: this.setMember(true), and respond with { kind: 'done' }.
@@ -42,11 +42,11 @@ export class Member extends GossipingNode<Message, Request, unknown, object> {
     }
   }
 
-  override onStoreMessage(_from: NodeId, _message: Message): void {
+  override onStoreMessage(from: NodeId, message: Message): void {
     // A member that stores a value confirms it. The sender then counts the copy, or deletes its own.
   }
 
-  override onStoreTimer(_name: TimerName): void {
+  override onStoreTimer(name: TimerName): void {
     // Send messages without an answer again. Send misplaced keys to their keepers.
   }
 

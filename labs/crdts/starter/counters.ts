@@ -10,15 +10,15 @@ class GCounter implements DataType<Counts, Count, number> {
     throw new Error('Part A, step 1: return the state of a counter that has no increments');
   }
 
-  update(_state: Counts, _update: Count, _writer: Writer): Counts {
+  update(state: Counts, update: Count, writer: Writer): Counts {
     throw new Error('Part A, step 1: add update.by to the number of writer.replica');
   }
 
-  merge(_one: Counts, _other: Counts): Counts {
+  merge(one: Counts, other: Counts): Counts {
     throw new Error('Part A, step 1: combine the two numbers of each replica');
   }
 
-  value(_state: Counts): number {
+  value(state: Counts): number {
     throw new Error('Part A, step 1: compute the count from the numbers');
   }
 }
@@ -35,15 +35,15 @@ class PnCounter implements DataType<PnState, Count, number> {
     );
   }
 
-  update(_state: PnState, _update: Count, _writer: Writer): PnState {
+  update(state: PnState, update: Count, writer: Writer): PnState {
     throw new Error('Part A, step 2: count update.by, which may be negative');
   }
 
-  merge(_one: PnState, _other: PnState): PnState {
+  merge(one: PnState, other: PnState): PnState {
     throw new Error('Part A, step 2: merge both counters');
   }
 
-  value(_state: PnState): number {
+  value(state: PnState): number {
     throw new Error('Part A, step 2: compute the count');
   }
 }

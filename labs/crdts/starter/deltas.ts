@@ -17,15 +17,15 @@ class DeltaSet implements DeltaType<DeltaState, SetUpdate, string[]> {
     throw new Error('Part C, step 1: return a state without elements and with an empty context');
   }
 
-  delta(_state: DeltaState, _update: SetUpdate, _writer: Writer): DeltaState {
+  delta(state: DeltaState, update: SetUpdate, writer: Writer): DeltaState {
     throw new Error('Part C, step 1: return a state that has only this update');
   }
 
-  merge(_one: DeltaState, _other: DeltaState): DeltaState {
+  merge(one: DeltaState, other: DeltaState): DeltaState {
     throw new Error('Part C, step 1: merge as in part B, and close the gaps of the context');
   }
 
-  value(_state: DeltaState): string[] {
+  value(state: DeltaState): string[] {
     throw new Error('Part C, step 1: return each element once');
   }
 }
@@ -46,7 +46,7 @@ export class DeltaReplica extends Node<Message, SetUpdate, Done, Outputs> {
     // Load, show, and set a timer.
   }
 
-  override onRequest(_id: RequestId, _request: SetUpdate): void {
+  override onRequest(id: RequestId, request: SetUpdate): void {
     // Make a delta, merge it, and keep it for the peers. Then save, show and answer.
   }
 
@@ -54,7 +54,7 @@ export class DeltaReplica extends Node<Message, SetUpdate, Done, Outputs> {
     // Send each peer the deltas that it has not acknowledged.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Handle a delta or an acknowledgement.
   }
 }

@@ -11,7 +11,7 @@ export class HandoffCounter extends Node<Message, Count | Retire, Done, Outputs>
     // Load the state of the handout, show its value, and set a timer.
   }
 
-  override onRequest(_id: RequestId, _request: Count | Retire): void {
+  override onRequest(id: RequestId, request: Count | Retire): void {
     // Count at once. Keep the other request until this phone has handed everything off.
   }
 
@@ -19,7 +19,7 @@ export class HandoffCounter extends Node<Message, Count | Retire, Done, Outputs>
     // Send the state to the next lower tier. Hubs and gateways also send it to their own tier.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Go through the steps of the merge, save, show, and reply to a higher tier.
   }
 }

@@ -9,15 +9,15 @@ class LwwRegister implements DataType<LastWrite, Assign, string | null> {
     throw new Error('Part A, step 3: return a state that loses against every write');
   }
 
-  update(_state: LastWrite, _update: Assign, _writer: Writer): LastWrite {
+  update(state: LastWrite, update: Assign, writer: Writer): LastWrite {
     throw new Error('Part A, step 3: return a write that wins over the present state');
   }
 
-  merge(_one: LastWrite, _other: LastWrite): LastWrite {
+  merge(one: LastWrite, other: LastWrite): LastWrite {
     throw new Error('Part A, step 3: return the later write');
   }
 
-  value(_state: LastWrite): string | null {
+  value(state: LastWrite): string | null {
     throw new Error('Part A, step 3: return the written value, or null');
   }
 }
@@ -32,15 +32,15 @@ class MvRegister implements DataType<Writes, Assign, string[]> {
     throw new Error('Part A, step 4: return a state without writes');
   }
 
-  update(_state: Writes, _update: Assign, _writer: Writer): Writes {
+  update(state: Writes, update: Assign, writer: Writer): Writes {
     throw new Error('Part A, step 4: replace all writes of the state by a new one');
   }
 
-  merge(_one: Writes, _other: Writes): Writes {
+  merge(one: Writes, other: Writes): Writes {
     throw new Error('Part A, step 4: keep the writes that the other side has not replaced');
   }
 
-  value(_state: Writes): string[] {
+  value(state: Writes): string[] {
     throw new Error('Part A, step 4: return each written value once');
   }
 }

@@ -10,15 +10,15 @@ class TombstoneSet implements DataType<TaggedSet, SetUpdate, string[]> {
     throw new Error('Part B, step 1: return a state without adds and tombstones');
   }
 
-  update(_state: TaggedSet, _update: SetUpdate, _writer: Writer): TaggedSet {
+  update(state: TaggedSet, update: SetUpdate, writer: Writer): TaggedSet {
     throw new Error('Part B, step 1: add under a new tag, or bury the tags of the element');
   }
 
-  merge(_one: TaggedSet, _other: TaggedSet): TaggedSet {
+  merge(one: TaggedSet, other: TaggedSet): TaggedSet {
     throw new Error('Part B, step 1: keep the adds and tombstones of both sides');
   }
 
-  value(_state: TaggedSet): string[] {
+  value(state: TaggedSet): string[] {
     throw new Error('Part B, step 1: return each element that has a living tag, once');
   }
 }
@@ -33,15 +33,15 @@ class AddWinsSet implements DataType<DottedSet, SetUpdate, string[]> {
     throw new Error('Part B, step 2: return a state without elements and with an empty context');
   }
 
-  update(_state: DottedSet, _update: SetUpdate, _writer: Writer): DottedSet {
+  update(state: DottedSet, update: SetUpdate, writer: Writer): DottedSet {
     throw new Error('Part B, step 2: drop the dots of the element, and give an add a new one');
   }
 
-  merge(_one: DottedSet, _other: DottedSet): DottedSet {
+  merge(one: DottedSet, other: DottedSet): DottedSet {
     throw new Error('Part B, step 2: keep each dot that neither side has removed');
   }
 
-  value(_state: DottedSet): string[] {
+  value(state: DottedSet): string[] {
     throw new Error('Part B, step 2: return each element once');
   }
 }
@@ -56,15 +56,15 @@ class SetMap implements DataType<DottedMap, MapUpdate, Record<string, string[]>>
     throw new Error('Part B, step 3: return a state without keys');
   }
 
-  update(_state: DottedMap, _update: MapUpdate, _writer: Writer): DottedMap {
+  update(state: DottedMap, update: MapUpdate, writer: Writer): DottedMap {
     throw new Error('Part B, step 3: add, remove or clear under update.key');
   }
 
-  merge(_one: DottedMap, _other: DottedMap): DottedMap {
+  merge(one: DottedMap, other: DottedMap): DottedMap {
     throw new Error('Part B, step 3: merge the sets of each key');
   }
 
-  value(_state: DottedMap): Record<string, string[]> {
+  value(state: DottedMap): Record<string, string[]> {
     throw new Error('Part B, step 3: return the keys that have elements');
   }
 }

@@ -14,7 +14,7 @@ export abstract class StateReplica<State, Update> extends Node<Message, Update, 
     // Load the state, call this.output('shows', { value }), and set a timer for GOSSIP_MS.
   }
 
-  override onRequest(_id: RequestId, _request: Update): void {
+  override onRequest(id: RequestId, request: Update): void {
     // Update, save, show, and call this.respond(id, { kind: 'done' }).
   }
 
@@ -22,7 +22,7 @@ export abstract class StateReplica<State, Update> extends Node<Message, Update, 
     // Tell the peers, and set the timer again.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Merge, and show the value.
   }
 }

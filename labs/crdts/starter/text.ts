@@ -14,19 +14,19 @@ type Document = unknown;
 type Change = unknown;
 
 class SharedText implements TextType<Document, Change> {
-  empty(_replica: string): Document {
+  empty(replica: string): Document {
     throw new Error('Part E, step 1: return a document whose tree has only an invisible root');
   }
 
-  edit(_document: Document, _edit: Edit): Change {
+  edit(document: Document, edit: Edit): Change {
     throw new Error('Part E, step 1: turn the positions into ids, apply the change, and return it');
   }
 
-  apply(_document: Document, _change: Change): void {
+  apply(document: Document, change: Change): void {
     throw new Error('Part E, step 1: put new characters into the tree, and mark removed ones');
   }
 
-  text(_document: Document): string {
+  text(document: Document): string {
     throw new Error('Part E, step 1: return the visible characters in the order of the tree');
   }
 }

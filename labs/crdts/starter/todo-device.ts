@@ -13,7 +13,7 @@ export class TodoDevice extends Node<Message, TodoRequest<Label>, Listed<Label>,
     // Load the log, output `lists`, and set a timer.
   }
 
-  override onRequest(_id: RequestId, _request: TodoRequest<Label>): void {
+  override onRequest(id: RequestId, request: TodoRequest<Label>): void {
     // Append an update as a tentative write with this id. Save, output the log, and answer.
   }
 
@@ -21,7 +21,7 @@ export class TodoDevice extends Node<Message, TodoRequest<Label>, Listed<Label>,
     // Exchange writes and commits with all peers.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Take the new writes and commits, order the log, save, and output it.
   }
 }

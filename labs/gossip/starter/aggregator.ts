@@ -23,18 +23,18 @@ export class Aggregator extends Node<
     // Step 4: was there an epoch before? this.disk.read('epoch') survives a crash.
   }
 
-  override onRequest(_id: RequestId, _request: Estimate): void {
+  override onRequest(id: RequestId, request: Estimate): void {
     // Step 1: this.respond(id, { kind: 'estimated', epoch, average: sum / weight });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 1: a round begins. Keep half of your mass, and send the other half to one of this.peers:
     //   this.send(to, { kind: 'transfer', epoch, number, sum, weight });
     // and set the timer again.
     // Step 3: first send again each transfer without a receipt.
   }
 
-  override onMessage(_from: NodeId, _message: AggregatorMessage): void {
+  override onMessage(from: NodeId, message: AggregatorMessage): void {
     // Step 1: 'transfer': add it to what you have, and say so:
     //   this.send(from, { kind: 'receipt', epoch, number });
     // Step 3: a copy is acknowledged, and not added. 'receipt': that transfer has come.

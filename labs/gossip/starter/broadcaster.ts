@@ -20,20 +20,20 @@ export class Broadcaster extends Node<
     // Set a timer, to tell the neighbours from time to time which texts are here.
   }
 
-  override onRequest(_id: RequestId, _request: BroadcastRequest): void {
+  override onRequest(id: RequestId, request: BroadcastRequest): void {
     // Step 1: a text to broadcast: keep it, this.output('delivered', { text }), send it to your neighbours, and
     //   this.respond(id, { kind: 'accepted' });
     // a read: this.respond(id, { kind: 'texts', texts });
   }
 
-  override onMessage(_from: NodeId, _message: TreeMessage): void {
+  override onMessage(from: NodeId, message: TreeMessage): void {
     // Step 1: a text. If keep(…) says that it is new, deliver it and pass it on; not to where it came from.
     // Step 2: if it is not: this link brings nothing. Say so to its sender, and both leave it out of the tree.
     // Step 3: a digest announces texts. Is one missing here? It may be on its way: wait for a while.
     // Step 3: a neighbour asks for texts that it lacks: send them, and put the link back into the tree.
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 2: send digestOf(this.texts) along the links that are not of the tree.
     // Step 3: a missing text did not come: ask the neighbour that announced it; after a while, the next.
     // Step 4: one neighbour in turn hears from you even without news.

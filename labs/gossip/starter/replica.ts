@@ -15,7 +15,7 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
     // Step 2: the first cycle: this.setTimer('cycle', untilNextCycle(this.now()));
   }
 
-  override onRequest(_id: RequestId, _request: ReplicaRequest): void {
+  override onRequest(id: RequestId, request: ReplicaRequest): void {
     // Step 1, by request.kind:
     //   'write': an entry { kind: 'item', key, value, stamp }. The stamp is { time, site: this.id }, and greater
     //     than that of the replaced entry. this.respond(id, { kind: 'written', stamp });
@@ -27,13 +27,13 @@ export class Replica extends Node<ReplicaMessage, ReplicaRequest, ReplicaRespons
     //   this.output('changed', { key, value, stamp });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 2: a cycle begins. Compare with one site, and set the timer again:
     //   this.send(partner, { kind: 'compare', direction: this.direction, checksum: checksum(versions) });
     // Step 5: first put away the certificates whose time has come.
   }
 
-  override onMessage(_from: NodeId, _message: ReplicaMessage): void {
+  override onMessage(from: NodeId, message: ReplicaMessage): void {
     // Step 2: 'compare': the same checksum? Then there is nothing to do. Otherwise
     //   this.send(from, { kind: 'digest', direction: message.direction, versions });
     // 'digest': you began this contact, and see both lists. Which entries do you give, which do you want?

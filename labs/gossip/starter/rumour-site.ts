@@ -9,14 +9,14 @@ export class RumourSite extends Node<RumourMessage, Tell, Response, Outputs> {
   // A site remembers for each rumour that it knows it, and since which cycle; whether it is hot;
   // and what came of this cycle's contact.
 
-  override onRequest(_id: RequestId, _request: Tell): void {
+  override onRequest(id: RequestId, request: Tell): void {
     // Step 1: learn the rumour. If it is new:
     //   this.output('learned', { rumour });
     //   this.setTimer('cycle', untilNextCycle(this.now()));
     // and answer, new or not: this.respond(id, { kind: 'told' });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // A cycle begins. For each hot rumour:
     // Step 3: judge the contact of the last cycle, if there was one. When you lose interest:
     //   this.output('tired', { rumour });
@@ -25,7 +25,7 @@ export class RumourSite extends Node<RumourMessage, Tell, Response, Outputs> {
     // and set the timer again, as long as something is hot.
   }
 
-  override onMessage(_from: NodeId, _message: RumourMessage): void {
+  override onMessage(from: NodeId, message: RumourMessage): void {
     // Step 1: learn a rumour that you hear for the first time, as in onRequest.
     // Step 2: answer every rumour: did you know it when that cycle began?
     //   this.send(from, { kind: 'feedback', rumour, cycle, knew });

@@ -9,7 +9,7 @@ export class Branch extends LinkedNode<BankMessage, BankRequest, never, BankOutp
   // Step 3: for each snapshot that is under way, what has come in on each channel since this branch was
   // recorded? And which channels are still open?
 
-  override onRequest(_id: RequestId, _request: BankRequest): void {
+  override onRequest(id: RequestId, request: BankRequest): void {
     // Step 1: a transfer to another branch that the balance covers:
     //   this.output('paid', { to, amount });
     //   this.transmit(to, { kind: 'money', amount });
@@ -18,7 +18,7 @@ export class Branch extends LinkedNode<BankMessage, BankRequest, never, BankOutp
     //   this.transmitToAll({ kind: 'marker', snapshot: request.name });
   }
 
-  override onDelivery(_from: NodeId, _message: BankMessage): void {
+  override onDelivery(from: NodeId, message: BankMessage): void {
     // Step 1: money comes in:
     //   this.output('received', { from, amount });
     // Step 2: a marker comes in, the first of this snapshot. What does it mean for this branch?

@@ -6,14 +6,14 @@ export class CausalProcess extends LinkedNode<CausalMessage, Broadcast, never, B
   /** How many broadcasts of each process have been delivered here. Only these are counted. */
   delivered: Vector = {};
 
-  override onRequest(_id: RequestId, _request: Broadcast): void {
+  override onRequest(id: RequestId, request: Broadcast): void {
     // Step 6: which broadcasts may be causes of this one? Send them along, as a vector that counts this
     // one, too, and deliver it here at once:
     //   this.transmitToAll({ vector, text: request.text });
     //   this.output('delivered', { from: this.id, number: …, text: request.text });
   }
 
-  override onDelivery(_from: NodeId, _message: CausalMessage): void {
+  override onDelivery(from: NodeId, message: CausalMessage): void {
     // Step 7: is a possible cause of this broadcast not delivered here yet?
     // Then hold this one back. And look again at all waiting broadcasts whenever you deliver something.
   }

@@ -12,13 +12,13 @@ export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs>
   // For rule 5 you have to know what you have heard of each other process. What exactly?
   // And of your own users: which wait, for how long each wants to stay, and whether one is inside.
 
-  override onRequest(_id: RequestId, _request: Use): void {
+  override onRequest(id: RequestId, request: Use): void {
     // Step 1, rule 1: an event. Tell all others, and remember it yourself:
     //   this.transmitToAll({ kind: 'request', time: this.time });
     // Step 3: perhaps you may enter at once. When?
   }
 
-  override onDelivery(_from: NodeId, _message: MutexMessage): void {
+  override onDelivery(from: NodeId, message: MutexMessage): void {
     // Every message moves the clock (part A), and tells its sender's time.
     // Step 2, rule 2: a request is put into the queue and acknowledged:
     //   this.transmit(from, { kind: 'acknowledge', time: this.time });
@@ -28,7 +28,7 @@ export class Contender extends LinkedNode<MutexMessage, Use, Used, MutexOutputs>
     //   this.setTimer('leave', forMs);
   }
 
-  override onAlarm(_name: TimerName): void {
+  override onAlarm(name: TimerName): void {
     // Step 4, rule 3: the user is done. Tell the others, output it, and respond:
     //   this.output('left', { time: … });   // the same time as in 'entered'
     //   this.respond(id, { kind: 'used' });

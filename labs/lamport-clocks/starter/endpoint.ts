@@ -26,7 +26,7 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
   // What must the sender remember of a text, until when? And the receiver? For each other end apart:
   //   unconfirmed = new Map<NodeId, Data[]>();
 
-  override onRequest(_id: RequestId, _request: Transmit): void {
+  override onRequest(id: RequestId, request: Transmit): void {
     // Step 1: give the text the next number of this direction, and send it:
     //   this.send(request.to, { kind: 'data', number, text: request.text });
     // Step 3: nothing says that it arrived. Keep it. If no earlier text waits for this receiver, set a timer
@@ -34,7 +34,7 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
     //   this.setTimer(request.to, RESEND_AFTER_MS);
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: deliver a text:
     //   this.output('delivered', { from, text: message.text });
     // Step 2: only if it is the one that is due. What else may have come?
@@ -42,7 +42,7 @@ export class Endpoint extends Node<Message, Transmit, never, LinkOutputs> {
     // If it confirms the oldest, begin the timer again for the rest, or cancel it if none is left.
   }
 
-  override onTimer(_to: TimerName): void {
+  override onTimer(to: TimerName): void {
     // Step 3: resend the unconfirmed texts, and set the timer again:
     //   this.setTimer(to, RESEND_AFTER_MS);
   }

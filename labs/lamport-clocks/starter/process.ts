@@ -8,7 +8,7 @@ export class Process extends Node<Message, Request, Response, Outputs> {
   /** The time that this process's clock shows. */
   time = 0;
 
-  override onRequest(_id: RequestId, request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     switch (request.kind) {
       case 'act':
         // Step 1, rule IR1: move the clock on, and say which time this event got:
@@ -27,7 +27,7 @@ export class Process extends Node<Message, Request, Response, Outputs> {
     }
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 3, rule IR2 (b): the receipt is later than everything here so far, and later than the
     // sending. Which time does it get?
     //   this.output('stamped', { event: 'receive', time: … });
@@ -38,6 +38,6 @@ export class Process extends Node<Message, Request, Response, Outputs> {
  * Step 4: the total order, as `sort` wants it: negative if `a` comes first, positive if `b` does. By time;
  * and if the times are equal?
  */
-function compare(_a: Stamp, _b: Stamp): number {
+function compare(a: Stamp, b: Stamp): number {
   return 0;
 }

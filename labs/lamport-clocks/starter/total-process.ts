@@ -9,12 +9,12 @@ export class TotalProcess extends LinkedNode<TotalMessage, Broadcast, never, Bro
   time = 0;
   // What waits here for its turn, in which order? And what do you have to know of each other process?
 
-  override onRequest(_id: RequestId, _request: Broadcast): void {
+  override onRequest(id: RequestId, request: Broadcast): void {
     // Step 1: an event. Tell everyone, and remember it yourself. You may not deliver it yet. Why not?
     //   this.transmitToAll({ kind: 'broadcast', time: this.time, text: request.text });
   }
 
-  override onDelivery(_from: NodeId, _message: TotalMessage): void {
+  override onDelivery(from: NodeId, message: TotalMessage): void {
     // Every message moves the clock, and tells its sender's time.
     // Step 2: a broadcast waits, and is acknowledged. To which processes?
     //   this.transmitToAll({ kind: 'acknowledge', time: this.time });

@@ -22,7 +22,7 @@ export class VectorProcess extends Node<VectorMessage, VectorRequest, Relation, 
     }
   }
 
-  override onMessage(_from: NodeId, message: VectorMessage): void {
+  override onMessage(from: NodeId, message: VectorMessage): void {
     // Step 2: the receiver knows now what it knew before, and what the sender knew.
     this.vector = merge(this.vector, message.vector);
     // Step 1: the receipt is an event too. Count it and output it, after the merge.

@@ -10,7 +10,7 @@ export class Acceptor extends Node<SynodMessage> {
     // Step 6: it may have been up before. Load its promise and its accepted proposal: load(this.disk, …)
   }
 
-  override onMessage(_from: NodeId, message: SynodMessage): void {
+  override onMessage(from: NodeId, message: SynodMessage): void {
     if (message.kind === 'Prepare') {
       // Step 2: promise this ballot, unless you have promised a higher one:
       //   this.send(from, { kind: 'Promised', ballot: message.ballot, accepted });

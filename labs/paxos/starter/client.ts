@@ -3,15 +3,15 @@ import type { Command, Done } from '../contract.ts';
 import type { Message } from './log-messages.ts';
 
 export class Client extends Node<Message, Command, Done> {
-  override onRequest(_id: RequestId, _command: Command): void {
+  override onRequest(id: RequestId, command: Command): void {
     // Step 3: give the command a number, and send it to a replica: one of replicasOf(this.peers).
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 3: it took effect: this.respond(id, { kind: 'done', result });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 4: no answer. Send the same command, with the same number, to another replica.
   }
 }

@@ -4,7 +4,7 @@ import type { Quorums } from '../given.ts';
 import { Proposer } from './proposer.ts';
 
 /** Part C, step 1: whether nothing can go wrong with these quorums. Which of them have to meet which? */
-export function quorumsMeet(_quorums: Quorums): boolean {
+export function quorumsMeet(quorums: Quorums): boolean {
   return false;
 }
 

@@ -9,12 +9,12 @@ export class Proposer extends Node<SynodMessage, Propose, Chosen> {
     // Step 6: which ballots has this proposer used already?
   }
 
-  override onRequest(_id: RequestId, _request: Propose): void {
+  override onRequest(id: RequestId, request: Propose): void {
     // Step 1: choose a ballot that nobody else can use, and ask for promises:
     //   for (const acceptor of acceptorsOf(this.peers)) this.send(acceptor, { kind: 'Prepare', ballot });
   }
 
-  override onMessage(_from: NodeId, message: SynodMessage): void {
+  override onMessage(from: NodeId, message: SynodMessage): void {
     if (message.kind === 'Promised') {
       // Step 3: is it for the present ballot? With a majority, send Accept. Which value may you propose?
     } else if (message.kind === 'Accepted') {
@@ -22,7 +22,7 @@ export class Proposer extends Node<SynodMessage, Propose, Chosen> {
     }
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 5: this ballot leads nowhere. Begin a higher one.
   }
 }

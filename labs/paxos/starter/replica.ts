@@ -9,11 +9,11 @@ export class Replica extends Node<Message, never, never, Outputs> {
     // Step 1: wait for a leader: this.setTimer('leader', …) with a random time.
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 1: nobody leads. Ask all replicas to promise a ballot of yours, for all slots at once.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 2: a leader has each command accepted for the next slot.
     // Step 3: every replica applies the chosen commands in the order of the slots:
     //   const result = perform(this.store, command);

@@ -13,11 +13,11 @@ export class RotatingReplica extends Node<Message, Command, Done, Outputs> {
     this.setTimer('heartbeat', HEARTBEAT_MS);
   }
 
-  override onRequest(_id: RequestId, _command: Command): void {
+  override onRequest(id: RequestId, command: Command): void {
     // Step 1: ask all replicas to accept the command for your next slot. Answer when you apply it.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: accept, count, learn and apply, as in part B.
     // Step 2: another replica uses a slot. Skip your unused slots before it.
   }

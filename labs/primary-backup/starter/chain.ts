@@ -22,14 +22,14 @@ type Message = CurrentChain;
 export class ChainMaster extends Node<Message, never, never, Outputs> {
   chain: Chain = { number: 0, servers: [] };
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: the first server that pings is the first chain. Each later one gets its place behind the tail. Tell the world:
     //   this.output('chain', { number, servers });
     // and everybody in the cluster:
     //   for (const node of this.peers) this.send(node, { kind: 'chain', chain: this.chain });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 3: a server that was silent for DEAD_AFTER_MS has no place in the next chain.
   }
 }
@@ -42,21 +42,21 @@ export class ChainServer extends Node<Message, never, never, Outputs> {
     // Step 1: ping the master, and set a timer for the next ping.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: remember the chain, if it is newer than the one that this server knows.
     // Step 2: as head, number a write, apply it, and pass it on. As tail, answer the client.
     // Step 4: a server with a new neighbour sends it the writes that may be missing there.
     // Step 5: a server that is new in the chain asks for the whole state first.
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Step 1: ping again. Step 3: repeat the messages that may have been lost.
   }
 }
 
 /** Has writes done by the head, and reads by the tail. */
 export class ChainClient extends Node<Message, Request, Response> {
-  override onRequest(_id: RequestId, _request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     // Step 2: send the command to the head or the tail. When the answer comes:
     //   this.respond(id, { kind: 'done', result });
   }

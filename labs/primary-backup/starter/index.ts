@@ -40,7 +40,7 @@ export class ViewService extends Node<Message, never, never, Outputs> {
     // Part A, step 2: set a timer. Silence makes no noise: somebody has to look for it.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Part A, step 1: the first server that pings is the primary of the first view. Tell the world:
     //   this.output('view', { number, primary, backup });
     // and answer every ping with the present view:
@@ -48,7 +48,7 @@ export class ViewService extends Node<Message, never, never, Outputs> {
     // Part A, step 3: is this ping from the primary, and does it know the present view? Then the next one may begin.
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Part A, step 2: which server was silent for DEAD_AFTER_MS? Does that call for another view?
   }
 }
@@ -63,20 +63,20 @@ export class Server extends Node<Message, never, never, Outputs> {
     //   this.setTimer('ping', PING_EVERY_MS);
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Part A, step 1: remember the view, if it is newer than the one that this server knows.
     // Part B, step 1: as primary, perform the command of a client, and answer it.
     // Part B, step 2: as backup, take over the state of the primary, then perform the commands that it forwards.
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Part A, step 1: ping again.
   }
 }
 
 /** Part B: has commands done by the primary, whichever server that is. */
 export class Client extends Node<Message, Request, Response> {
-  override onRequest(_id: RequestId, _request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     // Part B, step 1: ask the view service for the view, and send the command to its primary. When the answer comes:
     //   this.respond(id, { kind: 'done', result });
   }

@@ -7,8 +7,8 @@ import { type Command, type Configuration, NO_GROUPS, Replica } from '../given.t
 
 /** Part A: divides the shards among the groups. It depends on nothing but its arguments. */
 export function assign(
-  _shards: readonly (string | null)[],
-  _groups: readonly string[],
+  shards: readonly (string | null)[],
+  groups: readonly string[],
 ): readonly string[] {
   // Part A, step 1: how many shards will each group have? Which groups have too many, and which too few?
   return [];
@@ -39,12 +39,12 @@ export class ShardMaster extends Replica<
 > {
   configurations: Configuration[] = [NO_GROUPS];
 
-  override onRequest(_id: RequestId, _request: MasterRequest): void {
+  override onRequest(id: RequestId, request: MasterRequest): void {
     // Part A, step 2: put the request into the log, and remember that this master has to answer it:
     //   this.append({ id, request });
   }
 
-  override onEntry(_entry: MasterEntry): void {
+  override onEntry(entry: MasterEntry): void {
     // Part A, step 2: every master gets here, in the same order. Make the next configuration, and tell the world:
     //   this.output('configuration', configuration);
     // The master that was asked also answers: this.respond(id, configuration);
@@ -55,7 +55,7 @@ export class ShardMaster extends Replica<
     // Part A, step 4: which requests are still without an answer? Their entries may be lost.
   }
 
-  override onMessageFrom(_from: NodeId, _message: Message): void {
+  override onMessageFrom(from: NodeId, message: Message): void {
     // Part B, step 1: servers and clients want to know a configuration.
   }
 }
@@ -76,11 +76,11 @@ export class ShardServer extends Replica<ServerEntry, Message, never, never, Out
     // The masters are serversOf(MASTERS, this.peers).
   }
 
-  override onMessageFrom(_from: NodeId, _message: Message): void {
+  override onMessageFrom(from: NodeId, message: Message): void {
     // Part B, step 2: a client's command. Append it to the log.
   }
 
-  override onEntry(_entry: ServerEntry): void {
+  override onEntry(entry: ServerEntry): void {
     // Part B, step 1: a new configuration. Which shards does this group serve now?
     //   this.output('serves', { shard, number: configuration.number });
     // Part B, step 2: a command. Perform it, if this group serves its shard, and answer the client.
@@ -89,7 +89,7 @@ export class ShardServer extends Replica<ServerEntry, Message, never, never, Out
 
 /** Part B: has commands done by the group that serves the key. */
 export class Client extends Node<Message, Command, Done> {
-  override onRequest(_id: RequestId, _command: Command): void {
+  override onRequest(id: RequestId, command: Command): void {
     // Part B, step 2: ask a master for the latest configuration, and send the command to a server of the group that has the shard.
     // When its answer comes: this.respond(id, { kind: 'done', result });
   }

@@ -25,14 +25,14 @@ export class Member extends Node<Message, Request, Response, Outputs> {
     //   this.send(target, { kind: 'ping', number, from: this.id, updates: [] });
   }
 
-  override onTimer(_timer: TimerName): void {
+  override onTimer(timer: TimerName): void {
     // Part A, step 2: another period begins. First judge the last probe: was it answered? If not,
     //   this.output('believes', { member, state: 'confirmed', incarnation: 0 });
     // Part A, step 3: a second timer, set with each ping for ACK_WITHIN_MS, asks PROXIES others to try.
     // Part C: a timer for each suspicion, named for its member.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Part B: every message brings news, whatever its kind. Look at message.updates first.
     //
     // 'ping': answer it.
@@ -41,7 +41,7 @@ export class Member extends Node<Message, Request, Response, Outputs> {
     // 'ping-req' (step 3): ping message.target under a number of your own; remember the asker and its number.
   }
 
-  override onRequest(_id: RequestId, _request: Request): void {
+  override onRequest(id: RequestId, request: Request): void {
     // Part C: 'weigh': does one piece of news override another? Answer by the table of §4.2:
     //   this.respond(id, { kind: 'weighed', overrides: … });
     // Part D: 'leave' and 'join'.

@@ -13,11 +13,11 @@ import {
 type Message = Configuration | WhichConfiguration;
 
 export class GroupServer extends Replica<Message, Message> {
-  override onMessageFrom(_from: NodeId, _message: Message): void {
+  override onMessageFrom(from: NodeId, message: Message): void {
     // Part G, step 1: a message that would change the group's state goes into the log, with this.append.
   }
 
-  override onEntry(_entry: Message): void {
+  override onEntry(entry: Message): void {
     // Only here do locks, data and decisions change. An entry may come twice.
   }
 
@@ -27,7 +27,7 @@ export class GroupServer extends Replica<Message, Message> {
 }
 
 export class GroupClient extends Node<Message, Transact, Answer> {
-  override onRequest(_id: RequestId, _request: Transact): void {
+  override onRequest(id: RequestId, request: Transact): void {
     // Step 1: send the transaction to the group that coordinates it, until it answers.
   }
 }

@@ -16,15 +16,15 @@ type Row = unknown;
 type Reply = RowReply<Row> | TimestampReply;
 
 export class PercolatorClient extends Node<RowCall<Row> | TimestampCall | Reply, Transact, Answer> {
-  override onRequest(_id: RequestId, _request: Transact): void {
+  override onRequest(id: RequestId, request: Transact): void {
     // Part D, step 1: ask the oracle for a start timestamp. One open call for each transaction is enough.
   }
 
-  override onMessage(_from: NodeId, _reply: Reply): void {
+  override onMessage(from: NodeId, reply: Reply): void {
     // Find the transaction by reply.call. If the row is not yet as you need it, write it. Otherwise go on.
   }
 
-  override onTimer(_name: string): void {
+  override onTimer(name: string): void {
     // Step 2: repeat the open call. Step 3: clean up a lock that has been in the way for too long.
   }
 }

@@ -9,14 +9,14 @@ export class SagaCoordinator extends Node<Message, Saga, Ended> {
     // Part E, step 4: go on with the sagas of the journal.
   }
 
-  override onRequest(_saga: RequestId, _request: Saga): void {
+  override onRequest(saga: RequestId, request: Saga): void {
     // Step 1: ask the first service, and the next one when it has replied.
     // Steps 2 and 3: turn back after a refusal, or after PATIENCE_MS without a reply.
   }
 }
 
 export class SagaService extends Node<Message, never, never, Outputs> {
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Keep the state of each step on disk. Output 'performed' and 'compensated' at most once each.
   }
 }

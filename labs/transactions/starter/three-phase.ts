@@ -6,17 +6,17 @@ import type { Commit, Ended, Outputs, Work } from '../contract.ts';
 type Message = { readonly kind: 'prepare'; readonly transaction: string };
 
 export class ThreePhaseCoordinator extends Node<Message, Commit, Ended> {
-  override onRequest(_id: RequestId, _request: Commit): void {
+  override onRequest(id: RequestId, request: Commit): void {
     // Part B, step 3: collect the votes, announce that all are yes, and only then commit.
   }
 }
 
 export class ThreePhaseParticipant extends Node<Message, Work, never, Outputs> {
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 3: a yes makes this participant uncertain, and the announcement makes it committable.
   }
 
-  override onTimer(_name: string): void {
+  override onTimer(name: string): void {
     // Step 4: the coordinator is silent. One participant at a time takes its place.
   }
 }

@@ -8,16 +8,16 @@ import type { Commit, Ended, Outputs, Work } from '../contract.ts';
 type Message = { readonly kind: 'prepare'; readonly transaction: string };
 
 export class Coordinator extends Node<Message, Commit, Ended> {
-  override onRequest(_id: RequestId, _request: Commit): void {
+  override onRequest(id: RequestId, request: Commit): void {
     // Part A, step 1: ask all participants to prepare.
     // Step 3: the journal may have a decision for this transaction already.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: collect the votes, decide, answer the request, and tell the participants.
   }
 
-  override onTimer(_name: string): void {
+  override onTimer(name: string): void {
     // Step 2: ask again for missing votes, and abort after PATIENCE_MS.
   }
 }
@@ -27,16 +27,16 @@ export class Participant extends Node<Message, Work, never, Outputs> {
     // Step 3: read the journal from this.disk, and repeat the outputs for its records.
   }
 
-  override onRequest(_id: RequestId, _work: Work): void {
+  override onRequest(id: RequestId, work: Work): void {
     // Step 1: remember the change. This request needs no answer.
   }
 
-  override onMessage(_from: NodeId, _message: Message): void {
+  override onMessage(from: NodeId, message: Message): void {
     // Step 1: output 'prepared' and vote. Output 'decided' when the decision comes.
     // Part B, step 1: help another participant that asks for the outcome.
   }
 
-  override onTimer(_name: string): void {
+  override onTimer(name: string): void {
     // Step 2: before its vote, a participant may abort. After a yes, it can only ask.
   }
 }
