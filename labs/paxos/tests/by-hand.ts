@@ -35,7 +35,7 @@ export class ByHand {
   askThrough(client: NodeId, replica: NodeId, command: Command | Members): void {
     this.ask(client, command);
     this.wake(client, replicasOf(this.#cluster.nodes).length * LEADER_TIMEOUT_MAX_MS);
-    this.#deliver(({ from, node }) => from === client && node === replica);
+    this.#deliver(this.#waitingOn(client, replica));
   }
 
   /** Runs the timers of one node. By default they run long enough for a new ballot. */
@@ -49,12 +49,16 @@ export class ByHand {
   /** Delivers the waiting messages of `caller` to the callees, and then the replies to them. */
   roundTrip(caller: NodeId, ...callees: readonly NodeId[]): void {
     const before = this.#cluster.eventCount;
-    this.#deliver(({ from, node }) => from === caller && callees.includes(node));
-    this.#deliver(({ node, cause }) => node === caller && cause > before);
+    this.#deliver(this.#waitingOn(caller, ...callees));
+    this.#deliver(this.#waiting().filter(({ node, cause }) => node === caller && cause > before));
   }
 
   deliverFirst(sender: NodeId, receiver: NodeId, count: number): void {
-    this.#deliver(({ from, node }) => from === sender && node === receiver, count);
+    this.#deliver(this.#waitingOn(sender, receiver).slice(0, count));
+  }
+
+  deliverInReverse(sender: NodeId, receiver: NodeId): void {
+    this.#deliver(this.#waitingOn(sender, receiver).toReversed());
   }
 
   /** No later step delivers the messages that wait on this link. */
@@ -68,14 +72,21 @@ export class ByHand {
     this.#takeOwnEvents();
   }
 
-  #deliver(isWanted: (message: Pending) => boolean, most = Infinity): void {
-    const messages = this.#cluster
+  #waiting(): Pending[] {
+    return this.#cluster
       .pending()
       .filter(
         ({ kind, from, node, cause }) =>
           kind === 'message' && cause > (this.#lostUpTo.get(`${from} ${node}`) ?? 0),
       );
-    for (const message of messages.filter(isWanted).slice(0, most)) this.#cluster.take(message);
+  }
+
+  #waitingOn(sender: NodeId, ...receivers: readonly NodeId[]): Pending[] {
+    return this.#waiting().filter(({ from, node }) => from === sender && receivers.includes(node));
+  }
+
+  #deliver(messages: readonly Pending[]): void {
+    for (const message of messages) this.#cluster.take(message);
     this.#takeOwnEvents();
   }
 

@@ -11,12 +11,12 @@ const NODES = {
 };
 
 /** a1 counts twice, and three votes are enough. */
-const WEIGHTED = [
+const SMALL = [
   ['a1', 'a2'],
-  ['a2', 'a3', 'a4'],
   ['a1', 'a3'],
   ['a1', 'a4'],
 ];
+const LARGE = ['a2', 'a3', 'a4'];
 
 export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
   id: 'C6',
@@ -25,8 +25,10 @@ export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
   guide:
     'The quorums of one phase may have different sizes. After each answer, ask of every quorum whether all of its acceptors have answered.',
   run: async (subject) => {
-    const quorums = { promises: WEIGHTED, acceptances: WEIGHTED };
-    for (const quorum of WEIGHTED) {
+    for (const [at, quorum] of SMALL.toSpliced(1, 0, LARGE).entries()) {
+      // The large quorum stands at another place of the list each time.
+      const sets = SMALL.toSpliced(at, 0, LARGE);
+      const quorums = { promises: sets, acceptances: sets };
       const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
       for (const acceptor of ACCEPTORS) if (!quorum.includes(acceptor)) cluster.crash(acceptor);
       const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums });
@@ -64,6 +66,33 @@ export const fastColumn: LabTest = labTest<FlexibleSynod>({
     await cluster.runUntil(() => asked.answered, {
       withinMs: CHOSEN_WITHIN_MS,
       what: 'p1 answers which value is chosen: the column {a1 a3} promises, and all acceptors can accept',
+    });
+  },
+});
+
+/** a4 may promise alone, so no value is chosen without it. */
+const NEEDS_ALL = { promises: [['a1', 'a2', 'a3'], ['a4']], acceptances: [ACCEPTORS] };
+
+export const namedByAMajority: LabTest = labTest<FlexibleSynod>({
+  id: 'C10',
+  title: 'a proposal that a majority names in its promises may not be chosen yet',
+  reading: { work: 'howard-2016', section: 'Flexible Paxos' },
+  guide:
+    'Only a quorum of phase 2 chooses a value. Look for each place in which your proposer still counts a majority, also where it leaves out phase 2.',
+  run: async (subject) => {
+    const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+    cluster.crash('a4');
+    const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums: NEEDS_ALL });
+    await cluster.runFor(1000);
+    cluster.expect(
+      !asked.answered,
+      `p1 answered that '${asked.response?.value ?? ''}' is chosen. The only quorum of phase 2 is {a1 a2 a3 a4}, and a4 is down`,
+      asked,
+    );
+    cluster.restart('a4');
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: 2 * CHOSEN_WITHIN_MS,
+      what: 'p1 answers which value is chosen: all acceptors are up',
     });
   },
 });

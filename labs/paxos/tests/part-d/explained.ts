@@ -4,6 +4,7 @@ import { explained, type LabTest } from '@netsplit/harness';
 import { aroundAChange } from './around-a-change.ts';
 import { fewerMembers } from './fewer-members.ts';
 import { firstMembers } from './first-members.ts';
+import { foundBehind } from './found-behind.ts';
 import { withGuide } from '../causes/guides.ts';
 import { whereItStops } from '../causes/log-stalls.ts';
 import { answeredEarly, chosenByOthers, missedChange } from '../causes/member-missteps.ts';
@@ -13,7 +14,15 @@ import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
 export const explainedD: readonly LabTest[] = explained(
-  [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers, fewerMembers],
+  [
+    ...partD,
+    ...unseenChanges,
+    ...aroundAChange,
+    ...severalChanges,
+    firstMembers,
+    fewerMembers,
+    foundBehind,
+  ],
   chosenByOthers,
   answeredEarly,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),

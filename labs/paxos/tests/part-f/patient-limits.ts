@@ -32,37 +32,47 @@ function withProposers(
   });
 }
 
+/** Of `count` proposers, only two are up. */
+async function expectOneLeader(
+  subject: Subject<DelayedSynod>,
+  count: number,
+  [one, other]: readonly [string, string],
+): Promise<void> {
+  const cluster = withProposers(subject, count);
+  for (const node of cluster.nodes) if (node !== one && node !== other) cluster.crash(node);
+  cluster.partition([one], [other]);
+  for (const proposer of [one, other]) cluster.request(proposer, RED);
+  await cluster.runFor(1000);
+  cluster.heal();
+  await cluster.runFor(1000);
+  const from = cluster.eventCount;
+  // Time-outs that double fire at least once more.
+  await cluster.runFor(6000);
+  const prepares = cluster.sent(({ message }) => message.kind === 'Prepare');
+  cluster.expect(
+    prepares.length > 0,
+    `${one} and ${other} were asked for a value, and neither has sent Prepare`,
+    cluster.operations[0],
+    'First make F3 pass.',
+  );
+  const later = prepares.filter(({ event }) => event > from);
+  const second = later.find(({ node }) => node !== later[0]?.node);
+  cluster.expect(
+    second === undefined,
+    `${one} and ${other} have heard each other for over a second, and both still begin ballots`,
+    second,
+  );
+}
+
 const leaderReturns = labTest<DelayedSynod>({
   id: 'F10',
   title: 'two proposers that hear each other again leave it to one of them',
   reading: accuracy,
   guide:
-    'Ask before each ballot whether you still lead, also when your last ballot has timed out. Look at all proposers for that, not only at the one before you.',
+    'Ask before each ballot whether you still lead, also when your last ballot has timed out. Look at all proposers for that, not only at p1 or at the one before you.',
   run: async (subject) => {
-    const cluster = withProposers(subject, 3);
-    for (const node of ['a1', 'p2']) cluster.crash(node);
-    cluster.partition(['p1'], ['p3']);
-    for (const proposer of ['p1', 'p3']) cluster.request(proposer, RED);
-    await cluster.runFor(1000);
-    cluster.heal();
-    await cluster.runFor(1000);
-    const from = cluster.eventCount;
-    // Time-outs that double fire at least once more.
-    await cluster.runFor(6000);
-    const prepares = cluster.sent(({ message }) => message.kind === 'Prepare');
-    cluster.expect(
-      prepares.length > 0,
-      'p1 and p3 were asked for a value, and neither has sent Prepare',
-      cluster.operations[0],
-      'First make F3 pass.',
-    );
-    const later = prepares.filter(({ event }) => event > from);
-    const second = later.find(({ node }) => node !== later[0]?.node);
-    cluster.expect(
-      second === undefined,
-      'p1 and p3 have heard each other for over a second, and both still begin ballots',
-      second,
-    );
+    await expectOneLeader(subject, 3, ['p1', 'p3']);
+    await expectOneLeader(subject, 4, ['p3', 'p4']);
   },
 });
 
