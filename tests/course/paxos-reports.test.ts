@@ -220,3 +220,23 @@ test('B7 says that no replica has saved anything', async () => {
   const [failure] = await failuresWith('paxos', [NO_VOTES, ...unsaved], 'B7');
   expect(failure?.violation.sentence).toMatch(/no replica has saved anything/);
 });
+
+test.each([
+  [
+    'D25',
+    'movable-replica.ts',
+    'slot <= this.applied + 1',
+    'true',
+    /r3 took .* before it had applied the change/,
+  ],
+  [
+    'D3',
+    'replica.ts',
+    'if (entry !== undefined) this.tell(from',
+    'if (false) this.tell(from',
+    /r4, r5, r6 have applied neither/,
+  ],
+])('%s names the replica that lacks a slot', async (id, file, was, now, cause) => {
+  const [failure] = await failuresWith('paxos', [[file, was, now]], id);
+  expect(failure?.violation.sentence).toMatch(cause);
+});

@@ -9,8 +9,8 @@ import { expectLinearizable, logLaws } from './log-laws.ts';
 export const ALONE_MS: number = 3 * LEADER_TIMEOUT_MAX_MS;
 
 /** The rules of a log. A steered scene knows the likely cause of a broken rule, so its advice comes first. */
-export function lawsWith(advice: string): typeof logLaws {
-  return logLaws.map((law) => ({ ...law, advice: `${advice} In general: ${law.advice ?? ''}` }));
+export function lawsWith(advice: string, laws: typeof logLaws = logLaws): typeof logLaws {
+  return laws.map((law) => ({ ...law, advice: `${advice} In general: ${law.advice ?? ''}` }));
 }
 
 /** Connects these nodes with each other, and cuts each other node off. */

@@ -74,7 +74,8 @@ function counted(
 export const chosenByAMajority: Exploration['properties'][number] = {
   kind: 'always',
   name: RULE,
-  advice: ADVICE,
+  // A search keeps no order of outputs, so it cannot tell a missing vote from a replaced one.
+  advice: `If the last event replaced a vote, compare the ballots: a replica accepts nothing below its promise, not even a no-op, and a new leader proposes the vote with the highest ballot. Otherwise check the count. ${ADVICE}`,
   holds: ({ histories }) => {
     const said: Said[] = [];
     for (const [node, history] of Object.entries(histories)) {

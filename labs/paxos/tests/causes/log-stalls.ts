@@ -1,6 +1,6 @@
 // Explains a stall of a log: how far the awaited command has come, or which replica is behind.
 
-import type { Finding, Violation } from '@netsplit/harness';
+import type { Finding, OutputAct, Violation } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority, replicasOf } from '../../given.ts';
@@ -13,6 +13,9 @@ type Cause = Finding<ReplicatedLog>;
 
 /** A client that still tries has sent something in this time. */
 const RECENT_MS = 1000;
+
+const KEEP_SLOTS =
+  'Send a replica the chosen slots that it lacks. Keep each slot until every replica has applied it, also a replica that you have never heard from.';
 
 /** Parts B and D. Follows the command that the test waits for from the leader to its answer. */
 export function whereItStops(cluster: LogCluster, violation: Violation): Cause | undefined {
@@ -30,14 +33,8 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
   const [applied, chosen] = (['applied', 'chosen'] as const).map((kind) =>
     said.find(({ output }) => output === kind),
   );
-  if (applied !== undefined && asked.request.kind === 'members') {
-    return {
-      sentence: `${applied.node} applied that change at ${Math.round(applied.atMs)} ms. ${stateOfMembers(cluster)}`,
-      at: applied,
-      advice:
-        'Some replica has to lead, with the promises of a majority of the present members. It answers each copy of a change once a majority of the present members has the log up to the latest change. Check what both counts are compared with, and that the members say how far they are.',
-    };
-  }
+  if (applied !== undefined && asked.request.kind === 'members')
+    return unansweredChange(cluster, applied);
   if (applied !== undefined) {
     return {
       sentence: `${applied.node} applied that command at ${Math.round(applied.atMs)} ms, and ${asked.node} still sends to ${namesOf(tries.map(({ to }) => to))}`,
@@ -54,11 +51,12 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
   const voters = new Set(said.filter(({ data }) => data.slot === slot).map(({ node }) => node));
   const rival = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
   if (rival !== undefined) {
-    return {
-      sentence: `${namesOf([...voters])} accepted that command for slot ${slot}, where ${valueText(rival.data.command)} is chosen. No replica has accepted it since`,
-      advice:
-        'The command needs another slot. A replaced leader has to find out and stop: refuse its messages, name your promise, and do not take them for a sign of your leader. The next leader proposes the command when the client asks again, unless it has been applied.',
-    };
+    const sentence = `${namesOf([...voters])} accepted that command for slot ${slot}, where ${valueText(rival.data.command)} is chosen. No replica has accepted it since`;
+    const advice =
+      'The command needs another slot. A replaced leader has to find out and stop: refuse its messages, name your promise, and do not take them for a sign of your leader. The next leader proposes the command when the client asks again, unless it has been applied.';
+    const behind = lacking(cluster, [...voters], slot);
+    if (behind === undefined) return { sentence, advice };
+    return { sentence: `${sentence}. ${behind}`, advice: `${KEEP_SLOTS} ${advice}` };
   }
   const members = membersOf(cluster, slot);
   const sentence = `${namesOf([...voters])} accepted that command for slot ${slot}, and no replica has output 'chosen' for that slot`;
@@ -69,6 +67,29 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
         ? `That is no majority of ${members.join(' ')}. The leader asks all replicas to accept, and asks again until they answer. A replica accepts each ballot that is not below its promise, and refuses the others, so that a replaced leader stops. A new leader proposes the slot again.`
         : "That is a majority. Check that each replica answers the leader, also when it is asked again, and that the leader counts these answers and its own vote. Then it says output('chosen', …). A new leader proposes the slot again.",
   };
+}
+
+function unansweredChange(cluster: LogCluster, applied: OutputAct<ReplicatedLog>): Cause {
+  const sentence = `${applied.node} applied that change at ${Math.round(applied.atMs)} ms. ${stateOfMembers(cluster)}`;
+  const advice =
+    'Some replica has to lead, with the promises of a majority of the present members. It answers each copy of a change once a majority of the present members has the log up to the latest change. Check what both counts are compared with, and that the members say how far they are.';
+  const behind = lacking(cluster, membersOf(cluster, Infinity), applied.data.slot);
+  if (behind === undefined) return { sentence, at: applied, advice };
+  return { sentence: `${sentence}. ${behind}`, at: applied, advice: `${KEEP_SLOTS} ${advice}` };
+}
+
+/** Names those of the running replicas that have not come as far as a slot. */
+function lacking(
+  cluster: LogCluster,
+  replicas: readonly NodeId[],
+  slot: number,
+): string | undefined {
+  const applied = cluster.outputs('applied').filter(({ data }) => data.slot >= slot);
+  const behind = replicas.filter(
+    (one) => cluster.isUp(one) && applied.every(({ node }) => node !== one),
+  );
+  if (applied.length === 0 || behind.length === 0) return undefined;
+  return `${namesOf(behind)} ${behind.length === 1 ? 'has' : 'have'} applied neither slot ${slot} nor a later one`;
 }
 
 function stateOfMembers(cluster: LogCluster): string {

@@ -63,6 +63,29 @@ function whyMiscounted(
   return `${saved}A change sets the members from the next slot on, and a copy of an earlier change sets nothing. ${count}`;
 }
 
+/** Explains a second value for a slot, if its replica did not yet know the members of that slot. */
+export function countedTooSoon(cluster: LogCluster, { kind }: Violation): Cause | undefined {
+  if (kind !== 'invariant') return undefined;
+  const claims = cluster.outputs('chosen');
+  const first = new Map(
+    claims.toReversed().map(({ data }) => [data.slot, valueText(data.command)]),
+  );
+  const claim = claims.find(({ data }) => first.get(data.slot) !== valueText(data.command));
+  const slot = claim && changeBefore(cluster, claim.data.slot)?.data.slot;
+  if (claim === undefined || slot === undefined) return undefined;
+  const { node, event, data } = claim;
+  const applied = cluster
+    .outputs('applied')
+    .find((act) => act.node === node && act.data.slot === slot);
+  // A replica without this output may have got the members with a whole store.
+  if (applied === undefined || applied.event <= event) return undefined;
+  return {
+    sentence: `${node} took ${valueText(data.command)} for chosen at #${event}, before it had applied the change of the members in slot ${slot}`,
+    at: claim,
+    advice: `${node} did not yet know the members for slot ${data.slot}. Propose for a slot only when you have applied all slots before it. That also holds for a value that a promise names.`,
+  };
+}
+
 /** Explains a stall by the last change, if it was answered before a majority of its members had it. */
 export function answeredEarly(cluster: LogCluster, { kind }: Violation): Cause | undefined {
   const change = changeBefore(cluster, Infinity);

@@ -7,7 +7,12 @@ import { firstMembers } from './first-members.ts';
 import { foundBehind } from './found-behind.ts';
 import { withGuide } from '../causes/guides.ts';
 import { whereItStops } from '../causes/log-stalls.ts';
-import { answeredEarly, chosenByOthers, missedChange } from '../causes/member-missteps.ts';
+import {
+  answeredEarly,
+  chosenByOthers,
+  countedTooSoon,
+  missedChange,
+} from '../causes/member-missteps.ts';
 import { partD } from '../part-d.ts';
 import { severalChanges } from './several-changes.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
@@ -24,6 +29,7 @@ export const explainedD: readonly LabTest[] = explained(
     foundBehind,
   ],
   chosenByOthers,
+  countedTooSoon,
   answeredEarly,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
 );

@@ -4,7 +4,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Command, ReplicatedLog } from '../../contract.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
-import { ALONE_MS } from '../steering.ts';
+import { ALONE_MS, lawsWith } from '../steering.ts';
 import { COORDINATED, DELAY_MS, turnCluster, turnLaws } from '../turn-laws.ts';
 
 const ROLE = 'rotating-replica';
@@ -19,10 +19,7 @@ export function turnsByHand(
     subject.cluster({
       nodes: { r1: ROLE, r2: ROLE, r3: ROLE },
       network: { delayMs: DELAY_MS },
-      invariants: turnLaws.map((law) => ({
-        ...law,
-        advice: `${advice} In general: ${law.advice ?? ''}`,
-      })),
+      invariants: lawsWith(advice, turnLaws),
       isByHand: true,
     }),
   );
