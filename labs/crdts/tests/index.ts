@@ -32,6 +32,12 @@ import { partF } from './part-f.ts';
 import { outagesOfDevices } from './part-f/outages.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
+import {
+  steadyCounts,
+  steadyDeltas,
+  steadyPhone,
+  steadyWrites,
+} from './several-parts/steady-updates.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './several-parts/unusual-values.ts';
 
 const plain: readonly LabTest[] = [
@@ -42,6 +48,7 @@ const plain: readonly LabTest[] = [
   stateAfterRestart,
   equalWrites,
   largeCounters,
+  steadyCounts,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -56,6 +63,7 @@ const plain: readonly LabTest[] = [
   acknowledgements,
   deltasApart,
   repeatedAdds,
+  steadyDeltas,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -64,6 +72,7 @@ const plain: readonly LabTest[] = [
   phoneApart,
   ...oldStates,
   largeHandoff,
+  steadyPhone,
   ...partE,
   editsEverywhere,
   longWait,
@@ -75,6 +84,7 @@ const plain: readonly LabTest[] = [
   waitingRequests,
   devicesApart,
   ...tentativeWrites,
+  steadyWrites,
 ];
 
 export const tests = explained(plain, lateAnswer, forgetsWhileRunning);

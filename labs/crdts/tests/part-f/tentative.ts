@@ -2,13 +2,31 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
-import { GOSSIP_MS } from '../../given.ts';
+import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { COMMITMENT, CONFLICTS } from '../readings.ts';
-import { ask, cut, replicas, settle } from '../replicas.ts';
-import { expectListed, plan, todoRules, uncommitted } from '../todo-rules.ts';
+import { ask, cut, replicas, type Replicas, settle } from '../replicas.ts';
+import { expectListed, listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
 
-/** More than the usual limits of a message: 20, 50 and 64. */
-const MANY_WRITES = 70;
+/** More than the usual limits of a message: 20, 50, 64 and 100. */
+const MANY_WRITES = 105;
+
+/** The writes reach t1 while they are tentative. They reach t3 as commits, with a tentative write behind them. */
+async function expectLongLogToArrive(cluster: Replicas): Promise<void> {
+  cluster.partition(['t1'], ['t2'], ['t3']);
+  for (let number = 1; number <= MANY_WRITES; number++) await ask(cluster, 't2', plan('shop', 9));
+  cluster.heal();
+  cluster.partition(['t1', 't2'], ['t3']);
+  await cluster.runUntil(() => listedBy(cluster, 't2')?.data.tentative.length === 0, {
+    withinMs: SETTLE_MS,
+    what: `t2 lists its ${MANY_WRITES} writes as committed: it is connected with t1`,
+  });
+  cluster.heal();
+  cluster.partition(['t1'], ['t2', 't3']);
+  await ask(cluster, 't2', plan('call', 8));
+  await cluster.runFor(3 * GOSSIP_MS);
+  cluster.heal();
+  await settle(cluster, uncommitted);
+}
 
 export const tentativeWrites: readonly LabTest[] = [
   labTest<Crdts>({
@@ -30,12 +48,7 @@ export const tentativeWrites: readonly LabTest[] = [
       cut(cluster, ['t1', 't3']);
       await settle(cluster, uncommitted);
 
-      const offline = replicas(subject, { todo: 2 }, todoRules);
-      offline.partition(['t1'], ['t2']);
-      for (let number = 1; number <= MANY_WRITES; number++)
-        await ask(offline, 't2', plan('shop', 9));
-      offline.heal();
-      await settle(offline, uncommitted);
+      await expectLongLogToArrive(replicas(subject, { todo: 3 }, todoRules));
     },
   }),
   labTest<Crdts>({

@@ -44,6 +44,19 @@ async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
   );
 }
 
+/** One message brings the write of all labels, and no further one follows. */
+async function expectAllToBeServed(cluster: Replicas): Promise<void> {
+  cluster.partition(['t1'], ['t2']);
+  const after = await labelOf(cluster, 't1', plan('shop', 9));
+  const reads = Array.from({ length: 5 }, () => cluster.request('t2', { kind: 'read', after }));
+  await cluster.runFor(300);
+  cluster.heal();
+  await cluster.runUntil(() => reads.every(({ answered }) => answered), {
+    withinMs: SETTLE_MS,
+    what: 't2 gets the write of the label, and answers all five reads that wait for it',
+  });
+}
+
 async function expectTwoDigitsToCount(cluster: Replicas): Promise<void> {
   const plans = (number: number): Promise<unknown> =>
     labelOf(cluster, 't1', plan(`task${number}`, 9));
@@ -121,6 +134,7 @@ export const waitingRequests = labTest<Crdts>({
     'First make F5 pass. When writes arrive, look at every waiting request, not only at the oldest. Compare the entries of a label as numbers.',
   run: async (subject) => {
     await expectEachToWaitAlone(replicas(subject, { todo: 3 }, todoRules));
+    await expectAllToBeServed(replicas(subject, { todo: 2 }, todoRules));
     await expectTwoDigitsToCount(replicas(subject, { todo: 2 }, todoRules));
     await expectLabelsToGrow(replicas(subject, { todo: 3 }, todoRules));
     // The rule of causal order would fail first, with advice that does not mention the wait.

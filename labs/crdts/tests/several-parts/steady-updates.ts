@@ -1,0 +1,100 @@
+// Parts A, C, D and F: updates come faster than rounds of gossip, and do not stop.
+
+import { labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { Crdts } from '../../contract.ts';
+import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
+import { CHAIN, invariants } from '../handoff-rules.ts';
+import { COMMITMENT, CONVERGENCE, HANDOFF, INTERVALS } from '../readings.ts';
+import { ask, replicas, type Replicas, type Request, shownBy } from '../replicas.ts';
+import { updatesAreLocal } from '../rules.ts';
+import { setRules } from '../set-replicas.ts';
+import { add, count } from '../specifications.ts';
+import { listedBy, plan, todoRules } from '../todo-rules.ts';
+
+const EVERY_MS = 0.4 * GOSSIP_MS;
+const OWN_PACE =
+  'setTimer replaces a running timer of the same name. If each update sets it anew, it never fires. Let the rounds keep their own pace.';
+
+/** Repeats the requests until the goal is met. */
+async function expectMeanwhile(
+  cluster: Replicas,
+  requests: Readonly<Record<NodeId, Request>>,
+  isMet: () => boolean,
+  lack: string,
+): Promise<void> {
+  while (!isMet() && cluster.nowMs <= SETTLE_MS) {
+    for (const [node, request] of Object.entries(requests)) await ask(cluster, node, request);
+    await cluster.runFor(EVERY_MS);
+  }
+  const nodes = Object.keys(requests);
+  const last = cluster.sent(({ node }) => nodes.includes(node)).at(-1);
+  const silence =
+    last === undefined ? 'no message' : `no message after ${Math.round(last.atMs)} ms`;
+  cluster.expect(
+    isMet(),
+    `after ${SETTLE_MS} ms, ${lack}. ${nodes.join(' and ')} got an update every ${EVERY_MS} ms, and sent ${silence}`,
+    cluster.operations.at(-1),
+  );
+}
+
+function countAt(cluster: Replicas, node: NodeId): number {
+  return Number(shownBy(cluster, node)?.data?.value);
+}
+
+export const steadyCounts = labTest<Crdts>({
+  id: 'A18',
+  title: 'a count spreads while further counts keep coming',
+  reading: CONVERGENCE,
+  guide: `First make A8 pass. ${OWN_PACE}`,
+  run: async (subject) => {
+    const cluster = replicas(subject, { counter: 2 }, [updatesAreLocal]);
+    await ask(cluster, 'c2', count(5));
+    const isMet = (): boolean => countAt(cluster, 'c2') > 5;
+    await expectMeanwhile(cluster, { c1: count(1) }, isMet, 'c2 shows no count of c1');
+  },
+});
+
+export const steadyDeltas = labTest<Crdts>({
+  id: 'C18',
+  title: 'a delta spreads while further updates keep coming',
+  reading: INTERVALS,
+  guide: `First make C3 pass. ${OWN_PACE}`,
+  run: async (subject) => {
+    const cluster = replicas(subject, { delta: 2 }, setRules);
+    const isMet = (): boolean => {
+      const value = shownBy(cluster, 'd2')?.data?.value;
+      return Array.isArray(value) && value.includes('milk');
+    };
+    await expectMeanwhile(cluster, { d1: add('milk') }, isMet, 'd2 lacks the milk that d1 added');
+  },
+});
+
+export const steadyPhone = labTest<Crdts>({
+  id: 'D20',
+  title: 'a phone hands a count off while it goes on counting',
+  reading: HANDOFF,
+  guide: `First make D1 pass. ${OWN_PACE}`,
+  run: async (subject) => {
+    const cluster = replicas(subject, CHAIN, invariants);
+    const isMet = (): boolean => countAt(cluster, 'h1') > 0;
+    await expectMeanwhile(cluster, { p1: count(1) }, isMet, 'h1 shows no count of p1');
+  },
+});
+
+export const steadyWrites = labTest<Crdts>({
+  id: 'F14',
+  title: 'a write commits while further writes keep coming',
+  reading: COMMITMENT,
+  guide: `First make F3 pass. ${OWN_PACE}`,
+  run: async (subject) => {
+    const cluster = replicas(subject, { todo: 2 }, todoRules);
+    const { id } = await ask(cluster, 't2', plan('call', 8));
+    await expectMeanwhile(
+      cluster,
+      { t1: plan('shop', 9), t2: plan('cook', 10) },
+      () => listedBy(cluster, 't2')?.data.committed.includes(id) === true,
+      'the first write of t2 is not committed at t2',
+    );
+  },
+});
