@@ -3,6 +3,7 @@ import type { Fault } from '@netsplit/simulator';
 import { Node, type RequestId } from '@netsplit/simulator/node';
 import { describe, expect, test } from 'vitest';
 import {
+  answeredUnderLoad,
   invariant,
   labTest,
   runTests,
@@ -337,6 +338,32 @@ describe('a stall', () => {
     expect(conclusion).toMatch(
       /^c1 sent r1 only once: at #\d+, it set its timer retry anew for r2$/,
     );
+  });
+
+  test('names a timer that further requests keep from firing', async () => {
+    /** Sends only its oldest request. */
+    class Postponing extends Client {
+      override onRequest(id: RequestId): void {
+        if (this.waiting.push(id) === 1) this.onTimer();
+        this.setTimer('retry', 50);
+      }
+      override onTimer(): void {
+        this.send('s1', { kind: 'add', request: this.waiting[0] ?? '' });
+      }
+    }
+    const run = async (counters: Subject<Counter>): Promise<void> => {
+      const cluster = counters.cluster(lossy);
+      const first = cluster.request('c1', { kind: 'add' });
+      await answeredUnderLoad(cluster, first, {
+        request: () => ({ kind: 'add' }),
+        everyMs: 20,
+        withinMs: 1000,
+        situation: 'Its first message was lost',
+      });
+    };
+    await run(counter);
+    const { conclusion } = await stallOf(subjectOf({ client: Postponing, server: Server }), run);
+    expect(conclusion).toMatch(/^c1 set its timer 'retry' anew for each of 50 further requests/);
   });
 
   test('blames no loss that was made up for', async () => {

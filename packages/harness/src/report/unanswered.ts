@@ -8,6 +8,7 @@ import { type Loss, lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
 import type { NodeTimers } from './open-timers.ts';
 import { overwrittenId } from './overwritten-id.ts';
+import { postponedTimer } from './postponed-timer.ts';
 import { afterRestart } from './restarted.ts';
 import { hasSent } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -52,6 +53,7 @@ export function whyUnanswered(
     };
   }
   return (
+    postponedTimer(asked, own, trace) ??
     withoutOwnTimer(asked, own, trace) ??
     ignored(asked, trace) ??
     toTheDead(asked, trace) ??
@@ -173,7 +175,7 @@ function withoutOwnTimer(
       events: [asked, lost.event],
       conclusion: `${node} sent ${requestIn(asked, trace)} only once: at #${other.n}, it set its timer ${name} anew for ${requestIn(other, trace)}`,
       advice:
-        'A timer replaces the one of the same name. Give each request a name of its own, or send all open requests again when the timer fires.',
+        'A timer replaces the one of the same name. Give each request a name of its own, or leave a running timer alone and send all open requests again when it fires.',
     };
   }
   return undefined;

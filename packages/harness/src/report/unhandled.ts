@@ -49,6 +49,7 @@ export function unhandledIn(
       case 'request':
         return isHandlerIdle;
       case 'timer':
+        if (all.every((event) => isOfAnswered(event, trace))) return false;
         return (
           isHandlerIdle &&
           (cause?.kind === 'start' ||
@@ -90,6 +91,17 @@ export function unhandledIn(
     conclusion: `${conclusion}. The message ${name} never had an effect either`,
     advice: `If ${other.node} needs ${name} before it can act on ${nameOfInput(events[0])}, begin with ${name}. ${advice}`,
   };
+}
+
+/** Whether a request set this timer, and was answered before it fired. */
+function isOfAnswered({ n, cause }: Input, trace: Trace): boolean {
+  const asked = trace.eventAt(cause[0]);
+  if (asked?.kind !== 'request') return false;
+  for (let at = asked.n; at < n; at++) {
+    const effects = trace.eventAt(at)?.effects ?? [];
+    if (effects.some((effect) => effect.do === 'respond' && effect.id === asked.id)) return true;
+  }
+  return false;
 }
 
 function isInput(event: TraceEvent): event is Input {
