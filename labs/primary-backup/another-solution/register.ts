@@ -50,7 +50,7 @@ export class RegisterClient extends Node<Message, Request, Response> {
     const paper = { id, command, leaves: new Map(), chosen: null, filedAt: new Set<NodeId>() };
     this.papers.set(`${this.count}`, paper);
     this.circulate(`${this.count}`, paper);
-    this.setTimer('round', 3 * ROUND_TRIP_MS);
+    if (this.papers.size === 1) this.setTimer('round', 3 * ROUND_TRIP_MS);
   }
 
   override onTimer(): void {

@@ -3,7 +3,7 @@
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
-import type { ClientRequest, Reply } from '../../given.ts';
+import { type ClientRequest, type Reply, RETRY_MS } from '../../given.ts';
 import { CLIENT } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { signAs } from '../signatures.ts';
@@ -84,4 +84,47 @@ const unusualReplies = labTest<Pbft>({
   },
 });
 
-export const partCClient: readonly LabTest[] = [longQueue, unusualReplies];
+const BUSY_MS = 10 * RETRY_MS;
+
+/** Keeps a client busy, and expects it to repeat its request. A client may back off, so one repetition is enough. */
+async function expectRetry(
+  client: Solo,
+  what: string,
+  disturb: (timestamp: number) => unknown,
+): Promise<void> {
+  const { cluster } = client;
+  cluster.request('c1', { kind: 'append', text: 'a' });
+  await client.gets();
+  const { timestamp } = presentRequest(client);
+  const countSent = (): number => cluster.sent(({ node }) => node === 'c1').length;
+  const first = countSent();
+  while (countSent() === first && cluster.nowMs < BUSY_MS) {
+    await disturb(timestamp);
+    await cluster.runFor(RETRY_MS / 4);
+  }
+  cluster.expect(
+    countSent() > first,
+    `c1 has not repeated its request in ${BUSY_MS} ms, in which ${what}`,
+    cluster.acts.at(-1),
+  );
+}
+
+const busyClient = labTest<Pbft>({
+  id: 'C17',
+  title: 'neither further requests nor the replies of a traitor postpone a retry',
+  reading: CLIENT,
+  guide:
+    'Repeat the request every RETRY_MS. Set that timer only when you send: setTimer replaces a running timer of the same name.',
+  run: async (subject) => {
+    const asked = new Solo(subject, 'c1');
+    await expectRetry(asked, 'further requests kept coming', () =>
+      asked.cluster.request('c1', { kind: 'append', text: 'b' }),
+    );
+    const told = new Solo(subject, 'c1');
+    await expectRetry(told, 'only s1 replied, again and again', (timestamp) =>
+      told.gets(reply('s1', timestamp, 'a')),
+    );
+  },
+});
+
+export const partCClient: readonly LabTest[] = [longQueue, unusualReplies, busyClient];

@@ -7,6 +7,7 @@ import { laterBallots } from './later-ballots.ts';
 import { lonelyProposer } from '../several-parts/long-outages.ts';
 import { emptyValue } from '../several-parts/odd-values.ts';
 import { clockSetBack, ownBallots } from './own-ballots.ts';
+import { busyProposer } from '../several-parts/steady-requests.ts';
 import { partA } from '../part-a.ts';
 import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
 import { waitingRequests } from './waiting-requests.ts';
@@ -26,4 +27,5 @@ const specialCases = [
 export const explainedA: readonly LabTest[] = [
   ...explained(partA, ...causes),
   ...explained(specialCases, ...causes.map(withGuide)),
+  busyProposer,
 ];

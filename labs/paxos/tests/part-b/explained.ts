@@ -16,6 +16,7 @@ import { oddTexts } from '../several-parts/odd-values.ts';
 import { oldLeaders } from './old-leaders.ts';
 import { getOfALeader } from '../several-parts/saved-gets.ts';
 import { oldVoteOfALeader } from '../several-parts/old-votes.ts';
+import { busyClient } from '../several-parts/steady-requests.ts';
 import { partB } from '../part-b.ts';
 import { quietLog } from './quiet-log.ts';
 import { rareLogs } from './rare-logs.ts';
@@ -68,4 +69,5 @@ const specialCases = [
 export const explainedB: readonly LabTest[] = [
   ...explained(partB, ...causes, nobodyStands, firstCommand, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
+  busyClient,
 ];

@@ -1,6 +1,6 @@
 // Parts B to D: load keeps no client from its answer, and a waiting client does not flood the network.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { answeredUnderLoad, labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { chainOf, reachChain } from '../chain.ts';
@@ -19,17 +19,13 @@ const title = 'neither new requests nor repeated messages disturb the retries of
 const guide =
   'Put a new request into the queue, and leave the open command and its timer alone. A command that each request begins again never ends.';
 
-async function expectAnswerUnderLoad(cluster: Service): Promise<void> {
-  const first = cluster.request('c1', put('x', 'b'));
-  for (let ms = 0; ms < ANSWER_WITHIN_MS && !first.answered; ms += REQUEST_EVERY_MS) {
-    await cluster.runFor(REQUEST_EVERY_MS);
-    cluster.request('c1', put('y', `${ms}`));
-  }
-  cluster.expect(
-    first.answered,
-    `c1 gets a request every ${REQUEST_EVERY_MS} ms, and has not answered the first one after ${ANSWER_WITHIN_MS} ms without a fault`,
-    first,
-  );
+function expectAnswerUnderLoad(cluster: Service, situation: string): Promise<void> {
+  return answeredUnderLoad(cluster, cluster.request('c1', put('x', 'b')), {
+    request: (count) => put('y', `${count}`),
+    everyMs: REQUEST_EVERY_MS,
+    withinMs: ANSWER_WITHIN_MS,
+    situation,
+  });
 }
 
 /** c1 waits for the only server, and gets each message of the view service or master twice. */
@@ -62,7 +58,7 @@ const ofPrimary = labTest<PrimaryBackup>({
     await done(cluster, 'c1', put('x', 'a'));
     cluster.crash('s1');
     await reachView(cluster, 's2', null, 's1 has crashed');
-    await expectAnswerUnderLoad(cluster);
+    await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
   },
 });
 
@@ -107,7 +103,7 @@ const ofChain = labTest<PrimaryBackup>({
     await reachChain(cluster, ['s2'], 's1 has crashed');
     await cluster.runFor(PING_EVERY_MS);
     cluster.heal();
-    await expectAnswerUnderLoad(cluster);
+    await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
   },
 });
 
@@ -116,7 +112,12 @@ const ofRegister = labTest<PrimaryBackup>({
   title: 'a client finishes its command while new requests keep coming',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
   guide,
-  run: (subject) => expectAnswerUnderLoad(registers(subject)),
+  run: async (subject) => {
+    await expectAnswerUnderLoad(registers(subject), 'Nothing has failed');
+    const cluster = registers(subject);
+    cluster.inject({ kind: 'rule', atMs: 0, from: 'c1', verdict: 'drop', forMs: 10 });
+    await expectAnswerUnderLoad(cluster, 'Its first messages were lost');
+  },
 });
 
 /** The tests of this file, by part. */

@@ -1,6 +1,6 @@
 // Scenes in which one server of a group is down or lags behind its log, while the other one works.
 
-import { labTest } from '@netsplit/harness';
+import { answeredUnderLoad, labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
 import { invariants } from '../part-b.ts';
@@ -34,16 +34,12 @@ export const steadyRequests = labTest<ShardedStore>({
       await ask(cluster, join('g1'));
       await done(cluster, put('a', '1'));
       cluster.crash(down);
-      const first = cluster.request('c1', get('a'));
-      for (let ms = 0; ms < ANSWER_WITHIN_MS && !first.answered; ms += REQUEST_EVERY_MS) {
-        await cluster.runFor(REQUEST_EVERY_MS);
-        cluster.request('c1', get('a'));
-      }
-      cluster.expect(
-        first.answered,
-        `c1 gets a request every ${REQUEST_EVERY_MS} ms, and has not answered the first one after ${ANSWER_WITHIN_MS} ms. ${down} is down, but the other server of g1 is up`,
-        first,
-      );
+      await answeredUnderLoad(cluster, cluster.request('c1', get('a')), {
+        request: () => get('a'),
+        everyMs: REQUEST_EVERY_MS,
+        withinMs: ANSWER_WITHIN_MS,
+        situation: `${down} is down, but the other server of g1 is up`,
+      });
     }
   },
 });
