@@ -38,6 +38,7 @@ import {
   steadyPhone,
   steadyWrites,
 } from './several-parts/steady-updates.ts';
+import { deltaTwice, deviceTwice } from './several-parts/two-restarts.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './several-parts/unusual-values.ts';
 
 const plain: readonly LabTest[] = [
@@ -64,6 +65,7 @@ const plain: readonly LabTest[] = [
   deltasApart,
   repeatedAdds,
   steadyDeltas,
+  deltaTwice,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -85,6 +87,7 @@ const plain: readonly LabTest[] = [
   devicesApart,
   ...tentativeWrites,
   steadyWrites,
+  deviceTwice,
 ];
 
 export const tests = explained(plain, lateAnswer, forgetsWhileRunning);

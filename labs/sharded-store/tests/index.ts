@@ -17,6 +17,7 @@ import { fullRestart } from './part-c/full-restart.ts';
 import { idleMoves } from './part-c/idle-moves.ts';
 import { idleRequests } from './part-a/idle-requests.ts';
 import { independentMoves } from './part-d/independent-moves.ts';
+import { lonelyClient } from './part-b/lonely-client.ts';
 import { lateEntries, outdatedRefusal, steadyRequests } from './several-parts/lagging-servers.ts';
 import { movingAnswers, twoLateCopies } from './several-parts/last-answers.ts';
 import { lateAnswer } from './part-b/late-answer.ts';
@@ -74,6 +75,7 @@ export const tests: readonly LabTest[] = [
   longQueue,
   twoLateCopies,
   ...shortcuts,
+  lonelyClient,
   ...explained(partC, earlyServes, servedAfterStop, stoppedUnserved, firstMove),
   ...partCProperties,
   ...explained(longScenes, asksOneMaster),

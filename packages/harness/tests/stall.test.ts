@@ -361,7 +361,7 @@ describe('a stall', () => {
         situation: 'Its first message was lost',
       });
     };
-    await run(counter);
+    await run(subjectOf(counter) as Subject<Counter>);
     const { conclusion } = await stallOf(subjectOf({ client: Postponing, server: Server }), run);
     expect(conclusion).toMatch(/^c1 set its timer 'retry' anew for each of 50 further requests/);
   });

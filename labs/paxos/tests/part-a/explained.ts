@@ -4,12 +4,13 @@ import { explained, type LabTest } from '@netsplit/harness';
 import { withGuide } from '../causes/guides.ts';
 import { sameValue } from '../several-parts/kept-ballots.ts';
 import { laterBallots } from './later-ballots.ts';
-import { lonelyProposer } from '../several-parts/long-outages.ts';
+import { lonelyProposer, persistentProposer } from '../several-parts/long-outages.ts';
 import { emptyValue } from '../several-parts/odd-values.ts';
 import { clockSetBack, ownBallots } from './own-ballots.ts';
 import { busyProposer } from '../several-parts/steady-requests.ts';
 import { partA } from '../part-a.ts';
 import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
+import { proposerTwice } from '../several-parts/two-restarts.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
 const causes = [firstMisstep, tooLow];
@@ -28,4 +29,5 @@ export const explainedA: readonly LabTest[] = [
   ...explained(partA, ...causes),
   ...explained(specialCases, ...causes.map(withGuide)),
   busyProposer,
+  ...explained([proposerTwice, persistentProposer], ...causes.map(withGuide)),
 ];

@@ -13,6 +13,7 @@ import { getOfAnOwner } from '../several-parts/saved-gets.ts';
 import { lostTurns } from './lost-turns.ts';
 import { keptPromises } from './turns-by-hand.ts';
 import { oldVoteOfAnOwner } from '../several-parts/old-votes.ts';
+import { voterTwice } from '../several-parts/two-restarts.ts';
 import { partE } from '../part-e.ts';
 import { turnBallots } from './turn-ballots.ts';
 import { turnLimits } from './turn-limits.ts';
@@ -31,6 +32,7 @@ const specialCases = [
   getOfAnOwner,
   keptPromises,
   lostTurns,
+  voterTwice,
 ];
 
 export const explainedE: readonly LabTest[] = [

@@ -28,6 +28,22 @@ export const lonelyProposer: LabTest = labTest<Synod>({
   },
 });
 
+export const persistentProposer: LabTest = labTest<Synod>({
+  id: 'A31',
+  title: 'a proposer that has heard nobody for long still gets a value chosen',
+  reading: { work: 'lamport-2001', section: '§2.4' },
+  guide: 'Begin a new ballot after each time-out, with no limit on the tries.',
+  run: async (subject) => {
+    const cluster = synod(subject, { acceptors: 1, proposers: 1, invariants: synodLaws });
+    cluster.crash('a1');
+    const asked = propose(cluster, 'p1', 'red');
+    await cluster.runFor(25_000);
+    cluster.restart('a1');
+    // A random time-out that doubles may by now be many times as long as the outage.
+    await chosenFor(cluster, asked, 'p1 answers, after a1 was down for 25 seconds', 600_000);
+  },
+});
+
 /** Only r1 is up for 80 seconds. Then r1 and r2 restart, which ends a time-out that may have grown. */
 async function leaveAlone(cluster: LogCluster): Promise<void> {
   for (const other of ['r2', 'r3']) cluster.crash(other);
