@@ -93,6 +93,18 @@ test('an error at a second reply gets advice about copies, and not the guide', a
   expect(report?.advice).not.toContain('General advice');
 });
 
+test.each([
+  [NaN, /arithmetic with undefined/],
+  [-Infinity, /of an empty list/],
+])('a message with %d gets advice about the source of that number', async (number, advice) => {
+  class Miscounting extends Client {
+    override onRequest(): void {
+      this.send('s1', { number } as Message);
+    }
+  }
+  expect((await reportOf(Miscounting))?.advice).toMatch(advice);
+});
+
 test('an error in a timer names the event that removed the entry of this timer', async () => {
   class Uncancelled extends Client {
     override onTimer(name: string): void {

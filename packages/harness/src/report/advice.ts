@@ -17,7 +17,7 @@ export function adviceFor(
   const { violation } = failure;
   if (violation.advice !== undefined) return violation.advice;
   if (violation.kind === 'code' && violation.cure === undefined) {
-    return errorAdvice(story, kind, guide);
+    return errorAdvice(story.advice ?? numberAdvice(violation.sentence), kind, guide);
   }
   if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
@@ -29,10 +29,19 @@ const ERROR_FIRST =
   'Mend this error first: it stopped the test before the test could judge the rest.';
 
 /** An example's guide says what the code has to do. Other guides say why a rule breaks, and an error has broken none. */
-function errorAdvice({ advice }: Story, kind: TestKind, guide: LabTest['guide']): string {
+function errorAdvice(advice: string | undefined, kind: TestKind, guide: LabTest['guide']): string {
   if (advice !== undefined) return `${ERROR_FIRST} ${advice}`;
   if (kind !== 'example' || typeof guide !== 'string') return ERROR_FIRST;
   return `${ERROR_FIRST} ${GENERAL}${guide}`;
+}
+
+/** Names the usual sources of a number that the simulator refuses. */
+function numberAdvice(sentence: string): string | undefined {
+  if (sentence.includes(' is NaN: '))
+    return 'NaN comes from arithmetic with undefined, such as a missing entry plus 1, or from 0 / 0. Math.min and Math.max give it for a list without the dots: write Math.min(...list).';
+  if (/ is -?Infinity: /.test(sentence))
+    return 'An infinite number comes from Math.min or Math.max of an empty list, from a division by 0, or from a number that is multiplied again and again. To say that there is no number, use null.';
+  return undefined;
 }
 
 /** A test's guide is about its subject. A run may stall for any other reason, even before the test gets to its subject. */
