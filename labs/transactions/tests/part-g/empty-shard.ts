@@ -1,0 +1,43 @@
+// Part G. A shard without any data moves away and back, before an old message arrives.
+
+import { labTest } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { MASTER } from '../../given.ts';
+import { assign, groups, transact } from '../../scenarios/clusters.ts';
+import { answered } from '../run.ts';
+import { answeredIn } from '../stalls.ts';
+import { MOVE_MS, store } from './groups.ts';
+
+const LATE_MS = 3 * MOVE_MS;
+const guide =
+  'A shard has no data while transactions only read it, and it still has a record of them. Move that record too, or a late message locks a key for ever.';
+
+export const emptyShard = labTest<Transactions>({
+  id: 'G35',
+  title: 'a shard without data remembers its transactions when it moves',
+  reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
+  guide: `First make G6 pass. ${guide}`,
+  run: async (subject) => {
+    const late = { kind: 'link', atMs: 0, delayMs: LATE_MS, forMs: 200 } as const;
+    const cluster = store(subject, {
+      nodes: groups(1),
+      faults: [
+        { ...late, from: 's1', to: 's2' },
+        { ...late, from: 's2', to: 's1' },
+      ],
+    });
+    await answered(cluster, cluster.request('c1', transact('read x, read y')));
+    for (const move of ['g3 g3 g3', 'g1 g2 g3']) {
+      cluster.request(MASTER, assign(move));
+      await cluster.runFor(MOVE_MS);
+    }
+    await cluster.runFor(Math.max(0, LATE_MS + 300 - cluster.nowMs));
+    const writer = cluster.request('c2', transact('append x, append y'));
+    await answeredIn(
+      cluster,
+      writer,
+      'It began after two moves and the late messages of r1',
+      guide,
+    );
+  },
+});
