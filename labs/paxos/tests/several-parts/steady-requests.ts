@@ -17,7 +17,9 @@ export const busyProposer: LabTest = labTest<Synod>({
   reading: { work: 'lamport-2001', section: '§2.4' },
   guide: `First make A2 pass. ${KEEP_TIMER}`,
   run: async (subject) => {
-    const cluster = synod(subject, { proposers: 1, invariants: synodLaws });
+    // Each request may begin a ballot, so the network lets one end between two requests.
+    const network = { delayMs: 1 };
+    const cluster = synod(subject, { proposers: 1, network, invariants: synodLaws });
     lose(cluster, 'Prepare', {});
     const asked = propose(cluster, 'p1', 'red');
     await cluster.runFor(CUT_MS);
