@@ -165,3 +165,16 @@ describe('the reports of lab byzantine-agreement', () => {
     expect(sentencesOf(await failuresWith(LAB, [edit], 'C3 C4 C8'))).toEqual([]);
   });
 });
+
+it.each([
+  ["this.setTimer('announce', 0);", []],
+  ['', ['m1 did not send its new block to both other miners at once']],
+])('E1 judges a miner that runs "%s" in place of its broadcast', async (code, sentences) => {
+  const was = "this.broadcast({ kind: 'block', block });\n    return";
+  const failures = await failuresWith(
+    'byzantine-agreement',
+    [['miner.ts', was, `${code} return`]],
+    'E1',
+  );
+  expect(failures.map(({ violation }) => violation.sentence)).toEqual(sentences);
+});

@@ -76,11 +76,12 @@ const oneChain = labTest<Mining>({
       await settle(cluster);
       const act = cluster.responses().at(-1);
       const told = cluster.sent(
-        ({ event, message }) => event === act?.event && message.kind === 'block',
+        ({ node, atMs, message }) =>
+          node === miner && atMs === act?.atMs && message.kind === 'block',
       );
       cluster.expect(
         new Set(told.map(({ to }) => to)).size >= 2,
-        `${miner} did not send its new block to both other miners`,
+        `${miner} did not send its new block to both other miners at once`,
         act,
       );
     }
