@@ -738,6 +738,58 @@ const MISTAKES: readonly (readonly [
     /wrote journal\/0/,
     /^Keep the end/,
   ],
+  [
+    'a leader that commits only its last index',
+    'B18',
+    [['commit.ts', 'index <= state.commitIndex ||', 'index < lastIndex(state.log) ||']],
+    /has not applied x ← missed either/,
+    /^Commit the highest index/,
+  ],
+  [
+    'a read that is sent as a command',
+    'F2.1',
+    [
+      [
+        'client.ts',
+        "{ kind: 'ClientRead', session, key, by }",
+        "{ kind: 'ClientCommand', session, command: request }",
+      ],
+    ],
+    /undefined/,
+    /c1 sent the request 'read' as a ClientCommand/,
+  ],
+  [
+    'a loop after a change without its output',
+    'E2.1',
+    [
+      [
+        'commit.ts',
+        "effects.push({ kind: 'output', output: 'reconfigured', data: { index, members } });",
+        '',
+      ],
+      // The error stops the run sooner than the limit of events would.
+      [
+        'server.ts',
+        'const members = [...rest, request.server];',
+        "const members = [...rest, request.server]; if (step.nowMs > 2000) throw new Error('too many changes');",
+      ],
+    ],
+    /too many changes/,
+    /answered 'reconfigured', and no server has that output/,
+  ],
+  [
+    'a deposed leader that deletes its uncommitted entries',
+    'B23',
+    [
+      [
+        'terms.ts',
+        "if (role.kind !== 'leader') return;",
+        "if (role.kind !== 'leader') return; remember(step, { kind: 'append', after: state.commitIndex, entries: [] });",
+      ],
+    ],
+    /has heard no other leader since/,
+    /keeps its whole log/,
+  ],
 ];
 
 test.each(MISTAKES)(

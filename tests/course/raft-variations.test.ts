@@ -356,6 +356,48 @@ const MISTAKES: readonly [mistake: string, id: string, edits: readonly Edit[], c
     [['commit.ts', 'sort((one, other) => other - one)', 'sort().reverse()']],
     /two of four servers/,
   ],
+  [
+    'a start that rewrites the journal without the vote',
+    'C17',
+    [
+      [
+        'server.ts',
+        'as JournalRecord[]);',
+        "as JournalRecord[]); if (end > 0) this.write({ kind: 'term', term: this.state.currentTerm, votedFor: null }); this.disk.sync();",
+      ],
+    ],
+    /and now votes for/,
+  ],
+  [
+    'a leader without CheckQuorum that refuses a command after a long wait',
+    'B22',
+    [
+      [
+        'leader.ts',
+        'return becomeFollower(step, null);',
+        "if (step.nowMs > 3000) for (const [index, { id }] of leader.proposals) { leader.proposals.delete(index); step.effects.push({ kind: 'respond', id, response: { kind: 'refused', why: 'timeout' } }); }",
+      ],
+    ],
+    /with 'refused', which promises/,
+  ],
+  [
+    'an answer to take-snapshot with the end of the log',
+    'D17',
+    [['server.ts', 'index: state.log.snapshotIndex', 'index: lastIndex(state.log)']],
+    /answered take-snapshot with index/,
+  ],
+  [
+    'a leader without a timer after the reply to its snapshot',
+    'D32',
+    [
+      [
+        'server.ts',
+        'return onInstallSnapshotReply(',
+        "if (step.state.role.kind === 'follower') step.effects.push({ kind: 'cancel', name: 'election' }); return onInstallSnapshotReply(",
+      ],
+    ],
+    /got a reply of a later term/,
+  ],
 ];
 
 test.each(MISTAKES)('the report on %s names the cause', async (_mistake, id, edits, cause) => {

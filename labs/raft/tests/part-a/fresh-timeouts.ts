@@ -12,7 +12,7 @@ const TIMEOUTS = 20;
 
 export const freshTimeouts = labTest<Raft>({
   id: 'A20',
-  title: 'a server draws a new timeout for each election',
+  title: 'a server draws a new timeout for each election, and never gives up',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.2' },
   guide:
     'Draw a random time whenever you set the election timer, not once in onStart. Two servers that have drawn nearly the same time would split the vote again and again.',
@@ -25,7 +25,15 @@ export const freshTimeouts = labTest<Raft>({
       ({ node, to, message }) => node === 's1' && to === 's2' && message.kind === 'RequestVote',
     );
     const waitsMs = requests.slice(1).map(({ atMs }, at) => atMs - (requests[at]?.atMs ?? 0));
-    // Other tests judge a server that stops asking.
+    const last = cluster.sent(({ node }) => node === 's1').at(-1);
+    const silenceMs = cluster.nowMs - (last?.atMs ?? 0);
+    cluster.expect(
+      silenceMs <= 2 * ELECTION_TIMEOUT_MAX_MS,
+      `s1 hears no leader, and has not asked for votes in the last ${Math.round(silenceMs)} ms`,
+      last,
+      'A candidate sets its election timer again with each election, to at most ELECTION_TIMEOUT_MAX_MS, however many have failed. The network may heal at any time.',
+    );
+    // A few waits may be equal by chance.
     if (waitsMs.length < TIMEOUTS / 2) return;
     const longestMs = Math.max(...waitsMs);
     // A candidate may repeat its request at a fixed interval. That hides its timeouts.

@@ -11,18 +11,25 @@ import { askTwice } from '../part-a/timer-scenes.ts';
 
 export const theLastVoteCounts = labTest<Raft>({
   id: 'C17',
-  title: 'after a restart, a server has the vote of its present term, and no earlier one',
+  title: 'after one restart or two, a server has the vote of its present term, and no earlier one',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
-    'First make C3 pass. In onStart, each record of a term replaces both currentTerm and votedFor: the last one counts.',
+    'First make C3 pass. In onStart, each record of a term replaces both currentTerm and votedFor: the last one counts. If onStart rewrites the journal, it writes the vote, too.',
   run: async (subject, { seed }) => {
-    for (let round = 1; round <= 3; round++) {
+    for (let round = 1; round <= 6; round++) {
       const cluster = raftCluster(subject, { seed: seed + round, invariants: safetyInvariants });
       // The voter has usually voted for this leader, which later asks it second.
       const second = await agreeOn(cluster, put('x', round));
       const [first = '', voter = ''] = except(cluster, second);
       await loseTheLeader(cluster, first, second);
-      await askTwice(cluster, () => restart(cluster, voter), [first, second, voter]);
+      const restarts = async (): Promise<void> => {
+        restart(cluster, voter);
+        if (round <= 3) return;
+        // The second start reads what the first one has written.
+        await cluster.runFor(1);
+        restart(cluster, voter);
+      };
+      await askTwice(cluster, restarts, [first, second, voter]);
       await agreeOn(cluster, put('x', 'the end'));
     }
   },

@@ -2,7 +2,7 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, SNAPSHOT_AFTER_ENTRIES } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS, SNAPSHOT_AFTER_ENTRIES } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
@@ -11,7 +11,7 @@ import { except, raftCluster } from '../raft-cluster.ts';
 export const snapshotBounds = labTest<Raft>({
   id: 'D17',
   title:
-    'a snapshot covers nothing at first, and the next is due after SNAPSHOT_AFTER_ENTRIES entries',
+    'a snapshot covers only what is applied, and the next is due after SNAPSHOT_AFTER_ENTRIES entries',
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
     'lastApplied begins at 0, and a snapshot ends there. Take one as soon as lastApplied - snapshotIndex is SNAPSHOT_AFTER_ENTRIES or more.',
@@ -39,6 +39,20 @@ export const snapshotBounds = labTest<Raft>({
       cluster.outputs('snapshot-taken').some(({ node, event }) => node === leader && event > taken),
       `${leader} has applied ${SNAPSHOT_AFTER_ENTRIES} commands since its last snapshot (#${taken}), and has not taken another`,
       cluster.outputs('applied').findLast(({ node }) => node === leader),
+    );
+    // Now the log goes on after lastApplied.
+    propose(cluster, leader, put('x', 'open'));
+    const late = await ask(cluster, leader, { kind: 'take-snapshot' });
+    await cluster.runFor(HEARTBEAT_MS);
+    if (late.response?.kind !== 'snapshot-taken') return;
+    const answered = late.response.index;
+    const covered =
+      cluster.outputs('snapshot-taken').findLast(({ node }) => node === leader)?.data.index ?? 0;
+    cluster.expect(
+      answered <= covered,
+      `${leader} answered take-snapshot with index ${answered}, and its last output('snapshot-taken', …) has index ${covered}`,
+      late,
+      'The answer and the output both have the last index that the snapshot covers: lastApplied, not the end of the log.',
     );
   },
 });

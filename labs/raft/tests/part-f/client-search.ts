@@ -2,15 +2,17 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { getDone } from '../client-scenes.ts';
+import { ANSWER_WITHIN_MS, getDone } from '../client-scenes.ts';
 import { leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 export const aClientMovesOn = labTest<Raft>({
   id: 'F.12',
-  title: 'a client leaves a server that knows no leader, and numbers its commands without gaps',
+  title:
+    'a client leaves a server that is down or knows no leader, and numbers its commands without gaps',
   reading: { work: 'ongaro-2014', section: '§6.2, Routing requests to the leader' },
   guide:
     'If a ClientRedirect names no leader, or no answer comes, ask another server. Make sure that it is another one, in a cluster of any size.',
@@ -39,5 +41,38 @@ export const aClientMovesOn = labTest<Raft>({
         last = sequence;
       }
     }
+    await passThreeServers(
+      raftCluster(subject, { servers: 7, clients: 1, invariants: contractInvariants }),
+    );
   },
 });
+
+/** The first three of seven servers are down, so no redirect leads the client from them to the others. */
+async function passThreeServers(cluster: RaftCluster): Promise<void> {
+  const down = ['s1', 's2', 's3'];
+  await cluster.runFor(1);
+  for (const server of down) cluster.crash(server);
+  // The client's first guess fails, even if it is right.
+  cutOff(cluster, 'c1');
+  const asked = cluster.request('c1', put('x', 1));
+  await cluster.runFor(3 * ELECTION_TIMEOUT_MAX_MS);
+  await leaderOf(cluster, { among: except(cluster, ...down) });
+  cluster.heal();
+  const healed = cluster.eventCount;
+  await cluster.runUntil(() => asked.response?.kind === 'done', {
+    // A client may draw its servers at random.
+    withinMs: 2 * ANSWER_WITHIN_MS,
+    what: `c1 gets x ← 1 done while ${down.join(', ')} are down`,
+    cause: () => {
+      const tries = cluster.sent(({ node, event }) => node === 'c1' && event > healed);
+      const at = tries.at(-1);
+      if (at === undefined || tries.some(({ to }) => !down.includes(to))) return undefined;
+      return {
+        sentence: 'Since the network healed, c1 has asked only servers that are down',
+        at,
+        advice:
+          'After each timeout, ask another server of firstMembers(this.peers), so that each one has its turn. A cluster may have more than three.',
+      };
+    },
+  });
+}

@@ -83,7 +83,8 @@ export const aRefusalBringsATerm = labTest<Raft>({
 
 export const aSnapshotReplyBringsATerm = labTest<Raft>({
   id: 'D32',
-  title: 'a leader steps down when the reply to its snapshot has a later term',
+  title:
+    'a leader steps down, and sets its election timer, when the reply to its snapshot has a later term',
   reading,
   guide,
   run: async (subject) => {
@@ -110,5 +111,22 @@ export const aSnapshotReplyBringsATerm = labTest<Raft>({
     cluster.resume(old);
     await cluster.runFor(2 * HEARTBEAT_MS);
     expectTermTaken(cluster, old, 'InstallSnapshotReply');
+    const [reply] = cluster.delivered(
+      ({ node, message }) =>
+        node === old && message.kind === 'InstallSnapshotReply' && message.term > sent.message.term,
+    );
+    if (reply === undefined) return;
+    await nextSent(
+      cluster,
+      old,
+      'RequestVote',
+      `${old}, which hears no leader, asks for votes`,
+      () => ({
+        sentence: `${old} got a reply of a later term (#${reply.event})`,
+        at: reply,
+        advice:
+          'A leader that steps down sets its election timer, whichever message has brought the later term.',
+      }),
+    );
   },
 });

@@ -1,0 +1,100 @@
+// Explainers that serve one scene each. A change here makes the mutants' record stale for these scenes only.
+
+import { explained, explainedStops, type Finding, type LabTest } from '@netsplit/harness';
+import type { Raft } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import { Chronicle } from '../chronicle.ts';
+import { put, carries, told } from '../commands.ts';
+import type { RaftCluster } from '../raft-cluster.ts';
+import { explainedScenes } from './explained-scenes.ts';
+import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
+
+type Found = WrongStep | undefined;
+
+const only = (
+  id: string,
+  tests: readonly LabTest[],
+  explain: (one: readonly LabTest[]) => readonly LabTest[],
+): readonly LabTest[] => tests.flatMap((test) => (test.id === id ? explain([test]) : [test]));
+
+export const singleScenes = {
+  catchingUp: only('B18', explainedScenes.catchingUp, (one) => explained(one, starvedCommit)),
+  commitLimits: only('B23', explainedScenes.commitLimits, (one) => explained(one, droppedEntries)),
+  E2: only('E2.1', explainedScenes.E2, (one) => explainedStops(one, answerWithoutOutput)),
+  F2: only('F2.1', explainedScenes.F2, (one) => explainedStops(one, readAsCommand)),
+};
+
+/** The follower of B18 cannot apply its entry, because the leader of three does not commit it. */
+function starvedCommit(cluster: RaftCluster): Found {
+  const command = put('x', 'missed');
+  const sent = sentIn(cluster, 'AppendEntries').find(({ message }) => carries(message, command));
+  if (sent === undefined || Chronicle.of(cluster).appliersOf(command).size > 0) return undefined;
+  const { term, prevLogIndex, entries } = sent.message;
+  if (Chronicle.of(cluster).latestReign?.term !== term) return undefined;
+  const at = gotIn(actsOf(cluster, sent.node, sent.event), 'AppendEntriesReply').find(
+    ({ message }) => message.success && message.matchIndex >= prevLogIndex + entries.length,
+  );
+  if (at === undefined || at.atMs > cluster.nowMs - 4 * HEARTBEAT_MS) return undefined;
+  return {
+    sentence: `The leader ${at.node} has not applied ${told(command)} either, though it knows that a majority has it (#${at.event})`,
+    at,
+    advice:
+      'Commit the highest index of your term that a majority has. While commands keep coming, that is not the last index of your log.',
+  };
+}
+
+/** A former leader names a shorter log than it has sent, and no other leader has reached it in between. */
+function droppedEntries(cluster: RaftCluster): Finding<Raft> | undefined {
+  for (const node of cluster.nodes) {
+    let sent: { readonly index: number; readonly event: number } | undefined;
+    for (const at of actsOf(cluster, node).acts) {
+      if (at.kind === 'delivered' && at.message.kind === 'AppendEntries') sent = undefined;
+      if (at.kind !== 'sent') continue;
+      const { message, event } = at;
+      if (message.kind === 'AppendEntries' && message.entries.length > 0)
+        sent = { index: message.prevLogIndex + message.entries.length, event };
+      if (
+        message.kind !== 'RequestVote' ||
+        sent === undefined ||
+        message.lastLogIndex >= sent.index
+      )
+        continue;
+      return {
+        sentence: `${node} sent entries up to index ${sent.index} (#${sent.event}), has heard no other leader since, and says that its log ends at index ${message.lastLogIndex}`,
+        isWhole: true,
+        at,
+        advice:
+          'A leader that steps down keeps its whole log: only a conflict with another leader deletes entries. RequestVote names lastIndex(log), committed or not.',
+      };
+    }
+  }
+  return undefined;
+}
+
+/** Without the output, the scene asks for the same change until it reaches the limit of events. */
+function answerWithoutOutput(cluster: RaftCluster): Found {
+  if (cluster.outputs('reconfigured').length > 0) return undefined;
+  const at = cluster.acts.find(
+    (act) => act.kind === 'responded' && act.response.kind === 'reconfigured',
+  );
+  if (at === undefined || at.atMs > cluster.nowMs - 2 * HEARTBEAT_MS) return undefined;
+  return {
+    sentence: `${at.node} answered 'reconfigured', and no server has that output, so the test asked for the change again`,
+    at,
+    advice:
+      "When you apply an entry of kind 'members', call output('reconfigured', { index, members }) with the index of that entry.",
+  };
+}
+
+/** A client of part F passes every request on as a command. perform(…) has no result for a read. */
+function readAsCommand(cluster: RaftCluster): Found {
+  const at = sentIn(cluster, 'ClientCommand').find(({ message }) => 'by' in message.command);
+  return (
+    at && {
+      sentence: `${at.node} sent the request 'read' as a ClientCommand`,
+      at,
+      advice:
+        "A read is no command. The client sends { kind: 'ClientRead', session, key, by } for it.",
+    }
+  );
+}
