@@ -254,3 +254,22 @@ test.each([
   await cluster.runFor(10);
   expect(cluster.acts.slice(before).map(({ kind }) => kind)).toEqual(['requested', ...kinds]);
 });
+
+test.each([
+  [true, ['wrote', 'crashed']],
+  [false, ['wrote', 'wrote']],
+])('a crash strikes inside onStart if evenIfDown is set: %s', async (evenIfDown, kinds) => {
+  class Rewriting extends Trusting {
+    override onStart(): void {
+      for (const key of ['first', 'second']) this.disk.write(key, 1);
+    }
+  }
+  const cluster = subjectOf({ server: Rewriting }).cluster({ nodes: { s1: 'server' } });
+  await cluster.runFor(1);
+  cluster.crash('s1');
+  cluster.crash('s1', { afterEffects: 1, evenIfDown });
+  cluster.restart('s1');
+  await cluster.runFor(1);
+  expect(cluster.acts.slice(-3).map(({ kind }) => kind)).toEqual(['started', ...kinds]);
+  expect(cluster.isUp('s1')).toBe(!evenIfDown);
+});

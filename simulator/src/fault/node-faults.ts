@@ -29,7 +29,8 @@ export const DISK_AT_CRASH = ['kept', 'synced', 'torn', 'reordered', 'wiped'] as
 /**
  * The node stops. With `afterEffects: k` it stops inside a handler, after the k-th effect: in the first
  * handler from `atMs` on that has k effects. With `afterWrite` it stops just after it next writes a value
- * under a key that begins with this text. With both, the earlier moment counts.
+ * under a key that begins with this text. With both, the earlier moment counts. Such a crash spares a node that
+ * is down at `atMs`. With `evenIfDown` it waits for the node's next start, and so can strike inside `onStart`.
  */
 const crash = z.strictObject({
   kind: z.literal('crash'),
@@ -38,6 +39,7 @@ const crash = z.strictObject({
   forMs,
   afterEffects: z.number().int().min(0).optional(),
   afterWrite: z.string().optional(),
+  evenIfDown: z.boolean().optional(),
   disk: z.enum(DISK_AT_CRASH).optional(),
   draw,
 });

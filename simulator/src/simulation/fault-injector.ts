@@ -146,7 +146,7 @@ export class FaultInjector {
 
   #beginCrash(node: ClusterNode, fault: Crash, planned: PlannedFault): void {
     if ((fault.afterEffects ?? fault.afterWrite) === undefined) this.#crash(node, fault, planned);
-    else if (node.hosted !== undefined) {
+    else if (node.hosted !== undefined || fault.evenIfDown === true) {
       node.strike = { fault, planned, afterEffects: fault.afterEffects ?? Infinity };
     }
   }

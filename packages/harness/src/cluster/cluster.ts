@@ -105,10 +105,18 @@ export interface Cluster<P extends Protocol = Protocol> {
   /** Ends all faults of the network. Crashed and paused nodes stay as they are. */
   heal(): void;
 
-  /** Crashes a node: now, inside its next handler with `afterEffects` effects, or just after it writes a key that begins with `afterWrite`. */
+  /**
+   * Crashes a node: now, inside its next handler with `afterEffects` effects, or just after it writes a key that begins with `afterWrite`.
+   * With `evenIfDown`, these two also wait for a node that is down, and may strike in its `onStart`.
+   */
   crash(
     node: NodeId,
-    options?: { afterEffects?: number; afterWrite?: string; disk?: DiskAfterCrash },
+    options?: {
+      afterEffects?: number;
+      afterWrite?: string;
+      evenIfDown?: boolean;
+      disk?: DiskAfterCrash;
+    },
   ): void;
 
   /** Starts a crashed node from its disk. A running node is not affected. The node refuses a request made before any time has passed. */

@@ -248,7 +248,12 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
 
   crash(
     node: NodeId,
-    options: { afterEffects?: number; afterWrite?: string; disk?: DiskAfterCrash } = {},
+    options: {
+      afterEffects?: number;
+      afterWrite?: string;
+      evenIfDown?: boolean;
+      disk?: DiskAfterCrash;
+    } = {},
   ): void {
     this.inject({ kind: 'crash', atMs: this.nowMs, node, ...options });
   }
