@@ -398,6 +398,23 @@ const MISTAKES: readonly [mistake: string, id: string, edits: readonly Edit[], c
     ],
     /got a reply of a later term/,
   ],
+  [
+    'a follower that compares commands, under leaders without a no-op',
+    'B33',
+    [
+      [
+        'leader.ts',
+        "appendEntry(step, state.role, { kind: 'no-op', term: state.currentTerm });",
+        '',
+      ],
+      [
+        'follower.ts',
+        'termAt(log, index) !== entry.term',
+        'log.entries[index - 1]?.command.value !== entry.command.value',
+      ],
+    ],
+    /applied index 2 with term/,
+  ],
 ];
 
 test.each(MISTAKES)('the report on %s names the cause', async (_mistake, id, edits, cause) => {
