@@ -62,6 +62,28 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'const after = before.length > 0 ? before : versions;',
     ],
   ],
+  [
+    'a node that is no member and stays silent',
+    'E2',
+    /n4 is no member.*with refused at once/,
+    ['member.ts', "else this.respond(id, { kind: 'refused' });", ''],
+  ],
+  [
+    'a bound that is computed in fractions',
+    'D2',
+    /Multiply first and divide once/,
+    [
+      'bounded.ts',
+      '(keys.length * percent) / (100 * membership.members.length)',
+      '(keys.length / membership.members.length) * (percent / 100)',
+    ],
+  ],
+  [
+    'versions without quorums',
+    'F2',
+    /also needs quorums/,
+    ['member.ts', 'size < request.needed', 'size < this.copies'],
+  ],
 ];
 
 const EACH_KEY = 'keys.map((key) => ring.owner(key))';

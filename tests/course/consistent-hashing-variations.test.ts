@@ -18,3 +18,8 @@ describe('without the repair of part G, F10', { timeout: 120_000 }, () => {
     expect(sentencesOf(failures)).toEqual([expect.stringMatching(/left, joined again/)]);
   });
 });
+
+test('the tests of the steps before repair need no repair', { timeout: 120_000 }, async () => {
+  const failures = await failuresWith('consistent-hashing', [NO_REPAIR], 'G1 G2 G7 G8 G10');
+  expect(sentencesOf(failures)).toEqual([]);
+});

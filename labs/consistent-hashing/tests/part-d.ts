@@ -26,6 +26,9 @@ const whoIsFullIsPassedBy = labTest<ConsistentHashing>({
   run: async (subject) => expectBounded(subject.functions(), FOUR, 125, KEYS),
 });
 
+const DIVIDE_LAST =
+  'Here the bound is a whole number before rounding, and must stay that number. A fraction such as 1.12 is not exact, and Math.ceil rounds its error up. Multiply first and divide once: Math.ceil(keys * percent / (100 * members)).';
+
 const theBoundIsRoundedUp = labTest<ConsistentHashing>({
   id: 'D2',
   title: 'the bound is rounded up, so that every key finds a place',
@@ -39,12 +42,13 @@ const theBoundIsRoundedUp = labTest<ConsistentHashing>({
     expectBounded(functions, two, 110, KEYS.slice(0, 10));
     expectBounded(functions, FOUR, 100, KEYS.slice(0, 1));
     // Here the bound is a whole number, 14 and 10. Computed with 1.12 and 8.33…, it is one more.
-    expectBounded(functions, two, 112, KEYS.slice(0, 25));
+    expectBounded(functions, two, 112, KEYS.slice(0, 25), DIVIDE_LAST);
     expectBounded(
       functions,
       { ...FOUR, members: FOUR.members.slice(0, 3) },
       120,
       KEYS.slice(0, 25),
+      DIVIDE_LAST,
     );
   },
 });
@@ -149,6 +153,7 @@ function expectBounded(
   membership: Membership,
   percent: number,
   asked: readonly string[],
+  ifOneTooMany?: string,
 ): void {
   const owners = boundedOf(functions, membership, percent, asked);
   const bound = boundOf(membership, percent, asked.length);
@@ -157,6 +162,8 @@ function expectBounded(
     functions.expect(
       count <= bound,
       `${name} has ${counted(count, 'key')} of ${asked.length}, and the bound is ${bound}`,
+      undefined,
+      count === bound + 1 ? ifOneTooMany : undefined,
     );
   }
   const expected = boundedByDefinition(membership, percent, asked);

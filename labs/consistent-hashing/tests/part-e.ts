@@ -5,6 +5,7 @@ import type { ConsistentHashing, Request } from '../contract.ts';
 import { FOUNDER } from '../given.ts';
 import { expectArrived } from './causes/missing-value.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
+import { expectOutsiderRefuses } from './part-e/refusal.ts';
 import {
   answered,
   EVENTUALLY_MS,
@@ -82,8 +83,8 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
       'Send the key and the value of a put to the owner, and say stored only when the owner has confirmed them. If they went to another member: the ring is that of membersNow(), with STORE_POINTS points for each member and 53 bits.',
     );
     await expectFound(store, namesUpTo(3), VALUES);
-    await expectRefused(store, get(store, 'n4', 'k1'), 'is no member');
-    await expectRefused(store, put(store, 'n4', 'k1', 'v-k1'), 'is no member');
+    await expectOutsiderRefuses(store, get(store, 'n4', 'k1'), 'is no member');
+    await expectOutsiderRefuses(store, put(store, 'n4', 'k1', 'v-k1'), 'is no member');
     // The owner is cut off. No other member may confirm the write for it.
     const [owner = ''] = keepersOf(namesUpTo(3), 1, OF_ANOTHER);
     store.partition(
@@ -153,13 +154,20 @@ const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
         `n3 said that it is done with leaving, and still keeps ${key}`,
       );
     }
-    await expectKept(store, namesUpTo(2), 1, VALUES);
+    // Until a member hears of the leave, it may hand its new keys back.
     await oneRing(store);
+    await expectKept(
+      store,
+      namesUpTo(2),
+      1,
+      VALUES,
+      'Follow the key from n3 on. A member that has not heard of the leave may hand it back. So a node that has left keeps each key that it confirms, and goes on handing over by a timer, also after done. Members take keys from any node.',
+    );
     await expectFound(store, ['n2'], VALUES);
     await expectRefused(store, store.request(FOUNDER, { kind: 'leave' }), 'is the founder');
-    await expectRefused(store, get(store, 'n3', 'k1'), 'has left');
-    await expectRefused(store, put(store, 'n3', 'k1', 'v-k1'), 'has left');
-    await expectRefused(store, store.request('n3', { kind: 'leave' }), 'has left');
+    await expectOutsiderRefuses(store, get(store, 'n3', 'k1'), 'has left');
+    await expectOutsiderRefuses(store, put(store, 'n3', 'k1', 'v-k1'), 'has left');
+    await expectOutsiderRefuses(store, store.request('n3', { kind: 'leave' }), 'has left');
     await writeToAMemberThatLeft(subject);
   },
 });

@@ -7,7 +7,7 @@ import { expectOneEach } from '../placement.ts';
 const KEYS = Array.from({ length: 40 }, (_, index) => `k${index + 1}`);
 const COPIES = 2;
 
-const CASES: readonly { members: readonly Member[]; rule: string }[] = [
+const CASES: readonly { members: readonly Member[]; rule: string; advice?: string }[] = [
   {
     members: [{ name: 'a' }, { name: 'b' }, { name: 'c', zone: 'x' }],
     rule: 'a and b name no zone, so each is a zone of its own',
@@ -20,17 +20,28 @@ const CASES: readonly { members: readonly Member[]; rule: string }[] = [
     ],
     rule: "a and b share the zone '', which is a name like any other",
   },
+  {
+    members: [
+      { name: 'a', zone: '', weight: 50 },
+      { name: 'b', zone: '' },
+      { name: 'c', zone: 'x' },
+    ],
+    rule: "a has the weight 50, so a walk may pass hundreds of points. a and b share the zone ''",
+    advice:
+      'Set no limit on the walk, except one whole round of the ring. Give each member the points of its weight.',
+  },
 ];
 
 export const onlyAMissingZoneIsNone = labTest<ConsistentHashing>({
   id: 'B7',
-  title: 'members without a zone share none, and members of the empty zone share one',
+  title:
+    'members without a zone share none, and members of the empty zone share one, also on a long walk',
   reading: { work: 'decandia-2007', section: '4.3 Replication' },
   guide:
     "First make B2 to B4 pass. Never pass over a member whose zone is undefined. Test that with === undefined: `if (zone)` and `zone ?? ''` both confuse no zone with the zone ''.",
   run: async (subject) => {
     const functions = subject.functions();
-    for (const { members, rule } of CASES) {
+    for (const { members, rule, advice } of CASES) {
       const membership: Membership = { bits: 53, points: 8, members };
       const lists = functions.call('preferenceLists', membership, COPIES, KEYS);
       expectOneEach(functions, 'preferenceLists', lists, KEYS);
@@ -40,6 +51,8 @@ export const onlyAMissingZoneIsNone = labTest<ConsistentHashing>({
         functions.expect(
           list === expected,
           `${rule}, and c is in the zone x. The list of ${key} is ${expected}, and preferenceLists says ${list}`,
+          undefined,
+          advice,
         );
       }
     }

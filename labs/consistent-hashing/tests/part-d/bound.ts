@@ -37,6 +37,13 @@ const CASES: readonly Case[] = [
     story: 'a has the weight 1, b has the weight 3, and they share the keys k1 to k8',
     advice: 'A weight gives a member more points, and does not change its bound',
   },
+  {
+    members: [{ name: 'a' }, { name: 'b', weight: 500 }],
+    percent: 100,
+    keys: ['k1', 'k2', 'k3', 'k4', 'k5', 'k6', 'k7', 'k8'],
+    story: 'a has the weight 1, b has the weight 500, and they share the keys k1 to k8',
+    advice: 'The next member with room may be hundreds of points away: set no limit on the walk',
+  },
 ];
 
 export const oneBoundForAll = labTest<ConsistentHashing>({

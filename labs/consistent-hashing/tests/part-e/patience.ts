@@ -1,8 +1,11 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { answered, expectKept, expectRefused, firstKeyOf, get, kept, put } from '../store.ts';
-import { type Asked, EVENTUALLY_MS, type Store, stored, storeOf } from '../store.ts';
+import { answered, expectKept, firstKeyOf, get, kept, put } from '../store.ts';
+import { stored, storeOf } from '../store.ts';
+import { expectOutsiderRefuses } from './refusal.ts';
+
+const LEAVING = 'still hands a key over, but is no member any more';
 
 export const nobodyGivesUp = labTest<ConsistentHashing>({
   id: 'E10',
@@ -22,29 +25,23 @@ async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<voi
   await stored(store, 'n2', handed, 'one');
   store.partition(['n1'], ['n2']);
   const write = put(store, 'n1', waiting, 'one');
+  const read = get(store, 'n1', waiting);
   const leave = store.request('n2', { kind: 'leave' });
   if (!(await kept(store, 'n2', handed)).members.includes('n2')) {
-    await expectLeaverRefuses(store, get(store, 'n2', handed));
-    await expectLeaverRefuses(store, put(store, 'n2', firstKeyOf('n1', store.nodes), 'one'));
+    await expectOutsiderRefuses(store, get(store, 'n2', handed), LEAVING);
+    await expectOutsiderRefuses(
+      store,
+      put(store, 'n2', firstKeyOf('n1', store.nodes), 'one'),
+      LEAVING,
+    );
+    await expectOutsiderRefuses(store, store.request('n2', { kind: 'leave' }), LEAVING);
   }
   await store.runFor(LONG_CUT_MS);
   store.heal();
   await answered(store, write);
+  await answered(store, read);
   await answered(store, leave);
   await expectKept(store, ['n1'], 1, oneUnderEach([handed, waiting]));
-}
-
-async function expectLeaverRefuses(store: Store, request: Asked): Promise<void> {
-  await store.runUntil(() => request.answered, {
-    withinMs: EVENTUALLY_MS,
-    what: 'n2 refuses a request while it leaves',
-    cause: () => ({
-      sentence:
-        'It still hands a key over, but it is no member any more. So it refuses puts and gets',
-      at: request,
-    }),
-  });
-  await expectRefused(store, request, 'is no member any more');
 }
 
 async function waitInNumbers(subject: Subject<ConsistentHashing>): Promise<void> {

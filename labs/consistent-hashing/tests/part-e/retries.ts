@@ -1,8 +1,8 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, eventually, foundBy, get, keepersOf, kept } from '../store.ts';
-import { expectKept, listed, put, stored, storeOf } from '../store.ts';
+import { EVENTUALLY_MS, expectKept, listed, put, stored, storeOf } from '../store.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
 const REQUEST_EVERY_MS = 15;
@@ -44,7 +44,7 @@ export const aBusyMemberAsksAgain = labTest<ConsistentHashing>({
 
 export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
   id: 'E12',
-  title: 'a read that waits while its key moves asks the new owner',
+  title: 'a request that waits while its key moves asks the new owner',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
     'First make E4 pass. The owner of a key may change while a request waits. Ask the ring for the owner at each retry, and do not store it with the request.',
@@ -83,5 +83,28 @@ export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
       `while a read of ${key} waited at n3, n2 left and handed the key to n1. n3 knew of the leave before it could ask anybody, and the read found ${listed(values)}`,
       read,
     );
+    await writeWhileTheOwnerLeaves(subject, key);
   },
 });
+
+/** n3 never reaches the old owner again, so only the new one can confirm the write. */
+async function writeWhileTheOwnerLeaves(
+  subject: Subject<ConsistentHashing>,
+  key: string,
+): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 1 });
+  store.cutOneWay('n3', 'n2');
+  const write = put(store, 'n3', key, 'one');
+  await store.runFor(10);
+  await answered(store, store.request('n2', { kind: 'leave' }));
+  await store.runUntil(() => write.answered, {
+    withinMs: EVENTUALLY_MS,
+    what: `n3 is asked to write one under ${key}, and answers`,
+    cause: () => ({
+      sentence:
+        'n3 does not reach n2, which owned the key. But n2 has left, and n3 reaches the new owner n1',
+      at: write,
+      advice: 'Ask the ring for the owner at each retry, for a put as for a get.',
+    }),
+  });
+}

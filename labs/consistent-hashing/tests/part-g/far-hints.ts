@@ -2,16 +2,26 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, expectKept, keepersOf, namesUpTo, stored, storeOf } from '../store.ts';
+import {
+  askAStandInThatLeft,
+  joinAgainWithAHint,
+  standInForAStranger,
+} from './changing-members.ts';
+import { askSilentStandInsAgain } from './silent-stand-ins.ts';
 
 export const anyMemberStandsIn = labTest<ConsistentHashing>({
   id: 'G8',
-  title: 'the last member of the walk may stand in, and a hint outlasts a change of keepers',
+  title: 'the last member of the walk may stand in, and a hint outlasts joins and leaves',
   reading: { work: 'decandia-2007', section: '4.6 Handling Failures: Hinted Handoff' },
   guide:
     'While stand-ins are silent, go on along the walk, up to its last member. That member may be you.',
   run: async (subject) => {
     await walkToTheEnd(subject);
+    await askSilentStandInsAgain(subject, 'put');
     await loseTheKeeperToANewMember(subject);
+    await joinAgainWithAHint(subject);
+    await askAStandInThatLeft(subject);
+    await standInForAStranger(subject);
   },
 });
 
