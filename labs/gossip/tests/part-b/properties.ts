@@ -1,18 +1,16 @@
 import { clusterExploration, clusterProperty, linkFaults, oneWayCuts } from '@netsplit/harness';
-import { partitions, requests, scene, type LabTest, type Liveness } from '@netsplit/harness';
+import { partitions, requests, scene, type LabTest } from '@netsplit/harness';
 import type { Scene, SceneSpec } from '@netsplit/harness';
-import { checkConvergence, type History } from '@netsplit/checkers';
 import fc from 'fast-check';
 import type { AntiEntropy, ReplicaOutputs, ReplicaRequest } from '../../contract.ts';
 import { ACTIVE_MS, compareStamps } from '../../given.ts';
-import { allAgree, lastChange, remove, replicas, text, winners, write } from '../replicas.ts';
+import { allAgree, remove, replicas, text, write } from '../replicas.ts';
 import type { Replicas } from '../replicas.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { cycles } from '../sites.ts';
+import { allCopiesAgree, expectAgreement, KEYS } from './agreement.ts';
 
 // Part B: anti-entropy, whatever the network does.
-
-const KEYS = ['tea', 'milk'] as const;
 
 const anyWrite = fc.constantFrom(...KEYS).chain((key) => written(key));
 const anyDeletion = fc.constantFrom(...KEYS).map(remove);
@@ -42,83 +40,6 @@ function sitesAsReplicas(spec: SceneSpec<AntiEntropy>): Scene<AntiEntropy> {
     casesUnder: (set) => asReplicas(sites.casesUnder(set)),
   };
 }
-
-/** Reads every key at every site. Fails the test unless all sites find the value of the last change. */
-async function expectAgreement(cluster: Replicas): Promise<void> {
-  const fromMs = cluster.nowMs;
-  for (const key of KEYS) {
-    for (const node of cluster.nodes) cluster.request(node, { kind: 'read', key });
-  }
-  await cluster.runFor(1);
-  // First check that the sites agree at all. The checker knows no stamps, so it cannot say which value is right.
-  const agreement = checkConvergence(historyOf(cluster), 0);
-  cluster.expect(
-    agreement.verdict !== 'violated',
-    agreement.verdict === 'violated' ? agreement.why : 'all copies agree',
-  );
-  for (const operation of cluster.operations) {
-    const { node, request, response, invokedAtMs } = operation;
-    if (request.kind !== 'read' || invokedAtMs < fromMs) continue;
-    const last = winners(cluster).get(request.key)?.value ?? null;
-    const value = response?.kind === 'found' ? response.value : undefined;
-    cluster.expect(
-      value === last,
-      value === undefined
-        ? `${node} was asked for "${request.key}" and has not found anything`
-        : `${node} finds ${text(value)} for "${request.key}", and the last change of it left ${text(last)}`,
-      operation,
-    );
-  }
-}
-
-function historyOf(cluster: Replicas): History {
-  return cluster.operations.flatMap((operation, id) => {
-    const { node, request, response, invokedAtMs } = operation;
-    if (request.kind === 'resolve') return [];
-    const value = request.kind === 'write' ? request.value : null;
-    const input =
-      request.kind === 'read'
-        ? { kind: 'read', key: request.key }
-        : { kind: 'write', key: request.key, value };
-    return [
-      {
-        id,
-        process: node,
-        input,
-        output: response?.kind === 'found' ? response.value : null,
-        invokedAt: invokedAtMs,
-        returnedAt: invokedAtMs,
-        outcome: 'ok' as const,
-      },
-    ];
-  });
-}
-
-const allCopiesAgree: Liveness<AntiEntropy> = {
-  goal: allAgree,
-  withinMs: cycles(100),
-  what: 'all copies agree',
-  cause: (cluster) => {
-    for (const [key, { value, stamp }] of winners(cluster)) {
-      for (const node of cluster.nodes) {
-        const has = lastChange(cluster, node, key)?.data.value ?? null;
-        if (has === value) continue;
-        const change = cluster.operations.findLast(
-          ({ node: site, request }) =>
-            site === stamp.site &&
-            request.kind !== 'read' &&
-            'key' in request &&
-            request.key === key,
-        );
-        return {
-          sentence: `${node} has ${text(has)} for "${key}", and the last change, (${stamp.time}, ${stamp.site}), left ${text(value)}`,
-          at: change,
-        };
-      }
-    }
-    return undefined;
-  },
-};
 
 const cutContact = {
   mark: 'a partition cut a contact off',
