@@ -3,6 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { broadcast, names, reached, type Group, type GroupAct } from './broadcasts.ts';
 import { sentBack, sentToAStranger, sentWithoutText, textsIn } from './causes/needless-messages.ts';
+import { smallBatches, whySlow } from './causes/slow-tree.ts';
 
 /** Upper limits for a {@link Cost}: messages for each operation, and latencies. */
 export interface Budget {
@@ -102,19 +103,20 @@ function copiesIn(cluster: Group): string {
     : `. The tree keeps changing: ${copies} times a text came to a node that had it`;
 }
 
-/** Fails the test with a text that is late or missing. A text that went back to its sender explains that best. */
+/** Fails the test with a text that is late or missing, and with the cause if the run shows one. */
 function failAsLate(
   cluster: Group,
+  budget: Budget,
   sentence: string,
   at: GroupAct | number | undefined,
   advice: string,
 ): void {
-  const cause = sentBack(cluster);
+  const cause = sentBack(cluster) ?? whySlow(cluster, budget);
   if (cause === undefined) cluster.expect(false, sentence, at, advice);
   else cluster.expect(false, `${sentence}. ${cause.sentence}`, cause.at, cause.advice);
 }
 
-function expectDeliveredOnce(cluster: Group, text: string, copies: string): void {
+function expectDeliveredOnce(cluster: Group, budget: Budget, text: string, copies: string): void {
   const by = reached(cluster, text);
   const missing = cluster.nodes.filter((node) => !by.includes(node));
   const deliveries = cluster.outputs('delivered').filter(({ data }) => data.text === text);
@@ -127,6 +129,7 @@ function expectDeliveredOnce(cluster: Group, text: string, copies: string): void
   if (missing.length > 0)
     failAsLate(
       cluster,
+      budget,
       `the network lost no message, and ${AFTERWARDS_MS} ms after the last operation "${text}" has not reached ${missing.join(', ')}${copies}`,
       deliveries.at(-1),
       'A text comes late, or never, where the tree lacks a link. Keep the link by which a text came first, and prune the others. A graft that comes too soon brings a copy, and that prunes a link. If texts wait for a batch, a new text must not restart that timer.',
@@ -146,6 +149,9 @@ const SAMPLE = 'text 50';
 const TOO_SLOW =
   'Follow the slowest text above. A graft on its way means that the tree lacks a link. A graft that is sent too soon brings a copy, and that prunes a link. So wait as long as a text needs for the longest way through the tree. If texts wait for a batch, they wait at each link, and a new text must not restart that timer.';
 
+const SLOW_TREE =
+  'No text came twice. Follow the slowest text above, and see where it waits. If texts wait for a batch, set that timer only for the first of them, and keep it short: the wait is paid at each link. If a text waits for a graft, the tree lacks a link.';
+
 /** If a greater share of the messages with texts carry only one, the node makes no batches. */
 const MOST_ALONE = 0.9;
 
@@ -162,6 +168,9 @@ export function expectBatches(cluster: Group, cost: Cost, budget: Budget): void 
   );
 }
 
+const PRUNE =
+  'Most of these messages were copies, so the links are no tree. When a message brings only known texts, prune its link at both ends: leave it out yourself, and tell the sender. Along a pruned link send only digests, until a graft puts it back.';
+
 function expectFewMessages(cluster: Group, cost: Cost, budget: Budget): void {
   if (cost.messages < budget.messages) return;
   const sentence = `${cost.messages.toFixed(1)} messages an operation, ${cost.withoutText.toFixed(1)} of them without a text: the budget is under ${budget.messages}`;
@@ -170,8 +179,10 @@ function expectFewMessages(cluster: Group, cost: Cost, budget: Budget): void {
   const cause =
     sentBack(cluster) ??
     (areTextsCheap
-      ? (sentToAStranger(cluster) ?? sentWithoutText(cluster, cost.fromMs))
-      : undefined);
+      ? (sentToAStranger(cluster) ??
+        whySlow(cluster, budget) ??
+        sentWithoutText(cluster, cost.fromMs))
+      : (whySlow(cluster, budget) ?? smallBatches(cluster)));
   if (cause !== undefined)
     cluster.expect(false, `${sentence}. ${cause.sentence}`, cause.at, cause.advice);
   const arrivals = cluster.delivered(({ message }) =>
@@ -184,26 +195,30 @@ function expectFewMessages(cluster: Group, cost: Cost, budget: Budget): void {
     false,
     `${sentence}. "${SAMPLE}" alone arrived in ${arrivals.length} messages, and a tree needs ${cluster.nodes.length - 1}`,
     copy,
+    arrivals.length >= 2 * cluster.nodes.length ? PRUNE : undefined,
   );
 }
 
 export function expectWithin(cluster: Group, cost: Cost, budget: Budget): void {
   const copies = copiesIn(cluster);
-  for (const text of cost.texts) expectDeliveredOnce(cluster, text, copies);
+  for (const text of cost.texts) expectDeliveredOnce(cluster, budget, text, copies);
   expectFewMessages(cluster, cost, budget);
+  const advice = copies === '' ? SLOW_TREE : TOO_SLOW;
   if (cost.medianMs >= budget.medianMs)
     failAsLate(
       cluster,
+      budget,
       `half of the deliveries took ${Math.round(cost.medianMs)} ms or longer: the budget is under ${budget.medianMs}${copies}`,
       cost.slowestEvent,
-      TOO_SLOW,
+      advice,
     );
   if (cost.maxMs >= budget.maxMs)
     failAsLate(
       cluster,
+      budget,
       `the slowest delivery, of ${cost.slowest}, took ${Math.round(cost.maxMs)} ms: the budget is under ${budget.maxMs}${copies}`,
       cost.slowestEvent,
-      TOO_SLOW,
+      advice,
     );
 }
 

@@ -1,9 +1,15 @@
 // Says which causes each test looks for after a failure.
 
 import { explained, type LabTest } from '@netsplit/harness';
-import { missedAwakening, noDeletion, shortAwakening } from './certificates.ts';
+import {
+  missedAwakening,
+  noDeletion,
+  shortAwakening,
+  uncountedCertificate,
+  withheldCertificate,
+} from './certificates.ts';
 import { unshownEntry, wrongDirection } from './entries.ts';
-import { tiredBeforeAContact, unlearnedRumour } from './rumours.ts';
+import { tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
 import { stoppedFlood } from './stopped-flood.ts';
 
 /** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
@@ -13,6 +19,9 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], unlearnedRumour);
     case 'A3':
       return explained([test], tiredBeforeAContact);
+    case 'A4':
+    case 'A5':
+      return explained([test], wrongInterest);
     case 'B1':
       return explained([test], noDeletion);
     case 'B2':
@@ -21,7 +30,15 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], unshownEntry);
     case 'B6':
     case 'B12':
-      return explained([test], shortAwakening, missedAwakening);
+      return explained(
+        [test],
+        uncountedCertificate,
+        shortAwakening,
+        missedAwakening,
+        withheldCertificate,
+      );
+    case 'B13':
+      return explained([test], uncountedCertificate);
     case 'C1':
       return explained([test], stoppedFlood);
     default:

@@ -80,6 +80,49 @@ export const shortAwakening: Explainer<AntiEntropy> = (cluster) => {
   );
 };
 
+/** Soon after the deletion, its site sent the checksum of an empty database. */
+export const uncountedCertificate: Explainer<AntiEntropy> = (cluster) => {
+  const deleted = changes(cluster).find(({ data }) => data.value === null);
+  if (deleted === undefined) return undefined;
+  const [at] = cluster.sent(
+    ({ node, event, atMs, message }) =>
+      node === deleted.node &&
+      event > deleted.event &&
+      atMs < deleted.atMs + ACTIVE_MS / 2 &&
+      message.kind === 'compare' &&
+      message.checksum === checksum([]),
+  );
+  return (
+    at && {
+      sentence: `${at.node} made the certificate at #${deleted.event}, and ${Math.round(at.atMs - deleted.atMs)} ms later it sent the checksum of an empty database`,
+      at,
+      advice:
+        'For ACTIVE_MS a certificate is an entry like any other, also in the checksum. Otherwise it never reaches a site that lacks the item.',
+    }
+  );
+};
+
+/** A site was asked for the certificate that it had just awakened, and sent nothing. */
+export const withheldCertificate: Explainer<AntiEntropy> = (cluster, { kind }) => {
+  const [awakened] = cluster.outputs('awakened');
+  if (kind !== 'stalled' || awakened === undefined) return undefined;
+  const [at] = cluster.delivered(
+    ({ node, event, atMs, message }) =>
+      node === awakened.node &&
+      event > awakened.event &&
+      atMs < awakened.atMs + ACTIVE_MS - CYCLE_MS &&
+      message.kind === 'update' &&
+      message.wanted.includes(awakened.data.key),
+  );
+  if (at === undefined || cluster.sent(({ event }) => event === at.event).length > 0)
+    return undefined;
+  return {
+    sentence: `${at.node} awakened the certificate at #${awakened.event}. ${at.from} wanted it, and ${at.node} did not answer`,
+    at,
+    advice: 'Answer a wanted key with its entry, whether that is an item or an active certificate.',
+  };
+};
+
 function versionsIn(message: ReplicaMessage): readonly Version[] {
   if (message.kind === 'compare') return [];
   return message.kind === 'digest' ? message.versions : message.entries.map(versionOf);

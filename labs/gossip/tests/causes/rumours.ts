@@ -1,7 +1,8 @@
 // Part A: finds the step at which a rumour stopped.
 
-import type { Explainer } from '@netsplit/harness';
+import type { Explainer, Report } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
+import { interestIsLostByTheRule } from '../rumour-rules.ts';
 import { isRumour, learnings } from '../sites.ts';
 
 /** For runs with one rumour: it reached a site that never learned it. */
@@ -29,4 +30,23 @@ export const tiredBeforeAContact: Explainer<Gossip> = (cluster, { event }) => {
     advice:
       'Judge a contact only if you made one. In the first cycle of a rumour there is none to judge: that differs from a contact without an answer.',
   };
+};
+
+/** The tables are measured without the rule for losing interest, which costs time. This checks it after a failure. */
+export const wrongInterest: Explainer<Gossip> = (cluster, { kind }) => {
+  if (kind !== 'expectation') return undefined;
+  const broken: Parameters<Report<Gossip>>[] = [];
+  const observe = interestIsLostByTheRule.watch((...report) => broken.push(report), cluster);
+  for (const act of cluster.acts) {
+    observe(act);
+    const [first] = broken;
+    if (first === undefined) continue;
+    const [sentence, at = act, advice = interestIsLostByTheRule.advice] = first;
+    return {
+      sentence,
+      at,
+      advice: `Here a site spreads several rumours at once. Keep a manner, a counter and the last answer for each rumour. ${advice}`,
+    };
+  }
+  return undefined;
 };

@@ -4,7 +4,7 @@ import type { FaultArbitrary, LabTest, Liveness, Need, Scene } from '@netsplit/h
 import fc from 'fast-check';
 import type { BroadcastRequest, TreeBroadcast } from '../../contract.ts';
 import { broadcast, deliversOnceWhatWasBroadcast, names, nodes } from '../broadcasts.ts';
-import { readsTellWhatWasDelivered, whatIsLost, type Group, type GroupAct } from '../broadcasts.ts';
+import { readsTellWhatWasDelivered, whatIsLost, type GroupAct } from '../broadcasts.ts';
 import { whyLost } from '../causes/lost-text.ts';
 
 // Part C: what holds whatever happens to the network and to the nodes.
@@ -69,11 +69,9 @@ const nothingIsLost: Liveness<TreeBroadcast> = {
     if (lost === undefined) return undefined;
     const text = textOf(lost.at);
     const stop = text === undefined ? undefined : whyLost(cluster, text);
-    const cause =
-      stop === undefined
-        ? { sentence: lost.why, at: lost.at }
-        : { ...stop, sentence: `${lost.why}. ${stop.sentence}`, at: stop.at ?? lost.at };
-    return hasBroadcastInTwoLives(cluster) ? { ...cause, advice: NEW_SOURCE } : cause;
+    return stop === undefined
+      ? { sentence: lost.why, at: lost.at }
+      : { ...stop, sentence: `${lost.why}. ${stop.sentence}`, at: stop.at ?? lost.at };
   },
 };
 
@@ -81,20 +79,6 @@ const nothingIsLost: Liveness<TreeBroadcast> = {
 function textOf(act: GroupAct | undefined): string | undefined {
   if (act?.kind === 'output') return act.data.text;
   return act?.kind === 'requested' && 'text' in act.request ? act.request.text : undefined;
-}
-
-const NEW_SOURCE =
-  'A node has broadcast before and after a crash. It must not reuse the source and numbers of its earlier life, or its old and new texts pass for the same. Draw a new source name in onStart, from billions of names. If you do, look for a lost message that nobody sends again.';
-
-function hasBroadcastInTwoLives({ acts }: Group): boolean {
-  const broadcasters = new Set<string>();
-  const crashedSince = new Set<string>();
-  return acts.some((act) => {
-    if (act.kind === 'crashed' && broadcasters.has(act.node)) crashedSince.add(act.node);
-    if (act.kind !== 'requested' || act.request.kind !== 'broadcast') return false;
-    broadcasters.add(act.node);
-    return crashedSince.has(act.node);
-  });
 }
 
 const invariants = [deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered];
