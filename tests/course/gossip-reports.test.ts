@@ -164,6 +164,93 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       '  override send(to: NodeId, message: TreeMessage): void { if (this.broadcasts > 0) super.send(to, message); }\n  override onStart(',
     ],
   ],
+  [
+    'an early graft',
+    'C2',
+    /after asking it got that text along the tree.*came too soon/,
+    ['broadcaster.ts', 'patienceMs = 500', 'patienceMs = 10'],
+  ],
+  [
+    'a graft that does not wait for batches',
+    'C8',
+    /That graft came too soon/,
+    ['thrifty-broadcaster.ts', 'patienceMs = 2000', 'patienceMs = 300'],
+  ],
+  [
+    'a long wait for a batch',
+    'C8',
+    /a text waited \d+ ms or longer.*Send texts on sooner/,
+    ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 800'],
+  ],
+  [
+    'a short wait for a batch',
+    'C8',
+    /the batches are too small/,
+    ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 10'],
+  ],
+  [
+    'a text that replaces its batch',
+    'C8',
+    /sent only the later one/,
+    [
+      'thrifty-broadcaster.ts',
+      'this.waiting.push({ texts, from })',
+      'this.waiting = [{ texts, from }]',
+    ],
+  ],
+  [
+    'one source for all lives',
+    'C17',
+    /each broadcast number 1 of a life of b1.*its own source/,
+    ['broadcaster.ts', 'integer(0, 0xffff_ffff)', 'integer(0, 0)'],
+  ],
+  [
+    'a node that ignores its earlier lives',
+    'C6',
+    /had broadcast it before its crash/,
+    [
+      'broadcaster.ts',
+      'this.take(message.texts,',
+      'this.take(message.texts.filter(({ source }) => !source.startsWith(this.id)),',
+    ],
+  ],
+  [
+    'feedback for another rumour',
+    'A4',
+    /The last contact was.*for each rumour/,
+    ['rumour-site.ts', 'this.hot.get(rumour)', '[...this.hot.values()][0]'],
+  ],
+  [
+    'a checksum without certificates',
+    'B13',
+    /made the certificate at #\d+.*also in the checksum/,
+    [
+      'replica.ts',
+      'checksum(this.versions())',
+      'checksum(this.versions().filter((one) => one.activatedMs === null))',
+    ],
+    [
+      'replica.ts',
+      'checksum(versions)',
+      'checksum(versions.filter((one) => one.activatedMs === null))',
+    ],
+  ],
+  [
+    'a wanted certificate that is not sent',
+    'B12',
+    /s4 wanted it, and s1 did not answer/,
+    [
+      'replica.ts',
+      'this.entries.get(key) ?? [])',
+      "this.entries.get(key) ?? []).filter(({ kind }) => kind === 'item')",
+    ],
+  ],
+  [
+    'a batch timer that begins anew',
+    'C8',
+    /sent it on only \d+ ms later.*only for the first of them/,
+    ['thrifty-broadcaster.ts', 'if (this.waiting.length === 0) ', ''],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -1,6 +1,6 @@
 // Part A: when a site makes its contacts, and how it answers late ones.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
 import { cycleAt, CYCLE_MS, type Manner } from '../../given.ts';
 import {
@@ -94,8 +94,24 @@ const lateContactsAreAnswered = labTest<Gossip>({
         'First make A1 pass.',
       );
     }
+    await contactATiredSite(subject);
   },
 });
+
+/** While the contact is under way, s2 learns the rumour and loses interest in it. */
+async function contactATiredSite(subject: Subject<Gossip>): Promise<void> {
+  const manner: Manner = { counts: 'blind', by: 'counter', k: 1 };
+  const cluster = sites(subject, 2, {
+    invariants: [heardFromSomebody, feedbackIsOfTheCyclesStart],
+    faults: [
+      { kind: 'rule', atMs: 0, from: 's1', message: 'rumour', verdict: 'delay', byMs: cycles(5.5) },
+    ],
+  });
+  cluster.request('s1', { kind: 'tell', rumour: 'tea', manner });
+  cluster.request('s2', { kind: 'tell', rumour: 'tea', manner }, { atMs: cycles(2.5) });
+  await cluster.runFor(cycles(7));
+  expectAllAnswered(cluster, manner);
+}
 
 function expectAllAnswered(cluster: Sites, manner: Manner): void {
   for (const contact of cluster.delivered(({ message }) => message.kind === 'rumour')) {

@@ -3,7 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy } from '../../contract.ts';
-import { ACTIVE_MS, CYCLE_MS } from '../../given.ts';
+import { ACTIVE_MS, compareStamps, CYCLE_MS } from '../../given.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { changes, lastChange, read, remove, replicas, resolveBy } from '../replicas.ts';
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
@@ -59,9 +59,26 @@ const everyItemSpreads = labTest<AntiEntropy>({
           cluster.operations.at(-1),
         );
       }
+      await writeTheSameValue(cluster);
     }
   },
 });
+
+async function writeTheSameValue(cluster: Replicas): Promise<void> {
+  const again = cluster.request('s1', write('k1', 'value of k1'));
+  await cluster.runFor(cycles(5));
+  const stamp = stampOf(cluster, again);
+  const held = lastChange(cluster, 's2', 'k1');
+  cluster.expect(
+    held !== undefined && compareStamps(held.data.stamp, stamp) === 0,
+    `s1 wrote "k1" again with the same value, under the stamp (${stamp.time}, ${stamp.site}). Five cycles later s2 has not output that version`,
+    cluster.delivered(
+      ({ node, atMs, message }) =>
+        node === 's2' && atMs > again.invokedAtMs && message.kind === 'update',
+    )[0] ?? again,
+    "A greater stamp makes a new version, also if the value is the same. Keep it, or the checksums differ for ever, and call output('changed', …) for it.",
+  );
+}
 
 /** A site that is cut off writes these keys. Then s1 deletes them, although no other site has the items. */
 async function deleteUnseen(

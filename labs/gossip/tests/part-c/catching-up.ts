@@ -1,6 +1,6 @@
 // Part C: a node gets what it missed, however long it was away and however much it missed.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, delivered, nodes, reached, type Group } from '../broadcasts.ts';
 import { whyMissing } from '../causes/missing-text.ts';
@@ -90,8 +90,31 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
         return { sentence, at };
       },
     });
+    await loseEveryGraft(subject, seed);
   },
 });
+
+async function loseEveryGraft(subject: Subject<TreeBroadcast>, seed: number): Promise<void> {
+  const cluster = nodes(subject, 2, { seed });
+  cluster.partition(['b1'], ['b2']);
+  broadcast(cluster, 'b1', 'tea');
+  await cluster.runFor(ALL_TURNS_MS);
+  cluster.heal();
+  cluster.cutOneWay('b2', 'b1');
+  await cluster.runFor(LONG_CUT_MS);
+  cluster.heal();
+  await cluster.runUntil(() => reached(cluster, 'tea').includes('b2'), {
+    // A node that doubles its wait after each graft may need as long as the cut has lasted.
+    withinMs: LONG_CUT_MS + CAUGHT_UP_MS,
+    what: 'the link from b2 to b1 works again, and b2 delivers "tea"',
+    cause: () => ({
+      sentence: 'For ten minutes b2 could hear b1, and all its own messages were lost',
+      at: cluster.delivered(({ node }) => node === 'b2').at(-1),
+      advice:
+        'Never give up on a text or on a neighbour. A digest with a missing text must lead to a graft, however many grafts were lost before.',
+    }),
+  });
+}
 
 const MANY = ['constructor', '', ...Array.from({ length: 1100 }, (_, index) => `text ${index}`)];
 

@@ -1,6 +1,6 @@
 // Part D: a node has several transfers that wait, or hears of an epoch far ahead.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Aggregation } from '../../contract.ts';
 import { CYCLE_MS } from '../../given.ts';
 import { aggregators, allIsHome, transfers } from '../aggregators.ts';
@@ -37,8 +37,28 @@ const eachTransferIsSentAgain = labTest<Aggregation>({
         transfers(cluster).findLast(({ node }) => node === 'n1'),
       );
     }
+    await waitForMany(subject, seed);
   },
 });
+
+/** A node may draw from all peers, and skip a round if that one owes a receipt. It then misses a peer once in a billion runs. */
+const ROUNDS_FOR_ALL = 200;
+
+async function waitForMany(subject: Subject<Aggregation>, seed: number): Promise<void> {
+  const cluster = aggregators(subject, 10, { seed });
+  const others = cluster.nodes.filter((node) => node !== 'n1');
+  cluster.partition(['n1'], others);
+  const sent = () => transfers(cluster).filter(({ node }) => node === 'n1');
+  const partners = (): number => new Set(sent().map(({ to }) => to)).size;
+  while (partners() < others.length && cluster.nowMs < cycles(ROUNDS_FOR_ALL))
+    await cluster.runFor(cycles(10));
+  cluster.expect(
+    partners() >= others.length,
+    `n1 is cut off, and in ${ROUNDS_FOR_ALL} rounds it has made transfers to only ${partners()} of the ${others.length} others`,
+    sent().at(-1),
+    'Go on with all nodes that owe no receipt, however many transfers wait. Otherwise a few unreachable nodes keep your mass from all others.',
+  );
+}
 
 const epochsAreSkipped = labTest<Aggregation>({
   id: 'D10',
