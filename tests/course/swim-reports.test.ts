@@ -77,6 +77,54 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /had to refute.*each suspicion of yourself/,
     ['believer.ts', 'this.hasRefuted();', ''],
   ],
+  [
+    'ping-reqs that are not counted',
+    'B6',
+    /\d × ping-req.*whatever its kind/,
+    [
+      'believer.ts',
+      'piggyback(this.rumours,',
+      "piggyback(words.kind === 'ping-req' ? new Map([...this.rumours].map(([node, one]) => [node, { ...one }])) : this.rumours,",
+    ],
+  ],
+  [
+    'a count that must equal its limit',
+    'B6',
+    /group shrank.*Compare with >=/,
+    ['dissemination.ts', 'sent >= limit', 'sent === limit'],
+    ['prober.ts', "state: 'suspect'", "state: 'confirmed'"],
+    ['believer.ts', "if (state === 'confirmed') this.heardToHaveFailed();", ''],
+  ],
+  [
+    'contacts with a member that left',
+    'D2',
+    /has known since #\d+ that m3 left/,
+    ['prober.ts', "state === 'confirmed'", "state === 'confirmed' || state === 'left'"],
+  ],
+  [
+    'no hello after a restart',
+    'D4',
+    /m4 has sent no 'hello'/,
+    ['member.ts', "this.standing = 'asking';", ''],
+  ],
+  [
+    'no welcome',
+    'D4',
+    /no 'welcome' came back/,
+    ['member.ts', "case 'hello':", "case 'hello': if (this.generation > 0) return;"],
+  ],
+  [
+    'a welcome without the failed',
+    'D4',
+    /does not list m5/,
+    ['member.ts', 'this.peers.flatMap', 'this.others().flatMap'],
+  ],
+  [
+    'a restarted member that knows its peers',
+    'D4',
+    /has output no belief about m1.*Only in your first life/,
+    ['member.ts', 'this.isFounder = false;', ''],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

@@ -1,7 +1,13 @@
 // Says which causes each test looks for after a failure.
 
 import { explained, type LabTest } from '@netsplit/harness';
-import { activeAfterLeaving, firstNameInAMessage, silentAfterJoining } from './lives.ts';
+import { missedIntroduction } from './introductions.ts';
+import {
+  activeAfterLeaving,
+  contactAfterLeaving,
+  firstNameInAMessage,
+  silentAfterJoining,
+} from './lives.ts';
 import { stoppedPeriods, uncountedAck } from './probes.ts';
 import { noRefutation, noSuspicion } from './refutations.ts';
 
@@ -13,10 +19,11 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'C2':
       return explained([test], noSuspicion, noRefutation);
     case 'D2':
-      return explained([test], activeAfterLeaving);
+      return explained([test], activeAfterLeaving, contactAfterLeaving);
     case 'D3':
-    case 'D4':
       return explained([test], firstNameInAMessage, silentAfterJoining);
+    case 'D4':
+      return explained([test], firstNameInAMessage, missedIntroduction);
     case 'E1':
       return explained([test], stoppedPeriods);
     default:

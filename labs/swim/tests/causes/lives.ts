@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { nodeOf } from '../../given.ts';
 import { periods, type GroupAct } from '../group.ts';
+import { lastBelief } from './evidence.ts';
 
 /** For runs without a join: a member sent a message more than a period after it had answered its `leave`. */
 export const activeAfterLeaving: Explainer<Swim> = (cluster) => {
@@ -65,4 +66,18 @@ export const silentAfterJoining: Explainer<Swim> = (cluster) => {
     advice:
       "The departure has stopped your timers. Begin your periods again on 'join', under the next name, and send 'hello' in each until a 'welcome' comes.",
   };
+};
+
+/** The test failed at a ping to a member whose departure the sender knew. */
+export const contactAfterLeaving: Explainer<Swim> = (cluster, { event }) => {
+  for (const at of cluster.sent((act) => act.event === event && act.message.kind === 'ping')) {
+    const known = lastBelief(cluster, at.node, at.to);
+    if (known?.data.state !== 'left' || known.event >= at.event) continue;
+    return {
+      sentence: `${at.node} has known since #${known.event} that ${at.to} left`,
+      advice:
+        'Do not probe a member that has left, and do not contact it as you contact the failed.',
+    };
+  }
+  return undefined;
 };
