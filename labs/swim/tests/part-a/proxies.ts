@@ -2,18 +2,20 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
-import { group, periodAt, periods, type Group, type GroupAct } from '../group.ts';
+import { group, isReport, periodAt, periods, type Group, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from '../puppets.ts';
 
 export const proxies = labTest<Swim>({
   id: 'A9',
-  title: 'a member asks different proxies, and a proxy keeps old and new errands apart',
+  title:
+    'a member asks different proxies and still hears its target, and a proxy keeps errands apart',
   reading: { work: 'das-2002', section: '§3.1, SWIM Failure Detector' },
   guide:
     'Keep each errand under the number of your own ping, with a time of its own. Only an ack with that number ends it early.',
   run: async (subject) => {
     await askDifferentProxies(subject);
     for (const hasErrand of [false, true]) await askTheOnlyProxy(subject, hasErrand);
+    await hearASlowTarget(subject);
     await hearALateRequest(subject);
     await outliveAnOlderErrand(subject);
     await hearALateAck(subject);
@@ -61,6 +63,26 @@ async function askTheOnlyProxy(subject: Subject<Swim>, hasErrand: boolean): Prom
     asked === undefined
       ? 'If the group has fewer than PROXIES other members, ask all of them.'
       : 'An errand and its ack change nothing of your own probe: they neither answer it nor stop its timer.',
+  );
+}
+
+/** The ack comes after the ping-reqs and within the period. The proxy forwards nothing. */
+async function hearASlowTarget(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  for (const from of ['m2', 'm3']) {
+    cluster.inject({ kind: 'link', atMs: cluster.nowMs, from, to: 'm1', delayMs: periods(0.8) });
+  }
+  const probe = await nextSent(cluster, 'ping');
+  await cluster.runFor(periods(1.5));
+  const [ack] = cluster.delivered(({ from, event }) => from === probe.to && event > probe.event);
+  const report = cluster
+    .outputs('believes')
+    .find((act) => isReport(act) && act.data.member === probe.to);
+  cluster.expect(
+    report === undefined,
+    `m1 probed ${probe.to} (#${probe.event}). The ack came after more than ${ACK_WITHIN_MS} ms, but within the period (#${ack?.event}), and m1 reported ${probe.to}`,
+    report,
+    'The ack of your own ping counts until the period ends, also after you have asked proxies. Judge the probe only then.',
   );
 }
 

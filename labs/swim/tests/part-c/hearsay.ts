@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
+import { refuteAmongFailures, waitInALargeGroup } from './large-groups.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
   amongPuppets,
@@ -57,6 +58,7 @@ const lateNewsChangesNothing = labTest<Swim>({
     await keepTheRound(subject);
     await countAnew(subject);
     await countInAShrunkenGroup(subject);
+    await refuteAmongFailures(subject);
   },
 });
 
@@ -217,6 +219,7 @@ const eachSuspicionHasItsWait = labTest<Swim>({
         story: 'm4 refuted one suspicion and was suspected again, while m3 was suspected, too',
       });
     }
+    await waitInALargeGroup(subject);
   },
 });
 

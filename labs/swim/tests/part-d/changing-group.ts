@@ -26,6 +26,7 @@ export const changingGroup = labTest<Swim>({
     await askOnlyMembers(subject);
     await probeInEachPeriod(subject);
     await welcomeWhileLeaving(subject);
+    await answerWhileAsking(subject);
   },
 });
 
@@ -125,5 +126,28 @@ async function welcomeWhileLeaving(subject: Subject<Swim>): Promise<void> {
     `m1 is leaving (${leave.id}), and its 'welcome' to m3#2 does not say that m1 has left`,
     answer,
     "List yourself in a 'welcome' with your present state: 'left' during a departure. Otherwise the newcomer may never hear of it, and takes you for failed.",
+  );
+}
+
+async function answerWhileAsking(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await nextSent(cluster, 'hello');
+  const story = "m1 restarted and has had no 'welcome' yet";
+  const pinged = await tell(cluster, []);
+  cluster.expect(
+    sentSince(cluster, pinged, 'ack').length > 0,
+    `${story}. It did not answer a ping of m2`,
+    pinged,
+    "Answer pings from the start of each life. A member that got your 'hello' probes you, even if its 'welcome' was lost.",
+  );
+  const asked = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
+  cluster.expect(
+    sentSince(cluster, asked, 'welcome').length > 0,
+    `${story}. It did not answer the 'hello' of m3#2`,
+    asked,
+    "Answer a 'hello' with what you know, also while you ask for the group yourself. Otherwise nodes that all restart at once wait for each other for ever.",
   );
 }

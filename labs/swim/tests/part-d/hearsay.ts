@@ -26,6 +26,7 @@ export const hearsayOfLives = labTest<Swim>({
     await hearTheFailed(subject);
     await tellTheFailed(subject);
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
+    await hearANewcomer(subject);
     await countWithoutTheLeft(subject);
   },
 });
@@ -117,6 +118,18 @@ async function meet(
     `the ${kind} of ${said.from} reached m1, without updates`,
     await deliver(cluster, messages[kind]),
     'The `from` of every kind of message is news: a life that you did not know is alive. Read it before you look at the kind.',
+  );
+}
+
+async function hearANewcomer(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const failure = news('m3', 'confirmed');
+  expectBelief(
+    cluster,
+    failure,
+    "the 'hello' of m2#2 told m1 that m3 failed",
+    await deliver(cluster, { kind: 'hello', from: 'm2#2', updates: [failure] }),
+    "A 'hello' brings updates, too. Read the updates of every message before you look at its kind.",
   );
 }
 

@@ -2,6 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { noNameIsUsedTwice } from '../agreement.ts';
+import { untilLeft } from './departure.ts';
 import { beliefs, periods } from '../group.ts';
 import {
   amongPuppets,
@@ -24,6 +25,7 @@ export const lives = labTest<Swim>({
     'When you hear that your present name is confirmed, take the next one, with the first incarnation. Sync it to the disk, output it and spread it. Ignore news about your earlier names.',
   run: async (subject) => {
     await takeTheNextName(subject);
+    await crashAfterJoining(subject);
     await meetTheNextLife(subject);
     await ackOfTheNextLife(subject);
     await helpInAnotherRhythm(subject);
@@ -62,6 +64,19 @@ async function takeTheNextName(subject: Subject<Swim>): Promise<void> {
     started,
     SYNC_EACH_NAME,
   );
+}
+
+async function crashAfterJoining(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'member', [
+    { ...noNameIsUsedTwice, advice: SYNC_EACH_NAME },
+  ]);
+  await untilLeft(cluster);
+  cluster.request('m1', { kind: 'join' });
+  await cluster.runFor(periods(2));
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await cluster.runFor(periods(2));
 }
 
 async function meetTheNextLife(subject: Subject<Swim>): Promise<void> {

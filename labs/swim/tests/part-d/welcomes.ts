@@ -10,6 +10,7 @@ import {
   deliver,
   expectBelief,
   expectWait,
+  inWords,
   news,
   nextSent,
   sentSince,
@@ -25,6 +26,7 @@ export const welcomes = labTest<Swim>({
   run: async (subject) => {
     await joinTwice(subject);
     await hearASecondWelcome(subject);
+    await hearAnOutdatedWelcome(subject);
     await tellASuspicion(subject);
     await hearOfASuspectedStranger(subject);
     await suspectTheNextLife(subject);
@@ -77,6 +79,33 @@ async function hearASecondWelcome(subject: Subject<Swim>): Promise<void> {
     await welcomeFrom(cluster, second, [update]),
     "Read the updates of a second 'welcome', too. The sender of the first may know only a part of the group.",
   );
+}
+
+/** A ping with newer news overtakes the welcome. */
+async function hearAnOutdatedWelcome(subject: Subject<Swim>): Promise<void> {
+  for (const state of ['alive', 'suspect', 'confirmed', 'left'] as const) {
+    const cluster = await amongPuppets(subject, 3);
+    await restart(cluster);
+    const { to } = await nextSent(cluster, 'hello');
+    const member = to === 'm2' ? 'm3' : 'm2';
+    const [older, newer] = [news(member, 'alive'), news(member, state, 1)];
+    const heard = await tell(cluster, [newer], to);
+    const story = `m1 restarted, and a ping told it ${inWords(newer)} (#${heard.event})`;
+    expectBelief(
+      cluster,
+      newer,
+      story,
+      heard,
+      "Read the updates of every message, also while you wait for a 'welcome'.",
+    );
+    expectBelief(
+      cluster,
+      newer,
+      `${story}. Then a 'welcome' said ${inWords(older)}`,
+      await welcomeFrom(cluster, to, [older]),
+      "A 'welcome' may be older than what you know. Take each of its updates only if it overrides.",
+    );
+  }
 }
 
 async function tellASuspicion(subject: Subject<Swim>): Promise<void> {
