@@ -142,3 +142,14 @@ test('a report names the message that replicas need before they can act on a req
   );
   expect(failure?.advice).toMatch(/^If r\d needs promised before it can act on request/);
 });
+
+test('a report does not blame an outdated timer while another one has yet to fire', async () => {
+  const edits: Edit[] = [
+    ['member.ts', 'this.beginPeriod();', "this.beginPeriod(); this.setTimer('old', 1);"],
+    ['prober.ts', 'TimerName): void {', "TimerName): void { if (timer === 'old') return;"],
+    ['believer.ts', '!overrides(update, this.recordOf(node))', 'true'],
+  ];
+  const [failure] = await failuresWith('swim', edits, 'C8');
+  expect(failure?.violation.sentence).toContain('now believes');
+  expect(failure?.conclusion ?? '').not.toContain('the timer');
+});

@@ -46,7 +46,11 @@ export function checkConvergence(operations: AnyHistory, quietTime: number): Ord
     const open = writes.find(({ outcome }) => outcome === 'info');
     if (open === undefined) {
       const of = key === '' ? '' : ` of ${JSON.stringify(key)}`;
-      const why = `Two reads${of} disagree, though nothing was written for ${quietTime} before.`;
+      const quiet =
+        quietTime === 0
+          ? 'both came after the last write'
+          : `nothing was written for ${quietTime} before`;
+      const why = `Two reads${of} disagree, though ${quiet}.`;
       return violation('Divergence', why, [], [first, other]);
     }
     unclear ??= `reads disagree, and operation ${open.id}, open for good, may take effect between them`;

@@ -6,6 +6,7 @@ import { didNothing } from './did-nothing.ts';
 import { followersOf } from './followers.ts';
 import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
+import { openTimers } from './open-timers.ts';
 
 type Input = Extract<TraceEvent, { readonly kind: 'message' | 'timer' | 'request' }>;
 type Inputs = readonly [Input, ...Input[]];
@@ -41,6 +42,8 @@ export function unhandledIn(
   const working = new Set(inputs.filter((event) => !didNothing(event, trace)).map(handlerOf));
   const [oldest] = awaited;
   const followers = oldest && followersOf(oldest, trace);
+  const timers = openTimers(trace);
+  const hasOtherTimer = ({ node }: Input): boolean => (timers.get(node)?.names.size ?? 0) > 0;
   const needsEffect = (all: Inputs): boolean => {
     const [first] = all;
     const isHandlerIdle = !working.has(handlerOf(first));
@@ -49,6 +52,8 @@ export function unhandledIn(
       case 'request':
         return isHandlerIdle;
       case 'timer':
+        // A short scene may end before the timer that does the work.
+        if (oldest === undefined && hasOtherTimer(first)) return false;
         if (all.every((event) => isOfAnswered(event, trace))) return false;
         return (
           isHandlerIdle &&
