@@ -153,3 +153,16 @@ test('a report does not blame an outdated timer while another one has yet to fir
   expect(failure?.violation.sentence).toContain('now believes');
   expect(failure?.conclusion ?? '').not.toContain('the timer');
 });
+
+test('a report names the deadline that requests postpone, though the retries go on', async () => {
+  const edits: Edit[] = [
+    ['two-phase.ts', 'this.now() >= voting.deadlineMs', 'false'],
+    [
+      'two-phase.ts',
+      'voting.requests.push(id);',
+      "voting.requests.push(id); this.setTimer('deadline', 500);",
+    ],
+  ];
+  const [failure] = await failuresWith('transactions', edits, 'A15');
+  expect(failure?.conclusion).toContain("set its timer 'deadline' anew");
+});

@@ -1,5 +1,4 @@
-import type { Trace, TraceEvent } from '@netsplit/simulator';
-import { didNothing } from './did-nothing.ts';
+import type { TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import type { Stall } from './stall-explanation.ts';
 
@@ -7,42 +6,37 @@ import type { Stall } from './stall-explanation.ts';
 const MANY_REQUESTS = 10;
 
 /**
- * Explains a stall in which a timer never fires, because each further request sets it anew. No other timer of the node acts.
+ * Explains a stall in which a timer never fires, because each further request sets it anew.
  *
  * @param own the events of the node, from the request on
  */
-export function postponedTimer(
-  asked: Asked,
-  own: readonly TraceEvent[],
-  trace: Trace,
-): Stall | undefined {
-  const fired = own.filter((event) => event.kind === 'timer');
-  if (own.some(({ kind }) => kind === 'start') || fired.some((event) => !didNothing(event, trace)))
-    return undefined;
+export function postponedTimer(asked: Asked, own: readonly TraceEvent[]): Stall | undefined {
+  if (own.some(({ kind }) => kind === 'start')) return undefined;
+  const ended = new Set(own.flatMap(timersEndedBy));
   const settings = own
     .filter((event) => event.kind === 'request' && event !== asked)
     .flatMap((event) =>
       event.effects.flatMap((effect) => (effect.do === 'timer' ? [{ event, ...effect }] : [])),
     );
-  const [first] = settings;
+  const first = settings.find(({ name }) => !ended.has(name));
   if (first?.dueMs === undefined) return undefined;
   const { name, dueMs } = first;
-  const requests = [
-    ...new Set(settings.filter((one) => one.name === name).map((one) => one.event)),
-  ];
-  const overdue = requests.filter(({ t }) => t / 1000 > dueMs);
-  const isCancelled = own.some(
-    ({ kind, effects }) =>
-      kind !== 'request' &&
-      effects.some((effect) => effect.do === 'cancel' && effect.name === name),
-  );
-  const hasFired = fired.some(({ timer }) => timer === name);
-  if (overdue.length < MANY_REQUESTS || isCancelled || hasFired) return undefined;
+  const requests = new Set(settings.filter((one) => one.name === name).map((one) => one.event));
+  if ([...requests].filter(({ t }) => t / 1000 > dueMs).length < MANY_REQUESTS) return undefined;
   return {
     at: first.event,
     events: [asked],
-    conclusion: `${asked.node} set its timer '${name}' anew for each of ${requests.length} further requests, first at #${first.event.n}, and so it never fired`,
+    conclusion: `${asked.node} set its timer '${name}' anew for each of ${requests.size} further requests, first at #${first.event.n}, and so it never fired`,
     advice:
-      'setTimer replaces a running timer of the same name. Leave that timer alone when a further request comes.',
+      'setTimer replaces a running timer of the same name. If an open request needs that timer, leave it alone when a further request comes.',
   };
+}
+
+/** A request may cancel a timer only to set it anew, so that does not count. */
+function timersEndedBy(event: TraceEvent): readonly string[] {
+  if (event.kind === 'request') return [];
+  const cancelled = event.effects.flatMap((effect) =>
+    effect.do === 'cancel' ? [effect.name] : [],
+  );
+  return event.kind === 'timer' ? [event.timer, ...cancelled] : cancelled;
 }

@@ -53,7 +53,7 @@ export function whyUnanswered(
     };
   }
   return (
-    postponedTimer(asked, own, trace) ??
+    postponedTimer(asked, own) ??
     withoutOwnTimer(asked, own, trace) ??
     ignored(asked, trace) ??
     toTheDead(asked, trace) ??
