@@ -6,7 +6,7 @@ import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
 import { COMMITMENT, CONVERGENCE, HANDOFF, INTERVALS } from '../readings.ts';
-import { ask, replicas, type Replicas, type Request, shownBy } from '../replicas.ts';
+import { ask, cut, reboot, replicas, type Replicas, type Request, shownBy } from '../replicas.ts';
 import { updatesAreLocal } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
 import { add, count } from '../specifications.ts';
@@ -14,7 +14,7 @@ import { listedBy, plan, todoRules } from '../todo-rules.ts';
 
 const EVERY_MS = 0.4 * GOSSIP_MS;
 const OWN_PACE =
-  'setTimer replaces a running timer of the same name. If each update sets it anew, it never fires. Let the rounds keep their own pace.';
+  'setTimer replaces a running timer of the same name. If each update or message sets it anew, it never fires. Let the rounds keep their own pace.';
 
 /** Repeats the requests until the goal is met. */
 async function expectMeanwhile(
@@ -42,9 +42,34 @@ function countAt(cluster: Replicas, node: NodeId): number {
   return Number(shownBy(cluster, node)?.data?.value);
 }
 
+/** c2 and c3 do not hear each other, and their rounds alternate. So c1 gets a message twice in each round. */
+async function expectToSendBetweenMessages(cluster: Replicas): Promise<void> {
+  cut(cluster, ['c2', 'c3']);
+  for (const peer of ['c2', 'c3']) cluster.cutOneWay('c1', peer);
+  await ask(cluster, 'c2', count(5));
+  await cluster.runFor(GOSSIP_MS / 2);
+  await reboot(cluster, 'c3');
+  await ask(cluster, 'c1', count(1));
+  await cluster.runFor(2 * GOSSIP_MS);
+  cluster.heal();
+  cut(cluster, ['c2', 'c3']);
+  await cluster.runUntil(() => countAt(cluster, 'c2') > 5, {
+    withinMs: SETTLE_MS,
+    what: 'c2 shows the count of c1, while c1 hears c2 and c3 in turn',
+    cause: () =>
+      cluster.sent(({ node, atMs }) => node === 'c1' && atMs > SETTLE_MS / 2).length > 0
+        ? undefined
+        : {
+            sentence: 'c1 has stopped sending',
+            at: cluster.delivered(({ node }) => node === 'c1').at(-1),
+            advice: `Send the state in every round. ${OWN_PACE}`,
+          },
+  });
+}
+
 export const steadyCounts = labTest<Crdts>({
   id: 'A18',
-  title: 'a count spreads while further counts keep coming',
+  title: 'a count spreads while further counts or messages keep coming',
   reading: CONVERGENCE,
   guide: `First make A8 pass. ${OWN_PACE}`,
   run: async (subject) => {
@@ -52,6 +77,7 @@ export const steadyCounts = labTest<Crdts>({
     await ask(cluster, 'c2', count(5));
     const isMet = (): boolean => countAt(cluster, 'c2') > 5;
     await expectMeanwhile(cluster, { c1: count(1) }, isMet, 'c2 shows no count of c1');
+    await expectToSendBetweenMessages(replicas(subject, { counter: 3 }, [updatesAreLocal]));
   },
 });
 
