@@ -166,3 +166,14 @@ test('a report names the deadline that requests postpone, though the retries go 
   const [failure] = await failuresWith('transactions', edits, 'A15');
   expect(failure?.conclusion).toContain("set its timer 'deadline' anew");
 });
+
+test('a report does not blame the timer of a request that has its answer', async () => {
+  const start = 'this.running.set(transaction, {';
+  const postpone = 'for (const open of this.running.keys()) this.setTimer(open, RETRY_MS);';
+  const [failure] = await failuresWith(
+    'transactions',
+    [['spanner.ts', start, postpone + start]],
+    'F16',
+  );
+  expect(failure?.conclusion).toContain("set its timer 'r2' anew");
+});
