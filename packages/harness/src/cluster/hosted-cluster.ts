@@ -17,7 +17,6 @@ import type {
   RespondedAct,
   SentAct,
 } from '../contract/act.ts';
-import type { DiskAfterCrash } from '../property/arbitrary/crashes.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
@@ -246,15 +245,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     this.inject({ kind: 'heal', atMs: this.nowMs });
   }
 
-  crash(
-    node: NodeId,
-    options: {
-      afterEffects?: number;
-      afterWrite?: string;
-      evenIfDown?: boolean;
-      disk?: DiskAfterCrash;
-    } = {},
-  ): void {
+  crash(node: NodeId, options: Parameters<Cluster['crash']>[1] = {}): void {
     this.inject({ kind: 'crash', atMs: this.nowMs, node, ...options });
   }
 
