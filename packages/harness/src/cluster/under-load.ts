@@ -15,7 +15,7 @@ export interface Load<P extends Protocol> {
 }
 
 /**
- * Waits for an answer while its node gets further requests. That catches a timer that each request sets anew.
+ * Waits for the answer to a node's oldest open request, while the node gets further ones. That catches a timer that each request sets anew.
  * The requests go on until `withinMs` are over, also after the answer.
  */
 export async function answeredUnderLoad<P extends Protocol>(
