@@ -62,7 +62,8 @@ export const FULL_LOOKS = 8;
  */
 export function hasMore(value: object, kind: Kind): boolean {
   if (Object.getOwnPropertySymbols(value).length > 0) return true;
-  const names = Object.keys(value).length;
+  // The keys of an array would be a new string for each index.
+  const names = (kind === 'array' ? Object.values(value) : Object.keys(value)).length;
   switch (kind) {
     case 'fields':
       return Object.getOwnPropertyNames(value).length !== names;

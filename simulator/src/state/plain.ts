@@ -45,8 +45,7 @@ function countObject(value: object, depth: number): number {
   let parts = 1;
   switch (kind) {
     case 'array':
-      for (const element of value as unknown[]) parts += count(element, inside);
-      return parts;
+      return parts + countElements(value as unknown[], inside);
     case 'map':
       for (const [key, element] of value as Map<unknown, unknown>) {
         parts += count(key, inside) + count(element, inside);
@@ -59,6 +58,16 @@ function countObject(value: object, depth: number): number {
       // The elements are numbers and need no check.
       return parts;
   }
+}
+
+/** Long lists hold mostly names or numbers, which need no call. */
+function countElements(list: readonly unknown[], depth: number): number {
+  let parts = 0;
+  for (let at = 0; at < list.length; at++) {
+    const element = list[at];
+    parts += typeof element === 'string' || typeof element === 'number' ? 1 : count(element, depth);
+  }
+  return parts;
 }
 
 function countOwn(fields: Readonly<Record<string, unknown>>, depth: number): number {
