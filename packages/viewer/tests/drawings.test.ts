@@ -40,6 +40,13 @@ describe('a table of a lab’s picture', () => {
     expect(at(lines, 1)).toMatchObject([{ rows: [{ cells: [undefined, { text: 'alive' }] }, {}] }]);
   });
 
+  it('tells an empty text from an empty cell', () => {
+    const cells = [{ output: 'applied', column: '$slot', value: '$result' }];
+    const log = run(['p'], [{ draw: 'table', title: 'Log', cells }]);
+    log.event({ node: 'p', ...output('applied', { slot: 1, result: '' }) });
+    expect(at(log, 0)).toMatchObject([{ rows: [{ cells: [{ text: '""' }] }] }]);
+  });
+
   it('has a column for each entry of a field, and divides one field by another', () => {
     const cells = [
       { output: 'stamped', each: '$vector' },

@@ -40,6 +40,13 @@ it('names the output that broke a law, not the first', () => {
   expect(event && rowWords(event, trace).text).toBe('s1 applied index 2, b');
 });
 
+it('says in the row of an event that its node crashed in it', () => {
+  const start = { node: 's1', kind: 'start', incarnation: 1, crashedAfter: 0 };
+  const trace = new TraceLines(['s1']).event(start).read();
+  const [event] = trace.events;
+  expect(event && rowWords(event, trace)).toEqual({ text: 's1 crashed in onStart', isNews: true });
+});
+
 it('says first what a request, an answer or an output is about', () => {
   const command = { kind: 'put', key: 'x', value: 'of s5' };
   expect(fewWords({ kind: 'propose', command })).toBe('propose put x "of s5"');

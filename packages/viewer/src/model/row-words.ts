@@ -13,27 +13,41 @@ import { shorten } from './shorten.ts';
 /** The text of an event's row in the list. */
 export interface RowWords {
   readonly text: string;
-  /** Whether the event changed a role or had an output. Such rows stand out. */
+  /** Whether the event ended in a crash, changed a role or had an output. Such rows stand out. */
   readonly isNews: boolean;
 }
 
 const LONGEST = 32;
 
+const HANDLERS: Partial<Record<TraceEvent['kind'], string>> = {
+  start: 'onStart',
+  message: 'onMessage',
+  timer: 'onTimer',
+  request: 'onRequest',
+};
+
 const known = new WeakMap<TraceEvent, RowWords>();
 
 /**
- * A row's text: a new role, or else an output, or else the kind of event. The event's sentence has the
+ * A row's text: a crash, a new role, or else an output, or else the kind of event. The event's sentence has the
  * details.
  */
 export function rowWords(event: TraceEvent, trace: Trace): RowWords {
   let words = known.get(event);
   if (words === undefined) {
     const news =
-      event.words === undefined ? (newRole(event, trace) ?? outputOf(event, trace)) : undefined;
+      event.words === undefined
+        ? (crashIn(event) ?? newRole(event, trace) ?? outputOf(event, trace))
+        : undefined;
     words = { text: news ?? plainWords(event, trace), isNews: news !== undefined };
     known.set(event, words);
   }
   return words;
+}
+
+function crashIn({ node, kind, crashedAfter }: TraceEvent): string | undefined {
+  if (crashedAfter === undefined) return undefined;
+  return `${node} crashed in ${HANDLERS[kind] ?? 'a handler'}`;
 }
 
 /** `s5 becomes leader of term 2`, or `s5 begins a pre-vote`; undefined if the event did not change the node's role. */

@@ -125,7 +125,7 @@ export class TableFacts {
       // In another part of the lab, outputs of the same kind may lack these fields.
       if (name === undefined || value === undefined) continue;
       const column = this.#columnOf(wordsOf(name));
-      const text = wordsOf(value);
+      const text = value === '' ? '""' : wordsOf(value);
       if (!this.#columns.has(column)) this.#columns.set(column, at);
       const before = row.get(column) ?? [];
       row.set(column, before);
