@@ -1,4 +1,6 @@
 // Advice must not send a student to a test that has just passed.
+import { readFileSync } from 'node:fs';
+import { readTrace } from '@netsplit/simulator/trace';
 import { expect, test } from 'vitest';
 import { typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -16,7 +18,11 @@ export const tests = ['A1', 'A2', 'A3', 'A4'].map((id) =>
     title: 'a word comes back',
     reading: { work: 'waldo-1994', section: '4.3' },
     guide: ${JSON.stringify(guide)},
-    run: (subject) => subject.functions().expect(id !== 'A4', 'the word is lost'),
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'server' } });
+      await cluster.runFor(1);
+      cluster.expect(id !== 'A4', 'the word is lost');
+    },
   }),
 );
 `,
@@ -34,4 +40,12 @@ test.each([
 ])('the advice "%s" after a run of %j reads "%s"', async (guide, ids, advice) => {
   const { stdout } = await typed(labWith(guide), 'test', ...ids, '--jobs', '1');
   expect(stdout).toContain(`What to do    ${advice}\n`);
+});
+
+test('the trace for the viewer has the same advice as the terminal', async () => {
+  const lab = labWith('First make A1 pass. Then send it again.');
+  const { stdout } = await typed(lab, 'test', '--jobs', '1', '--json');
+  const { failure } = JSON.parse(stdout).tests.at(-1);
+  const { trace } = readTrace(readFileSync(failure.traceFile, 'utf8'));
+  expect(trace?.violations[0]?.advice).toBe('Send it again.');
 });

@@ -7,7 +7,7 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { sayCallLines } from './test/call-lines.ts';
 import { choiceOf } from './test/choice.ts';
 import { clearestOf } from './test/clearest.ts';
-import { withOpenAdvice } from './test/open-advice.ts';
+import { updateAdviceInTraces, withOpenAdvice } from './test/open-advice.ts';
 import { coverageOf } from './test/coverage.ts';
 import { diagnosisOf, sayDiagnosis } from './test/diagnosis.ts';
 import { ExitCode } from '../exit-code.ts';
@@ -237,6 +237,7 @@ async function runOnce(
       options.lines === undefined || isProgram(source)
         ? undefined
         : await sayCallLines(clearest, options.lines, { ...tested, source }, terminal);
+    updateAdviceInTraces(results);
     preferTrace(clearest?.failure?.traceFile);
     saySessions(sessions, terminal);
     // The type check takes longest. With --watch, failures must not wait for it.

@@ -1,3 +1,4 @@
+import { readFileSync, writeFileSync } from 'node:fs';
 import type { TestResult } from '@netsplit/harness';
 
 /** `First make A1 to A5 and A9 pass. `, and the first word of the next sentence without its "Then". */
@@ -18,6 +19,28 @@ export function withOpenAdvice(result: TestResult, results: readonly TestResult[
     ...result,
     failure: { ...failure, advice: open, text: text.replace(advice, () => open) },
   };
+}
+
+/** Gives the trace of each failure the advice of {@link withOpenAdvice}. A trace is saved before the other results are known. */
+export function updateAdviceInTraces(results: readonly TestResult[]): void {
+  for (const result of results) {
+    const { advice, traceFile } = result.failure ?? {};
+    const open = withOpenAdvice(result, results).failure?.advice;
+    if (traceFile === undefined || open === advice) continue;
+    try {
+      const text = readFileSync(traceFile, 'utf8');
+      writeFileSync(
+        traceFile,
+        text.replace(fieldOf(advice), () => fieldOf(open)),
+      );
+    } catch {
+      // The file is gone or cannot be written. That must not hide the results.
+    }
+  }
+}
+
+function fieldOf(advice: string | undefined): string {
+  return `"advice":${JSON.stringify(advice)}`;
 }
 
 /** Whether a test has passed, or both ends of a range such as `A1 to A5` and each test that ran between them. */
