@@ -136,6 +136,13 @@ const grow = (n: number): number => (n < 2 ? 1 : grow(n - 1) + grow(n - 2));`;
     expect(text).toContain('result.sum');
   });
 
+  test('is told about a missing return if it returns nothing', async () => {
+    const text = await failureOf(threeNumbers, 'export function total(): void {}');
+    expect(text).toContain('total returned undefined');
+    expect(text).toContain('ends without `return`');
+    expect(text).not.toContain('leave it out');
+  });
+
   test('fails a property with the smallest input, and a command that draws it again', async () => {
     const text = await failureOf(
       anyNumbers,

@@ -99,11 +99,22 @@ export class CalledFunctions<P extends Protocol = Protocol> {
       });
     }
     if (thrown instanceof ValueError) {
-      const sentence = `${name} returned what is no JSON value: ${thrown.message}`;
-      return new Violated({ kind: 'code', sentence, handler: name, doing, ...where });
+      const words = refusalWords(name, thrown);
+      return new Violated({ kind: 'code', ...words, handler: name, doing, ...where });
     }
     const { message, ...explained } = this.#hosting.explain(thrown);
     const sentence = `${name} failed: ${message}`;
     return new Violated({ kind: 'code', sentence, doing, ...explained, handler: name });
   }
+}
+
+/** Words for a result that is no JSON value. An error from the jail has its message, but no path. */
+function refusalWords(name: string, { message }: ValueError): { sentence: string; cure?: string } {
+  if (!message.startsWith('result is undefined')) {
+    return { sentence: `${name} returned what is no JSON value: ${message}` };
+  }
+  return {
+    sentence: `${name} returned undefined`,
+    cure: 'look for a path that ends without `return`, or for a lookup that finds nothing',
+  };
 }
