@@ -1,6 +1,7 @@
 // Steps for a cluster with `isByHand`, in which a message or a timer waits until a step names it. Any node may be that slow, so
 // the rules of safety hold. Code that needs more steps than a scene takes gets nothing done, and does not fail for that.
 
+import type { InterruptStart } from '@netsplit/harness';
 import type { NodeId, PendingDescription } from '@netsplit/simulator';
 import type { Command } from '../contract.ts';
 import { LEADER_TIMEOUT_MAX_MS, type Members, replicasOf } from '../given.ts';
@@ -70,6 +71,10 @@ export class ByHand {
     this.#cluster.crash(node);
     this.#cluster.restart(node);
     this.#takeOwnEvents();
+  }
+
+  interruptStart(node: NodeId, interrupt: InterruptStart): Promise<void> {
+    return interrupt(this.#cluster, node, () => this.#takeOwnEvents());
   }
 
   #waiting(): Pending[] {

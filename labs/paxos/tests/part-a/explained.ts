@@ -11,6 +11,7 @@ import { busyProposer } from '../several-parts/steady-requests.ts';
 import { partA } from '../part-a.ts';
 import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
 import { proposerTwice } from '../several-parts/two-restarts.ts';
+import { startOfASynod } from '../several-parts/interrupted-starts.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
 const causes = [firstMisstep, tooLow];
@@ -30,4 +31,5 @@ export const explainedA: readonly LabTest[] = [
   ...explained(specialCases, ...causes.map(withGuide)),
   busyProposer,
   ...explained([proposerTwice, persistentProposer], ...causes.map(withGuide)),
+  startOfASynod,
 ];

@@ -17,6 +17,7 @@ import { oldLeaders } from './old-leaders.ts';
 import { getOfALeader } from '../several-parts/saved-gets.ts';
 import { oldVoteOfALeader } from '../several-parts/old-votes.ts';
 import { busyClient } from '../several-parts/steady-requests.ts';
+import { startOfAFollower } from '../several-parts/interrupted-starts.ts';
 import { partB } from '../part-b.ts';
 import { quietLog } from './quiet-log.ts';
 import { rareLogs } from './rare-logs.ts';
@@ -70,4 +71,5 @@ export const explainedB: readonly LabTest[] = [
   ...explained(partB, ...causes, nobodyStands, firstCommand, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
   busyClient,
+  ...explained([startOfAFollower], ...causes.map(withGuide)),
 ];

@@ -14,6 +14,7 @@ import { lostTurns } from './lost-turns.ts';
 import { keptPromises } from './turns-by-hand.ts';
 import { oldVoteOfAnOwner } from '../several-parts/old-votes.ts';
 import { voterTwice } from '../several-parts/two-restarts.ts';
+import { startOfAVoter } from '../several-parts/interrupted-starts.ts';
 import { partE } from '../part-e.ts';
 import { turnBallots } from './turn-ballots.ts';
 import { turnLimits } from './turn-limits.ts';
@@ -33,6 +34,7 @@ const specialCases = [
   keptPromises,
   lostTurns,
   voterTwice,
+  startOfAVoter,
 ];
 
 export const explainedE: readonly LabTest[] = [
