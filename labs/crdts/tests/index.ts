@@ -33,6 +33,12 @@ import { outagesOfDevices } from './part-f/outages.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
 import {
+  startOfACounter,
+  startOfADeltaReplica,
+  startOfADevice,
+  startOfAPhone,
+} from './several-parts/interrupted-starts.ts';
+import {
   steadyCounts,
   steadyDeltas,
   steadyPhone,
@@ -50,6 +56,7 @@ const plain: readonly LabTest[] = [
   equalWrites,
   largeCounters,
   steadyCounts,
+  startOfACounter,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -66,6 +73,7 @@ const plain: readonly LabTest[] = [
   repeatedAdds,
   steadyDeltas,
   deltaTwice,
+  startOfADeltaReplica,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -75,6 +83,7 @@ const plain: readonly LabTest[] = [
   ...oldStates,
   largeHandoff,
   steadyPhone,
+  startOfAPhone,
   ...partE,
   editsEverywhere,
   longWait,
@@ -88,6 +97,7 @@ const plain: readonly LabTest[] = [
   ...tentativeWrites,
   steadyWrites,
   deviceTwice,
+  startOfADevice,
 ];
 
 export const tests = explained(plain, lateAnswer, forgetsWhileRunning);
