@@ -5,14 +5,14 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
-import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 
-/** A client that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
-const CLIENT_CUT_MS = 21_000;
+/** A node that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
+const CUT_OFF_MS = 21_000;
 
-const SERVER_CUT_MS = 6000;
+const APART_MS = 6000;
 
 const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
   labTest<PrimaryBackup>({
@@ -28,14 +28,14 @@ const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
       const write = cluster.request('c1', put('x', 'a'));
       await cluster.runFor(2 * PING_EVERY_MS);
       cutOff(cluster, 'c1');
-      await cluster.runFor(CLIENT_CUT_MS);
+      await cluster.runFor(CUT_OFF_MS);
       await done(cluster, 'c2', get('x'));
       await done(cluster, 'c2', put('x', 'b'));
       cluster.heal();
       await expectAnswer(
         cluster,
         write,
-        `c1 was cut off for ${CLIENT_CUT_MS} ms, and has no answer since the network healed`,
+        `c1 was cut off for ${CUT_OFF_MS} ms, and has no answer since the network healed`,
       );
       await done(cluster, 'c2', get('x'));
       expectLinearizable(cluster);
@@ -56,9 +56,9 @@ const serversAreApart = (id: string, pair: Pair): LabTest =>
         cluster.partition(['s1'], ['s2']);
         await pair.reach(cluster, 's1', 's2', `${pair.decider} hears both`);
         const write = cluster.request('c1', append('x', 'b'));
-        await cluster.runFor(SERVER_CUT_MS);
+        await cluster.runFor(APART_MS);
         cluster.heal();
-        const apart = `s1 and s2 were apart for ${SERVER_CUT_MS} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
+        const apart = `s1 and s2 were apart for ${APART_MS} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
         await expectAnswer(cluster, write, `${apart}. The network has healed, and c1 still waits`);
         await cluster.runFor(NEXT_VIEW_WITHIN_MS);
         cluster.crash('s1');
@@ -69,8 +69,37 @@ const serversAreApart = (id: string, pair: Pair): LabTest =>
     },
   });
 
+const serverIsCutOff = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'a server that was cut off for long gets a place again, and can take over',
+    reading: pair.reading,
+    guide: `A server pings every PING_EVERY_MS for ever, also while ${pair.decider} does not answer. When ${pair.decider} hears it again, it gets a place and the state like a new server.`,
+    run: async (subject) => {
+      const cluster = await both(pair, subject, 1);
+      cutOff(cluster, 's2');
+      await cluster.runFor(CUT_OFF_MS);
+      await done(cluster, 'c1', put('x', 'a'));
+      cluster.heal();
+      await pair.reach(
+        cluster,
+        's1',
+        's2',
+        `s2 was cut off for ${CUT_OFF_MS} ms, and the network has healed`,
+      );
+      await join(pair, cluster, 's1', 's2');
+      cluster.crash('s1');
+      await expectValue(cluster, 'c1', 'x', 'a', 's2 had time to get the state before s1 crashed');
+    },
+  });
+
 export const longCuts = {
   B: [clientIsCutOff('B35', storeOfB), serversAreApart('B36', pairOfB)],
   C: [clientIsCutOff('C36', storeOfC), serversAreApart('C37', pairOfC)],
   D: [clientIsCutOff('D20', storeOfD)],
+};
+
+export const lonelyServers = {
+  B: serverIsCutOff('B52', pairOfB),
+  C: serverIsCutOff('C46', pairOfC),
 };
