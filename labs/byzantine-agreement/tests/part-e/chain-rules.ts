@@ -102,7 +102,10 @@ class Ledger {
 
   #toMined(asked: Mine, response: Mining['response'] | undefined): Objection | undefined {
     if (response?.kind !== 'mined' || misfit(response.block, 'Block', 'block')) {
-      return ['was asked to mine, and did not respond with a block', ADVICE.mined];
+      return [
+        'was asked to mine, and did not respond with a block in the same handler',
+        ADVICE.mined,
+      ];
     }
     const due = {
       parent: this.#tip,
@@ -124,7 +127,7 @@ class Ledger {
 
   #toReceipt(coin: string, response: Mining['response'] | undefined): Objection | undefined {
     if (response?.kind !== 'receipt')
-      return [`did not respond with a receipt for ${coin}`, ADVICE.receipt];
+      return [`did not respond with a receipt for ${coin} in the same handler`, ADVICE.receipt];
     const at = placeOf(coin, this.#chain);
     const to = this.#chain[at]?.payment?.to ?? null;
     const count = at === -1 ? 0 : this.#chain.length - at;
