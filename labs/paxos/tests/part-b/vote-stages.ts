@@ -15,9 +15,6 @@ const MOST_STATES = 2000;
 /** An acceptor may save each copy of a request, so the runs with late messages never end. */
 const LATE_STEPS = { steps: 3, states: MOST_STATES };
 
-/** A voter has answered two accept requests and a heartbeat. */
-const MOST_ANSWERS = 3;
-
 /** Many states share each disk. */
 const savedValues = new WeakMap<object, string>();
 
@@ -79,8 +76,19 @@ export function acceptIfAsked(stages: Stages, voter: NodeId, leader: NodeId, val
 
 /** The leader hears the answers of a voter, also those that make it send nothing. */
 export function hear(stages: Stages, leader: NodeId, voter: NodeId): void {
-  for (let heard = 0; heard < MOST_ANSWERS; heard++) {
-    if (!change(stages, leader, between([voter], leader))) return;
+  const link = between([voter], leader);
+  const answers = (stages.state?.messages ?? []).filter(
+    ({ from, to }) => from === voter && to === leader,
+  );
+  // Each step names its answer. A leader that counts its messages would else get copies of the first one.
+  for (const { message } of answers) {
+    const text = JSON.stringify(message);
+    change(
+      stages,
+      leader,
+      (step, state) =>
+        link(step, state) && 'message' in step && JSON.stringify(step.message) === text,
+    );
   }
 }
 

@@ -210,24 +210,27 @@ const crashInAPromise = labTest<ReplicatedLog>({
   reading,
   guide: 'Save a promise before you send it. A crash may come between the two.',
   run: async (subject) => {
-    const cluster = turnCluster(subject);
-    isolate(cluster, 'r1');
-    const ofRevoker = cluster.request('r2', B);
-    await runTo(cluster, BEFORE_A_TIME_OUT_MS);
-    await restart(cluster, 'r3');
-    // r2 begins a ballot. r3 crashes in the handler that gets the request for a promise.
-    await runUntilWritten(cluster, 'r2');
-    await cluster.runFor(DELAY_MS - 1);
-    cluster.crash('r3', { afterEffects: 1 });
-    await cluster.runFor(2 * DELAY_MS);
-    isolate(cluster, 'r2');
-    cluster.resume('r3');
-    await restart(cluster, 'r3');
-    cluster.request('r1', A);
-    await runUntilApplied(cluster, A, 3 * DELAY_MS);
-    isolate(cluster, 'r1');
-    await runAtMost(cluster, ALONE_MS, () => ofRevoker.answered);
-    await finish(cluster);
+    // The handler may set timers before it sends.
+    for (const afterEffects of [1, 2, 3, 4, 5]) {
+      const cluster = turnCluster(subject);
+      isolate(cluster, 'r1');
+      const ofRevoker = cluster.request('r2', B);
+      await runTo(cluster, BEFORE_A_TIME_OUT_MS);
+      await restart(cluster, 'r3');
+      // r2 begins a ballot. r3 crashes in the handler that gets the request for a promise.
+      await runUntilWritten(cluster, 'r2');
+      await cluster.runFor(DELAY_MS - 1);
+      cluster.crash('r3', { afterEffects });
+      await cluster.runFor(2 * DELAY_MS);
+      isolate(cluster, 'r2');
+      cluster.resume('r3');
+      await restart(cluster, 'r3');
+      cluster.request('r1', A);
+      await runUntilApplied(cluster, A, 3 * DELAY_MS);
+      isolate(cluster, 'r1');
+      await runAtMost(cluster, ALONE_MS, () => ofRevoker.answered);
+      await finish(cluster);
+    }
   },
 });
 
