@@ -17,6 +17,8 @@ import { expectTimes } from './stamping.ts';
 const LOGICAL_CLOCKS = { work: 'lamport-1978', section: 'Logical Clocks' };
 const TOTAL_ORDER = { work: 'lamport-1978', section: 'Ordering the Events Totally' };
 const AN_HOUR_MS = 3_600_000;
+/** A break ends after about this many events, so that an idle timer does not reach the limit of events. */
+const IDLE_EVENTS = 20_000;
 /** More than one byte can count. */
 const FAR_AHEAD = 300;
 const TWO = { p1: 'process', p2: 'process' };
@@ -118,10 +120,18 @@ const timePassesByEventsOnly = labTest<LamportClocks>({
   run: async (subject) => {
     const cluster = subject.cluster({ nodes: THREE });
     cluster.request('p1', act('before the break'));
-    await cluster.runFor(AN_HOUR_MS);
+    while (cluster.nowMs < AN_HOUR_MS && cluster.eventCount < IDLE_EVENTS) {
+      await cluster.runFor(Math.min(cluster.nowMs + 1000, AN_HOUR_MS - cluster.nowMs));
+    }
+    const pause = cluster.nowMs < AN_HOUR_MS ? `${cluster.nowMs} ms` : 'an hour';
     cluster.request('p1', act('after the break'));
     await cluster.runFor(100);
-    expectTimes(cluster, 'p1', [1, 2], 'an hour passed between its two acts, and nothing happened');
+    expectTimes(
+      cluster,
+      'p1',
+      [1, 2],
+      `${pause} passed between its two acts, and nothing happened`,
+    );
     cluster.partition(['p1'], ['p2', 'p3']);
     cluster.request('p1', tell('p2', 'never arrives'));
     await cluster.runFor(100);
