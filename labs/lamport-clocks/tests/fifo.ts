@@ -14,6 +14,8 @@ import { whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
+const ONLY_THE_NEXT =
+  'Deliver a text only if its number is exactly the next one of its sender. A greater number is not enough: keep that text for later, or drop it. If your code does that, look at the number in that message: each text of a link needs a number of its own.';
 const TWO_SENDERS =
   'Deliver a text with the name of its sender. Each sender has its own row of numbers: if you keep texts that came too early, keep them by sender and number.';
 
@@ -64,7 +66,18 @@ export const fifoOrder = invariant<FifoLinks>(
           EQUAL_TEXTS,
         );
       } else {
-        report(`${said} before '${due}', which was sent earlier`);
+        const early = `${said} before '${due}', which was sent earlier`;
+        const [arrival] = cluster.delivered(({ event }) => event === act.event);
+        const request = requestsOn(cluster, from, to).find(
+          ({ event }) => event === arrival?.sentBy,
+        );
+        if (request?.request.text !== text) report(early);
+        else
+          report(
+            `${early}. It did so as soon as the message of #${request.event} arrived`,
+            act,
+            ONLY_THE_NEXT,
+          );
       }
     };
   },

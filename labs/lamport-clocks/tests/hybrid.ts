@@ -91,6 +91,9 @@ export function expectHybridStamps(
     const told = stamped[at]?.data;
     return told === undefined || text(told) !== text(time);
   });
+  const [receipt] = cluster.delivered(({ event }) => event === stamped[wrong]?.event);
+  const sending = cluster.outputs('stamped').find(({ event }) => event === receipt?.sentBy);
+  if (sending !== undefined) expectItsTimeIsSent(cluster, sending);
   cluster.expect(
     wrong === -1 && stamped.length === times.length,
     `the events of ${node} were given the times ${stamped.map(({ data }) => text(data)).join(' ') || 'none'}, ` +

@@ -5,6 +5,7 @@ import fc from 'fast-check';
 import type { Mutex, Use } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
+import { blameEntryInACut } from './causes/entry-in-a-cut.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import {
   atMostOneInside,
@@ -199,12 +200,7 @@ const aPartitionStalls = labTest<Mutex>({
     cluster.partition(['p1'], ['p2', 'p3']);
     for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 10 });
     await cluster.runFor(A_MINUTE_MS);
-    cluster.expect(
-      whoEntered(cluster) === 'p1',
-      `p1 is cut off, and nobody can know whether it has left; those who entered: ${whoEntered(cluster)}`,
-      cluster.outputs('entered')[1],
-      'A silent process may still be inside. Wait for its release, however long it takes: use no timeout and no majority.',
-    );
+    blameEntryInACut(cluster, cluster.outputs('entered')[1], 'p1');
     cluster.heal();
     await everyoneIsServed(cluster, 2000);
     await expectNoTimeoutForAWord(subject);
@@ -217,13 +213,7 @@ async function expectNoTimeoutForAWord(subject: Subject<Mutex>): Promise<void> {
   cluster.partition(['p1', 'p2'], ['p3']);
   cluster.request('p1', { kind: 'use', forMs: 10 });
   await cluster.runFor(A_MINUTE_MS);
-  const [entry] = cluster.outputs('entered');
-  cluster.expect(
-    entry === undefined,
-    `${entry?.node} entered after ${Math.round(entry?.atMs ?? 0)} ms, and has heard nothing from p3, which is cut off`,
-    entry,
-    'Rule 5 (ii): a silent process may have made an earlier request. Wait for a later message of each other process, however long it takes: no timeout may stand for that message.',
-  );
+  blameEntryInACut(cluster, cluster.outputs('entered')[0], 'p3');
   cluster.heal();
   await everyoneIsServed(cluster, 2000);
 }

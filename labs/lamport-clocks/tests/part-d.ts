@@ -8,6 +8,7 @@ import type { Broadcast, CausalBroadcast } from '../contract.ts';
 import { linkTimers } from '../given.ts';
 import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadcast.ts';
 import { undeliveredBroadcasts } from './broadcast.ts';
+import { ignoredEntry } from './causes/ignored-entry.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import { ownNotDelivered, whyHeldBack, wrongVector } from './causes/not-delivered.ts';
 import { vectorClocks } from './part-d/clocks.ts';
@@ -22,7 +23,7 @@ export const causalOrder: Invariant<CausalBroadcast> = {
   ...broadcastInvariant<CausalBroadcast>(
     'a broadcast is delivered after all that may have caused it',
     [checkFifoOrder, checkCausalOrder],
-    (cluster) => ownNotDelivered(cluster) ?? wrongVector(cluster),
+    (cluster) => ownNotDelivered(cluster) ?? wrongVector(cluster) ?? ignoredEntry(cluster),
   ),
   advice:
     'Compare the vector of the broadcast with what this process had delivered: of its sender, all earlier broadcasts; of every other process, as many as the vector says. A missing entry is 0, and entries are compared as numbers. If something is missing, the broadcast waits. Raise an entry only when you deliver a broadcast of that process: do not merge a vector when it arrives, and count no receipts.',
@@ -48,8 +49,25 @@ const anAnswerWaitsForItsQuestion = labTest<CausalBroadcast>({
     await everythingIsDelivered(cluster, 2000);
     expectNothingLost(cluster);
     await expectAChainIsFreed(subject);
+    for (const slow of ['p1', 'p2']) await expectBothQuestionsFirst(subject, slow);
   },
 });
+
+/** p3 answers two concurrent questions, and one of them is late at p4. */
+async function expectBothQuestionsFirst(
+  subject: Subject<CausalBroadcast>,
+  slow: NodeId,
+): Promise<void> {
+  const cluster = subject.cluster({
+    nodes: { ...CAUSAL_THREE, p4: 'causal' },
+    network: CALM,
+    invariants: [causalOrder],
+    faults: [{ kind: 'cut', atMs: 0, links: [[slow, 'p4']], forMs: 60 }],
+  });
+  for (const node of ['p1', 'p2']) cluster.request(node, broadcast(`question of ${node}`));
+  cluster.request('p3', broadcast('answer'), { atMs: 20 });
+  await everythingIsDelivered(cluster, 2000);
+}
 
 /**
  * Each of four broadcasts answers the one before, and they reach p5 in the reverse order. A pass over what waits frees
@@ -209,11 +227,15 @@ const inEveryRun = clusterExploration<CausalBroadcast>({
       {
         kind: 'always',
         name: 'nothing is delivered before its causes',
+        advice:
+          'Look at the last event. If a timer fired there: no timeout may free a broadcast. Otherwise read the vector of the early broadcast. If it counts the missing one, the receiver did not check that entry. If it does not, the sender is wrong: a vector has to count every broadcast that its sender had delivered.',
         holds: ({ histories }) => inCausalOrder(histories),
       },
       {
         kind: 'sometimes',
         name: 'every process delivers every broadcast',
+        advice:
+          'Some broadcast is never delivered, or not exactly once, in whatever order the messages come. Each process delivers its own broadcast too. First make D6 and D7 pass.',
         holds: ({ histories }) =>
           Object.keys(CAUSAL_THREE).every((node) => sendersDelivered(histories[node]).length === 3),
       },

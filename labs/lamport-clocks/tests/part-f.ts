@@ -75,7 +75,7 @@ const aReceiptIsLater = labTest<HybridClocks>({
 const theGreaterCountGoesOn = labTest<HybridClocks>({
   id: 'F3',
   title:
-    'where sender and receiver have the same l, c counts on from the greater of their counters',
+    'only where sender and receiver have the same l, c counts on from the greater of their counters',
   reading: ALGORITHM,
   guide:
     'If l of the event before and l of the message are the same and the greatest, the new c has to be greater ' +
@@ -122,8 +122,26 @@ const theGreaterCountGoesOn = labTest<HybridClocks>({
       [time(5, 0), time(5, 1), time(5, 5)],
       'it received what p2 had sent at (5, 4)',
     );
+    await expectAnOldCounterIsIgnored(subject);
   },
 });
+
+/** The message has the greater c, and the receiver has the greater l. */
+async function expectAnOldCounterIsIgnored(subject: Subject<HybridClocks>): Promise<void> {
+  const cluster = processes(subject, { network: { delayMs: 5.6 } });
+  for (const request of [act('something'), act('something'), tell('p2', 'hello')]) {
+    cluster.request('p1', request, { atMs: 10 });
+  }
+  cluster.request('p2', act('something'), { atMs: 15 });
+  await cluster.runFor(50);
+  expectWalls(cluster);
+  expectHybridStamps(
+    cluster,
+    'p2',
+    [time(15, 0), time(15, 1)],
+    'it acted, and received what p1 had sent at (10, 2). A counter beside a smaller l does not count',
+  );
+}
 
 const theCounterBeginsAnew = labTest<HybridClocks>({
   id: 'F4',

@@ -7,6 +7,8 @@ const DUE_AND_IGNORED =
   "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.";
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
+const NEVER_CONFIRMED =
+  'Nothing has confirmed this text, so the sender has to send it again. Keep each text, and set a timer for its receiver. When that fires, send what is not confirmed, and set it again.';
 const RETRY_IGNORED =
   "If that message is a retry of this text, it needs the same number as the first attempt: a number cut out of a timer's name is a string, and '1' !== 1. If it is not, the sender dropped the text too soon: it keeps each text until the receiver has confirmed that number.";
 
@@ -33,6 +35,13 @@ export function whatBecameOf(
   if (!hasStopped) return undefined;
   if (arrival !== undefined) {
     const sentence = `${message} arrived early, at #${arrival.event}. The text is due since #${dueSince}, and ${from} has stopped sending`;
+    if (cluster.sent((act) => act.node === to && act.to === from).length === 0) {
+      return {
+        sentence: `${sentence}. ${to} has never replied`,
+        at: arrival,
+        advice: NEVER_CONFIRMED,
+      };
+    }
     return { sentence, at: arrival, advice: EARLY_AND_FORGOTTEN };
   }
   const timers = new Set(cluster.acts.flatMap((act) => (act.kind === 'timer' ? [act.event] : [])));

@@ -21,14 +21,21 @@ export function passedOver(
     (act) =>
       act.kind === 'output' && act.output === 'left' && act.node === other && act.event <= event,
   );
-  const request = heard.filter(({ payload }) => payload.kind === 'request')[left.length];
+  const waiting = heard.filter(({ payload }) => payload.kind === 'request').slice(left.length);
+  const [request] = waiting;
   if (request === undefined || request.payload.time >= data.time) return undefined;
   const why = `${node} had got a request of ${other} with the time ${request.payload.time} at #${request.act.event}, and entered for its own, of time ${data.time}`;
   const release = releases.findLast(({ act }) => act.event >= request.act.event);
-  if (release === undefined) return { why, advice: ORDER_OF_THE_QUEUE };
+  const several =
+    waiting.length > 1
+      ? `${waiting.length} requests of ${other} were not released. The queue keeps each of them, however many they are. `
+      : '';
+  if (release === undefined) {
+    return { why, advice: longWait(acts, entry, other) + several + ORDER_OF_THE_QUEUE };
+  }
   return {
     why: `${why}. The release that it got at #${release.act.event} was for an earlier request of ${other}`,
-    advice: `Rule 4: a process may have several requests in the queue, and its release takes out only the earliest of them. ${ORDER_OF_THE_QUEUE}`,
+    advice: `${several}Rule 4: a process may have several requests in the queue, and its release takes out only the earliest of them. ${ORDER_OF_THE_QUEUE}`,
   };
 }
 

@@ -26,10 +26,15 @@ export const entersForItsRequest = invariant<Mutex>(
       const [first] = told;
       if (first === undefined || told.some(({ payload }) => payload.time === data.time)) return;
       const isOfAnother = requests.flat().some(({ payload }) => payload.time === data.time);
+      const isInTextOrder =
+        data.time > first.payload.time && String(data.time) < String(first.payload.time);
+      const ofAnother = isInTextOrder
+        ? `See whether your queue compares times as numbers: as texts, ${data.time} comes before ${first.payload.time}. ${IN_TURN}`
+        : `${ONE_TIME} ${IN_TURN}`;
       report(
         `${node} says that it entered for a request of time ${data.time}. It sent its earliest waiting request at #${first.act.event}, with the time ${first.payload.time}`,
         act,
-        isOfAnother ? `${ONE_TIME} ${IN_TURN}` : undefined,
+        isOfAnother ? ofAnother : undefined,
       );
     };
   },

@@ -1,0 +1,30 @@
+// Part D: explains a delivery before its causes, where the vector of the broadcast counts them.
+
+import type { Cluster, StallCause } from '@netsplit/harness';
+import type { CausalBroadcast } from '../../contract.ts';
+import { handedOver } from './payloads.ts';
+
+/** Finds the first delivery that an entry of its vector forbade. Call it only if all vectors are right. */
+export function ignoredEntry(
+  cluster: Cluster<CausalBroadcast>,
+): StallCause<CausalBroadcast> | undefined {
+  const counts = new Map<string, number>();
+  for (const delivery of cluster.outputs('delivered')) {
+    const { node, event, data } = delivery;
+    const had = (from: string): number => counts.get(`${from}>${node}`) ?? 0;
+    counts.set(`${data.from}>${node}`, had(data.from) + 1);
+    const vector = handedOver(cluster.acts, data.from, node)[data.number - 1]?.payload.vector ?? {};
+    const ahead = cluster.nodes.find((from) => (vector[from] ?? 0) > had(from));
+    if (ahead === undefined) continue;
+    if (ahead === data.from) return undefined;
+    const timer = cluster.acts.some((act) => act.kind === 'timer' && act.event === event)
+      ? 'The delivery came from a timer, and no timeout may free a broadcast. '
+      : '';
+    return {
+      sentence: `Its vector is right: it counts ${vector[ahead]} of the broadcasts of ${ahead}, and ${node} had delivered ${had(ahead)}`,
+      at: delivery,
+      advice: `${timer}The receiver has to hold the broadcast back for the entry of ${ahead}. Compare each entry of the message's vector with your own, as numbers; a missing entry is 0. Only the sender's entry may be greater, by 1. Raise your own entry only when you deliver: do not merge a vector when it arrives.`,
+    };
+  }
+  return undefined;
+}
