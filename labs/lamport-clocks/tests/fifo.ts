@@ -102,7 +102,12 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     if (requested === undefined) continue;
     const due = requested.request.text;
     const last = cluster.sent((act) => act.node === from && act.to === to).at(-1);
-    if (last === undefined) return undefined;
+    if (last === undefined) {
+      // Code that sends nothing at all is left to the guide of the test.
+      if (cluster.sent().length === 0) return undefined;
+      const sentence = `${from} was asked to send '${due}' to ${to}, and has sent it no message`;
+      return { sentence, at: requested };
+    }
     const heard = cluster.delivered((act) => act.node === from).at(-1);
     const arrived = cluster.delivered((act) => act.node === to && act.from === from).at(-1);
     const missing = `${to} has not delivered '${due}', text no. ${delivered.length + 1} of ${from}`;

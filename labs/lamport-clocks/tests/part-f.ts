@@ -7,6 +7,7 @@ import type { Act, HybridClocks, Tell } from '../contract.ts';
 import { expectEveryEventStamped } from './event-outputs.ts';
 import { expectHybridStamps, expectHybridTimes } from './hybrid.ts';
 import { expectReadings } from './hybrid.ts';
+import { numbered, talkWithEveryPeer } from './many-peers.ts';
 
 // Part F: hybrid logical clocks.
 
@@ -39,7 +40,8 @@ const theWallMovesTheClock = labTest<HybridClocks>({
 
 const aReceiptIsLater = labTest<HybridClocks>({
   id: 'F2',
-  title: "a receipt is later than its sending, also if the receiver's physical clock is behind",
+  title:
+    "a receipt is later than its sending, at any peer, also if the receiver's physical clock is behind",
   reading: ALGORITHM,
   guide:
     'The greatest of three decides: l of the event before, l of the message, and the wall. If the message is ' +
@@ -69,6 +71,13 @@ const aReceiptIsLater = labTest<HybridClocks>({
     await cluster.runFor(20);
     expectEveryEventStamped(cluster);
     expectHybridTimes(cluster);
+    const many = subject.cluster({
+      nodes: numbered(12, 'hybrid'),
+      network: CALM,
+      faults: [{ kind: 'clock', atMs: 0, node: 'p9', jumpMs: 1000 }],
+    });
+    await talkWithEveryPeer(many);
+    expectHybridTimes(many);
   },
 });
 

@@ -14,6 +14,7 @@ import {
   recordsOnce,
   snapshotsOf,
 } from './snapshot.ts';
+import { numbered } from './many-peers.ts';
 import { wrongTransfer } from './causes/transfers.ts';
 
 // Part G: consistent cuts.
@@ -91,7 +92,8 @@ const aBankAtRest = labTest<Bank>({
 
 const moneyOnItsWay = labTest<Bank>({
   id: 'G3',
-  title: 'money that is on its way when the snapshot is taken is found on its channel',
+  title:
+    'money that is on its way when the snapshot is taken is found on its channel, among seven branches too',
   reading: MOTIVATION,
   guide:
     'p2 was recorded, and then money comes in on a channel whose marker has not come: it was paid before p1 was ' +
@@ -106,6 +108,13 @@ const moneyOnItsWay = labTest<Bank>({
     await theSnapshotIsComplete(cluster, 'on its way', 1000);
     await cluster.runFor(200);
     expectConsistentCut(cluster, 'on its way');
+    const many = bank(subject, { nodes: numbered(7, 'branch') });
+    many.request('p1', snapshot('on every channel'));
+    for (const [at, node] of many.nodes.filter((other) => other !== 'p1').entries()) {
+      many.request(node, transfer('p1', at + 1));
+    }
+    await theSnapshotIsComplete(many, 'on every channel', 1000);
+    expectConsistentCut(many, 'on every channel');
   },
 });
 
@@ -131,7 +140,7 @@ const moneyAfterTheMarker = labTest<Bank>({
 
 const twoAtOnce = labTest<Bank>({
   id: 'G5',
-  title: 'two snapshots at once do not disturb each other',
+  title: 'two or twenty snapshots at once do not disturb each other',
   reading: OUTLINE,
   guide:
     'Keep what is recorded for each snapshot apart, by its name: money that comes in may belong to a channel of ' +
@@ -155,6 +164,15 @@ const twoAtOnce = labTest<Bank>({
       waiting.request('p3', snapshot('two'), { atMs });
       waiting.request('p1', transfer('p3', 10), { atMs: atMs + 1 });
       await expectBothSnapshots(waiting);
+    }
+    // One amount belongs to all of these snapshots.
+    const names = Array.from({ length: 20 }, (_, index) => `no. ${index + 1}`);
+    const busy = bank(subject, { nodes: numbered(2, 'branch') });
+    for (const name of names) busy.request('p1', snapshot(name));
+    busy.request('p2', transfer('p1', 10));
+    for (const name of names) {
+      await theSnapshotIsComplete(busy, name, 1000);
+      expectConsistentCut(busy, name);
     }
   },
 });

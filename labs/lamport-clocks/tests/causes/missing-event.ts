@@ -12,8 +12,8 @@ const PLACES = {
 };
 
 /**
- * Fails at the first event of a process that has not exactly one output, or at a message for it that was never sent. Call it
- * only if the number of its outputs is wrong. Code that stamps nothing at all is left to the guide of the test.
+ * Fails at the first event of a process that has not exactly one output, or at a message for it that was never sent.
+ * Code that stamps nothing at all is left to the guide of the test.
  */
 export function blameMissingEvent<P extends Clocks>(cluster: Cluster<P>, node: NodeId): void {
   const acts = cluster.acts as readonly Act<Clocks>[];

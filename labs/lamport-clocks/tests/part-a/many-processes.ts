@@ -1,24 +1,31 @@
 // Part A: the total order among more than nine processes.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { LamportClocks } from '../../contract.ts';
 import type { Stamp } from '../../given.ts';
 import { agreedOrder } from '../agreement.ts';
-import { listed } from '../clock-condition.ts';
+import { clockCondition, listed } from '../clock-condition.ts';
+import { numbered, talkWithEveryPeer } from '../many-peers.ts';
 
-const PROCESSES = Array.from({ length: 12 }, (_, index) => `p${index + 1}`);
+/** The times on both sides of each step to one more digit, as far as an integer of 32 bits goes. */
+const LARGE_TIMES = Array.from({ length: 9 }, (_, at) => [
+  10 ** (at + 1) - 1,
+  10 ** (at + 1),
+]).flat();
 
 export const twelveProcessesAgree = labTest<LamportClocks>({
   id: 'A9',
-  title: 'twelve processes agree on one order too',
+  title: 'twelve processes reach each other and agree on one order, and a time may have any size',
   reading: { work: 'lamport-1978', section: 'Ordering the Events Totally' },
   guide:
     'Compare the times first, and the whole names only if the times are equal. A name may have more than one ' +
     'digit, so do not pack a time and a name into one number.',
   run: async (subject) => {
-    const nodes = Object.fromEntries(PROCESSES.map((process) => [process, 'process']));
+    const nodes = numbered(12, 'process');
     const cluster = subject.cluster({ nodes });
-    const stamps = [1, 2].flatMap((time) => PROCESSES.map((process): Stamp => ({ time, process })));
+    const stamps = [1, 2].flatMap((time) =>
+      cluster.nodes.map((process): Stamp => ({ time, process })),
+    );
     const order = await agreedOrder(cluster, stamps);
     const late = order.findIndex(({ time }, at) => time < (order[at - 1]?.time ?? 0));
     cluster.expect(
@@ -26,5 +33,22 @@ export const twelveProcessesAgree = labTest<LamportClocks>({
       `the order has an event of time 2 before one of time 1: ${listed(order.slice(late - 1, late + 1))}`,
       cluster.operations[0],
     );
+    await expectLargeTimesInOrder(subject);
+    await talkWithEveryPeer(subject.cluster({ nodes, invariants: [clockCondition] }));
   },
 });
+
+async function expectLargeTimesInOrder(subject: Subject<LamportClocks>): Promise<void> {
+  const cluster = subject.cluster({ nodes: numbered(2, 'process') });
+  const order = await agreedOrder(
+    cluster,
+    LARGE_TIMES.map((time) => ({ time, process: 'p1' })),
+  );
+  const late = order.findIndex(({ time }, at) => time < (order[at - 1]?.time ?? 0));
+  cluster.expect(
+    late === -1,
+    `the order has an event of time ${order[late - 1]?.time} before one of time ${order[late]?.time}`,
+    cluster.operations[0],
+    'A time may have any size. Compare times as numbers: not as padded texts, and not with bit operators.',
+  );
+}

@@ -9,7 +9,8 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
-import { deliveredTexts, undelivered, whyUndelivered } from '../fifo.ts';
+import { deliveredTexts, fifoOrder, undelivered, whyUndelivered } from '../fifo.ts';
+import { numbered } from '../many-peers.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from '../part-b.ts';
 
 /** More than one byte can number. */
@@ -64,7 +65,8 @@ function numbersWrapAround(cluster: Cluster<FifoLinks>): Finding<FifoLinks> | un
 
 const sendersAreKeptApart = labTest<FifoLinks>({
   id: 'B10',
-  title: 'texts of two senders that come too early are not mixed up',
+  title:
+    'texts of two senders that come too early are not mixed up, nor are the links to eleven peers',
   reading: IN_ORDER,
   guide:
     'Each sender numbers its texts from 1, so the receiver keeps the number that is due for each sender apart. If you keep texts that came too early, keep them by sender and number.',
@@ -85,8 +87,34 @@ const sendersAreKeptApart = labTest<FifoLinks>({
     await cluster.runFor(2);
     for (const from of senders) transmit(cluster, from, 'p3', `second of ${from}`);
     await expectAllDelivered(cluster);
+    await expectALinkToEveryPeer(subject);
   },
 });
+
+/** p1 exchanges two texts with each of eleven peers. The first attempts for the first texts are lost. */
+async function expectALinkToEveryPeer(subject: Subject<FifoLinks>): Promise<void> {
+  const advice =
+    'An endpoint may have any number of peers. Keep the numbers, the waiting texts and a timer for each, under its whole name. First make B2 pass.';
+  const cluster = subject.cluster({
+    nodes: numbered(12, 'endpoint'),
+    network: CALM,
+    invariants: [fifoOrder],
+  });
+  const peers = cluster.nodes.filter((node) => node !== 'p1');
+  const exchange = (which: string): void => {
+    for (const peer of peers) {
+      transmit(cluster, 'p1', peer, `${which} to ${peer}`);
+      transmit(cluster, peer, 'p1', `${which} of ${peer}`);
+    }
+  };
+  cluster.partition(['p1'], peers);
+  exchange('first');
+  await cluster.runFor(2 * CALM.delayMs);
+  cluster.heal();
+  await expectAllDelivered(cluster, advice);
+  exchange('second');
+  await expectAllDelivered(cluster, advice);
+}
 
 const aLateAcknowledgementDoesNoHarm = labTest<FifoLinks>({
   id: 'B11',

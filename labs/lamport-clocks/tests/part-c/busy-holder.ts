@@ -1,14 +1,19 @@
-// Part C: a process stays inside no longer than its user asked.
+// Part C: a process stays inside for as long as its user asked, and the others wait.
 
 import { labTest, type Cluster, type Subject } from '@netsplit/harness';
 import type { Mutex } from '../../contract.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
 
 const STAY_MS = 100;
+/** Longer than any lease. */
+const A_MINUTE_MS = 60_000;
+/** More than a queue of 64 holds. */
+const MANY = 70;
 
 export const messagesDoNotProlongAStay = labTest<Mutex>({
   id: 'C10',
-  title: 'a process leaves in time, also if messages arrive while it is inside',
+  title:
+    'a process leaves in time, whatever arrives meanwhile, and others wait for long stays and for many',
   reading: { work: 'lamport-1978', section: 'Ordering the Events Totally, rule 3' },
   guide:
     'Set the timer once, when you enter, for the forMs of the request that is granted. Rule 5 still holds while you ' +
@@ -27,8 +32,24 @@ export const messagesDoNotProlongAStay = labTest<Mutex>({
       cluster.outputs('left')[0],
     );
     await expectNoDefaultStay(subject);
+    await expectAnotherWaits(subject, [A_MINUTE_MS]);
+    await expectAnotherWaits(
+      subject,
+      Array.from({ length: MANY }, () => 1),
+    );
   },
 });
+
+/** p1 asks for these stays at once. p2 asks when it has heard of them. */
+async function expectAnotherWaits(
+  subject: Subject<Mutex>,
+  staysMs: readonly number[],
+): Promise<void> {
+  const cluster = contenders(subject, { nodes: { p1: 'contender', p2: 'contender' } });
+  for (const forMs of staysMs) cluster.request('p1', { kind: 'use', forMs });
+  cluster.request('p2', { kind: 'use', forMs: 1 }, { atMs: 8 });
+  await everyoneIsServed(cluster, 2 * A_MINUTE_MS);
+}
 
 /** Compares two runs, so that a process which always leaves a little late passes. */
 async function expectNoDefaultStay(subject: Subject<Mutex>): Promise<void> {

@@ -7,6 +7,7 @@ import type { Vector } from '../../given.ts';
 import { EXERCISE, EXERCISE_MS, EXERCISE_NETWORK } from '../../scenarios/exercise.ts';
 import { EXERCISE_REQUESTS, EXERCISE_TABLE } from '../../scenarios/exercise.ts';
 import { expectEveryEventStamped } from '../event-outputs.ts';
+import { numbered, talkWithEveryPeer } from '../many-peers.ts';
 import { expectTimes } from '../stamping.ts';
 import { askedRelation, expectVectors } from '../vectors.ts';
 import { expectVectorsTellCausality, related, vectorText } from '../vectors.ts';
@@ -48,11 +49,12 @@ const eachEventIsCounted = labTest<VectorClocks>({
 
 const vectorsAreMerged = labTest<VectorClocks>({
   id: 'D2',
-  title: 'a receipt knows what the sender knew, and what the receiver knew',
+  title:
+    'a receipt knows what the sender knew, and what the receiver knew, among twelve processes too',
   reading: VECTOR_TIME,
   guide:
     'Merge the two vectors, process by process, taking the greater number: not one of the two vectors. Then ' +
-    'count the receipt.',
+    'count the receipt. A vector has room for any number of processes.',
   run: async (subject) => {
     const cluster = subject.cluster({ nodes: THREE, network: CALM });
     cluster.request('p3', tell('p2', 'from p3'));
@@ -92,6 +94,9 @@ const vectorsAreMerged = labTest<VectorClocks>({
       'p1 knew of p3, and its second message overtook its first',
       "Each message carries the whole vector, because an earlier message may be late or lost. The receiver takes the greater number for every name, for the sender's entry too: a late message has an old one.",
     );
+    const many = subject.cluster({ nodes: numbered(12, 'vector'), network: CALM });
+    await talkWithEveryPeer(many);
+    expectVectorsTellCausality(many);
   },
 });
 

@@ -1,6 +1,6 @@
 // Part F: a physical clock that equals l of a message, one that is a year ahead, and a counter that grows large.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { HybridClocks } from '../../contract.ts';
 import { expectHybridStamps, expectReadings, stampText } from '../hybrid.ts';
 import { act, ALGORITHM, processes, RESILIENCE, tell, time } from '../part-f.ts';
@@ -34,7 +34,8 @@ const theWallEqualsTheMessage = labTest<HybridClocks>({
 
 const aWallIsAYearAhead = labTest<HybridClocks>({
   id: 'F8',
-  title: 'a physical clock that is a year ahead does not break causality',
+  title:
+    'a physical clock that is a year ahead does not break causality, and its process still receives',
   reading: RESILIENCE,
   guide:
     'A receipt is later than its sending, however far ahead that was. A year has more milliseconds than 32 bits ' +
@@ -48,6 +49,7 @@ const aWallIsAYearAhead = labTest<HybridClocks>({
     const sentAt = A_YEAR_MS + 10;
     expectReadings(cluster, 'p1', [sentAt]);
     expectHybridStamps(cluster, 'p1', [time(sentAt, 0)], 'its wall is a year ahead');
+    await expectAReceiptFromFarBehind(subject);
     // The paper lets a process refuse a message from too far ahead. Then there is no receipt, and no time for it.
     if (!cluster.outputs('stamped').some(({ node }) => node === 'p2')) return;
     expectHybridStamps(
@@ -58,6 +60,24 @@ const aWallIsAYearAhead = labTest<HybridClocks>({
     );
   },
 });
+
+/** A message from behind cannot pull l away from the wall, so there is no reason to refuse it. */
+async function expectAReceiptFromFarBehind(subject: Subject<HybridClocks>): Promise<void> {
+  const cluster = processes(subject, {
+    faults: [{ kind: 'clock', atMs: 0, node: 'p1', jumpMs: A_YEAR_MS }],
+  });
+  cluster.request('p1', act('something'), { atMs: 10 });
+  cluster.request('p2', tell('p1', 'from behind'), { atMs: 10 });
+  await cluster.runFor(50);
+  const [receipt] = cluster.delivered(({ node }) => node === 'p1');
+  cluster.expect(
+    receipt === undefined ||
+      cluster.outputs('stamped').some(({ event }) => event === receipt.event),
+    'p1 got a message whose time is a year behind its own, and gave the receipt no time',
+    receipt,
+    "In onMessage, say output('stamped', …) however old the time in the message is: a message may be under way for any time.",
+  );
+}
 
 const theCounterGrowsLarge = labTest<HybridClocks>({
   id: 'F9',

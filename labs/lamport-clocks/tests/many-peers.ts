@@ -1,0 +1,21 @@
+// Clusters in which a process has more peers than a small table holds.
+
+import type { Cluster } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import { blameMissingEvent } from './causes/missing-event.ts';
+import type { Clocks } from './event-outputs.ts';
+
+/** The nodes p1, p2 and so on, all with one role. */
+export function numbered(count: number, role: string): Record<NodeId, string> {
+  return Object.fromEntries(Array.from({ length: count }, (_, index) => [`p${index + 1}`, role]));
+}
+
+/** All peers tell p1 something, and then p1 tells each of them. Expects every message, and a stamp for every event. */
+export async function talkWithEveryPeer<P extends Clocks>(cluster: Cluster<P>): Promise<void> {
+  const peers = cluster.nodes.filter((node) => node !== 'p1');
+  for (const peer of peers) cluster.request(peer, { kind: 'tell', to: 'p1', what: 'hello' });
+  await cluster.runFor(50);
+  for (const to of peers) cluster.request('p1', { kind: 'tell', to, what: 'answer' });
+  await cluster.runFor(50);
+  for (const node of cluster.nodes) blameMissingEvent(cluster, node);
+}

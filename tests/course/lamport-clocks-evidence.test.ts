@@ -1,0 +1,98 @@
+// Reports of lab lamport-clocks that choose their advice by what the run shows.
+
+import { expect, test } from 'vitest';
+import { failuresWith, sentencesOf, type Edit } from './edited-reference.ts';
+
+const LAB = 'lamport-clocks';
+const ACKNOWLEDGE = "this.send(from, { kind: 'ack', below: (isDue ? number : delivered) + 1 });";
+const HEARD = 'this.heard.set(from, time);';
+const ALL_WORDS = 'this.peers.some(';
+const onTimeout = (body: string): Edit => [
+  'contender.ts',
+  'onAlarm(): void {',
+  `onAlarm(name: string): void { if (name === 'late') { ${body}; return this.enterIfGranted(); }`,
+];
+const SET_TIMEOUT: Edit = ['contender.ts', HEARD, `${HEARD} this.setTimer('late', 5000);`];
+
+test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
+  ['B4', 'A greater number is not enough', [['endpoint.ts', '=== delivered + 1', '> delivered']]],
+  [
+    'B10',
+    'to p5, and has sent it no message',
+    [
+      [
+        'endpoint.ts',
+        'private waitingFor',
+        "send(to, message) { if (to !== 'p5') super.send(to, message); } private waitingFor",
+      ],
+    ],
+  ],
+  [
+    'B4',
+    'p2 has never replied',
+    [
+      ['endpoint.ts', ACKNOWLEDGE, ''],
+      ['endpoint.ts', 'waiting.length === 1', 'false'],
+    ],
+  ],
+  ['C6', 'a majority is not enough', [['contender.ts', ALL_WORDS, 'this.peers.every(']]],
+  ['C6', "when its timer 'late' fired", [SET_TIMEOUT, onTimeout("this.heard.set('p3', 99)")]],
+  [
+    'C10',
+    'No request may expire',
+    [SET_TIMEOUT, onTimeout('if (this.queue[0]?.process !== this.id) this.queue.shift()')],
+  ],
+  [
+    'C4',
+    'The queue keeps each of them',
+    [
+      [
+        'contender.ts',
+        '// Rule 2.',
+        'this.queue = this.queue.filter(({ process }) => process !== from); //',
+      ],
+    ],
+  ],
+  [
+    'C10',
+    'as texts, 10 comes before 2',
+    [['process.ts', 'a.time - b.time', 'String(a.time) < String(b.time) ? -1 : 1']],
+  ],
+  ['D6', 'Its vector is right: it counts 1', [['causal-process.ts', 'lacks > 0', 'lacks > 1']]],
+  [
+    'D6',
+    'The vector that p3 sent',
+    [
+      [
+        'causal-process.ts',
+        'vector = { ...this.delivered,',
+        'vector = { ...Object.fromEntries(Object.entries(this.delivered).slice(-1)),',
+      ],
+    ],
+  ],
+  ['D9', 'Look at the last event', [['causal-process.ts', 'lacks > 0', 'lacks > 1']]],
+  ['D9', 'Some broadcast is never delivered', [['causal-process.ts', 'lacks !== 1', 'true']]],
+  [
+    'F2',
+    'its message carries (1010, 1)',
+    [['hybrid-process.ts', 'time: this.clock', 'time: { ...this.clock, c: this.clock.c - 1 }']],
+  ],
+  [
+    'F3',
+    'beside a smaller l',
+    [['hybrid-process.ts', 'time.l === l', 'time.l === l || before.l === l']],
+  ],
+])('%s says: %s', async (id, says, edits) => {
+  const [failure] = await failuresWith(LAB, edits, id);
+  expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);
+});
+
+test.each([100, 1])('A5 passes a process with an idle timer of %i ms', async (everyMs) => {
+  const idle = `onStart() { this.onTimer(); } onTimer() { this.setTimer('idle', ${everyMs}); }`;
+  const failures = await failuresWith(
+    LAB,
+    [['process.ts', 'time = 0;', `time = 0; ${idle}`]],
+    'A5',
+  );
+  expect(sentencesOf(failures)).toEqual([]);
+});
