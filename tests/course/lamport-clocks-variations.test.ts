@@ -80,3 +80,13 @@ describe('a failure in lab lamport-clocks names the cause', () => {
     TIMEOUT_MS,
   );
 });
+
+test(
+  'an endpoint that makes a note before each retry passes B7',
+  async () => {
+    const retry = 'for (const data of this.waitingFor(to)) this.send(to, data);';
+    const edit: Edit = ['endpoint.ts', retry, `this.note('retry'); ${retry}`];
+    expect(sentencesOf(await failuresWith('lamport-clocks', [edit], 'B7'))).toEqual([]);
+  },
+  TIMEOUT_MS,
+);

@@ -23,9 +23,11 @@ export const aMessageOvertookAnother: Mark = {
 
 /** Whether the event that begins with the act at this index sends a message. */
 export function sendsIn({ acts }: Pick<Cluster<FifoLinks>, 'acts'>, at: number): boolean {
-  const timer = acts[at];
-  const next = acts[at + 1];
-  return next?.kind === 'sent' && next.event === timer?.event;
+  const event = acts[at]?.event;
+  for (let next = at + 1; next < acts.length && acts[next]?.event === event; next++) {
+    if (acts[next]?.kind === 'sent') return true;
+  }
+  return false;
 }
 
 function overtakes(cluster: Cluster<FifoLinks>): boolean {
