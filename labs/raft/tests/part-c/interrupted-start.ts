@@ -5,11 +5,10 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
+import { afterAVote } from '../between-votes.ts';
 import { agreeOn } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { loseTheLeader } from '../leaderless.ts';
 import { expectLogReaches } from '../log-end.ts';
-import { askTwice } from '../part-a/timer-scenes.ts';
 import { except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 
 /** Enough for a timer, the sync of readJournal, and two writes. */
@@ -26,7 +25,8 @@ const anInterruptedStart = labTest<Raft>({
   run: async (subject) => {
     for (let effects = 1; effects <= MOST_EFFECTS; effects++) {
       await afterAnEntry(raftCluster(subject, { invariants }), effects);
-      await afterAVote(raftCluster(subject, { invariants }), effects);
+      const cluster = raftCluster(subject, { invariants });
+      await afterAVote(cluster, (voter) => crashInStart(cluster, voter, effects));
     }
   },
 });
@@ -60,11 +60,4 @@ async function afterAnEntry(cluster: RaftCluster, effects: number): Promise<void
   const start = cluster.acts.findLast(({ kind }) => kind === 'started')?.event;
   const because = `${follower} applied index ${index}, crashed, crashed again at its start (#${start})`;
   await expectLogReaches(cluster, follower, index, because);
-}
-
-async function afterAVote(cluster: RaftCluster, effects: number): Promise<void> {
-  const second = await agreeOn(cluster, put('x', 1));
-  const [first = '', voter = ''] = except(cluster, second);
-  await loseTheLeader(cluster, first, second);
-  await askTwice(cluster, () => crashInStart(cluster, voter, effects), [first, second, voter]);
 }

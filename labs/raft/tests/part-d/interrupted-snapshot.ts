@@ -4,12 +4,11 @@ import { explained, labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
+import { afterAVote } from '../between-votes.ts';
 import { agreeOn, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { carries, put, told } from '../commands.ts';
 import { runUntilSeen } from '../entries.ts';
-import { loseTheLeader } from '../leaderless.ts';
 import { expectLogReaches } from '../log-end.ts';
-import { askTwice } from '../part-a/timer-scenes.ts';
 import { except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 
 /** Enough for two writes with their syncs. */
@@ -26,7 +25,8 @@ const anInterruptedSnapshot = labTest<Raft>({
   run: async (subject, { seed }) => {
     for (let effects = 1; effects <= MOST_EFFECTS; effects++) {
       await afterAnEntry(raftCluster(subject, { invariants }), effects);
-      await afterAVote(raftCluster(subject, { seed: seed + effects, invariants }), effects);
+      const cluster = raftCluster(subject, { seed: seed + effects, invariants });
+      await afterAVote(cluster, (voter) => crashInSnapshot(cluster, voter, effects));
     }
   },
 });
@@ -76,11 +76,4 @@ async function afterAnEntry(cluster: RaftCluster, effects: number): Promise<void
   scatter(cluster);
   await crashInSnapshot(cluster, follower, effects);
   await expectLogReaches(cluster, follower, index, because);
-}
-
-async function afterAVote(cluster: RaftCluster, effects: number): Promise<void> {
-  const second = await agreeOn(cluster, put('x', 1));
-  const [first = '', voter = ''] = except(cluster, second);
-  await loseTheLeader(cluster, first, second);
-  await askTwice(cluster, () => crashInSnapshot(cluster, voter, effects), [first, second, voter]);
 }
