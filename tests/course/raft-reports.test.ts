@@ -19,6 +19,15 @@ const NO_PRE_VOTE: Edit = [
   "'election'",
 ];
 
+const HASTY_CANDIDATES: readonly Edit[] = [
+  NO_PRE_VOTE,
+  [
+    'server.ts',
+    'return least +',
+    "return this.state.role.kind === 'candidate' ? 50 + this.random.float() * 60 : least +",
+  ],
+];
+
 const MISTAKES: readonly (readonly [
   mistake: string,
   id: string,
@@ -32,6 +41,47 @@ const MISTAKES: readonly (readonly [
     [['server.ts', 'meetTerm(step, message.term);', ';']],
     /got RequestVote of term 1 from s\d, and replied in term 0/,
     /^Look at the term/,
+  ],
+  [
+    'timeouts that differ too little',
+    'A7',
+    [NO_PRE_VOTE, ['server.ts', '(most - least)', '(most - least) / 300']],
+    /timed out \d+ times, always after 150 to 15\d ms/,
+    /differ by little/,
+  ],
+  ['a candidate with a short timeout', 'A20', HASTY_CANDIDATES, /only \d+ ms later/, /^Draw every/],
+  [
+    'candidates that keep a voter from standing',
+    'B11',
+    HASTY_CANDIDATES,
+    /only \d+ ms later/,
+    /^Draw every/,
+  ],
+  [
+    'committed entries that are not synced',
+    'C13',
+    [
+      [
+        'server.ts',
+        'step.records.length > 0',
+        "step.records.some(({ kind }) => kind !== 'append' || this.state.commitIndex < lastIndex(this.state.log))",
+      ],
+    ],
+    /wrote to its disk, and did not sync/,
+    /^Write and sync every change/,
+  ],
+  [
+    'a deletion that onStart does not repeat',
+    'C5',
+    [
+      [
+        'records.ts',
+        'of records) applyRecord(state, record)',
+        "of records) applyRecord(state, record.kind === 'append' ? { ...record, after: lastIndex(state.log) } : record)",
+      ],
+    ],
+    /It goes wrong at #\d+: (s\d) asked for votes .* \1 crashed/,
+    /a deletion too, and repeat the changes in order in onStart/,
   ],
   [
     'an election without a new term',

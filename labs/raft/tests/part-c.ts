@@ -15,6 +15,7 @@ import fc from 'fast-check';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft, Request } from '../contract.ts';
 import { aloneAndCrashed } from './part-c/alone.ts';
+import { withRestartedLog } from './causes/restarted-log.ts';
 import { agreeOn, allFollowOne, askEverybody, leaderOf } from './cluster-scenes.ts';
 import { append, put } from './commands.ts';
 import { replicate } from './entries.ts';
@@ -184,7 +185,7 @@ const figure8ByRestarts = clusterProperty<Raft>({
     withinMs: 1,
     faults: [],
   }),
-  invariants: safetyInvariants,
+  invariants: safetyInvariants.map(withRestartedLog),
   check: (cluster, sceneCase) =>
     loseLeaders(cluster, sceneCase, {
       lose: (_, leader, reached) => {

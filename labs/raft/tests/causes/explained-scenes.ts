@@ -24,18 +24,20 @@ import { partF2 } from '../part-f2.ts';
 import { refusals } from '../part-b/refusals.ts';
 import { refusedCommit } from './early-commit.ts';
 import { restartedLogs } from '../several-parts/restarted-logs.ts';
+import { matchIndexBeginsAtZero } from '../part-b/second-reign.ts';
 import { snapshotSenders } from '../part-d/snapshot-senders.ts';
 import { snapshotMisstep } from './snapshot-steps.ts';
 import { aSnapshotBeforeOldEntries } from '../part-d/snapshot-reply.ts';
 import { aBoundedLog, aCommitPassesTheLimit } from '../part-d/trailing-entries.ts';
+import { wrongTimeouts } from './timeout-ranges.ts';
 import { unsentEntry } from './unsent-entries.ts';
 
 const withStops = (tests: readonly LabTest[]): readonly LabTest[] =>
   explainedStops(tests, misplacedWrite, stepBeforeStop);
 
 export const explainedScenes = {
-  A: explained(withStops(partA), firstMisstep, outdatedVotes),
-  B: explained(withStops(partB), firstMisstep),
+  A: explained(withStops(partA), firstMisstep, outdatedVotes, wrongTimeouts),
+  B: explained(withStops(partB), firstMisstep, wrongTimeouts),
   C: explained(withStops(partC), misplacedRecord, firstMisstep, incompleteStore),
   D: explained(withStops(partD), misplacedRecord, firstMisstep, lostSnapshot, snapshotMisstep),
   E1: explained(partE1, firstMisstep),
@@ -46,6 +48,7 @@ export const explainedScenes = {
   catchingUp: explained(catchingUp, unsentEntry),
   commitLimits: explained(commitLimits, firstMisstep),
   oldEntries: explained([aCommandDuringOldEntries], firstMisstep),
+  secondReign: explained([matchIndexBeginsAtZero], wrongTimeouts),
   lostBurst: explained([aLostBurst], unsentEntry),
   refusals: explained(refusals, refusedCommit),
   ownVote: explained([anOwnVoteSurvives], outdatedVotes),

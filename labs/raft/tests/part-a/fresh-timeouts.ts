@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS } from '../../given.ts';
+import { shortTimeout } from '../causes/timeout-ranges.ts';
 import { electionInvariants } from '../invariants.ts';
 import { nextSent } from '../next-message.ts';
 import { raftCluster, scatter } from '../raft-cluster.ts';
@@ -12,7 +13,7 @@ const TIMEOUTS = 20;
 
 export const freshTimeouts = labTest<Raft>({
   id: 'A20',
-  title: 'a server draws a new timeout for each election, and never gives up',
+  title: 'a server draws a new timeout for each election, waits for it, and never gives up',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.2' },
   guide:
     'Draw a random time whenever you set the election timer, not once in onStart. Two servers that have drawn nearly the same time would split the vote again and again.',
@@ -33,6 +34,8 @@ export const freshTimeouts = labTest<Raft>({
       last,
       'A candidate sets its election timer again with each election, to at most ELECTION_TIMEOUT_MAX_MS, however many have failed. The network may heal at any time.',
     );
+    const short = shortTimeout(cluster);
+    if (short !== undefined) cluster.expect(false, short.sentence, short.at, short.advice);
     // A few waits may be equal by chance.
     if (waitsMs.length < TIMEOUTS / 2) return;
     const longestMs = Math.max(...waitsMs);

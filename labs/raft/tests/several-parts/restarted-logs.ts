@@ -6,6 +6,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
+import { unsyncedEntry } from '../causes/unsynced-entries.ts';
 import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { carries, put, told } from '../commands.ts';
 import { replicate, runUntilSeen } from '../entries.ts';
@@ -20,6 +21,7 @@ interface Place {
 
 /** A server's promise to keep an entry. */
 interface Acknowledgement extends Place {
+  readonly command: Command;
   readonly server: NodeId;
   readonly event: number;
 }
@@ -56,13 +58,13 @@ async function untilAcknowledged(
     await runUntilSeen(cluster, acknowledges, { withinMs: LEADER_WITHIN_MS, what });
   }
   const { event } = cluster.need(cluster.acts.find(acknowledges), what);
-  return { ...place, server, event };
+  return { ...place, command, server, event };
 }
 
 /** Restarts a server alone. Its log must be at least as up-to-date as the entry that it has acknowledged (§5.4.1). */
 async function expectAfterRestart(
   cluster: RaftCluster,
-  { server, event, index, term }: Acknowledgement,
+  { command, server, event, index, term }: Acknowledgement,
   advice?: string,
 ): Promise<void> {
   cutOff(cluster, server);
@@ -73,14 +75,16 @@ async function expectAfterRestart(
   const what = `${server}, which is cut off, asks for votes`;
   const request = await nextSent(cluster, server, 'RequestVote', what);
   const { lastLogIndex, lastLogTerm } = request.message;
+  const unsynced = unsyncedEntry(cluster, server, command);
+  const conflict =
+    lastLogIndex > index
+      ? ': it has kept entries that conflict, or the restart has brought them back'
+      : '';
   cluster.expect(
     lastLogTerm > term || (lastLogTerm === term && lastLogIndex >= index),
-    `${server} acknowledged an entry of term ${term} at index ${index} (#${event}), restarted, and now says that its log ends with an entry of term ${lastLogTerm} at index ${lastLogIndex}` +
-      (lastLogIndex > index
-        ? ': it has kept entries that conflict, or the restart has brought them back'
-        : ''),
+    `${server} acknowledged an entry of term ${term} at index ${index} (#${event}), restarted, and now says that its log ends with an entry of term ${lastLogTerm} at index ${lastLogIndex}${unsynced?.words ?? conflict}`,
     request,
-    advice,
+    unsynced?.advice ?? advice,
   );
 }
 
