@@ -207,7 +207,7 @@ test('A8 accepts a server whose messages of an old term wait for a sync', async 
 });
 
 // These tests stop the clock of a server, and then wait for its answer.
-test.each('A10 A15 A22 A23 B28 C3 C16 C17 C18 C19 D11 D12 D22 D35 E2.9'.split(' '))(
+test.each('A10 A15 A22 A23 A25 B26 B28 C3 C16 C17 C18 C19 D11 D12 D22 D35 D41 E2.9'.split(' '))(
   '%s accepts a server that syncs on a timer',
   async (id) => {
     expect(await verdictsWith(SYNC_ON_A_TIMER, id)).toEqual(PASSED);

@@ -7,9 +7,10 @@ import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, latestLeader, propose } from '../cluster-scenes.ts';
 import { append, get, put, told } from '../commands.ts';
-import { waitForMessage } from '../held-requests.ts';
+import { endFaults, stand, waitForMessage } from '../held-requests.ts';
 import { holdLink, lose } from '../next-message.ts';
 import { type Asked, cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { stopClock } from '../stopped-clocks.ts';
 
 /** Checks that a leader has answered a command with the index and the result of its own `applied` output. */
 function expectOwnAnswer(
@@ -75,7 +76,7 @@ const committedTogether = labTest<Raft>({
 
 const afterSteppingDown = labTest<Raft>({
   id: 'B26',
-  title: 'a deposed leader answers every waiting command, and names the new leader',
+  title: 'a deposed leader answers every waiting command, and followers name the new leader',
   reading: { work: 'ongaro-ousterhout-2014', section: '§8' },
   guide:
     "When a leader steps down, it answers each waiting command with { kind: 'deposed' }, whichever message has brought the later term.",
@@ -98,16 +99,37 @@ const afterSteppingDown = labTest<Raft>({
       unanswered[0],
     );
     await askAfterAnOldHeartbeat(raftCluster(subject, { invariants: contractInvariants }));
-    if (leader === old || latestLeader(cluster) !== leader) return;
-    const asked = await ask(cluster, old, { kind: 'propose', command: put('x', 6) });
-    cluster.expect(
-      asked.response?.kind === 'not-leader' && asked.response.leader === leader,
-      `${old} follows ${leader}, and answered a command with ${JSON.stringify(asked.response)}`,
-      asked,
-      "Answer { kind: 'not-leader', leader } with the sender of the AppendEntries of your term. That is not always votedFor: a follower may have missed the election, or voted for the loser.",
-    );
+    await expectLeaderNamed(cluster, old, leader);
+    await askAfterALostVote(raftCluster(subject, { servers: 5, invariants: contractInvariants }));
   },
 });
+
+async function expectLeaderNamed(
+  cluster: RaftCluster,
+  follower: NodeId,
+  leader: NodeId,
+): Promise<void> {
+  if (leader === follower || latestLeader(cluster) !== leader) return;
+  const asked = await ask(cluster, follower, { kind: 'propose', command: put('x', 6) });
+  cluster.expect(
+    asked.response?.kind === 'not-leader' && asked.response.leader === leader,
+    `${follower} follows ${leader}, and answered a command with ${JSON.stringify(asked.response)}`,
+    asked,
+    "Answer { kind: 'not-leader', leader } with the sender of the AppendEntries of your term. That is not always votedFor: a follower may have missed the election, or voted for the loser.",
+  );
+}
+
+/** A follower has voted for the candidate that lost the election of its term. */
+async function askAfterALostVote(cluster: RaftCluster): Promise<void> {
+  const [loser, voter, winner] = ['s1', 's2', 's3'];
+  for (const server of cluster.nodes) stopClock(cluster, server);
+  await stand(cluster, loser, except(cluster, loser));
+  cutOff(cluster, loser, voter);
+  await cluster.runFor(HEARTBEAT_MS);
+  await stand(cluster, winner, except(cluster, loser, voter, winner));
+  endFaults(cluster);
+  await expectLeaderNamed(cluster, voter, await agreeOn(cluster, put('x', 1)));
+}
 
 /** The heartbeats of a deposed leader reach a follower of the next one. */
 async function askAfterAnOldHeartbeat(cluster: RaftCluster): Promise<void> {

@@ -1,15 +1,17 @@
-// A scene of part C: a follower gets many entries of an earlier term at once, and all servers restart.
+// Scenes of part C: a follower gets many entries, at once or one by one, and restarts.
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { agreeOn, LEADER_WITHIN_MS, leaderOf, propose } from '../cluster-scenes.ts';
+import { agreeOnMany, BACKLOG_WITHIN_MS as withinMs } from '../backlog.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
 import { get, put, told } from '../commands.ts';
 import { restart } from '../leaderless.ts';
 import { expectLogReaches } from '../log-end.ts';
 import {
   type Application,
+  cutOff,
   except,
   raftCluster,
   type RaftCluster,
@@ -18,23 +20,21 @@ import {
 
 const BACKLOG = 40;
 
-/** A leader may send one entry with each heartbeat. */
-const withinMs = 3 * LEADER_WITHIN_MS;
+/** More records than a journal has between two snapshots while its entries are committed. */
+const UNCOMMITTED = 300;
 
 export const aStoredBacklog = labTest<Raft>({
   id: 'C20',
   title: 'a restart brings back every entry, with its own term',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, State' },
   guide:
-    'Write and sync every entry that you append: all entries of a long message, and a get too. Read all of them in onStart.',
+    'Write and sync every entry that you append: all entries of a long message, and a get too. Read all of them in onStart, however long the journal is.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     await cluster.runFor(1);
     cluster.crash('s3');
     const by = except(cluster, 's3');
-    const first = await leaderOf(cluster, { among: by });
-    for (let number = 1; number < BACKLOG; number++) propose(cluster, first, put('x', number));
-    restart(cluster, await agreeOn(cluster, put('x', BACKLOG), { by, withinMs }));
+    restart(cluster, await agreeOnMany(cluster, 'x', BACKLOG, by));
     await agreeOn(cluster, put('y', 1), { by });
     cluster.restart('s3');
     await agreeOn(cluster, get('x'), { withinMs });
@@ -53,8 +53,32 @@ export const aStoredBacklog = labTest<Raft>({
     cluster.heal();
     await agreeOn(cluster, put('y', 2));
     expectSameTerms(cluster);
+    await restartWithALongJournal(
+      raftCluster(subject, { servers: 4, invariants: contractInvariants }),
+    );
   },
 });
+
+/** Two of four servers commit nothing, so no snapshot shortens their journals. */
+async function restartWithALongJournal(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 'first'));
+  const [follower = ''] = except(cluster, leader);
+  cutOff(cluster, leader, follower);
+  for (let number = 0; number < UNCOMMITTED; number++) propose(cluster, leader, put('x', number));
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  const reply = cluster
+    .sent(({ node, message }) => node === follower && 'matchIndex' in message)
+    .at(-1);
+  if (reply === undefined || !('matchIndex' in reply.message)) return;
+  const { matchIndex } = reply.message;
+  restart(cluster, follower);
+  await expectLogReaches(
+    cluster,
+    follower,
+    matchIndex,
+    `${follower} acknowledged index ${matchIndex} (#${reply.event}), restarted`,
+  );
+}
 
 function expectSameTerms(cluster: RaftCluster): void {
   const firsts = new Map<number, Application>();
