@@ -432,3 +432,9 @@ test.each(['D5', 'D21'])(
     expect(await verdictsWith([edit], id)).toEqual(PASSED);
   },
 );
+
+test('C6 passes a server that makes a note after each message', { timeout: 120_000 }, async () => {
+  const send = 'this.send(effect.to, effect.message);';
+  const edit: Edit = ['server.ts', `return ${send}`, `${send} return this.note('sent');`];
+  expect(await verdictsWith([edit], 'C6', [1])).toEqual(PASSED.slice(0, 1));
+});

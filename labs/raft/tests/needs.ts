@@ -225,15 +225,17 @@ export const anOldAppendEntriesArrived: Mark = {
 export const aCrashFollowedAnAnswer: Mark = {
   mark: 'a server crashed right after it had answered an AppendEntries',
   when: (cluster) =>
-    cluster.acts.some((act, at) => {
-      if (act.kind !== 'crashed') return false;
-      const before = cluster.acts[at - 1];
-      return (
-        before?.kind === 'sent' &&
-        before.node === act.node &&
-        before.message.kind === 'AppendEntriesReply'
-      );
-    }),
+    cluster.acts
+      .filter(({ kind }) => kind !== 'noted')
+      .some((act, at, acts) => {
+        if (act.kind !== 'crashed') return false;
+        const before = acts[at - 1];
+        return (
+          before?.kind === 'sent' &&
+          before.node === act.node &&
+          before.message.kind === 'AppendEntriesReply'
+        );
+      }),
 };
 
 export const aDeposedLeaderWasRead: Mark = {
