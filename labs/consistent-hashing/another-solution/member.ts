@@ -180,6 +180,11 @@ export class Member extends GossipingNode<Message, Request, Response, object> {
 
   private conclude(task: Task): void {
     const { request, answers, id } = task;
+    const keepers = this.walk(request.key).slice(0, this.copies);
+    // The keepers may have changed since a node was asked.
+    for (const node of answers.keys()) {
+      if (!request.sloppy && !keepers.includes(node)) answers.delete(node);
+    }
     if (answers.size < (request.kind === 'put' ? request.w : request.r)) return;
     const standing = reconcile([...answers.values()].flat());
     if (!task.isAnswered) {
@@ -189,7 +194,6 @@ export class Member extends GossipingNode<Message, Request, Response, object> {
       this.respond(id, request.kind === 'put' ? { kind: 'stored' } : found);
     }
     if (request.kind === 'put') return;
-    const keepers = this.walk(request.key).slice(0, this.copies);
     for (const [node, versions] of answers) {
       const has = new Set(versions.map(({ dot }) => dot));
       const lacks = standing.filter(({ dot }) => !has.has(dot));

@@ -106,6 +106,7 @@ export class Member extends GossipingNode<Message, Request, Response, object> {
     // New keepers may have no copy yet, so earlier confirmations do not count.
     this.handovers.clear();
     this.settle();
+    this.askAnew();
   }
 
   // Put and get (4.5): the member that is asked coordinates.
@@ -184,6 +185,20 @@ export class Member extends GossipingNode<Message, Request, Response, object> {
     this.readRepair(request, standing);
     // The request is kept until its timer fires: late answers may be stale, and need repair.
     if (request.answers.size >= this.copies) this.forget(name);
+  }
+
+  /**
+   * A former keeper and the member that took its place are not two keepers. So a waiting request begins again when the
+   * members change. It gets a new name, because answers to the old one may be under way. A write keeps its version.
+   */
+  private askAnew(): void {
+    const waiting = [...this.coordinated].filter(([, { isAnswered }]) => !isAnswered);
+    for (const [oldName, request] of waiting) {
+      this.forget(oldName);
+      const newName = `${oldName}+`;
+      this.coordinated.set(newName, { ...request, tries: 0, answers: new Map() });
+      this.ask(newName);
+    }
   }
 
   private forget(name: string): void {

@@ -3,16 +3,19 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { LONG_CUT_MS } from '../backlog.ts';
 import { type Asked, EVENTUALLY_MS, firstKeyOf, get, put, type Store, storeOf } from '../store.ts';
 import { deed, whyUnanswered } from '../causes/unanswered.ts';
+import { countNoFormerKeeper } from './former-keepers.ts';
 
 export const aStrictQuorumStaysStrict = labTest<ConsistentHashing>({
   id: 'F9',
-  title: 'a strict quorum does not shrink after a long wait, or on a ring with few members',
+  title:
+    'a strict quorum counts no former keeper, and does not shrink after a long wait or on a small ring',
   reading: { work: 'decandia-2007', section: '4.5 Execution of get () and put () operations' },
   guide:
     'Answer a put when w keepers have it, and a get when r keepers have answered. Until then the request waits. Only a sloppy request may ask a member that is no keeper.',
   run: async (subject) => {
     await waitForTheKeeper(subject);
     await waitForMoreMembers(subject);
+    await countNoFormerKeeper(subject);
   },
 });
 
