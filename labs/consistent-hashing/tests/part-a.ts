@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
 import { type Membership, placeOf } from '../given.ts';
 import { failForKey } from './causes/wrong-key.ts';
+import { expectAllBitsCount } from './close-places.ts';
 import { ownersByDefinition, pointsOf } from './definition.ts';
 import { keys, memberships, names, namesOf, reversed, without } from './memberships.ts';
 import { type Called, moves, placed } from './placement.ts';
@@ -39,6 +40,7 @@ const theNextPointOwns = labTest<ConsistentHashing>({
       SMALL,
       KEYS.filter((key) => placeOf(key, SMALL.bits) <= last),
     );
+    expectAllBitsCount(functions, (ring, asked) => functions.call('ringOwners', ring, asked));
   },
 });
 

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
 import type { Membership } from '../given.ts';
 import { failForKey } from './causes/wrong-key.ts';
+import { expectAllBitsCount } from './close-places.ts';
 import { preferencesByDefinition, walkFrom, zonesOf } from './definition.ts';
 import { drawnKeys, keys, namesOf, reversed, without, zonedMemberships } from './memberships.ts';
 import { type Called, expectOneEach, placed } from './placement.ts';
@@ -88,6 +89,9 @@ const replicasAreDistinct = labTest<ConsistentHashing>({
     const functions = subject.functions();
     for (const count of [1, 3, 6]) expectPreferences(functions, PLAIN, count, KEYS);
     expectPreferences(functions, reversed(PLAIN), 3, KEYS);
+    expectAllBitsCount(functions, (ring, asked) =>
+      functions.call('preferenceLists', ring, 1, asked),
+    );
   },
 });
 

@@ -88,11 +88,35 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
         });
       }
     }
+    expectWeightsIgnored(functions, membership, asked);
   },
   needs: [
     { mark: 'there were several members', when: ({ membership }) => membership.members.length > 1 },
   ],
 });
+
+/** Call it when the owners are right without weights: then a wrong owner is due to the weights. */
+function expectWeightsIgnored(
+  functions: Called,
+  membership: Membership,
+  asked: readonly string[],
+): void {
+  const members = membership.members.map(({ name }, index) => ({ name, weight: index + 1 }));
+  const weighted = { ...membership, members };
+  for (const [key, owner] of placed(functions, 'rendezvousOwners', weighted, asked)) {
+    const expected = rendezvousByDefinition(membership, key);
+    if (owner === expected) continue;
+    const weights = members.map(({ name, weight }) => `${weight} for ${name}`);
+    failForKey(functions, {
+      key,
+      expected,
+      sentence: `${expected} has the highest score for ${key}. With the weights ${weights.join(', ')}, rendezvousOwners says ${owner}`,
+      advice:
+        'Weights give points on the ring, and change no score. The score is placeOf(pairName(member, key), bits) alone.',
+      ask: (alone) => functions.call('rendezvousOwners', weighted, alone),
+    });
+  }
+}
 
 interface Leaving extends Placing {
   readonly leaver: string;

@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import type { Membership } from '../../given.ts';
+import { expectAllBitsCount } from '../close-places.ts';
 import { ownersByDefinition } from '../definition.ts';
 import { expectOneEach } from '../placement.ts';
 
@@ -29,5 +30,8 @@ export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
         `a, b and c have the weights 1, 3 and 5, and at ${PERCENT} % no member is ever full. On the ring ${owner} owns ${KEYS[index]}, and boundedOwners says ${owners[index]}`,
       );
     }
+    expectAllBitsCount(functions, (ring, asked) =>
+      functions.call('boundedOwners', ring, PERCENT, asked),
+    );
   },
 });
