@@ -125,6 +125,60 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /has output no belief about m1.*Only in your first life/,
     ['member.ts', 'this.isFounder = false;', ''],
   ],
+  [
+    'a suspicion that is kept from the suspect',
+    'C2',
+    /left it out of its \S+ to m\d at #\d+.*member that it is about/,
+    [
+      'believer.ts',
+      'from: this.name(), updates }',
+      'from: this.name(), updates: updates.filter((one) => one.member !== to) }',
+    ],
+  ],
+  [
+    'a suspicion that is not spread',
+    'C2',
+    /no message carries that update/,
+    [
+      'believer.ts',
+      'this.rumours.set(nodeOf(member),',
+      "if (state !== 'suspect') this.rumours.set(nodeOf(member),",
+    ],
+  ],
+  [
+    'an ignored refutation',
+    'C2',
+    /got the refutation of m\d at #\d+/,
+    ['believer.ts', 'if (!overrides(update,', "if (update.state === 'alive' || !overrides(update,"],
+  ],
+  [
+    'unread messages of the failed',
+    'D5',
+    /no new name since.*also if you take its sender for failed/,
+    [
+      'believer.ts',
+      'for (const update of updates)',
+      'if (this.isMember(nodeOf(from))) for (const update of updates)',
+    ],
+  ],
+  [
+    'an ignored new name',
+    'D5',
+    /got a message with the new name m\d#2/,
+    ['believer.ts', 'if (!overrides(update,', 'if (!this.isMember(node) || !overrides(update,'],
+  ],
+  [
+    'a contact that does not tell of the failure',
+    'D5',
+    /does not say so/,
+    ['believer.ts', 'this.urgentFor(to));', 'undefined);'],
+  ],
+  [
+    'silence under a new name',
+    'D5',
+    /have taken new names .* but m\d believes/,
+    ['believer.ts', 'this.send(to,', 'if (this.generation === 1) this.send(to,'],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

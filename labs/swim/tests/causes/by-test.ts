@@ -9,7 +9,8 @@ import {
   silentAfterJoining,
 } from './lives.ts';
 import { stoppedPeriods, uncountedAck } from './probes.ts';
-import { noRefutation, noSuspicion } from './refutations.ts';
+import { ignoredRefutation, noRefutation, noSuspicion, untoldSuspect } from './refutations.ts';
+import { missedReunion } from './reunions.ts';
 
 /** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
 export function withCauses(test: LabTest): readonly LabTest[] {
@@ -17,13 +18,15 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'A1':
       return explained([test], uncountedAck, stoppedPeriods);
     case 'C2':
-      return explained([test], noSuspicion, noRefutation);
+      return explained([test], noSuspicion, untoldSuspect, noRefutation, ignoredRefutation);
     case 'D2':
       return explained([test], activeAfterLeaving, contactAfterLeaving);
     case 'D3':
       return explained([test], firstNameInAMessage, silentAfterJoining);
     case 'D4':
       return explained([test], firstNameInAMessage, missedIntroduction);
+    case 'D5':
+      return explained([test], missedReunion);
     case 'E1':
       return explained([test], stoppedPeriods);
     default:

@@ -57,3 +57,62 @@ function missingStep(cluster: Group, node: NodeId): Finding<Swim> | undefined {
       'Look for your own name in each update. If you are suspected, raise your incarnation above the one suspected. Then output and spread that you are alive with it.',
   };
 }
+
+/** The test failed at a belief about a suspect that no message has told of the suspicion. */
+export const untoldSuspect: Explainer<Swim> = (cluster, { kind, event }) => {
+  const said = cluster.outputs('believes');
+  const member = said.find((act) => act.event === event && isReport(act))?.data.member;
+  if (kind === 'invariant' || member === undefined) return undefined;
+  if (toldOfItself(cluster, 'suspect', { node: member }) !== undefined) return undefined;
+  const suspects = (update: Update): boolean =>
+    update.member === member && update.state === 'suspect';
+  const first = said.find(({ data }) => suspects(data));
+  if (first === undefined) return undefined;
+  const carriers = cluster.sent(({ message }) => message.updates.some(suspects));
+  if (carriers.length === 0) {
+    return {
+      sentence: `${first.node} suspected ${member} at #${first.event}, and no message carries that update`,
+      at: first,
+      advice:
+        'Spread a suspicion like any other update. The suspect can refute it only if it hears of it.',
+    };
+  }
+  for (const at of cluster.sent(
+    ({ to, message }) => to === member && !message.updates.some(suspects),
+  )) {
+    // Messages before and after it show that the sender was still spreading the suspicion.
+    const own = carriers.filter(({ node }) => node === at.node);
+    if (!own.some((act) => act.event < at.event) || !own.some((act) => act.event > at.event))
+      continue;
+    return {
+      sentence: `${at.node} was spreading the suspicion, and left it out of its ${at.message.kind} to ${member} at #${at.event}`,
+      at,
+      advice:
+        'Send an update also to the member that it is about. Only the suspect can refute a suspicion, so it has to hear of it.',
+    };
+  }
+  return undefined;
+};
+
+/** The test failed at a suspicion or a confirmation whose refutation had reached the same member. */
+export const ignoredRefutation: Explainer<Swim> = (cluster, { event }) => {
+  const wrong = cluster.outputs('believes').find((act) => act.event === event && isReport(act));
+  if (wrong === undefined) return undefined;
+  const { member, state, incarnation } = wrong.data;
+  const [at] = cluster.delivered(
+    (act) =>
+      act.node === wrong.node &&
+      (state === 'suspect' || act.event < wrong.event) &&
+      act.message.updates.some(
+        (one) => one.member === member && one.state === 'alive' && one.incarnation > incarnation,
+      ),
+  );
+  return (
+    at && {
+      sentence: `${at.node} got the refutation of ${member} at #${at.event}`,
+      at,
+      advice:
+        "'alive' with a greater incarnation overrides a suspicion. Keep and output that update, and cancel the timer of the suspicion.",
+    }
+  );
+};
