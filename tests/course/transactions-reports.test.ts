@@ -328,3 +328,13 @@ test.each(CASES)(
   },
   120_000,
 );
+
+test("transactions: the report does not take a repeated 'prepared' for the vote", async () => {
+  const enter = 'this.enter(name, this.disk.read(name) as Share);';
+  const noTimer: Edit = ['two-phase.ts', enter, `{ ${enter} this.cancelTimer(name); }`];
+  const [failure] = await failuresWith('transactions', [noTimer], 'A4');
+  const [, vote, restart] =
+    /voted yes on t1 in #(\d+).*its restart in #(\d+)/.exec(failure?.violation.sentence ?? '') ??
+    [];
+  expect(Number(vote)).toBeLessThan(Number(restart));
+}, 120_000);

@@ -5,7 +5,7 @@ import type { Run } from './run.ts';
 export interface OwedDecision {
   readonly node: string;
   readonly transaction: string;
-  /** The last yes, or the work. */
+  /** The first yes, or the work. A participant repeats `prepared` after a restart, and that is no vote. */
   readonly since: Act<Transactions>;
   readonly hasVoted: boolean;
 }
@@ -24,7 +24,9 @@ export function owedDecisions(cluster: Run): OwedDecision[] {
     } else if (act.kind === 'output') {
       if (act.output === 'prepared') {
         const transaction = act.data?.transaction;
-        owed.set(`${node} ${transaction}`, { node, transaction, since: act, hasVoted: true });
+        const share = `${node} ${transaction}`;
+        if (owed.get(share)?.hasVoted !== true)
+          owed.set(share, { node, transaction, since: act, hasVoted: true });
       }
       if (act.output === 'decided') decided.add(`${node} ${act.data?.transaction}`);
     }
