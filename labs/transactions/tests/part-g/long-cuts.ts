@@ -4,25 +4,17 @@ import type { Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
-import { isolation } from '../history.ts';
+import { longCluster } from '../long-cluster.ts';
 import { afterEachSend, CUT_MS, isolate, type Run } from '../run.ts';
 import { answeredIn, healFor } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
 import { MOVE_MS } from './groups.ts';
 
+const GROUPS = { nodes: groups(1), level: 'strict-serializable' } as const;
 const WRITER = 'read x, append x, append y';
 const LATER_WRITERS = 20;
 /** The groups of the first three shards. The shard of x goes to g2 once, and that of z goes to and fro between the others. */
 const MOVES = ['g2 g2 g3', 'g2 g2 g1', 'g2 g2 g3', 'g2 g2 g1', 'g2 g2 g3', 'g2 g2 g1'];
-
-function clusterOf(subject: Subject<Transactions>, advice: string): Run {
-  return subject.cluster({
-    nodes: groups(1),
-    invariants: [isolation('strict-serializable', advice)],
-    network: { delayMs: 1 },
-    maxEvents: 1_000_000,
-  });
-}
 
 function cutGroups(cluster: Run): void {
   cluster.cutOneWay('s1', 's2');
@@ -32,11 +24,11 @@ function cutGroups(cluster: Run): void {
 export async function cutAtTheDecision(subject: Subject<Transactions>): Promise<void> {
   const advice =
     'Repeat each message until it has its reply, with no limit on the tries. This holds for the decision too. A group that has voted keeps its locks until it learns the decision.';
-  const calm = clusterOf(subject, advice);
+  const calm = longCluster(subject, GROUPS, advice);
   await commits(calm, 'c1', WRITER);
   // The last steps before the answer are the votes and the decision.
   for (const atMs of afterEachSend(calm, ['l1'], Infinity).slice(-4)) {
-    const cluster = clusterOf(subject, advice);
+    const cluster = longCluster(subject, GROUPS, advice);
     const writer = cluster.request('c1', transact(WRITER));
     await cluster.runFor(atMs);
     cutGroups(cluster);
@@ -51,7 +43,7 @@ export async function cutAtTheDecision(subject: Subject<Transactions>): Promise<
 export async function lostAnswer(subject: Subject<Transactions>): Promise<void> {
   const advice =
     'A client may repeat its request after many other transactions. Keep the answer of every finished transaction, and give it again.';
-  const cluster = clusterOf(subject, advice);
+  const cluster = longCluster(subject, GROUPS, advice);
   for (const server of ['s1', 's2', 's3']) cluster.cutOneWay(server, 'c1');
   const writer = cluster.request('c1', transact(WRITER));
   await cluster.runFor(200);
@@ -67,7 +59,7 @@ export async function lostAnswer(subject: Subject<Transactions>): Promise<void> 
 export async function cutDuringAMove(subject: Subject<Transactions>): Promise<void> {
   const advice =
     'Repeat the messages of a move with no limit on the tries. The old group keeps the shard until the new one has it, however much time or however many configurations pass.';
-  const cluster = clusterOf(subject, advice);
+  const cluster = longCluster(subject, GROUPS, advice);
   await commits(cluster, 'c1', WRITER);
   await cluster.runFor(200);
   cutGroups(cluster);

@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { groups, PERCOLATOR, SPANNER, transact } from '../../scenarios/clusters.ts';
-import { isolation } from '../history.ts';
+import { longCluster } from '../long-cluster.ts';
 import { cutAtTheDecision, cutDuringAMove, lostAnswer } from '../part-g/long-cuts.ts';
 import { answered, CUT_MS, ends, type Run } from '../run.ts';
 import { answeredIn, healFor } from '../stalls.ts';
@@ -34,15 +34,6 @@ const LATE_MS = 6000;
 const LOCKS_LAST =
   'A lock never expires, and a read waits for it without a limit: its writer may have committed.';
 
-function clusterOf(subject: Subject<Transactions>, { nodes, level }: Part, advice: string): Run {
-  return subject.cluster({
-    nodes,
-    invariants: [isolation(level, advice)],
-    network: { delayMs: 1 },
-    maxEvents: 1_000_000,
-  });
-}
-
 /** The links between clients, stores and servers. */
 function linksOf({ nodes }: Run): [string, string][] {
   const own = nodes.filter((node) => /^[cs]/.test(node));
@@ -66,7 +57,7 @@ function slowReader(id: string, part: Part): LabTest {
     reading: part.reading,
     guide,
     run: async (subject) => {
-      const cluster = clusterOf(subject, part, guide);
+      const cluster = longCluster(subject, part, guide);
       await commits(cluster, 'c1', WRITER);
       await cluster.runFor(10);
       cluster.cutOneWay('c1', 's2');
@@ -85,7 +76,7 @@ function slowReader(id: string, part: Part): LabTest {
 /** The reader reaches the stores, and finds the locks of a writer that has committed and cannot tell them. */
 async function silentWriter(subject: Subject<Transactions>): Promise<void> {
   const advice = `The stores did not hear of the commit of r1 for ${CUT_MS} ms. ${LOCKS_LAST}`;
-  const cluster = clusterOf(subject, IN_F, advice);
+  const cluster = longCluster(subject, IN_F, advice);
   await commits(cluster, 'c1', WRITER);
   const links = linksOf(cluster).filter((link) => !link.includes('c2'));
   cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links });
@@ -105,7 +96,11 @@ function longCut(id: string, part: Part, ...more: readonly Scene[]): LabTest {
     run: async (subject) => {
       // The cut begins while the writer takes its locks, or at its answer.
       for (const isEarly of [true, false]) {
-        const cluster = clusterOf(subject, part, part === IN_D ? guide : `${guide} ${LOCKS_LAST}`);
+        const cluster = longCluster(
+          subject,
+          part,
+          part === IN_D ? guide : `${guide} ${LOCKS_LAST}`,
+        );
         const writer = cluster.request('c1', transact(WRITER));
         await (isEarly ? cluster.runFor(1.5) : answered(cluster, writer));
         cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: linksOf(cluster) });
@@ -130,7 +125,7 @@ function lateCopies(id: string, part: Part): LabTest {
     reading: part.reading,
     guide,
     run: async (subject) => {
-      const cluster = clusterOf(subject, part, guide);
+      const cluster = longCluster(subject, part, guide);
       // The servers of part G talk to each other only after a retry of the client.
       for (const [from, to] of linksOf(cluster))
         cluster.inject({
