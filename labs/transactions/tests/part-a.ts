@@ -26,6 +26,7 @@ import {
 } from './commit-rules.ts';
 import { answersOf, eventsOf, everyRun } from './every-run.ts';
 import { decisionsNameTransactions, whyUndecided } from './causes/missing-decision.ts';
+import { commitWithMany } from './part-a/many-participants.ts';
 import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 
@@ -78,6 +79,7 @@ export const partA: readonly LabTest[] = [
       for (const asked of [begin(cluster), begin(cluster, 't2')])
         await ends(cluster, asked, 'committed', 'all participants had their work');
       await settle(cluster);
+      await commitWithMany(subject);
     },
   }),
   labTest<Transactions>({
