@@ -15,6 +15,7 @@ export const nobodyGivesUp = labTest<ConsistentHashing>({
     'A member that cannot be reached is still a member. Keep every request and every handover, and send it again until it is answered. Set no limit on the tries, or on how many wait.',
   run: async (subject) => {
     await outlastALongCut(subject);
+    await outlastACutWithoutALeave(subject);
     await waitInNumbers(subject);
   },
 });
@@ -42,6 +43,17 @@ async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<voi
   await answered(store, read);
   await answered(store, leave);
   await expectKept(store, ['n1'], 1, oneUnderEach([handed, waiting]));
+}
+
+/** A member that has given up may ask again when it hears of a leave. Here only its timer can make it ask. */
+async function outlastACutWithoutALeave(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const [written = '', read = ''] = manyKeysOf('n2', store.nodes, 2);
+  store.partition(['n1'], ['n2']);
+  const requests = [put(store, 'n1', written, 'one'), get(store, 'n1', read)];
+  await store.runFor(LONG_CUT_MS);
+  store.heal();
+  for (const request of requests) await answered(store, request);
 }
 
 async function waitInNumbers(subject: Subject<ConsistentHashing>): Promise<void> {
