@@ -12,8 +12,11 @@ import {
   validity,
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
-import { crashPoints, spread, WITHIN_MS } from '../run.ts';
+import { crashPoints, WITHIN_MS } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
+
+/** Enough for five messages and a few timers. It bounds the cost for code with many effects. */
+const MOST_CRASHES = 12;
 
 const guide =
   'Keep the state and the timers of each transaction apart. Each participant needs a turn of its own as the new coordinator, however many there are.';
@@ -51,7 +54,9 @@ export const fiveParticipants = labTest<Transactions>({
     const votedAtMs = calm.outputs('prepared').at(-1)?.atMs ?? 0;
     const [announcement] = calm.sent(({ node, atMs }) => node === 'c1' && atMs > votedAtMs);
     const during = crashPoints(calm, ['c1']).filter(({ atMs }) => atMs === announcement?.atMs);
-    for (const crash of spread(during, 8))
+    // Several handlers run at that time, so their crashes repeat.
+    const distinct = new Map(during.map((crash) => [crash.afterEffects, crash]));
+    for (const crash of [...distinct.values()].slice(0, MOST_CRASHES))
       await runWith(
         crash,
         ...['p1', 'p2'].map((node): Fault => ({ kind: 'crash', node, atMs: crash.atMs + 15 })),
