@@ -90,3 +90,20 @@ test(
   },
   TIMEOUT_MS,
 );
+
+test(
+  'a process that acknowledges a burst of broadcasts 3 ms after its end passes E9',
+  async () => {
+    const acknowledge = "this.transmitToAll({ kind: 'acknowledge', time: this.time });";
+    const edits: Edit[] = [
+      ['total-process.ts', acknowledge, "this.setTimer('acknowledge', 3);"],
+      [
+        'total-process.ts',
+        'override onDelivery',
+        `override onAlarm() { this.time += 1; ${acknowledge} } override onDelivery`,
+      ],
+    ];
+    expect(sentencesOf(await failuresWith('lamport-clocks', edits, 'E9'))).toEqual([]);
+  },
+  TIMEOUT_MS,
+);

@@ -14,7 +14,8 @@ const LATECOMERS = ['p1', 'p2'];
 /** So many that the last one has a greater time than the acknowledgement of p3. */
 const LATER = 6;
 const WAIT_MS = 300;
-const EVERY_MS = 2;
+/** A process may wait a few milliseconds for the end of a burst before it acknowledges. */
+const EVERY_MS = 4;
 const STREAM_MS = 1000;
 
 export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
