@@ -128,7 +128,12 @@ async function returnWithASuspicion(subject: Subject<Swim>): Promise<void> {
   const leave = cluster.request('m1', { kind: 'leave' });
   await cluster.runFor(periods(3));
   cluster.crash('m3');
-  const heard = await tell(cluster, [news('m3', 'suspect')]);
+  // The suspicion is neither the first nor the last news that m1 has.
+  const heard = await tell(cluster, [
+    news('m2', 'alive', 1),
+    news('m3', 'suspect'),
+    news('m4', 'alive', 1),
+  ]);
   await untilLeft(cluster, leave);
   await cluster.runFor(periods(spreadRounds(SIZE)));
   cluster.request('m1', { kind: 'join' });

@@ -27,6 +27,7 @@ export const witnesses = labTest<Swim>({
     await share(subject, 3, 0);
     await passAWitnessOn(subject);
     await expectRefutationRetired(await amongPuppets(subject, 4, 'lifeguard'));
+    await shareTwoAtOnce(subject);
     await shareLate(subject);
     await shareInAShrunkenGroup(subject);
     await shareAnother(subject, news('m7', 'suspect', 1), 'incarnation');
@@ -96,6 +97,34 @@ async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
     carriers.at(-1) ?? heard,
     SPREAD,
   );
+}
+
+/** Two suspicions begin at different times. They have one further witness in common. */
+async function shareTwoAtOnce(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 8, 'lifeguard');
+  const first = await tell(cluster, [news('m7', 'suspect')]);
+  await cluster.runFor(periods(1));
+  const second = await tell(cluster, [news('m8', 'suspect')]);
+  const shared = ['m7', 'm8'].map((member) => news(member, 'suspect', 0, 'm3'));
+  const heard = await tell(cluster, shared, 'm3');
+  await cluster.runFor(periods(1));
+  const advice =
+    'Several suspicions may be open at once. Keep the beginning, the witnesses and the news of each under the node of its suspect.';
+  const passed = sentSince(cluster, heard).flatMap(({ message }) => message.updates);
+  for (const { member } of shared) {
+    cluster.expect(
+      passed.some((one) => one.member === member && one.by === 'm3'),
+      `m1 suspected m7 and m8, and heard that m3 suspects both, too. It did not pass on that m3 suspects ${member}`,
+      heard,
+      advice,
+    );
+  }
+  await tell(cluster, [news('m7', 'suspect', 0, 'm4')], 'm4');
+  const told = { story: 'm2, m3 and m4 suspect m7, while only m2 and m3 suspect m8', advice };
+  await expectWait(cluster, { member: 'm7', since: first, least: waitWith(2, 8), ...told });
+  // The group has lost m7 meanwhile.
+  const [least, most] = [waitWith(1, 7), waitWith(1, 8)];
+  await expectWait(cluster, { member: 'm8', since: second, least, most, ...told });
 }
 
 async function shareLate(subject: Subject<Swim>): Promise<void> {
