@@ -1,6 +1,6 @@
 // Scenes of part E2 in which the latest configuration is not the committed one.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
@@ -17,33 +17,46 @@ const notInTheSnapshot = labTest<Raft>({
   title: 'InstallSnapshot has the members of the snapshot, and no later ones',
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
-    'Send the configuration at lastIncludedIndex. A later one may be overwritten, and then the follower needs the one before it.',
+    'Save and send the configuration at lastIncludedIndex. If your log has none up to there, it is that of your previous snapshot, or the first one. A later one may be overwritten, and then the follower needs the one before it.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants });
-    await cluster.runFor(1);
-    cluster.crash('s3');
-    const leader = await agreeOn(cluster, put('x', 1), { by: except(cluster, 's3') });
-    const [removed = ''] = except(cluster, leader, 's3');
-    for (const server of [leader, removed]) await ask(cluster, server, { kind: 'take-snapshot' });
-    // This change cannot be committed before s3 has the snapshot.
-    cluster.request(leader, { kind: 'remove-server', server: removed });
-    await cluster.runFor(10);
-    cluster.restart('s3');
-    const sent = await nextSent(
-      cluster,
-      leader,
-      'InstallSnapshot',
-      `${leader} sends its snapshot to s3`,
-      () => noSnapshot(cluster, leader, 's3'),
-    );
-    const { members = [], lastIncludedIndex } = sent.message;
-    cluster.expect(
-      members.includes(removed),
-      `${leader} sent a snapshot up to index ${lastIncludedIndex} with the members [${members.join(', ')}]: at that index, ${removed} was still a member`,
-      sent,
-    );
+    await snapshotAroundAChange(subject, 'before');
+    await snapshotAroundAChange(subject, 'during');
   },
 });
+
+/** The change is the first one, so the log has no earlier configuration. */
+async function snapshotAroundAChange(
+  subject: Subject<Raft>,
+  when: 'before' | 'during',
+): Promise<void> {
+  const cluster = raftCluster(subject, { invariants });
+  await cluster.runFor(1);
+  cluster.crash('s3');
+  const leader = await agreeOn(cluster, put('x', 1), { by: except(cluster, 's3') });
+  const [removed = ''] = except(cluster, leader, 's3');
+  const takeSnapshots = async (): Promise<void> => {
+    for (const server of [leader, removed]) await ask(cluster, server, { kind: 'take-snapshot' });
+  };
+  if (when === 'before') await takeSnapshots();
+  // This change cannot be committed before s3 has the snapshot.
+  cluster.request(leader, { kind: 'remove-server', server: removed });
+  await cluster.runFor(10);
+  if (when === 'during') await takeSnapshots();
+  cluster.restart('s3');
+  const sent = await nextSent(
+    cluster,
+    leader,
+    'InstallSnapshot',
+    `${leader} sends its snapshot to s3`,
+    () => noSnapshot(cluster, leader, 's3'),
+  );
+  const { members = [], lastIncludedIndex } = sent.message;
+  cluster.expect(
+    members.includes(removed),
+    `${leader} sent a snapshot up to index ${lastIncludedIndex} with the members [${members.join(', ')}]: at that index, ${removed} was still a member`,
+    sent,
+  );
+}
 
 const addedLater = labTest<Raft>({
   id: 'E2.19',
