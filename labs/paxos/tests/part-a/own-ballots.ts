@@ -1,7 +1,9 @@
 // Part A: a proposer meets its own earlier ballots again.
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Synod } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
 import {
   acceptedBy,
   CHOSEN_WITHIN_MS,
@@ -11,12 +13,13 @@ import {
   propose,
   restart,
   synod,
+  type SynodCluster,
 } from '../synod.ts';
 import { synodLaws as invariants } from '../synod-laws.ts';
 
 const lateRefusal = labTest<Synod>({
   id: 'A18',
-  title: 'a late refusal does not take a proposer back to a ballot that it has used',
+  title: 'a refusal takes a proposer neither back to a used ballot nor into that of another',
   reading: { work: 'lamport-2001', section: '§2.5' },
   guide:
     'A late refusal may name a ballot below your present one. Your next ballot has to be higher than both.',
@@ -48,9 +51,43 @@ const lateRefusal = labTest<Synod>({
       cluster.heal();
       cutOff(cluster, 'a2');
       await chosenFor(cluster, asked);
+      await refuseBeforeThePromises(synod(subject, { invariants }), first, second);
     }
   },
 });
+
+/** Only a1 has promised the ballot of the first proposer. Its answer reaches the second one before those of a majority. */
+async function refuseBeforeThePromises(
+  cluster: SynodCluster,
+  first: NodeId,
+  second: NodeId,
+): Promise<void> {
+  for (const acceptor of ['a2', 'a3']) {
+    cluster.cutOneWay(first, acceptor);
+    cluster.inject({ kind: 'link', atMs: 0, from: acceptor, to: second, delayMs: 8 });
+  }
+  propose(cluster, first, 'blue');
+  await cluster.runFor(ROUND_TRIP_MS);
+  cluster.crash(first);
+  await chosenFor(cluster, propose(cluster, second, 'red'));
+  const ballotsOf = (proposer: NodeId): number[] =>
+    cluster
+      .sent()
+      .flatMap(({ node, message }) =>
+        node === proposer && message.kind === 'Prepare' ? [message.ballot] : [],
+      );
+  const foreign = ballotsOf(first).filter((ballot) => !ballotsOf(second).includes(ballot));
+  const [wrong] = cluster.sent(
+    ({ node, message }) =>
+      node === second && message.kind === 'Accept' && foreign.includes(message.ballot),
+  );
+  cluster.expect(
+    wrong === undefined,
+    `${second} sent Accept with a ballot of ${first}, which only a1 had promised`,
+    wrong,
+    'A refusal tells you how high your next ballot has to be. It does not change the present one: Accept has the ballot of your Prepare.',
+  );
+}
 
 const onlyProposer = labTest<Synod>({
   id: 'A19',

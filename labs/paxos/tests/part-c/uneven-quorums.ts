@@ -73,6 +73,8 @@ export const fastColumn: LabTest = labTest<FlexibleSynod>({
 /** a4 may promise alone, so no value is chosen without it. */
 const NEEDS_ALL = { promises: [['a1', 'a2', 'a3'], ['a4']], acceptances: [ACCEPTORS] };
 
+const ONLY_IF_EMPTY = ". With 'red' it waited; JavaScript takes the empty text for false";
+
 export const namedByAMajority: LabTest = labTest<FlexibleSynod>({
   id: 'C10',
   title: 'a proposal that a majority names in its promises may not be chosen yet',
@@ -80,19 +82,21 @@ export const namedByAMajority: LabTest = labTest<FlexibleSynod>({
   guide:
     'Only a quorum of phase 2 chooses a value. Look for each place in which your proposer still counts a majority, also where it leaves out phase 2.',
   run: async (subject) => {
-    const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
-    cluster.crash('a4');
-    const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums: NEEDS_ALL });
-    await cluster.runFor(1000);
-    cluster.expect(
-      !asked.answered,
-      `p1 answered that '${asked.response?.value ?? ''}' is chosen. The only quorum of phase 2 is {a1 a2 a3 a4}, and a4 is down`,
-      asked,
-    );
-    cluster.restart('a4');
-    await cluster.runUntil(() => asked.answered, {
-      withinMs: 2 * CHOSEN_WITHIN_MS,
-      what: 'p1 answers which value is chosen: all acceptors are up',
-    });
+    for (const value of ['red', '']) {
+      const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+      cluster.crash('a4');
+      const asked = cluster.request('p1', { kind: 'propose', value, quorums: NEEDS_ALL });
+      await cluster.runFor(1000);
+      cluster.expect(
+        !asked.answered,
+        `p1 answered that '${asked.response?.value ?? ''}' is chosen. The only quorum of phase 2 is {a1 a2 a3 a4}, and a4 is down${value === '' ? ONLY_IF_EMPTY : ''}`,
+        asked,
+      );
+      cluster.restart('a4');
+      await cluster.runUntil(() => asked.answered, {
+        withinMs: 2 * CHOSEN_WITHIN_MS,
+        what: 'p1 answers which value is chosen: all acceptors are up',
+      });
+    }
   },
 });

@@ -3,7 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
-import { ANSWER_WITHIN_MS, append, getDone } from '../log-cluster.ts';
+import { ANSWER_WITHIN_MS, append, getDone, isolate, type LogCluster } from '../log-cluster.ts';
 import { expectLinearizable } from '../log-laws.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
 
@@ -35,5 +35,26 @@ export const lostTurns: LabTest = labTest<ReplicatedLog>({
       }),
     });
     expectLinearizable(cluster);
+    await revokeSeveralAtOnce(turnCluster(subject));
   },
 });
+
+/** r1 hears of all revocations when it catches up. */
+async function revokeSeveralAtOnce(cluster: LogCluster): Promise<void> {
+  isolate(cluster, 'r1');
+  const waiting = ['a', 'b', 'c', 'd'].map((value) => cluster.request('r1', append('x', value)));
+  for (const count of waiting.keys()) await getDone(cluster, 'r2', append('y', count));
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.heal();
+  await cluster.runUntil(() => waiting.every(({ answered }) => answered), {
+    withinMs: ANSWER_WITHIN_MS,
+    what: 'r1 answers its four commands',
+    cause: () => ({
+      sentence:
+        'r1 was cut off while the others revoked four of its slots. Then the network healed',
+      at: waiting.find(({ answered }) => !answered),
+      advice: `Several of your commands may lose their slots at once. ${guide}`,
+    }),
+  });
+  expectLinearizable(cluster);
+}

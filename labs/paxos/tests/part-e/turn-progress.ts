@@ -23,18 +23,24 @@ const missedOne = labTest<ReplicatedLog>({
   title: 'a replica that was cut off catches up without a new request',
   reading,
   guide:
-    'Tell the others every HEARTBEAT_MS how far you have applied, and set that timer again each time. Send a replica all chosen values after that slot.',
+    'Tell all others every HEARTBEAT_MS how far you have applied, and set that timer again each time. Send a replica all chosen values after that slot.',
   run: async (subject) => {
-    const cluster = turnCluster(subject);
-    const command = put('x', 'a');
-    isolate(cluster, 'r3');
-    await getDone(cluster, 'r1', command);
-    await cluster.runFor(500);
-    cluster.heal();
-    await cluster.runUntil(() => appliersOf(cluster, command).has('r3'), {
-      withinMs: ANSWER_WITHIN_MS,
-      what: `r3 applies ${told(command)}, which was chosen while it was cut off`,
-    });
+    // Either of the two others may be the only one left to tell it.
+    for (const crashed of [undefined, 'r1', 'r2']) {
+      const cluster = turnCluster(subject);
+      const command = put('x', 'a');
+      isolate(cluster, 'r3');
+      await getDone(cluster, 'r1', command);
+      await cluster.runFor(500);
+      if (crashed !== undefined) cluster.crash(crashed);
+      // The cut has to drop the last messages of that replica.
+      await cluster.runFor(2 * DELAY_MS);
+      cluster.heal();
+      await cluster.runUntil(() => appliersOf(cluster, command).has('r3'), {
+        withinMs: ANSWER_WITHIN_MS,
+        what: `r3 applies ${told(command)}, which was chosen while it was cut off${crashed === undefined ? '' : `. ${crashed} has crashed since`}`,
+      });
+    }
   },
 });
 

@@ -7,7 +7,20 @@ import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { COORDINATED, DELAY_MS, turnCluster, turnLaws } from '../turn-laws.ts';
 
-const ROLE = 'rotating-replica';
+function replicasByHand(subject: Subject<ReplicatedLog>, count: number, advice: string): ByHand {
+  const roles = Array.from(
+    { length: count },
+    (_, at) => [`r${at + 1}`, 'rotating-replica'] as const,
+  );
+  return new ByHand(
+    subject.cluster({
+      nodes: Object.fromEntries(roles),
+      network: { delayMs: DELAY_MS },
+      invariants: lawsWith(advice, turnLaws),
+      isByHand: true,
+    }),
+  );
+}
 
 /** Only r1 has voted for its command in slot 1. r2 and r3 have chosen slot 2, and wait for slot 1. */
 export function turnsByHand(
@@ -15,14 +28,7 @@ export function turnsByHand(
   advice: string,
   command: Command = append('x', 'a'),
 ): ByHand {
-  const hand = new ByHand(
-    subject.cluster({
-      nodes: { r1: ROLE, r2: ROLE, r3: ROLE },
-      network: { delayMs: DELAY_MS },
-      invariants: lawsWith(advice, turnLaws),
-      isByHand: true,
-    }),
-  );
+  const hand = replicasByHand(subject, 3, advice);
   hand.ask('r1', command);
   hand.ask('r2', append('x', 'b'));
   hand.roundTrip('r2', 'r3');
@@ -60,9 +66,30 @@ function promiseAfterAVote(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r2', 'r3');
 }
 
+function voteWithoutAPromise(subject: Subject<ReplicatedLog>): void {
+  const hand = replicasByHand(
+    subject,
+    5,
+    'r5 voted for the command of r1. Then it missed phase 1 of r2, and got the no-op. That vote replaces the old one, and has the ballot of its request.',
+  );
+  hand.ask('r1', append('x', 'a'));
+  hand.roundTrip('r1', 'r5');
+  hand.ask('r2', append('x', 'b'));
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.wake('r2');
+  hand.lose('r2', 'r5');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.roundTrip('r2', 'r3', 'r5');
+  // Only r5 can tell r1 of the chosen no-op.
+  hand.wake('r1', 2 * ALONE_MS);
+  hand.roundTrip('r1', 'r4', 'r5');
+  hand.roundTrip('r1', 'r4', 'r5');
+}
+
 export const keptPromises: LabTest = labTest<ReplicatedLog>({
   id: 'E39',
-  title: 'a promise holds against a no-op, and after a vote and a restart',
+  title: 'a promise holds against a no-op, and after a vote and a restart; a vote needs none',
   reading: COORDINATED,
   guide:
     'The test holds messages and timers back, so that several ballots for slot 1 are open at once.',
@@ -70,5 +97,6 @@ export const keptPromises: LabTest = labTest<ReplicatedLog>({
     await expectAnAnswer(turnCluster(subject));
     lateNoOp(subject);
     promiseAfterAVote(subject);
+    voteWithoutAPromise(subject);
   },
 });

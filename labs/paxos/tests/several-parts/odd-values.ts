@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import {
   appliersOf,
   doneWith,
@@ -14,7 +14,15 @@ import {
   restart,
 } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
-import { chosenFor, cutOff, propose, restart as restartInSynod, synod } from '../synod.ts';
+import {
+  chosenFor,
+  cutOff,
+  lose,
+  propose,
+  restart as restartInSynod,
+  synod,
+  type SynodCluster,
+} from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 
 const EMPTY_IS_A_VALUE =
@@ -38,8 +46,19 @@ export const emptyValue: LabTest = labTest<Synod>({
     await restartInSynod(cluster, ...cluster.nodesOf('acceptor'));
     cluster.heal();
     await chosenFor(cluster, propose(cluster, 'p2', 'blue'));
+    await promiseAfterTheEmptyText(synod(subject, { invariants }));
   },
 });
+
+/** Only a3 has accepted 'blue'. Its promise reaches p2 after those of a majority, and before their acceptances. */
+async function promiseAfterTheEmptyText(cluster: SynodCluster): Promise<void> {
+  for (const to of ['a1', 'a2']) lose(cluster, 'Accept', { from: 'p1', to });
+  propose(cluster, 'p1', 'blue');
+  await cluster.runFor(ROUND_TRIP_MS);
+  cluster.crash('p1');
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'a3', to: 'p2', delayMs: 8 });
+  await chosenFor(cluster, propose(cluster, 'p2', ''));
+}
 
 const ANY_TEXT = `Keys and values may hold any characters, so save the store as a list of pairs. ${EMPTY_IS_A_VALUE}`;
 
