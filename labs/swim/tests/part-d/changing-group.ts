@@ -24,6 +24,7 @@ export const changingGroup = labTest<Swim>({
     await forwardTheNextLife(subject);
     await pingAStranger(subject);
     await askOnlyMembers(subject);
+    await askAboutALaterLife(subject);
     await probeInEachPeriod(subject);
     await welcomeWhileLeaving(subject);
     await answerWhileAsking(subject);
@@ -73,6 +74,22 @@ async function pingAStranger(subject: Subject<Swim>): Promise<void> {
     `m1 restarted and has not heard of m3. m2 asked it to ping m3 (#${asked.event}), which is up, and m1 forwarded no ack`,
     asked,
     'Ping the target of a ping-req, also if you do not know it. The asker may know more than you, and you may be its only way to the target.',
+  );
+}
+
+async function askAboutALaterLife(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  for (const life of ['m2#2', 'm3#2']) await tell(cluster, [news(life, 'alive')], life);
+  losePings(cluster);
+  const asked = await nextSent(cluster, 'ping-req');
+  const wrong = sentSince(cluster, asked).find(
+    ({ to, message }) => message.kind === 'ping-req' && message.target === to,
+  );
+  cluster.expect(
+    wrong === undefined,
+    `m1 got no ack of ${wrong?.to}#2, and asked ${wrong?.to} to ping itself`,
+    wrong,
+    'The target is no proxy. Compare nodes with nodes: nodeOf(member) is the node of any life.',
   );
 }
 

@@ -2,7 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { names, periods } from '../group.ts';
-import { amongPuppets, expectWait, news, sentSince, tell } from '../puppets.ts';
+import { amongPuppets, expectWait, inWords, news, sentSince, tell } from '../puppets.ts';
 import { expectRefutationRetired } from '../retirement.ts';
 
 /** The wait with 0, 1, 2 and 3 further witnesses, in shortest waits: 6 − 5 log(c + 1) / log 4. */
@@ -167,8 +167,19 @@ async function shareAnother(
   await tell(cluster, [{ member, state: 'alive', incarnation }], member);
   await cluster.runFor(periods(1));
   const since = await tell(cluster, [present]);
-  await tell(cluster, [news('m7', 'suspect', 0, 'm5')], 'm5');
-  await tell(cluster, [{ ...present, by: 'm3' }], 'm3');
-  const story = `m2 and m3 suspect ${member}, while m4 and m5 suspected only an earlier ${earlier}`;
+  for (const by of ['m5', 'm6']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
+  const heard = await tell(cluster, [{ ...present, by: 'm3' }], 'm3');
+  await cluster.runFor(periods(1));
+  cluster.expect(
+    sentSince(cluster, heard).some(({ message }) =>
+      message.updates.some(
+        (one) => one.member === member && one.incarnation === incarnation && one.by === 'm3',
+      ),
+    ),
+    `m1 heard that m3 is a further witness of ${inWords(present)}, and did not pass that on. Before, m3 had suspected an earlier ${earlier}`,
+    heard,
+    'A suspicion is about one name and one incarnation, and has witnesses of its own. Compare and spread the whole name of the suspect: that of its node is only its first life.',
+  );
+  const story = `m2 and m3 suspect ${member}, while m4, m5 and m6 suspected only an earlier ${earlier}`;
   await expectWait(cluster, { member, since, least: waitWith(1, 7), story });
 }
