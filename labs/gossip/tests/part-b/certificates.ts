@@ -93,8 +93,25 @@ const pushedItemAwakens = labTest<AntiEntropy>({
         return { sentence: 's1 got the old item, and did not output awakened', at };
       },
     });
+    await outliveAnOlderCertificate(await allHaveTea(subject, 2, seed));
   },
 });
+
+async function outliveAnOlderCertificate(cluster: Replicas): Promise<void> {
+  cluster.partition(['s1'], ['s2']);
+  cluster.request('s1', remove('milk'));
+  await cluster.runFor(cycles(12));
+  const deleted = cluster.request('s1', remove('tea'));
+  await cluster.runFor(ACTIVE_MS + DORMANT_MS - cycles(6));
+  cluster.heal();
+  await cluster.runFor(cycles(4));
+  cluster.expect(
+    cluster.outputs('awakened').length > 0,
+    's1 deleted "milk", and "tea" 12 cycles later. When only the time of the first certificate was over, the old copy of "tea" at s2 did not awaken the second',
+    deleted,
+    'Each certificate has its own time. Forget only those whose time is over.',
+  );
+}
 
 const laterDeletionWins = labTest<AntiEntropy>({
   id: 'B17',
