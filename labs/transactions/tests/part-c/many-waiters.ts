@@ -52,6 +52,23 @@ async function onePathLeadsAway(subject: Subject<Transactions>, atMs: number): P
     );
 }
 
+/** The writer waits for two readers already when one of them closes the cycle. The other one got its lock earlier, or later. */
+async function aReaderClosesTheCycle(subject: Subject<Transactions>, atMs: number): Promise<void> {
+  const cluster = subject.cluster({ ...specOf(LOCKS), invariants: [LOCKS.rule] });
+  const asked = [
+    cluster.request('c1', transact('append y, append x', { thinkMs: 100 })),
+    cluster.request('c2', transact('read x, read y', { thinkMs: 200 }), { atMs: 20 }),
+    cluster.request('c2', transact('read x', { thinkMs: 400 }), { atMs }),
+  ];
+  for (const one of asked)
+    await answeredIn(
+      cluster,
+      one,
+      'r1 has the lock on y, and waits for r2 and r3, which share the lock on x. Then r2 asks for y, which closes a cycle',
+      'A transaction may wait for several others. Follow all of them at each step of your search for a cycle.',
+    );
+}
+
 export const manyWaiters: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'C16',
@@ -78,6 +95,7 @@ export const manyWaiters: readonly LabTest[] = [
         await audit(cluster);
       }
       await twoPathsMeet(subject);
+      for (const atMs of [10, 30]) await aReaderClosesTheCycle(subject, atMs);
       for (const atMs of [10, 40]) await onePathLeadsAway(subject, atMs);
     },
   }),
