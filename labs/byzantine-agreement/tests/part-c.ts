@@ -193,6 +193,20 @@ const inOrderOnce = labTest<Pbft>({
       );
     }
     backup.expectSent({ kind: 'reply', result: 'abcd' }, 'numbers 1 to 6 have committed');
+
+    // In a whole cluster, three backups would hide a primary that falls behind.
+    const primary = await new Solo(subject, 's1').gets(A, B);
+    for (const [one, result] of [
+      [FIRST, 'a'],
+      [proposal(2, B), 'ab'],
+    ] as const) {
+      await primary.gets(...prepares(one, 's2', 's3'), ...commits(one, 's2', 's3'));
+      primary.expectSent(
+        { kind: 'reply', result },
+        `it got "a" and then "b" as the primary, and has the prepares and commits of s2 and s3 for number ${one.sequence}`,
+        'The primary may have several numbers open. Keep its pre-prepare for each, and count the votes as a backup does.',
+      );
+    }
   },
 });
 

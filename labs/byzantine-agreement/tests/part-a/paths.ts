@@ -1,6 +1,6 @@
 // OM(3) has paths of four names. They can agree in their ends, or in all names, and still be different paths.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Generals } from '../../contract.ts';
 import { COMMANDER, oralDepth, type Order } from '../../given.ts';
@@ -39,9 +39,35 @@ const RUNS: readonly { liars: readonly NodeId[]; seed: number; due: Order }[] = 
 const guide =
   'Make A1 to A11 pass first. Then look at the key under which you keep an order: it needs all names of the path, in their sequence. [g1, g3, g4, g5], [g1, g4, g3, g5] and [g1, g6, g4, g5] are three paths, each with its own order.';
 
+/** The other generals are puppets, so no decision shows a missing message. An absent order counts as a retreat anyway. */
+function expectAttacksPassedOn(cluster: Cluster<Generals>): void {
+  const passedOn = new Set(
+    cluster
+      .sent()
+      .flatMap(({ node, to, message }) =>
+        node === TESTED && message.kind === 'oral' && message.order === 'attack'
+          ? [[...message.path, to].join()]
+          : [],
+      ),
+  );
+  for (const got of cluster.delivered(({ node }) => node === TESTED)) {
+    if (got.message.kind !== 'oral' || got.message.order !== 'attack') continue;
+    if (got.message.path.length > oralDepth(GENERALS.length)) continue;
+    const path = [...got.message.path, TESTED];
+    const missed = GENERALS.find((to) => !path.includes(to) && !passedOn.has([...path, to].join()));
+    cluster.expect(
+      missed === undefined,
+      `${TESTED} got attack along [${got.message.path.join(', ')}], and did not pass it on to ${missed}`,
+      got,
+      'Pass on the order of every path with up to m names, to each general that is not on it. Ten generals have m = 3.',
+    );
+  }
+}
+
 export const longPaths: LabTest = labTest<Generals>({
   id: 'A12',
-  title: 'one of ten generals keeps the orders of all paths apart while three others lie',
+  title:
+    'one of ten generals keeps apart and passes on the orders of all paths while three others lie',
   reading: ORAL,
   guide,
   run: async (subject) => {
@@ -51,6 +77,7 @@ export const longPaths: LabTest = labTest<Generals>({
       const cluster = await fight(subject, 'general-oral', battle, armyRules(guide));
       const reason = `only ${liars.join(', ')} lied, and OM(3) makes the other lieutenants obey ${due}`;
       expectAllObey(cluster, due, reason);
+      expectAttacksPassedOn(cluster);
     }
   },
 });

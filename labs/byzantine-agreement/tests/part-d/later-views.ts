@@ -2,6 +2,7 @@
 
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
+import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { A, B, certificate, newView, phases, prepares, proposal, viewChange } from '../script.ts';
@@ -77,6 +78,26 @@ const ofLaterViews = labTest<Pbft>({
       'it has its own prepare and an early one of s1, which is a backup in that view',
     );
     await new Solo(subject, 's3').gets(...prepares(next, 's2'), EMPTY, next);
+
+    const far = proposal(1, A, 3);
+    const third = newView(
+      3,
+      ['s1', 's2', 's4'].map((by) => viewChange(by, 3)),
+    );
+    const across = await new Solo(subject, 's3').gets(...prepares(far, 's1'), EMPTY, third, far);
+    across.expectSent(
+      { kind: 'commit', view: 3 },
+      'it has its own prepare and one of s1, which came before view 1 began',
+    );
+
+    const primary = await new Solo(subject, 's2').gets(A, viewChange('s3', 1));
+    await primary.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+    await primary.gets(viewChange('s4', 1));
+    primary.expectSent(
+      { kind: 'new-view', view: 1 },
+      's3 asked for that view before the timer of s2 fired, and s4 afterwards',
+      'Keep the view-changes of others when your timer fires. They will not come again.',
+    );
 
     const joining = await new Solo(subject, 's3').gets(
       viewChange('s1', 3),

@@ -2,7 +2,7 @@
 
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import { digestOf } from '../../given.ts';
+import { digestOf, VIEW_TIMEOUT_MS } from '../../given.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -47,6 +47,18 @@ const wholeProof = labTest<Pbft>({
       'it has three messages for checkpoint 4; that of s1 still counts after its message for checkpoint 8',
     );
 
+    const ahead = await new Solo(subject, 's3').gets(
+      ...[1, 2, 3, 4, 5, 6, 7, 8].map(nth).flatMap(phases),
+      ...checkpoints(8, 's1'),
+      ...STABLE,
+      ...checkpoints(8, 's2', 's4'),
+      nth(13),
+    );
+    ahead.expectSent(
+      { kind: 'prepare', sequence: 13 },
+      'it has executed number 8, and has three messages for that checkpoint; one came before checkpoint 4 was stable',
+    );
+
     const changing = await new Solo(subject, 's3').gets(
       ...TWO,
       ...STABLE,
@@ -71,8 +83,26 @@ const wholeProof = labTest<Pbft>({
       'A checkpoint message belongs to no view. Keep it when you leave or enter a view.',
     );
 
+    const timedOut = await new Solo(subject, 's3').gets(B, ...checkpoints(4, 's1', 's2'));
+    await timedOut.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+    await timedOut.gets(EMPTY, ...checkpoints(4, 's4'), proposal(9, B, 1));
+    timedOut.expectSent(
+      { kind: 'prepare', sequence: 9 },
+      'it has three messages for checkpoint 4, two of which came before its timer fired',
+    );
+
     // The rules judge the proof in its own view-change.
     await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), ...FORGETFUL, ...TWO);
+    await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4', 's1'), ...TWO);
+    await new Solo(subject, 's3').gets(...STABLE, EMPTY, ...LEAVE);
+    await new Solo(subject, 's3').gets(
+      ...STABLE,
+      viewChange('s1', 2),
+      viewChange('s4', 2),
+      ...LEAVE,
+    );
+    const renumbered = checkpoints(4, 's2').map((one) => amended(one, { sequence: 8 }));
+    await new Solo(subject, 's3').gets(...renumbered, ...checkpoints(4, 's1', 's4'), ...TWO);
     await new Solo(subject, 's3').gets(
       newView(1, [...TWO, viewChange('s4', 1, [], STABLE)]),
       ...LEAVE,

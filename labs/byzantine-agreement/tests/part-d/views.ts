@@ -24,6 +24,14 @@ import {
 const FIRST = proposal(1, A);
 const STABLE = checkpoints(4, 's1', 's2', 's4');
 
+/** A loop that keeps only the result of its last round misses a false message at the front. */
+function inBothOrders<Item>(valid: readonly Item[], invalid: readonly Item[]): Item[][] {
+  return [
+    [...valid, ...invalid],
+    [...invalid, ...valid],
+  ];
+}
+
 /** View-changes of s4 that claim "a" for number 1, or checkpoint 4, without a proof. */
 function unproven(view: number): readonly ViewChange[] {
   const one = prepares(FIRST, 's4');
@@ -39,7 +47,9 @@ function unproven(view: number): readonly ViewChange[] {
       prepares(proposal(1, B), 's2'),
       prepares(proposal(2, A), 's2'),
       prepares(proposal(1, A, 4), 's2'),
-    ].map((rest) => ({ prePrepare: FIRST, prepares: [...one, ...rest] })),
+    ]
+      .flatMap((rest) => inBothOrders(one, rest))
+      .map((votes) => ({ prePrepare: FIRST, prepares: votes })),
     certificate(forged(FIRST)),
     certificate(amended(FIRST, { request: B })),
     { ...certificate(FIRST), prePrepare: amended(FIRST, { signer: 'c2' }) },
@@ -50,12 +60,16 @@ function unproven(view: number): readonly ViewChange[] {
     third.map(forged),
     checkpoints(4, 'c2'),
     checkpoints(8, 's2'),
+    // The state may be the same at two numbers.
+    third.map((it) => amended(it, { sequence: 8 })),
     third.map((it) => amended(it, { state: emptyService() })),
     third.map((it) => amended(it, { state: { ...it.state, last: {} } })),
   ];
   return [
     ...certificates.map((it) => viewChange('s4', view, [it])),
-    ...proofs.map((rest) => viewChange('s4', view, [], [...two, ...rest])),
+    ...proofs
+      .flatMap((rest) => inBothOrders(two, rest))
+      .map((proof) => amended(viewChange('s4', view, [], proof), { sequence: 4 })),
     amended(viewChange('s4', view, [], STABLE), { sequence: 8 }),
     amended(viewChange('s4', view), { sequence: 4 }),
   ];
@@ -191,7 +205,9 @@ const distrustfulBackup = labTest<Pbft>({
         viewChange('c2', 1),
         viewChange('s4', 2),
         forged(viewChange('s4', 1)),
-      ].map((third) => newView(1, [...TWO, third])),
+      ]
+        .flatMap((third) => inBothOrders(TWO, [third]))
+        .map((three) => newView(1, three)),
       ...[
         [],
         [proposal(1, B, 1)],
@@ -200,16 +216,34 @@ const distrustfulBackup = labTest<Pbft>({
         [amended(AGAIN, { request: B })],
         [amended(AGAIN, { signer: 's4' })],
         [FIRST],
+        [proposal(1, A, 5)],
         [proposal(1, B, 1), AGAIN],
       ].map((wrong) => newView(1, THREE, wrong)),
-      ...unproven(1).map((third) =>
-        newView(1, [...TWO, third], third.sequence === 0 ? [AGAIN] : []),
+      ...unproven(1).map((third, at) =>
+        newView(1, TWO.toSpliced(at % 3, 0, third), third.sequence === 0 ? [AGAIN] : []),
       ),
       amended(VALID, { signer: 's4' }),
       forged(VALID),
     ]) {
       // A prepare for one of these shows that the backup has entered the view.
       await new Solo(subject, 's3').gets(invalid, proposal(5, B, 1), proposal(9, B, 1));
+    }
+    const both = [...TWO, viewChange('s4', 1, [FIRST, proposal(2, B)].map(certificate))];
+    const second = proposal(2, B, 1);
+    for (const halfForged of [
+      [forged(AGAIN), second],
+      [AGAIN, forged(second)],
+    ]) {
+      await new Solo(subject, 's3').gets(newView(1, both, halfForged), proposal(5, B, 1));
+    }
+    // A traitor may have kept the signed messages of earlier views.
+    const later = [viewChange('s1', 5), viewChange('s2', 5)];
+    const reused = { prePrepare: proposal(1, A, 4), prepares: prepares(FIRST, 's2', 's4') };
+    for (const invalid of [
+      newView(5, [...later, viewChange('s4', 1)]),
+      newView(5, [...later, viewChange('s4', 5, [reused])], [proposal(1, A, 5)]),
+    ]) {
+      await new Solo(subject, 's3').gets(invalid, proposal(5, B, 5));
     }
     // These proofs would do for four replicas, and do not for seven.
     const four = [...TWO, viewChange('s5', 1), viewChange('s6', 1)];

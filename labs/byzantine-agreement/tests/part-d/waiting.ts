@@ -3,16 +3,17 @@ import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { A, B, checkpoints, newView, viewChange } from '../script.ts';
+import { A, B, checkpoints, newView, phases, proposal, viewChange } from '../script.ts';
 
 const OTHERS = ['s1', 's2', 's4'];
 
 export const waitingRequests = labTest<Pbft>({
   id: 'D29',
-  title: 'a waiting request goes to the new primary, and stops waiting when a checkpoint has it',
+  title:
+    'a waiting request goes to the new primary, and stops waiting when it is executed or in a checkpoint',
   reading: LIVENESS,
   guide:
-    'A request waits until its timestamp is not above its client’s last one. When you take the state of a checkpoint, drop such requests and stop their timer.',
+    'A request waits until its timestamp is not above its client’s last one. When you execute requests or take the state of a checkpoint, drop all such requests and stop their timer.',
   run: async (subject) => {
     const begin = newView(
       1,
@@ -31,6 +32,19 @@ export const waitingRequests = labTest<Pbft>({
     behind.expectNoViewChange(
       'its only request has the timestamp 1, and the stable checkpoint 4 has executed those of c1 up to 4',
     );
+
+    for (const waiting of [
+      [A, B],
+      [B, A],
+    ]) {
+      const served = await new Solo(subject, 's3').gets(
+        ...waiting,
+        ...phases(proposal(2, B)),
+        ...phases(proposal(1, A)),
+      );
+      await served.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+      served.expectNoViewChange('one commit let it execute both of its waiting requests');
+    }
 
     const starved = new Solo(subject, 's3');
     for (const sequence of [4, 8, 12, 16]) {
