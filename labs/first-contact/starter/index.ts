@@ -37,7 +37,7 @@ export class Client extends Node<Message, Request, Response> {
     //   this.setTimer(String(number), RETRY_AFTER_MS);
   }
 
-  override onMessage(from: NodeId, message: Message): void {
+  override onMessage(from: NodeId, message: Reply): void {
     // Part A, step 1: find the request that this reply answers, by its number, and answer it:
     //   this.respond(id, message.response);
     // Part A, step 3: a request is answered once. What of a second reply to it? And what of its timer?
@@ -50,8 +50,9 @@ export class Client extends Node<Message, Request, Response> {
 }
 
 export class Server extends Node<Message, never, never, Outputs> {
-  override onMessage(from: NodeId, message: Message): void {
-    // Part A, step 1: answer an 'echo' with { kind: 'echoed', text }, sent back to where it came from:
+  override onMessage(from: NodeId, message: Ask): void {
+    // Part A, step 1: if message.request.kind is 'echo', send its text back to where it came from:
+    //   const response: Response = { kind: 'echoed', text: message.request.text };
     //   this.send(from, { kind: 'reply', number: message.number, response });
     // Part B: a line must not be printed twice, and yet its answer may be needed again.
     // Part C: a client's requests take effect in the order in which the client made them.
