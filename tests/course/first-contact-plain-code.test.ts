@@ -100,6 +100,33 @@ test('an error at a first reply is not put down to a late one', async () => {
   expect(report).not.toContain('late reply');
 });
 
+test.each([
+  [
+    'B6',
+    'user.low = Math.max(user.lowest, low); delete user.done[low - 1];',
+    /s1 holds NaN in its field 'users'/,
+  ],
+  [
+    'B1',
+    'if (!(user.seen ??= new Set()).has([from, n])) user.done = {}; user.seen.add([from, n]);',
+    /has the key \["c1","1"\] more than once/,
+  ],
+  [
+    'B1',
+    "user.done[n] = user['${n}'] ??= this.perform(from, request);",
+    /holds the text '\$\{n\}'[^]*backticks/,
+  ],
+])('%s names a slip that the fields of the server show: %s', async (id, now, words) => {
+  const report = await reportOn(PLAIN.replace('user.low = Math.max(user.low, low);', now), id);
+  expect(report).toMatch(words);
+});
+
+test('B6 does not blame lists as keys if they all differ', async () => {
+  const now = 'delete user.done[low - 1]; user.pairs = new Set([[1], [2]]);';
+  const report = await reportOn(PLAIN.replace('user.low = Math.max(user.low, low);', now), 'B6');
+  expect(report).not.toContain('more than once');
+});
+
 const SENDS_ALL_AGAIN = `onTimer() {
   for (const [n, { request }] of Object.entries(this.todo)) this.send('s1', { n, request, low: 1 });
   this.timerIsSet = Object.keys(this.todo).length > 0;

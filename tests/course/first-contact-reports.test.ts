@@ -103,9 +103,38 @@ test.each([
     '$& session.early.set(ask.number, ask.request);',
     /a copy of a performed request/,
   ],
+  [
+    'C1',
+    'this.countOf(counter) + amount',
+    'this.counters.get(counter) ?? 0 + amount',
+    /parentheses/,
+  ],
+  ['C1', 'this.countOf(counter) + amount', '+amount', /`=\+`/],
+  [
+    'C2',
+    'this.reply(client, session, ask.number);',
+    '',
+    /sent nothing back[^]*below the one that is due/,
+  ],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text).toMatch(words);
+});
+
+test.each([
+  ['B1', 'print'],
+  ['C1', 'add'],
+  ['C1', 'read'],
+])('%s says that the server has no answer to %s', async (id, kind) => {
+  const [failure] = await failuresWith(
+    'first-contact',
+    [
+      ['index.ts', `case '${kind}':`, "case 'other':"],
+      ['index.ts', 'if (response === undefined) return;', ''],
+    ],
+    id,
+  );
+  expect(failure?.text).toContain(`the first request of the kind '${kind}'`);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 // Compares the printed lines with the requests and their answers.
 
 import { SERVER } from '../given.ts';
+import { adviceOnOddField } from './causes/odd-fields.ts';
 import { type Asked, type Exchange, pageOf, shown } from './exchange.ts';
 
 /** Expects that each of these lines is printed on exactly one page, and that its answer names that page. */
@@ -12,18 +13,19 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       .outputs('printed')
       .filter(({ data }) => data.client === node && data.line === request.line);
     const [first, second] = pages;
+    const oddField = pages.length === 1 ? undefined : adviceOnOddField(cluster);
     const { page } = cluster.need(
       first,
       neverPrinted(cluster, operation, request.line),
       undefined,
-      adviceOnOtherLine(cluster, operation) ?? adviceOnOutput(cluster),
+      oddField ?? adviceOnOtherLine(cluster, operation) ?? adviceOnOutput(cluster),
     ).data;
     cluster.expect(
       second === undefined,
       `'${request.line}' of ${node} was printed ${pages.length} times, on pages ` +
         `${pages.map(({ data }) => data.page).join(', ')}: one request, one effect`,
       second,
-      adviceOnTwoReplies(cluster, first?.event, second?.event),
+      adviceOnTwoReplies(cluster, first?.event, second?.event) ?? oddField,
     );
     cluster.expect(
       pageOf(operation) === page,

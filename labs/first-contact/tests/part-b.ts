@@ -12,7 +12,7 @@ import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
-import { takenForAnEcho } from './causes/missing-values.ts';
+import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { neverDeletes, whyPrintedAgain } from './causes/remembered-answers.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
@@ -281,7 +281,7 @@ const memoryStaysBounded = labTest<FirstContact>({
       gauge.some(({ data }) => data.answers > 0),
       `${SERVER} has to keep the answer to each line for a while, and none of its outputs 'remembers' says more than 0`,
       printed,
-      TELL_THE_COUNT,
+      `${TELL_THE_COUNT} Count a Map with its size: Object.keys and for…in find nothing in it.`,
     );
     const first = gauge.find(({ data }) => data.answers > 0);
     cluster.expect(
@@ -544,7 +544,7 @@ function times(count: number): string {
 
 export const partB: readonly LabTest[] = [
   ...explained(
-    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho),
+    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho, kindHasNoResponse),
     bareResponse,
     whyPrintedAgain,
   ),

@@ -6,11 +6,12 @@ import fc from 'fast-check';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
 import {
+  kindHasNoResponse,
   newCounterHasNoValue,
   repliesBeforeTheTurn,
   takenForAnEcho,
 } from './causes/missing-values.ts';
-import { answersTheOldValue, beganAgain } from './causes/store.ts';
+import { addedNothing, answersTheOldValue, beganAgain } from './causes/store.ts';
 import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
@@ -460,10 +461,11 @@ function expectValue(cluster: Exchange, operation: Asked, value: number, advice?
 
 export const partC: readonly LabTest[] = [
   ...explained(
-    explainedStops([countersCount], takenForAnEcho, newCounterHasNoValue),
+    explainedStops([countersCount], takenForAnEcho, kindHasNoResponse, newCounterHasNoValue),
     turnNeverComes,
     countersAreMixed,
     beganAgain,
+    addedNothing,
     answersTheOldValue,
   ),
   ...explainedStops([requestsKeepTheirOrder], repliesBeforeTheTurn),

@@ -10,7 +10,8 @@ type Cause = StallCause<FirstContact>;
 
 const NO_REPLY =
   'Follow that message through Server.onMessage, and find why it does not reach this.send(from, …). Does the server look ' +
-  'for its kind? If the server takes requests in turn, compare the number in the message with the one that it waits for: ' +
+  "for the right kind? In the starter, message.kind is 'ask', and message.request.kind is 'echo'. " +
+  'If the server takes requests in turn (part C), compare the number in the message with the one that it waits for: ' +
   'both ends begin with the same number, count up by 1, and keep their count.';
 const WRONG_RECEIVER =
   'In Server.onMessage, send the answer to the node that asked: this.send(from, …).';

@@ -18,6 +18,20 @@ export const takenForAnEcho: StopExplainer<FirstContact> = (cluster, violation) 
   };
 };
 
+/** Finds a server that has no response for a kind of request. For a run with one request at a time. */
+export const kindHasNoResponse: StopExplainer<FirstContact> = (cluster, violation) => {
+  const at = sendingBefore(cluster, violation, /message\.response is undefined/);
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (at === undefined || open?.invokedAtMs !== at.atMs) return undefined;
+  const { kind } = open.request;
+  if (cluster.operations.find(({ request }) => request.kind === kind) !== open) return undefined;
+  return {
+    sentence: `${open.id} is the first request of the kind '${kind}', and ${SERVER} had no response to send`,
+    at,
+    advice: `Give '${kind}' a case in the server, and let that case return its response (see contract.ts). If your code does that, follow the response from there to this.send: a Map finds it only under the key that stored it.`,
+  };
+};
+
 /** Finds a server that has no value for a new counter. For a run without faults, with one request at a time. */
 export const newCounterHasNoValue: StopExplainer<FirstContact> = (cluster, violation) => {
   const at = sendingBefore(cluster, violation, /\.value is (NaN|undefined)/);

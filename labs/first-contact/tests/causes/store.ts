@@ -90,7 +90,7 @@ export const beganAgain: Explainer<FirstContact> = (cluster, { event }) => {
   if (earlier === undefined || value !== amount) return undefined;
   return {
     sentence: `The counter began at 0 again, without the addition of ${earlier.data.client} at #${earlier.event}`,
-    advice: `Look at #${earlier.event}. If ${SERVER} did not store the counter's new value there, store it: \`counters.set(name, value)\`. If it did, #${event} has to read it from the same place: all clients share the counters.`,
+    advice: `Look at #${earlier.event}. If ${SERVER} did not store the counter's new value there, store it: \`counters.set(name, value)\`. If it did, #${event} has to read it from the same place: all clients share the counters. Then it adds to that value: \`=\` and \`=+\` replace it.`,
   };
 };
 
@@ -105,5 +105,23 @@ export const answersTheOldValue: Explainer<FirstContact> = (cluster, { advice })
   return {
     sentence: `${SERVER} output the value ${value} at #${made.event}, and the answer has the value before the addition`,
     advice: 'Let the server add first, and put the same value into the output and the answer.',
+  };
+};
+
+/** Finds an addition that left its counter as it was. For a run with one request at a time. */
+export const addedNothing: Explainer<FirstContact> = (cluster, { event }) => {
+  const additions = cluster.outputs('added');
+  const last = additions.at(-1);
+  if (last === undefined || last.event !== event) return undefined;
+  const { counter, amount, value } = last.data;
+  const request = cluster.operations.at(-1)?.request;
+  if (request?.kind !== 'add' || request.amount !== amount) return undefined;
+  const earlier = additions.filter(({ data }) => data.counter === counter).at(-2);
+  if (earlier === undefined || earlier.data.value !== value || earlier.data.amount === amount)
+    return undefined;
+  return {
+    sentence: `The addition at #${earlier.event} was right, and this one output the old value`,
+    advice:
+      'Look at how the server adds to a counter that has a value. `get(name) ?? 0 + amount` adds only to the 0, and so does `||`. Use parentheses: `(get(name) ?? 0) + amount`.',
   };
 };

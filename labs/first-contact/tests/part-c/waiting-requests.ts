@@ -4,7 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { FirstContact, Request } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
-import { ANSWER_WITHIN_MS, told, valueOf } from '../exchange.ts';
+import { ANSWER_WITHIN_MS, told, valueOf, type ExchangeAct } from '../exchange.ts';
 import { sizeOf } from '../memory.ts';
 
 const ADD: Request = { kind: 'add', counter: 'apples', amount: 1 };
@@ -57,7 +57,13 @@ export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<
         const at = cluster.outputs('added')[index];
         if (at === undefined) return undefined;
         const sentence = `${addition.id} has no answer, and ${SERVER} made this addition at #${at.event}`;
-        return { sentence, at, advice };
+        const copy = firstIgnoredCopy(cluster);
+        if (copy === undefined || index > 0) return { sentence, at, advice };
+        return {
+          sentence: `${sentence}. From #${copy.event} on, ${SERVER} got more messages of c1, and sent nothing back`,
+          at: copy,
+          advice: `Follow #${copy.event} through the server. A number below the one that is due is a copy, and gets its remembered answer (B1). If the server looks for that answer and finds none: ${advice}`,
+        };
       },
     });
     cluster.expect(
@@ -67,6 +73,13 @@ export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<
       advice,
     );
   }
+}
+
+/** The first message that the server got after its last reply and its last addition. */
+function firstIgnoredCopy(cluster: Exchange): ExchangeAct | undefined {
+  const replied = cluster.sent(({ node }) => node === SERVER).at(-1)?.event ?? 0;
+  const last = Math.max(replied, cluster.outputs('added').at(-1)?.event ?? 0);
+  return cluster.delivered(({ node, event }) => node === SERVER && event > last)[0];
 }
 
 /** Fails a server that keeps each request that has waited. */
