@@ -304,6 +304,16 @@ describe('data that is not plain', () => {
       { m: Object.assign(new Map(), { extra: 1 }) },
       /\.extra is a field of a Map/,
     ],
+    [
+      'brackets on a Map',
+      { m: Object.assign(new Map(), { 1: 'a' }) },
+      /\.m\[1\] is a field of a Map[^]*set\(key, value\)/,
+    ],
+    [
+      'brackets on a Set',
+      { s: Object.assign(new Set(), { a: true }) },
+      /\.s\.a is a field of a Set[^]*add\(value\)/,
+    ],
     ['a cycle', cycle, /this\.state\.self\[0\] contains itself/],
     ['what is nested too deep', chain(1001), /is nested more than 1000 deep/],
   ];

@@ -138,13 +138,19 @@ function refusedInstance(value: object, path: string): StateError {
       );
 }
 
+const HOW_TO_ADD: ReadonlyMap<string, string> = new Map([
+  ['Map', 'brackets do not reach its entries, so use set(key, value) and get(key)'],
+  ['Set', 'brackets do not reach its members, so use add(value) and has(value)'],
+]);
+
 /** The error for a symbol, a hidden field, or a named field on an array. */
 function refusedExtra(value: object, path: string): StateError {
   const [symbol] = Object.getOwnPropertySymbols(value);
   const hidden = Object.getOwnPropertyNames(value).find(
     (name) => name !== 'length' && !Object.prototype.propertyIsEnumerable.call(value, name),
   );
-  const named = Object.keys(value).find((name) => !/^\d+$/.test(name)) ?? '';
+  const names = Object.keys(value);
+  const named = names.find((name) => !/^\d+$/.test(name));
   const prefix = path === '' ? '' : `${path}.`;
   if (symbol !== undefined) {
     const at = `${path}[${String(symbol)}]`;
@@ -155,9 +161,9 @@ function refusedExtra(value: object, path: string): StateError {
     return new StateError(`${prefix}${hidden}`, 'is a field that is not enumerable', cure);
   }
   return new StateError(
-    `${prefix}${named}`,
+    named === undefined ? `${path}[${names.at(-1)}]` : `${prefix}${named}`,
     `is a field of ${classOf(value) === 'Array' ? 'an Array' : `a ${classOf(value)}`}`,
-    'keep it in a field of its own',
+    HOW_TO_ADD.get(classOf(value)) ?? 'keep it in a field of its own',
   );
 }
 
