@@ -68,13 +68,24 @@ async function unparsed(file: SourceFile, error: unknown): Promise<CheckedFile> 
 /** An error of esbuild's about a file, in our form. */
 export function syntaxProblem(file: SourceFile, message: Message): Problem {
   const what = `does not compile: ${message.text}`;
-  const cure = /\bawait\b/.test(message.text) ? MISSING_GLOBALS['Promise'] : undefined;
+  const cure = cureFor(message);
   const { location } = message;
   if (location === null) return { file: file.name, what, cure };
   const { line } = location;
   // esbuild counts bytes from 0, people count characters from 1.
   const column = Buffer.from(location.lineText).subarray(0, location.column).toString().length + 1;
   return { file: file.name, line, column, what, cure, excerpt: codeFrame(file.text, line, column) };
+}
+
+/** Inside another method, the head of a method reads as a statement. esbuild then gives one of these errors. */
+const HEAD_AS_STATEMENT = /^Expected (";" but found "(\{|:|\w+)"|"\)" but found ":")$/;
+const METHOD_HEAD = /^((override|private|protected) \w+|on[A-Z]\w*)\(/;
+
+function cureFor({ text, location }: Message): string | undefined {
+  if (/\bawait\b/.test(text)) return MISSING_GLOBALS['Promise'];
+  return HEAD_AS_STATEMENT.test(text) && METHOD_HEAD.test(location?.lineText.trimStart() ?? '')
+    ? 'if this line is right, look for a missing } or an extra one in the method above it'
+    : undefined;
 }
 
 function problemAt(file: SourceFile, node: SyntaxNode, what: string, cure: string): Problem {

@@ -42,6 +42,7 @@ const KINDS: ReadonlySet<Violation['kind']> = new Set(['invariant', 'expectation
  *
  * Explainers run only after a failure. So they change no verdict, cost right code nothing, and may look for more than the lab
  * demands. An explainer that throws a `TypeError` or a `RangeError` has no finding: the code may send messages of any shape.
+ * An explainer must not call `inspect`: by then the grader's jail has released the nodes.
  */
 export function explained<P extends Protocol>(
   tests: readonly LabTest[],

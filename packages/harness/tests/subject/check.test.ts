@@ -235,3 +235,18 @@ test('answers an await in a plain function with what to do instead of waiting', 
   expect(problems[0]).toMatchObject({ line: 5, column: 3 });
   expect(problems[0]?.cure).toContain('go on in onMessage or onTimer');
 });
+
+test.each(['override onTimer(): void {}', 'onTimer() {}', 'onTimer(name: string) {}'])(
+  'suspects a missing brace before %s',
+  async (method) => {
+    const { problems } = await refusalOf(
+      load(serverWith(`onStart() {\n  if (this.id) {\n}\n${method}`)),
+    );
+    expect(problems[0]?.cure).toContain('missing }');
+  },
+);
+
+test('suspects no missing brace for an error inside the head of a method', async () => {
+  const { problems } = await refusalOf(load(serverWith('override onMessage(from message) {}')));
+  expect(problems[0]?.cure).toBeUndefined();
+});
