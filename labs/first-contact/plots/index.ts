@@ -38,9 +38,7 @@ const triesOnALossyLink = plot<FirstContact>({
       measured.push([100 * lossProbability, tries / (runs * ASKED_IN_A_RUN)]);
       progress(Math.floor((runs * (index + 1)) / LOSSES.length));
     }
-    // The printed table leaves out rows of a longer series, measured ones too.
-    const expected = Array.from({ length: 15 }, (_, step) => {
-      const percent = 5 * step;
+    const expected = Array.from({ length: 71 }, (_, percent) => {
       const arrives = 1 - percent / 100;
       return [percent, 1 / (arrives * arrives)] as const;
     });

@@ -115,3 +115,11 @@ describe('netsplit simulate --plot', () => {
     );
   });
 });
+
+test('the table keeps every row of a short series beside a long one', async () => {
+  const lab = new LoneLab();
+  const long = 'Array.from({ length: 100 }, (_, at) => [at, 0])';
+  lab.write('plots/index.ts', PLOTS.replace('[[1, 2 * members], [runs, 2 * members]]', long));
+  const { stdout } = await typed(lab, 'simulate', '.', '--solution', '--runs', '3');
+  expect(stdout).toMatch(/ 1 +4 +0\n +2 +4 +0\n +3 +4 +0\n +5 +0\n/);
+});

@@ -1,4 +1,4 @@
-import { type Lab, type LabTestEntry, nextStep } from '@netsplit/course';
+import { type Lab, type LabTestEntry, nextStep, type Progress } from '@netsplit/course';
 import { type Language, LANGUAGE_NAMES } from '@netsplit/languages/language';
 import { type Command, Option } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
@@ -10,7 +10,10 @@ import { wrap } from '../terminal/wrap.ts';
 export function define(command: Command, context: Context, finish: Finish): void {
   command
     .argument('[lab]', 'the lab; without it, the lab you are in, or the last one')
-    .argument('[test]', 'the test; without it, the first one that is not solved')
+    .argument(
+      '[test]',
+      'the test; without it, the first that failed on your latest code, else the next to solve',
+    )
     .addOption(
       new Option('--language <name>', 'use the names of this language’s library').choices(
         LANGUAGE_NAMES,
@@ -92,10 +95,26 @@ function nextTest({ lab, part }: Target, { desk }: Context): LabTestEntry {
     if (unsolved !== undefined) return unsolved;
   } else {
     const step = nextStep([lab], progress);
-    if (step !== undefined) return step.tests[0];
+    if (step !== undefined)
+      return failedOnLatestCode(lab, progress, step.tests[0]) ?? step.tests[0];
   }
   throw new UsageError(
     `Every test of ${part === undefined ? lab.name : `part ${part.id}`} passes already.`,
     `For a hint all the same, name the test: npx netsplit hint ${lab.name} ${lab.manifest.tests[0]?.id ?? ''}`,
+  );
+}
+
+/** A test that failed only on older code may pass by now. Among the others, `preferred` goes first. */
+function failedOnLatestCode(
+  lab: Lab,
+  progress: Progress,
+  preferred: LabTestEntry,
+): LabTestEntry | undefined {
+  const results = progress.labs[lab.name]?.tests ?? {};
+  const [latest] = Object.values(results).toSorted(
+    (one, other) => Date.parse(other.at) - Date.parse(one.at),
+  );
+  return [preferred, ...lab.manifest.tests].find(
+    ({ id }) => results[id]?.status === 'failed' && results[id].codeHash === latest?.codeHash,
   );
 }

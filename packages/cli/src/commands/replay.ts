@@ -5,6 +5,7 @@ import type { LabTest, Recheck, Replay, Subject } from '@netsplit/harness';
 import { readTrace, sentence, type Trace, type TraceProblem } from '@netsplit/simulator';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
+import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { loadScenarios, loadTests } from '../workspace/lab-code.ts';
 import { modelOrigin, replayModel } from './explore/model-trace.ts';
@@ -32,7 +33,11 @@ interface ReplayOptions {
 
 export function define(command: Command, context: Context, finish: Finish): void {
   command
-    .argument('<trace>', 'the trace that a failure names, or one that simulate kept')
+    .argument(
+      '<trace>',
+      'the trace that a failure names, or one that simulate kept; or the lab of a test',
+    )
+    .argument(...TEST_ARGUMENT)
     .option(
       '--lines [events]',
       'print the lines of your code that ran in these events (58,63 or 58-63), with their values (default: the event that the failure marks)',
@@ -46,6 +51,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'after',
       `${examples(
         ['npx netsplit replay .netsplit/failures/first-contact-A2.trace.ndjson', 'a failure again'],
+        ['npx netsplit replay A2 --lines', 'what your code did in the latest failure of that test'],
         ['npx netsplit replay run.trace --lines 58,63', 'what your code did in two events'],
         ['npx netsplit replay run.trace --solution', 'the same choices, on the reference'],
       )}
@@ -54,8 +60,8 @@ Every choice of the recorded run is made again: which message arrives when, what
 Of a counterexample that explore kept, it also says whether these steps still violate the property.
 Exit code 0: the run is the same as recorded. 1: it differs, and the first difference is printed. 3: the recording is damaged.`,
     )
-    .action(async (trace: string, options: ReplayOptions) =>
-      finish(await replayTrace(trace, options, context)),
+    .action(async (trace: string, test: string | undefined, options: ReplayOptions) =>
+      finish(await replayTrace(failureOfTest(trace, test, context) ?? trace, options, context)),
     );
 }
 
@@ -182,9 +188,10 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   const lastTold = outcome.kind === 'same' ? failedAt : outcome.event - 1;
   for (const event of recorded.events.slice(Math.max(0, lastTold - MOST_TOLD), lastTold)) {
     const place = `#${event.n}`.padEnd(6) + `${(event.t / 1000).toFixed(1)} ms`.padStart(10);
-    terminal.say(`${dim(place)}  ${sentence(event, recorded)}`);
-    // Print the output of today's code: a student may have added lines to find the mistake.
+    // Today's code may have other fields in the same run, and a student may have added output to find the mistake.
     const today = now?.eventAt(event.n);
+    const told = today && now ? sentence(today, now) : sentence(event, recorded);
+    terminal.say(`${dim(place)}  ${told}`);
     if (today !== undefined) sayPrinted(today, terminal);
   }
   const later = recorded.events.length - lastTold;

@@ -6,6 +6,7 @@ import { readAnyLines } from '@netsplit/viewer/any-trace';
 import type { Stepper, Style } from '@netsplit/viewer/terminal';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
+import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import { runToShow, type RunChoice } from '../runs/run-to-show.ts';
@@ -19,6 +20,7 @@ interface StepOptions extends RunChoice {
 export function define(command: Command, context: Context, finish: Finish): void {
   command
     .argument('[what]', 'a trace, or a lab: its latest failure, else its first scenario')
+    .argument(...TEST_ARGUMENT)
     .option('--scenario <id>', 'a scenario of the lab instead of its latest failure')
     .option('--solution', 'run the scenario on the reference instead of your code')
     .option('--at <n>', 'begin at this event', wholeNumber('--at', 1))
@@ -26,6 +28,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'after',
       `${examples(
         ['npx netsplit step', 'the latest failure of the lab you are in'],
+        ['npx netsplit step B6', 'the latest failure of that test'],
         ['npx netsplit step run.trace --at 41', 'that run, at that event'],
         ['npx netsplit step raft --scenario split-vote --solution', 'a story to step through'],
       )}
@@ -33,8 +36,8 @@ export function define(command: Command, context: Context, finish: Finish): void
 The keys are those of the viewer: ? shows them. Without a terminal, the event is printed with
 those around it; --json prints it as a document.`,
     )
-    .action(async (what: string | undefined, options: StepOptions) =>
-      finish(await step(what, options, context)),
+    .action(async (what: string | undefined, test: string | undefined, options: StepOptions) =>
+      finish(await step(failureOfTest(what, test, context) ?? what, options, context)),
     );
 }
 

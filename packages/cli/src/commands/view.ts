@@ -2,6 +2,7 @@ import { workTitles } from '@netsplit/course';
 import type { WholePageOptions } from '@netsplit/viewer';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
+import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { linkedRun } from './view/linked-run.ts';
 import { serveView, type RunOptions } from './view/live-view.ts';
@@ -27,6 +28,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       '[what]',
       'a trace, a lab, or a link to a session: by default your code, at its latest failure if there is one',
     )
+    .argument(...TEST_ARGUMENT)
     .option('--scenario <id>', 'a session on this scenario of the lab')
     .option(
       '--nodes <n>',
@@ -72,8 +74,8 @@ export function define(command: Command, context: Context, finish: Finish): void
         ['npx netsplit view raft --class --host 0.0.0.0', 'a class follows on its own screens'],
       ),
     )
-    .action(async (what: string | undefined, options: ViewOptions) =>
-      finish(await view(what, options, context)),
+    .action(async (what: string | undefined, test: string | undefined, options: ViewOptions) =>
+      finish(await view(failureOfTest(what, test, context) ?? what, options, context)),
     );
 }
 

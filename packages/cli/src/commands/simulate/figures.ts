@@ -103,7 +103,11 @@ function rowsOf({ x, y, series }: Chart): string[][] {
   const places = [...new Set(series.flatMap(({ points }) => points.map(([at]) => at)))];
   places.sort((a, b) => a - b);
   const step = Math.max(1, Math.ceil(places.length / MOST_ROWS));
-  const shown = places.filter((_, index) => index % step === 0 || index === places.length - 1);
+  const short = values.filter(({ size }) => size <= MOST_ROWS);
+  const shown = places.filter(
+    (at, index) =>
+      index % step === 0 || index === places.length - 1 || short.some((column) => column.has(at)),
+  );
   const unit = (axis: typeof x): string => (axis.unit === undefined ? '' : ` (${axis.unit})`);
   return [
     [x.label + unit(x), ...series.map(({ name }) => `${name}${unit(y)}`)],

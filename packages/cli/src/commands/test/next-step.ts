@@ -47,7 +47,7 @@ export function sayWhatNow(
   }
   const tried = coverageText(coverageOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
-  if (source !== 'solution') sayNextStep({ lab, source, codeHash }, { desk, terminal });
+  if (source !== 'solution') sayNextStep({ lab, results, source, codeHash }, { desk, terminal });
 }
 
 function isUnjudged({ explored }: TestResult): boolean {
@@ -55,15 +55,29 @@ function isUnjudged({ explored }: TestResult): boolean {
 }
 
 function sayNextStep(
-  { lab, source, codeHash }: Pick<Outcome, 'lab' | 'source' | 'codeHash'>,
+  { lab, results, source, codeHash }: Pick<Outcome, 'lab' | 'results' | 'source' | 'codeHash'>,
   { desk, terminal }: Pick<Context, 'desk' | 'terminal'>,
 ): void {
   const progress = desk.progressOf(lab).read();
   const options = isProgram(source) ? ` ${binOption(source)}` : '';
   const word = desk.wordFor(lab);
   const here = nextStep([lab], progress);
+  const verdicts = progress.labs[lab.name]?.tests ?? {};
   if (here !== undefined) {
     const { part, tests } = here;
+    const tested = results.at(-1)?.part;
+    const ofPart = lab.manifest.tests
+      .filter((test) => test.part === tested)
+      .map(({ id }) => verdicts[id]);
+    if (
+      ofPart.every((one) => one?.status === 'passed') &&
+      ofPart.some((one) => one?.codeHash !== codeHash)
+    ) {
+      terminal.say(
+        `Your code has changed since the rest of part ${tested} passed: npx netsplit test ${word} ${tested}${options}`,
+      );
+      return;
+    }
     terminal.say(`Next: ${part.id}, ${part.title}: npx netsplit test ${word} ${part.id}${options}`);
     terminal.say(
       terminal.colours.dim(
@@ -72,8 +86,7 @@ function sayNextStep(
     );
     return;
   }
-  const verdicts = Object.values(progress.labs[lab.name]?.tests ?? {});
-  if (verdicts.some((verdict) => verdict.codeHash !== codeHash)) {
+  if (Object.values(verdicts).some((verdict) => verdict.codeHash !== codeHash)) {
     // Results from before an edit may be out of date.
     terminal.say(
       `Your code has changed since the others passed: npx netsplit test ${word}${options}`,

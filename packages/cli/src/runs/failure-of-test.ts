@@ -1,0 +1,46 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Context } from '../command.ts';
+import { InputError, UsageError } from '../errors.ts';
+import { targetOf } from '../workspace/target.ts';
+import { failureFile, sayIfPassedSince } from './latest-failure.ts';
+
+/** `B6`, `F.10` or `E2.18` */
+const TEST_ID = /^[a-z][\d.]*\d$/i;
+
+export const TEST_ARGUMENT = [
+  '[test]',
+  'a test: its latest failure. In the lab you are in, the test alone is enough',
+] as const;
+
+/**
+ * The trace of the latest failure of `B6` or of `first-contact B6`. Undefined if the words name no test.
+ *
+ * @throws {InputError} if that test has left no trace
+ */
+export function failureOfTest(
+  first: string | undefined,
+  second: string | undefined,
+  { desk, terminal }: Context,
+): string | undefined {
+  if (first === undefined) return undefined;
+  if (second === undefined && !isTestOfCurrentLab(first, desk)) return undefined;
+  const { lab, test } = targetOf(desk, first, second);
+  if (test === undefined) throw new UsageError(`${second} is a part. Name one of its tests.`);
+  const file = failureFile(lab, test.id);
+  if (!existsSync(file)) {
+    throw new InputError(
+      `${test.id} has no recorded failure.`,
+      `A test of a cluster writes its trace when it fails: npx netsplit test ${desk.wordFor(lab)} ${test.id}`,
+    );
+  }
+  sayIfPassedSince(lab, file, { desk, terminal });
+  return file;
+}
+
+/** A file or a lab of the same name goes first. */
+function isTestOfCurrentLab(word: string, desk: Context['desk']): boolean {
+  if (!TEST_ID.test(word) || existsSync(resolve(desk.cwd, word))) return false;
+  if (desk.labs.length === 0 || desk.labNamed(word) !== undefined) return false;
+  return desk.lab().manifest.tests.some(({ id }) => id.toLowerCase() === word.toLowerCase());
+}

@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+async function failed(): Promise<LoneLab> {
+  const lab = new LoneLab();
+  await typed(lab, 'test', '--jobs', '1');
+  return lab;
+}
+
+const edit = (lab: LoneLab, field: string): void =>
+  lab.write('src/index.ts', lab.read('src/index.ts').replace("asked = '';", `$& ${field};`));
+
+test.each(['B1', 'b1', '. B1'])(
+  'step, replay and view take the test %s for its failure',
+  async (line) => {
+    const words = line.split(' ');
+    const lab = await failed();
+    const trace = expect.stringContaining('echo-B1.trace');
+    expect(await asked(lab, 'step', ...words)).toMatchObject({ title: trace });
+    expect(await asked(lab, 'replay', ...words)).toMatchObject({ trace, same: true });
+    await typed(lab, 'view', ...words, '--out', `${lab.dir}/page.html`);
+    expect(lab.read('page.html')).toContain('echo-B1.trace');
+  },
+);
+
+test('step says how to get the failure of a test that has none', async () => {
+  const { error } = await typed(new LoneLab(), 'step', 'B1');
+  expect(error).toMatchObject({
+    message: 'B1 has no recorded failure.',
+    hint: expect.stringMatching(/npx netsplit test \S+ B1/),
+  });
+});
+
+test('step says that the test of its failure has passed since', async () => {
+  const lab = await failed();
+  expect((await typed(lab, 'step')).stderr).not.toContain('has passed since');
+  lab.solve();
+  await typed(lab, 'test', 'A1');
+  expect((await typed(lab, 'step')).stderr).toContain('A1 has passed since');
+  expect((await typed(lab, 'step', 'B1')).stderr).not.toContain('has passed since');
+});
+
+test('hint prefers a failure of the latest code to one of older code', async () => {
+  const lab = await failed();
+  expect(await asked(lab, 'hint')).toMatchObject({ test: 'A1' });
+  edit(lab, 'tries = 0');
+  await typed(lab, 'test', 'B1');
+  expect(await asked(lab, 'hint')).toMatchObject({ test: 'B1' });
+  expect(await asked(lab, 'hint', 'A')).toMatchObject({ test: 'A1' });
+});
+
+test('replay prints the fields of the present code', async () => {
+  const lab = new LoneLab();
+  const starter = lab.read('starter/index.ts');
+  const remembering = (word: string): string =>
+    starter.replace("asked = '';", `$& onRequest() { this.asked = '${word}'; }`);
+  lab.write('src/index.ts', remembering('former'));
+  await typed(lab, 'test', 'A1');
+  lab.write('src/index.ts', remembering('present'));
+  const { stdout } = await typed(
+    lab,
+    'replay',
+    `${lab.dir}/.netsplit/failures/echo-A1.trace.ndjson`,
+  );
+  expect(stdout).toContain('present');
+  expect(stdout).not.toContain('former');
+});
+
+test('netsplit test does not send a student on while the part has passes of older code', async () => {
+  const lab = new LoneLab();
+  const manifest = JSON.parse(lab.read('lab.json'));
+  manifest.tests.splice(1, 0, { ...manifest.tests[0], id: 'A2' });
+  lab.write('lab.json', JSON.stringify(manifest));
+  lab.write(
+    'tests/index.ts',
+    `${lab.read('tests/index.ts')}\ntests.splice(1, 0, { ...tests[0], id: 'A2' });`,
+  );
+  lab.solve();
+  expect((await typed(lab, 'test', 'A')).stdout).toContain('Next: B');
+  edit(lab, 'tries = 0');
+  const { stdout } = await typed(lab, 'test', 'A1');
+  expect(stdout).toMatch(/changed since the rest of part A passed: npx netsplit test \S+ A\n/);
+  expect(stdout).not.toContain('Next: B');
+});
