@@ -3,6 +3,9 @@
 import { SERVER } from '../../given.ts';
 import type { Exchange } from '../exchange.ts';
 
+/** The fields may be hostile, and the search in a text takes the square of its length. */
+const LONGEST_TEMPLATE = 100;
+
 interface Slip {
   /** Continues a sentence whose subject is the server. */
   readonly fact: string;
@@ -39,7 +42,8 @@ function notANumber(value: unknown): Slip | undefined {
 }
 
 function plainQuotes(value: unknown): Slip | undefined {
-  if (typeof value !== 'string' || !/\$\{.+\}/.test(value)) return undefined;
+  if (typeof value !== 'string' || value.length > LONGEST_TEMPLATE) return undefined;
+  if (!/\$\{.+\}/.test(value)) return undefined;
   return {
     fact: `holds the text '${value}'`,
     advice: `JavaScript fills in the values only between backticks. Write \`${value}\`.`,
@@ -51,8 +55,9 @@ function repeatedKey(value: object): Slip | undefined {
   if (!('keys' in value) || typeof value.keys !== 'function') return undefined;
   const keys = [...(value as ReadonlySet<unknown>).keys()]
     .filter((key) => typeof key === 'object')
-    .map((key) => JSON.stringify(key));
-  const repeated = keys.find((key, index) => keys.indexOf(key) < index);
+    .map((key) => JSON.stringify(key))
+    .toSorted();
+  const repeated = keys.find((key, index) => key === keys[index + 1]);
   if (repeated === undefined) return undefined;
   return {
     fact: `has the key ${repeated} more than once`,
