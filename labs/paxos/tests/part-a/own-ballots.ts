@@ -22,7 +22,7 @@ const lateRefusal = labTest<Synod>({
   title: 'a refusal takes a proposer neither back to a used ballot nor into that of another',
   reading: { work: 'lamport-2001', section: '§2.5' },
   guide:
-    'A late refusal may name a ballot below your present one. Your next ballot has to be higher than both.',
+    'A refusal does not change your present ballot: Accept has that of your Prepare. A late refusal may name a ballot below your present one. Your next ballot has to be higher than both.',
   run: async (subject) => {
     for (const [first, second] of [
       ['p2', 'p1'],
@@ -85,7 +85,6 @@ async function refuseBeforeThePromises(
     wrong === undefined,
     `${second} sent Accept with a ballot of ${first}, which only a1 had promised`,
     wrong,
-    'A refusal tells you how high your next ballot has to be. It does not change the present one: Accept has the ballot of your Prepare.',
   );
 }
 
