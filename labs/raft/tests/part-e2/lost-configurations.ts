@@ -4,10 +4,26 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
-import { agreeOn, ask, latestLeader, leaderOf, propose } from '../cluster-scenes.ts';
+import {
+  agreeOn,
+  ask,
+  latestLeader,
+  LEADER_WITHIN_MS,
+  leaderOf,
+  propose,
+} from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
+import { discardEntries } from '../discarded-entries.ts';
 import { safetyInvariants } from '../invariants.ts';
-import { cutOff, except, raftCluster, scatter, serversOf } from '../raft-cluster.ts';
+import { nextSent } from '../next-message.ts';
+import {
+  cutOff,
+  except,
+  raftCluster,
+  type RaftCluster,
+  scatter,
+  serversOf,
+} from '../raft-cluster.ts';
 import {
   addAndCutOff,
   changeMembers,
@@ -145,8 +161,38 @@ const snapshotsHaveTheMembers = labTest<Raft>({
       `x ← 5 was committed by ${alone} and n1, two of four members, after all had restarted from snapshots`,
       lonely,
     );
+    await installAConfiguration(raftCluster(subject, { newcomers: 1, invariants }));
   },
 });
+
+/** s3 learns of n1 from a snapshot alone: no entry follows it. */
+async function installAConfiguration(cluster: RaftCluster): Promise<void> {
+  const by = ['s1', 's2', 'n1'];
+  await cluster.runFor(1);
+  cluster.crash('s3');
+  await agreeOn(cluster, put('x', 1), { by: ['s1', 's2'] });
+  await changeMembers(cluster, { kind: 'add-server', server: 'n1' });
+  await agreeOn(cluster, put('x', 2), { by });
+  await discardEntries(cluster, by);
+  cluster.restart('s3');
+  const installation = () =>
+    cluster.outputs('snapshot-installed').find(({ node }) => node === 's3');
+  await cluster.runUntil(() => installation() !== undefined, {
+    withinMs: LEADER_WITHIN_MS,
+    what: 's3 installs the snapshot of its leader',
+  });
+  cutOff(cluster, 's3');
+  await nextSent(cluster, 's3', 'RequestVote', 's3, which is cut off, asks for votes');
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    cluster.sent(
+      ({ node, to, message }) => node === 's3' && to === 'n1' && message.kind === 'RequestVote',
+    ).length > 0,
+    's3 installed a snapshot from after n1 was added. Then it stood for election, and did not ask n1',
+    installation(),
+    'Take the members of a snapshot when you install it, not only with the next entry or the next restart.',
+  );
+}
 
 const onceMore = labTest<Raft>({
   id: 'E2.12',
