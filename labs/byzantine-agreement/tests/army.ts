@@ -114,7 +114,12 @@ export async function expectDecisions(cluster: Cluster<Generals>): Promise<void>
   }
 }
 
-/** A message of a traitor. It arrives 10 ms after `atMs`. */
+const DELAY_MS = 10;
+
+const TOO_LATE =
+  'Ignore a message that comes after its round. The others may decide before you have passed it on.';
+
+/** A message of a traitor. It arrives `DELAY_MS` after `atMs`. */
 export type Move = readonly [atMs: number, from: NodeId, to: NodeId, message: Generals['message']];
 
 export interface Battle {
@@ -135,7 +140,7 @@ export async function fight(
   invariants: readonly Invariant<Generals>[],
 ): Promise<Cluster<Generals>> {
   const nodes = numbered('g', generals, role, traitors);
-  const cluster = subject.cluster({ nodes, network: { delayMs: 10 }, invariants });
+  const cluster = subject.cluster({ nodes, network: { delayMs: DELAY_MS }, invariants });
   if (order !== undefined) cluster.request(COMMANDER, { kind: 'command', order });
   for (const [atMs, from, to, message] of moves) {
     cluster.request(from, { kind: 'send', to: [to], message }, { atMs });
@@ -153,6 +158,8 @@ export function battleTest(
     readonly reading: LabTest['reading'];
     readonly guide: string;
     readonly battles: readonly Battle[];
+    /** Other moves for the army of the last battle. A move at `atMs` arrives just before the lieutenants decide, too late to be passed on. */
+    readonly lastMoment?: (atMs: number) => readonly Move[];
     readonly check?: (cluster: Cluster<Generals>) => void;
   },
 ): LabTest {
@@ -166,6 +173,11 @@ export function battleTest(
       for (const battle of spec.battles) {
         const cluster = await fight(subject, role, battle, armyRules(battle.advice ?? guide));
         spec.check?.(cluster);
+        if (spec.lastMoment === undefined || battle !== spec.battles.at(-1)) continue;
+        // The code chooses its own time in round m + 2.
+        const decidedAtMs = cluster.outputs('obeys').at(-1)?.atMs ?? 0;
+        const moves = spec.lastMoment(Math.max(0, decidedAtMs - 1.5 * DELAY_MS));
+        await fight(subject, role, { ...battle, moves }, armyRules(TOO_LATE));
       }
     },
   });

@@ -164,6 +164,7 @@ const lateOrders = battleTest('general-oral', {
       moves: [...SPLIT, ...first, says(['g1'], 'g2', 'attack', atMs)],
     })),
   ),
+  lastMoment: (atMs) => [...SPLIT, says(['g1'], 'g2', 'attack', atMs)],
 });
 
 const FIVE = ['g2', 'g3', 'g4', 'g5', 'g6'];

@@ -135,6 +135,7 @@ const lastMoment = battleTest('general-signed', {
       ],
     })),
   ]),
+  lastMoment: (atMs) => [[atMs, 'g1', 'g2', written('attack')]],
 });
 
 const paddedChains = battleTest('general-signed', {

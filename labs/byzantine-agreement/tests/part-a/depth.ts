@@ -72,6 +72,7 @@ const lateRelays = battleTest('general-oral', {
     traitors: ['g1', 'g7'],
     moves: [...BALANCED, ...moves],
   })),
+  lastMoment: (atMs) => [...BALANCED, says(['g1', 'g7'], 'g2', 'attack', atMs)],
 });
 
 /** g2 and g10 are the only lieutenants that run the code under test, which keeps the run short. */

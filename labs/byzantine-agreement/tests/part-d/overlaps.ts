@@ -122,6 +122,22 @@ const lateMessages = labTest<Pbft>({
       's1 and s4 ask for that view; the view-change of s1 for view 1 only came late',
     );
     await backup.gets(first, proposal(1, A, 3), proposal(1, A, 1));
+
+    // Here no view-change of another replica would bring s3 forward again.
+    const third = newView(
+      3,
+      ['s1', 's2', 's4'].map((by) => viewChange(by, 3)),
+    );
+    const entered = await new Solo(subject, 's3').gets(
+      third,
+      first,
+      proposal(1, A, 1),
+      proposal(1, B, 3),
+    );
+    entered.expectSent(
+      { kind: 'prepare', view: 3 },
+      'it has entered that view; the new-view for view 1 only came late',
+    );
   },
 });
 
