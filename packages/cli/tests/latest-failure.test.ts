@@ -25,8 +25,8 @@ test.each(['B1', 'b1', '. B1'])(
 );
 
 test('step says how to get the failure of a test that has none', async () => {
-  const { error } = await typed(new LoneLab(), 'step', 'B1');
-  expect(error).toMatchObject({
+  const { trouble } = await typed(new LoneLab(), 'step', 'B1');
+  expect(trouble).toMatchObject({
     message: 'B1 has no recorded failure.',
     hint: expect.stringMatching(/npx netsplit test \S+ B1/),
   });
