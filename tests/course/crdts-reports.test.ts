@@ -183,6 +183,75 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /Compare timestamps as numbers/,
     ['registers.ts', 'one.time > other.time', 'String(one.time) > String(other.time)'],
   ],
+  [
+    'states that are ordered by the clock',
+    'A20',
+    /passes if no clock jumps/,
+    ['state-replica.ts', 'abstract type()', 'lastMs = 0; $&'],
+    ['state-replica.ts', 'state: this.state', '$&, ms: this.now()'],
+    [
+      'state-replica.ts',
+      '{ state }: Gossip<State>): void {',
+      '{ state, ms }) { if (ms < this.lastMs) return; this.lastMs = ms;',
+    ],
+  ],
+  [
+    'a lost state, without blaming the clock',
+    'A20',
+    /restarted just before that update\. .*keeps only the disk/,
+    ['state-replica.ts', "this.disk.write('state', this.state);", ''],
+  ],
+  [
+    'an old change that lowers the counter',
+    'E4',
+    /must not lower the counter/,
+    [
+      'text.ts',
+      'const needed =',
+      "if (operation[0] !== 'delete' && operation[2][0] === document.replica) document.counter = operation[2][1] + 1; $&",
+    ],
+  ],
+  [
+    'a remove of a whole range',
+    'E2',
+    /"x", and none that removes it.*A remove names each/,
+    [
+      'text.ts',
+      'hide(document.list, needed);',
+      "$& const next = change[change.indexOf(operation) + 1]; if (next?.[0] === 'delete') hide(document.list, itemAfter(document.list, needed));",
+    ],
+  ],
+  [
+    'a stale slot that stays',
+    'D2',
+    /blocks every later handoff/,
+    ['handoff.ts', '  discardSlot(own, other);', ''],
+  ],
+  [
+    'a source that waits for its earlier token',
+    'D10',
+    /even while an earlier one waits/,
+    [
+      'handoff.ts',
+      'if (offered === undefined',
+      '$& || own.tokens.some(({ source }) => source === own.id)',
+    ],
+  ],
+  [
+    'an output only for a new size',
+    'B8',
+    /keep its size/,
+    [
+      'state-replica.ts',
+      'const before = JSON.stringify(this.state)',
+      'const before = this.type().value(this.state).length',
+    ],
+    [
+      'state-replica.ts',
+      'JSON.stringify(this.state) !==',
+      'this.type().value(this.state).length !==',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {

@@ -1,9 +1,15 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { forgetsWhileRunning, lateAnswer } from './causes/explained.ts';
+import {
+  clocksOfCounters,
+  clocksOfDeltaReplicas,
+  clocksOfDevices,
+  clocksOfHandoffs,
+} from './several-parts/clocks-set-back.ts';
 import { copiesOfCountersAndRegisters, copiesOfSets } from './several-parts/copies.ts';
 import { equalWrites } from './part-a/equal-writes.ts';
 import { stateAfterRestart, stateWithSameValue } from './several-parts/hidden-news.ts';
-import { inheritedNames } from './part-b/inherited-names.ts';
+import { unusualNames } from './part-b/unusual-names.ts';
 import { largeCounters, largeHandoff } from './several-parts/large-counts.ts';
 import { lateBound, lateDelta } from './several-parts/late-messages.ts';
 import {
@@ -29,6 +35,7 @@ import { longIds, longWait, sharedWait } from './part-e/many.ts';
 import { editsEverywhere } from './part-e/positions.ts';
 import { besideTombstones } from './part-e/tombstones.ts';
 import { partF } from './part-f.ts';
+import { longLists } from './part-f/long-lists.ts';
 import { outagesOfDevices } from './part-f/outages.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
@@ -57,11 +64,12 @@ const plain: readonly LabTest[] = [
   largeCounters,
   steadyCounts,
   startOfACounter,
+  clocksOfCounters,
   ...partB,
   copiesOfSets,
   unusualElements,
   stateWithSameValue,
-  inheritedNames,
+  unusualNames,
   oldContext,
   ...partC,
   ...limitsOfDeltas,
@@ -74,6 +82,7 @@ const plain: readonly LabTest[] = [
   steadyDeltas,
   deltaTwice,
   startOfADeltaReplica,
+  clocksOfDeltaReplicas,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -84,6 +93,7 @@ const plain: readonly LabTest[] = [
   largeHandoff,
   steadyPhone,
   startOfAPhone,
+  clocksOfHandoffs,
   ...partE,
   editsEverywhere,
   longWait,
@@ -98,6 +108,8 @@ const plain: readonly LabTest[] = [
   steadyWrites,
   deviceTwice,
   startOfADevice,
+  clocksOfDevices,
+  longLists,
 ];
 
 export const tests = explained(plain, lateAnswer, forgetsWhileRunning);

@@ -25,7 +25,7 @@ import { stuckCount } from './causes/stuck-count.ts';
 const MOMENTS = [1, 2, 3, 4, 5, 6];
 
 const LATE_LOSSES =
-  'A late message can lose a count in four ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, an old token uses up a new slot, or an old state makes the destination drop or replace an open slot. Compare the clocks in each of these steps.';
+  'A slot that a late message has opened must go when the source clock has passed it (step 2), or it blocks every later handoff. A late message can also lose a count in four ways: a reply from before a slot makes the source drop its token, an old slot makes it create a token that fits nowhere, an old token uses up a new slot, or an old state makes the destination drop or replace an open slot. Compare the clocks in each of these steps.';
 
 /** Each phone counts 1 over a link that delays and repeats, and retires. Returns the size of each hub and gateway afterwards. */
 export async function sizesAfter(

@@ -65,12 +65,13 @@ export const partE: readonly LabTest[] = [
       title: 'concurrent edits keep their places, also beside a removed character',
       reading: FUGUE,
       guide:
-        'Name places by ids, never by positions. Keep a removed character as a tombstone, which may be removed twice. Order siblings by their ids.',
+        'Name places by ids, never by positions. Keep a removed character as a tombstone, which may be removed twice. Order siblings by their ids. A remove names each of its characters: a concurrent insert may stand between them.',
     },
     [
       [...ABC, edits('e1', 0, 'x'), edits('e2', 2, 'y', 1)],
       [...ABC, edits('e1', 1, 'x'), edits('e2', 1, 'y')],
       [...ABC, edits('e1', 1, '', 1), edits('e2', 1, '', 1), ...SYNC_ALL, edits('e1', 2, 'x')],
+      [...ABC, edits('e1', 1, 'x'), edits('e2', 0, '', 3)],
       // Transformation of positions fails here: without b, the two inserts seem to be at the same place.
       ...ORDERS.map(([x, y, z]) => [
         ...ABC,
@@ -103,9 +104,19 @@ export const partE: readonly LabTest[] = [
       title: 'a replica uses no id again after a restart',
       reading: FUGUE,
       guide:
-        'After a restart, apply gets the changes of the replica itself. Move the counter for new ids past each own id that you see.',
+        'After a restart, apply gets the changes of the replica itself. Move the counter for new ids past each own id that you see. One change may have several ids, and an old change must not lower the counter.',
     },
-    [[...ABC, edits('e1', 2, '', 1), { kind: 'restart', replica: 'e1' }, edits('e1', 1, 'x')]],
+    [
+      [...ABC, edits('e1', 2, '', 1), { kind: 'restart', replica: 'e1' }, edits('e1', 1, 'x')],
+      [edits('e1', 0, 'abc'), { kind: 'restart', replica: 'e1' }, edits('e1', 1, 'x')],
+      [
+        edits('e1', 0, 'a'),
+        edits('e1', 1, 'b'),
+        { kind: 'restart', replica: 'e1' },
+        ...gets('e1', 0),
+        edits('e1', 1, 'x'),
+      ],
+    ],
   ),
   functionProperty<Crdts, TextStep[]>({
     id: 'E5',

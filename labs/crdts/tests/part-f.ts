@@ -4,6 +4,7 @@ import type { Crdts, Listed, TodoUpdate, TodoWrite } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
 import { missingWrite, uncommittedAfterCrashes } from './causes/missing-write.ts';
 import { convergence, everyRun } from './convergence.ts';
+import { writeAfterOldWrite } from './part-f/old-write.ts';
 import { expectAnyTitleToWork } from './part-f/titles.ts';
 import { COMMITMENT, CONFLICTS, LABELS } from './readings.ts';
 import { ask, reboot, replicas, type Replicas, settle } from './replicas.ts';
@@ -201,6 +202,7 @@ export const partF: readonly LabTest[] = [
         '[shop at 9]',
         't2 finished cook, planned call, and undid that plan',
       );
+      await writeAfterOldWrite(replicas(subject, { todo: 3 }, todoRules));
     },
   }),
   labTest<Crdts>({

@@ -10,7 +10,7 @@ export const equalWrites = examplesOf(
   MV_REGISTER,
   {
     id: 'A16',
-    title: 'two writes of the same string stay two writes',
+    title: 'two writes of the same string stay two writes, and the value has each string once',
     reading: REGISTERS,
     guide:
       'First make A5 pass. A write gets a new version even if the register has its string. Merge tells writes apart by their versions, and only the method value drops equal strings.',
@@ -26,5 +26,7 @@ export const equalWrites = examplesOf(
       at(writer, blue),
       merges('c'),
     ]),
+    // A plain object that tracks equal strings seems to have this one already.
+    [at('a', assign('constructor'))],
   ],
 );

@@ -38,6 +38,31 @@ async function expectSmallMessages(cluster: Replicas, advice: string): Promise<v
   }
 }
 
+/** Each acknowledgement arrives after the next update. The long element outweighs the short deltas that are under way. */
+async function expectOvertakenAcknowledgementToCount(cluster: Replicas): Promise<void> {
+  // The updates are so slow that even a tightly limited buffer has all unacknowledged deltas.
+  const [everyMs, quietMs, length] = [400, 800, 5 * SMALL];
+  cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: everyMs + 20 });
+  await ask(cluster, 'd1', add('item'.padEnd(length, '.')));
+  let lastMs = 0;
+  while (cluster.nowMs - lastMs < quietMs) {
+    const since = cluster.eventCount;
+    await ask(cluster, 'd1', add('milk'));
+    await cluster.runFor(everyMs);
+    const large = cluster
+      .sent()
+      .findLast(({ event, message }) => event > since && jsonLength(message) > length);
+    if (large === undefined) continue;
+    lastMs = large.atMs;
+    cluster.expect(
+      lastMs <= 1.5 * SETTLE_MS,
+      `${large.node} sent ${jsonLength(large.message)} characters to ${large.to}, although d1 added the only long element seconds ago, and no message was lost. Since then, d1 has added milk every ${everyMs} ms`,
+      large,
+      'An acknowledgement counts even if you have made further deltas meanwhile. Record its number, and send only the deltas after it.',
+    );
+  }
+}
+
 /** No later merge can finish what the merge of the first delta leaves undone. */
 function expectOneDotToCloseTheGap(functions: CalledFunctions<Crdts>): void {
   const adds = Array.from({ length: 40 }, (_, index) => at('a', add(`item${index}`)));
@@ -126,6 +151,8 @@ export const limitsOfDeltas: readonly LabTest[] = [
         late,
         'The first messages of d2 have just arrived. An old acknowledgement must not replace a newer one: keep the maximum.',
       );
+
+      await expectOvertakenAcknowledgementToCount(replicas(subject, { delta: 2 }, setRules));
     },
   }),
   handlerCrashes({

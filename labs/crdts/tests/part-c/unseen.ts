@@ -6,6 +6,7 @@ import { expectPassedOn } from '../passed-on.ts';
 import { INTERVALS } from '../readings.ts';
 import { ask, cut, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { setRules } from '../set-replicas.ts';
+import { expectEmptySetToTravel } from '../several-parts/empty-sets.ts';
 import { expectSecondAddToSurvive } from '../several-parts/saved-dots.ts';
 import { add, remove } from '../specifications.ts';
 
@@ -30,7 +31,7 @@ async function expectReceivedDotToSurvive(cluster: Replicas): Promise<void> {
 
 export const unseenDelta = labTest<Crdts>({
   id: 'C13',
-  title: 'a delta that changes only dots is merged, saved and passed on',
+  title: 'a delta that changes only dots or the context is merged, saved and passed on',
   reading: INTERVALS,
   guide:
     'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not.',
@@ -47,5 +48,6 @@ export const unseenDelta = labTest<Crdts>({
     );
     await expectSecondAddToSurvive(replicas(subject, { delta: 2 }, setRules), 'd1', 'd2');
     await expectReceivedDotToSurvive(replicas(subject, { delta: 2 }, setRules));
+    await expectEmptySetToTravel(replicas(subject, { delta: 3 }, setRules));
   },
 });

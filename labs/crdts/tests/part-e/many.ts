@@ -59,7 +59,7 @@ export const sharedWait = labTest<Crdts>({
   title: 'several changes wait for one character, and one change waits for several',
   reading: FUGUE,
   guide:
-    'First make E3 pass. Keep a list of the early changes that need a character, and not only the latest one. A remove must reach each of its characters, whichever arrives last.',
+    'First make E3 pass. Keep a list of the early changes that need a character, and not only the latest one. A remove must reach each of its characters, whichever arrives last. Two early changes of one writer may have the same counter, because a remove needs no new id.',
   run: async (subject) => {
     const functions = subject.functions();
     const start = [edits('e1', 0, 'a'), ...gets('e2', 0), edits('e2', 1, 'x')];
@@ -74,6 +74,22 @@ export const sharedWait = labTest<Crdts>({
       ...gets('e1', 1),
       edits('e1', 0, '', 2),
       ...gets('e3', 0, 2, 1),
+    ]);
+    // Only the middle of the removed range is missing.
+    expectRightSession(functions, [
+      edits('e1', 0, 'ab'),
+      ...gets('e2', 0),
+      edits('e2', 1, 'x'),
+      ...gets('e1', 1),
+      edits('e1', 0, '', 3),
+      ...gets('e3', 0, 2, 1),
+    ]);
+    // A remove needs no new id, so the counter of e1 does not tell these early changes apart.
+    expectRightSession(functions, [
+      edits('e1', 0, 'ab'),
+      edits('e1', 0, '', 1),
+      edits('e1', 1, 'c'),
+      ...gets('e3', 1, 2, 0),
     ]);
   },
 });

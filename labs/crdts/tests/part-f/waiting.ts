@@ -8,6 +8,9 @@ import { LABELS } from '../readings.ts';
 import { ask, replicas, type Replicas, settle } from '../replicas.ts';
 import { listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
 
+/** More than the usual limits of a queue: 16, 64, 100 and 128. */
+const MANY_READS = 130;
+
 /** The first request waits for a device that stays away. The others must pass it. */
 async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
   cluster.partition(['t1'], ['t2'], ['t3']);
@@ -48,12 +51,25 @@ async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
 async function expectAllToBeServed(cluster: Replicas): Promise<void> {
   cluster.partition(['t1'], ['t2']);
   const after = await labelOf(cluster, 't1', plan('shop', 9));
-  const reads = Array.from({ length: 5 }, () => cluster.request('t2', { kind: 'read', after }));
+  const reads = Array.from({ length: MANY_READS }, () =>
+    cluster.request('t2', { kind: 'read', after }),
+  );
   await cluster.runFor(300);
   cluster.heal();
   await cluster.runUntil(() => reads.every(({ answered }) => answered), {
     withinMs: SETTLE_MS,
-    what: 't2 gets the write of the label, and answers all five reads that wait for it',
+    what: `t2 gets the write of the label, and answers all ${MANY_READS} reads that wait for it`,
+    cause: () => {
+      const open = reads.filter(({ answered }) => !answered);
+      return open.length === MANY_READS
+        ? undefined
+        : {
+            sentence: `t2 has answered only ${MANY_READS - open.length} of them`,
+            at: open[0],
+            advice:
+              'Keep every waiting request, however many there are, and look at all of them when writes arrive.',
+          };
+    },
   });
 }
 

@@ -8,6 +8,7 @@ import { ask, expectSettled, fail, reboot, replicas, type Replicas, shownBy } fr
 import { updatesAreLocal } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
 import { add, count, remove, told } from '../specifications.ts';
+import { expectEmptySetToTravel } from './empty-sets.ts';
 import { expectSecondAddToSurvive } from './saved-dots.ts';
 
 function expectCount(
@@ -80,7 +81,7 @@ export const stateAfterRestart = labTest<Crdts>({
 
 export const stateWithSameValue = labTest<Crdts>({
   id: 'B13',
-  title: 'a state that changes only dots is merged, and such an add is saved',
+  title: 'a state that changes only dots or the context is merged, and such an add is saved',
   reading: SETS,
   guide:
     'Keep the result of every merge, even if the value stays the same. An element may get a second dot, which a later remove must cancel, too.',
@@ -97,5 +98,6 @@ export const stateWithSameValue = labTest<Crdts>({
       'each replica added milk, and s2 removed it when both adds had had time to reach it',
     );
     await expectSecondAddToSurvive(replicas(subject, { set: 2 }, setRules), 's1', 's2');
+    await expectEmptySetToTravel(replicas(subject, { set: 3 }, setRules));
   },
 });

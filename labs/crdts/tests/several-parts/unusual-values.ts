@@ -47,6 +47,11 @@ function expectRightSet(functions: CalledFunctions<Crdts>, type: Specification):
     ].join(', then ');
   for (let step = 1; step <= steps.length; step++)
     history.expectRight(history.after(step), `${story(step)}. Its state`);
+  const step = SET_UPDATES.findIndex(({ element }) => element === '') + 1;
+  history.expectRight(
+    history.merge(history.after(step), history.after(step)),
+    `${story(step)}. The merge of its state with a copy`,
+  );
   const [old, last] = [history.after(9), history.after(-1)];
   for (const merged of [history.merge(old, last), history.merge(last, old)])
     history.expectRight(
