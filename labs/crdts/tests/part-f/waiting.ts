@@ -45,6 +45,16 @@ async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
     first,
     'Compare the label of each waiting request with the log, and answer only those that the log covers.',
   );
+  cluster.heal();
+  await cluster.runUntil(() => first.answered, {
+    withinMs: SETTLE_MS,
+    what: 't2 gets the write of t3, and answers the read that waits for it',
+    cause: () => ({
+      sentence: 't2 answered two later requests while that read waited',
+      at: first,
+      advice: 'When you answer some waiting requests, keep the others.',
+    }),
+  });
 }
 
 /** One message brings the write of all labels, and no further one follows. */
