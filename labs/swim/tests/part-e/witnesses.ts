@@ -107,6 +107,8 @@ async function shareTwoAtOnce(subject: Subject<Swim>): Promise<void> {
   const second = await tell(cluster, [news('m8', 'suspect')]);
   const shared = ['m7', 'm8'].map((member) => news(member, 'suspect', 0, 'm3'));
   const heard = await tell(cluster, shared, 'm3');
+  // The ack to m3 need not have the news yet, nor a ping to a suspect.
+  await tell(cluster, [], 'm4');
   await cluster.runFor(periods(1));
   const advice =
     'Several suspicions may be open at once. Keep the beginning, the witnesses and the news of each under the node of its suspect.';
@@ -169,6 +171,7 @@ async function shareAnother(
   const since = await tell(cluster, [present]);
   for (const by of ['m5', 'm6']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
   const heard = await tell(cluster, [{ ...present, by: 'm3' }], 'm3');
+  await tell(cluster, [], 'm4');
   await cluster.runFor(periods(1));
   cluster.expect(
     sentSince(cluster, heard).some(({ message }) =>
