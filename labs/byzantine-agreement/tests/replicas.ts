@@ -15,7 +15,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Pbft } from '../contract.ts';
-import type { PbftMessage } from '../given.ts';
+import { type PbftMessage, VIEW_TIMEOUT_MS } from '../given.ts';
 import { missingPhase } from './causes/missing-phase.ts';
 import { pbftRules } from './pbft-rules.ts';
 import { expectRepliesReachClients } from './reply-receiver.ts';
@@ -84,6 +84,14 @@ export class Solo {
     // The node may send messages to itself.
     await this.cluster.runFor(10);
     return this;
+  }
+
+  /** Runs until the timer of a waiting request makes the node leave its view. No later timer gets to fire. */
+  async timesOut(): Promise<void> {
+    await this.cluster.runUntil(() => this.sent({ kind: 'view-change' }) !== undefined, {
+      withinMs: 2 * VIEW_TIMEOUT_MS,
+      what: `${this.#node} sends a view-change, because a request waits too long (test D4)`,
+    });
   }
 
   /** The latest act in which the node sent a message with these fields. */

@@ -2,7 +2,6 @@
 
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { A, B, certificate, newView, phases, prepares, proposal, viewChange } from '../script.ts';
@@ -91,7 +90,7 @@ const ofLaterViews = labTest<Pbft>({
     );
 
     const primary = await new Solo(subject, 's2').gets(A, viewChange('s3', 1));
-    await primary.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+    await primary.timesOut();
     await primary.gets(viewChange('s4', 1));
     primary.expectSent(
       { kind: 'new-view', view: 1 },

@@ -2,7 +2,7 @@
 
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import { digestOf, VIEW_TIMEOUT_MS } from '../../given.ts';
+import { digestOf } from '../../given.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -84,7 +84,7 @@ const wholeProof = labTest<Pbft>({
     );
 
     const timedOut = await new Solo(subject, 's3').gets(B, ...checkpoints(4, 's1', 's2'));
-    await timedOut.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+    await timedOut.timesOut();
     await timedOut.gets(EMPTY, ...checkpoints(4, 's4'), proposal(9, B, 1));
     timedOut.expectSent(
       { kind: 'prepare', sequence: 9 },
