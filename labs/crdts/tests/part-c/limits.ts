@@ -38,9 +38,19 @@ async function expectSmallMessages(cluster: Replicas, advice: string): Promise<v
   }
 }
 
+/** The handout allows a buffer of one delta. Its replica sends the whole state after two quick updates. */
+async function buffersTwoDeltas(cluster: Replicas): Promise<boolean> {
+  const since = cluster.eventCount;
+  for (const element of ['jam', 'rice']) await ask(cluster, 'd1', add(element));
+  await cluster.runFor(1000);
+  return cluster
+    .sent()
+    .every(({ event, message }) => event <= since || jsonLength(message) <= SMALL);
+}
+
 /** Each acknowledgement arrives after the next update. The long element outweighs the short deltas that are under way. */
 async function expectOvertakenAcknowledgementToCount(cluster: Replicas): Promise<void> {
-  // The updates are so slow that even a tightly limited buffer has all unacknowledged deltas.
+  // The updates are so slow that a buffer of two deltas has all unacknowledged ones.
   const [everyMs, quietMs, length] = [400, 800, 5 * SMALL];
   cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: everyMs + 20 });
   await ask(cluster, 'd1', add('item'.padEnd(length, '.')));
@@ -152,6 +162,7 @@ export const limitsOfDeltas: readonly LabTest[] = [
         'The first messages of d2 have just arrived. An old acknowledgement must not replace a newer one: keep the maximum.',
       );
 
+      if (!(await buffersTwoDeltas(late))) return;
       await expectOvertakenAcknowledgementToCount(replicas(subject, { delta: 2 }, setRules));
     },
   }),
