@@ -13,10 +13,10 @@ const LATE_MS = 1500;
 
 const aLatePromise = labTest<Synod>({
   id: 'A15',
-  title: 'a promise of an old ballot does not count for the present one',
+  title: 'a promise counts only for its own ballot, and only once',
   reading: { work: 'lamport-2001', section: '§2.2' },
   guide:
-    'What an acceptor had accepted when it promised ballot 1 says nothing about what it accepted since. Compare the ballot of each Promised with the present one.',
+    'What an acceptor had accepted when it promised ballot 1 says nothing about what it accepted since. Compare the ballot of each Promised with the present one, and count each acceptor once.',
   run: async (subject) => {
     const cluster = synod(subject, { invariants });
     const late = { kind: 'rule', atMs: 0, message: 'Promised', verdict: 'delay' } as const;
@@ -35,8 +35,48 @@ const aLatePromise = labTest<Synod>({
     cluster.expect(value === 'blue', `'blue' was chosen, and p1 answered that '${value}' is`);
     await promiseBeforeTheOthers(subject);
     await refuseAfterAPromise(subject);
+    await promiseAlone(subject, 'late');
+    await promiseAlone(subject, 'twice');
   },
 });
+
+/**
+ * Only a1 promises the later ballots of p1. The scene judges the Accept itself: if p1 sends it only to the acceptors that have
+ * answered, the harm shows only several ballots later.
+ */
+async function promiseAlone(subject: Subject<Synod>, other: 'late' | 'twice'): Promise<void> {
+  const cluster = synod(subject, { invariants });
+  const promises = { kind: 'rule', atMs: 0, message: 'Promised' } as const;
+  cluster.crash('a3');
+  if (other === 'late') {
+    cluster.inject({ ...promises, from: 'a2', verdict: 'delay', byMs: LATE_MS });
+    cluster.inject({ ...promises, from: 'a1', verdict: 'drop', forMs: LATE_MS / 2 });
+    cluster.inject({ kind: 'crash', atMs: LATE_MS / 4, node: 'a2' });
+  } else {
+    cluster.crash('a2');
+    cluster.inject({ ...promises, verdict: 'duplicate' });
+  }
+  propose(cluster, 'p1', 'red');
+  await cluster.runFor(other === 'late' ? 2 * LATE_MS : LATE_MS / 4);
+  const [accept] = cluster.sent(({ message }) => message.kind === 'Accept');
+  if (accept?.message.kind !== 'Accept') return;
+  const { ballot } = accept.message;
+  const promisers = new Set(
+    cluster
+      .delivered(
+        ({ event, message }) =>
+          event <= accept.event && message.kind === 'Promised' && message.ballot === ballot,
+      )
+      .map(({ from }) => from),
+  );
+  // The owner of the lowest ballot may leave out its phase 1.
+  cluster.expect(
+    promisers.size !== 1,
+    `p1 sent Accept for ballot ${ballot}, which only ${[...promisers].join()} had promised it`,
+    accept,
+    'Count only the promises of the present ballot, and each acceptor once.',
+  );
+}
 
 /** As above, with many late promises. At least one of them arrives before the first promise of the present ballot. */
 async function promiseBeforeTheOthers(subject: Subject<Synod>): Promise<void> {

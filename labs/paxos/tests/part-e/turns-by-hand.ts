@@ -87,9 +87,26 @@ function voteWithoutAPromise(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r1', 'r4', 'r5');
 }
 
+/** Among three replicas, a voter may conclude that the command is chosen. Among five, only its promise tells of the command. */
+function promiseWithAVote(subject: Subject<ReplicatedLog>): void {
+  const hand = replicasByHand(
+    subject,
+    5,
+    'r4 voted for the command of r1, and then promised the ballot of r2. A revoker proposes a no-op only if no promise names a vote.',
+  );
+  hand.ask('r1', append('x', 'a'));
+  hand.ask('r2', append('x', 'b'));
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.wake('r2');
+  hand.roundTrip('r1', 'r4', 'r5');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.roundTrip('r2', 'r3', 'r4');
+}
+
 export const keptPromises: LabTest = labTest<ReplicatedLog>({
   id: 'E39',
-  title: 'a promise holds against a no-op, and after a vote and a restart; a vote needs none',
+  title: 'promises and votes hold against a no-op, in either order, and after a restart',
   reading: COORDINATED,
   guide:
     'The test holds messages and timers back, so that several ballots for slot 1 are open at once.',
@@ -98,5 +115,6 @@ export const keptPromises: LabTest = labTest<ReplicatedLog>({
     lateNoOp(subject);
     promiseAfterAVote(subject);
     voteWithoutAPromise(subject);
+    promiseWithAVote(subject);
   },
 });
