@@ -27,7 +27,7 @@ test.each(['B1', 'b1', '. B1'])(
 test('step says how to get the failure of a test that has none', async () => {
   const { trouble } = await typed(new LoneLab(), 'step', 'B1');
   expect(trouble).toMatchObject({
-    message: 'B1 has no recorded failure.',
+    message: 'B1 of echo has no recorded failure.',
     hint: expect.stringMatching(/npx netsplit test \S+ B1/),
   });
 });
@@ -82,4 +82,19 @@ test('netsplit test does not send a student on while the part has passes of olde
   const { stdout } = await typed(lab, 'test', 'A1');
   expect(stdout).toMatch(/changed since the rest of part A passed: npx netsplit test \S+ A\n/);
   expect(stdout).not.toContain('Next: B');
+});
+
+test.each([
+  ['step A99', 'echo has no part or test "A99"'],
+  ['step . A', 'A is a part'],
+  ['step A1 --solution', '--solution starts a new run'],
+  ['view A1 --nodes 3', '--nodes starts a new run'],
+])('%s is refused with its cause', async (line, cause) => {
+  const { trouble } = await typed(await failed(), ...line.split(' '));
+  expect(trouble?.message).toContain(cause);
+});
+
+test('replay --solution does not claim that the code has changed', async () => {
+  const { stdout } = await typed(await failed(), 'replay', 'A1', '--solution');
+  expect(stdout).toContain('recorded on other code than the reference');
 });

@@ -181,7 +181,13 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   const { bold, green, yellow, dim } = terminal.colours;
   const { recorded, now, subject } = runs;
   if (recorded.header.codeHash !== undefined && recorded.header.codeHash !== subject.codeHash) {
-    terminal.say(dim('The code has changed since this was recorded.'));
+    terminal.say(
+      dim(
+        subject.name === 'solution' && recorded.header.subject !== 'solution'
+          ? 'This was recorded on other code than the reference.'
+          : 'The code has changed since this was recorded.',
+      ),
+    );
   }
   // A stalled run goes on long after its cause.
   const failedAt = recorded.violations[0]?.n ?? recorded.events.length;
@@ -269,7 +275,7 @@ function readText(file: string, cwd: string): string {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     throw new InputError(
       `There is no file ${file}.`,
-      'A failing test writes its trace and prints the path.',
+      'A failing test writes its trace and prints the path. Or name the test: npx netsplit replay <lab> <test>',
     );
   }
 }

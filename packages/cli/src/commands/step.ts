@@ -6,7 +6,7 @@ import { readAnyLines } from '@netsplit/viewer/any-trace';
 import type { Stepper, Style } from '@netsplit/viewer/terminal';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
-import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
+import { recordingOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import { runToShow, type RunChoice } from '../runs/run-to-show.ts';
@@ -37,7 +37,7 @@ The keys are those of the viewer: ? shows them. Without a terminal, the event is
 those around it; --json prints it as a document.`,
     )
     .action(async (what: string | undefined, test: string | undefined, options: StepOptions) =>
-      finish(await step(failureOfTest(what, test, context) ?? what, options, context)),
+      finish(await step(recordingOfTest(what, test, options, context) ?? what, options, context)),
     );
 }
 

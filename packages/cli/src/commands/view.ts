@@ -2,7 +2,7 @@ import { workTitles } from '@netsplit/course';
 import type { WholePageOptions } from '@netsplit/viewer';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
-import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
+import { recordingOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { linkedRun } from './view/linked-run.ts';
 import { serveView, type RunOptions } from './view/live-view.ts';
@@ -75,7 +75,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       ),
     )
     .action(async (what: string | undefined, test: string | undefined, options: ViewOptions) =>
-      finish(await view(failureOfTest(what, test, context) ?? what, options, context)),
+      finish(await view(recordingOfTest(what, test, options, context) ?? what, options, context)),
     );
 }
 

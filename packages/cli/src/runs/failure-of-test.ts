@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Context } from '../command.ts';
 import { InputError, UsageError } from '../errors.ts';
-import { targetOf } from '../workspace/target.ts';
+import { targetIn, targetOf } from '../workspace/target.ts';
 import { failureFile, sayIfPassedSince } from './latest-failure.ts';
 
 /** `B6`, `F.10` or `E2.18` */
@@ -24,13 +24,15 @@ export function failureOfTest(
   { desk, terminal }: Context,
 ): string | undefined {
   if (first === undefined) return undefined;
-  if (second === undefined && !isTestOfCurrentLab(first, desk)) return undefined;
-  const { lab, test } = targetOf(desk, first, second);
-  if (test === undefined) throw new UsageError(`${second} is a part. Name one of its tests.`);
+  if (second === undefined && !isTestId(first, desk)) return undefined;
+  const { lab, test } =
+    second === undefined ? targetIn(desk.lab(), first) : targetOf(desk, first, second);
+  if (test === undefined)
+    throw new UsageError(`${second ?? first} is a part. Name one of its tests.`);
   const file = failureFile(lab, test.id);
   if (!existsSync(file)) {
     throw new InputError(
-      `${test.id} has no recorded failure.`,
+      `${test.id} of ${lab.name} has no recorded failure.`,
       `A test of a cluster writes its trace when it fails: npx netsplit test ${desk.wordFor(lab)} ${test.id}`,
     );
   }
@@ -39,8 +41,24 @@ export function failureOfTest(
 }
 
 /** A file or a lab of the same name goes first. */
-function isTestOfCurrentLab(word: string, desk: Context['desk']): boolean {
+function isTestId(word: string, desk: Context['desk']): boolean {
   if (!TEST_ID.test(word) || existsSync(resolve(desk.cwd, word))) return false;
-  if (desk.labs.length === 0 || desk.labNamed(word) !== undefined) return false;
-  return desk.lab().manifest.tests.some(({ id }) => id.toLowerCase() === word.toLowerCase());
+  return desk.labs.length > 0 && desk.labNamed(word) === undefined;
+}
+
+const OF_A_NEW_RUN = ['scenario', 'solution', 'nodes', 'seed', 'bin'] as const;
+
+/** Like {@link failureOfTest}, for a command that shows the recording and runs no code. */
+export function recordingOfTest(
+  first: string | undefined,
+  second: string | undefined,
+  options: Partial<Record<(typeof OF_A_NEW_RUN)[number], unknown>>,
+  context: Context,
+): string | undefined {
+  const file = failureOfTest(first, second, context);
+  const option = OF_A_NEW_RUN.find((name) => options[name] !== undefined);
+  if (file === undefined || option === undefined) return file;
+  throw new UsageError(
+    `--${option} starts a new run, and a test names a recorded one. Give one of the two.`,
+  );
 }
