@@ -21,21 +21,22 @@ export async function testsOf(lab: string): Promise<readonly LabTest[]> {
   return ((await import(index)) as { tests: readonly LabTest[] }).tests;
 }
 
-/** Loads a lab's reference. Each edit replaces the first place that has its text, or all of them. */
+/** Loads a lab's reference, or its second solution. Each edit replaces the first place that has its text, or all of them. */
 export function editedReference(
   lab: string,
   edits: readonly Edit[],
   how: 'replace' | 'replaceAll' = 'replace',
+  source: 'solution' | 'another-solution' = 'solution',
 ): Promise<Subject> {
   const labDir = folderOf(lab);
   const edited = new Map<string, string>();
   for (const [file, was, now] of edits) {
-    const path = join(labDir, 'solution', file);
+    const path = join(labDir, source, file);
     const text = edited.get(path) ?? readFileSync(path, 'utf8');
-    if (!text.includes(was)) throw new Error(`solution/${file} no longer contains: ${was}`);
+    if (!text.includes(was)) throw new Error(`${source}/${file} no longer contains: ${was}`);
     edited.set(path, text[how](was, now));
   }
-  return loadSubject({ labDir, source: 'solution', edited, checks });
+  return loadSubject({ labDir, source, edited, checks });
 }
 
 /** @param ids the tests to run, with a space between them */
