@@ -256,3 +256,18 @@ test('B2 asks for the copy if the primary sends its backup nothing', async () =>
   expect(failure?.violation.sentence).toMatch(/No message of s1 reached s2/);
   expect(failure?.advice).toMatch(/sends it the whole state/);
 });
+
+test('B40 blames the client if it answers a put from memory', async () => {
+  const shortcut = `if (command.kind === 'put' && this.last === JSON.stringify(command))
+      return this.respond(id, { kind: 'done', result: command.value });
+    this.last = JSON.stringify(command); $&`;
+  const [failure] = await failuresWith(
+    'primary-backup',
+    [
+      ['client.ts', 'view = 0;', "$& last = '';"],
+      ['client.ts', 'this.waiting.push({ id, command });', shortcut],
+    ],
+    'B40',
+  );
+  expect(failure?.advice).toMatch(/c1 sent no message for this command/);
+});

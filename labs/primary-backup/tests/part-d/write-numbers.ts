@@ -5,7 +5,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
-import { registers } from '../part-d.ts';
+import { reachOnly, registers } from '../part-d.ts';
 import type { Asked, Service } from '../service.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
@@ -25,9 +25,46 @@ async function writeToS1(cluster: Service): Promise<Asked> {
   return write;
 }
 
+/** s3 misses a write of the empty text, and keeps the value before it. */
+async function emptyAtAMajority(cluster: Service): Promise<void> {
+  reachOnly(cluster, 's2', 's3');
+  await done(cluster, 'c1', put('x', 'old'));
+  reachOnly(cluster, 's1', 's2');
+  await done(cluster, 'c1', put('x', ''));
+  reachOnly(cluster, 's2', 's3');
+  await expectValue(
+    cluster,
+    'c2',
+    'x',
+    '',
+    'c1 wrote the empty text to s1 and s2, and c2 asks s2 and s3',
+    () =>
+      'A server keeps the empty text with its number, and a reader takes the value with the highest number, also an empty one. Otherwise the older value of another server wins.',
+  );
+}
+
+/** c2 writes while c1 waits for a majority. Only then c1 gets its second write. */
+async function writeBehindAnother(cluster: Service): Promise<void> {
+  const first = await writeToS1(cluster);
+  for (const value of ['b', 'c', 'd']) await done(cluster, 'c2', put('x', value));
+  await cluster.runFor(1);
+  const second = cluster.request('c1', put('x', 'e'));
+  cluster.heal();
+  for (const write of [first, second])
+    await answerTo(cluster, write, ' once the network has healed');
+  const read = cluster.request('c2', get('x'));
+  cluster.expect(
+    (await answerTo(cluster, read)) !== 'd',
+    "c2 reads 'd' from x. But c1 was asked for x ← e after that write was done, and has answered. At that request, c1 was still busy with x ← a",
+    read,
+    'Each write takes its number from what a majority says after its request came, also a write that follows another one at once. Other clients may have written in between.',
+  );
+}
+
 const anyValue = labTest<PrimaryBackup>({
   id: 'D17',
-  title: 'every write counts: the tenth, one of the empty text, and one of the present value',
+  title:
+    'every write counts: the tenth, a queued one, one of the empty text, and one of the present value',
   reading,
   guide:
     "Only number and writer order the writes, and the value plays no part. Compare numbers as numbers: as text, '10' comes before '9'.",
@@ -43,6 +80,8 @@ const anyValue = labTest<PrimaryBackup>({
     await done(same, 'c2', put('x', 'a'));
     same.cutOneWay('c3', 's1');
     await expectValue(same, 'c3', 'x', 'a', 'c2 wrote it, when only s1 had the same value from c1');
+    await emptyAtAMajority(registers(subject));
+    await writeBehindAnother(registers(subject));
   },
 });
 

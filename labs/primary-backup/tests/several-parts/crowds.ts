@@ -3,23 +3,74 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
-import { answerTo, done, expectValue, get, put } from '../clients.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { reachOnly, registers } from '../part-d.ts';
+import { type Asked, cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 
 /** More than 64, a likely limit of a list. */
 const MANY = 70;
 
-const crowd = (id: string, store: AnyStore): LabTest =>
+/** This client misses the answer to its write, and is cut off while the others write. */
+const ABSENT = `c${MANY + 1}`;
+
+async function writeAndLeave(cluster: Service): Promise<Asked> {
+  await done(cluster, ABSENT, get('z'));
+  for (const server of ['s1', 's2']) cluster.cutOneWay(server, ABSENT);
+  const write = cluster.request(ABSENT, append('z', 'a'));
+  await cluster.runFor(PING_EVERY_MS);
+  cutOff(cluster, ABSENT);
+  return write;
+}
+
+async function returnAndRepeat(cluster: Service, write: Asked): Promise<void> {
+  cluster.heal();
+  const result = await answerTo(cluster, write, ' once the network has healed');
+  cluster.expect(
+    result !== 'aa',
+    `${ABSENT} appended a once, and is told that z holds 'aa'. Its first answer was lost, and ${MANY} other clients wrote before it could ask again`,
+    write,
+    'A server keeps the last answer to every client, however many there are. Any of them may still repeat its command.',
+  );
+}
+
+/** s2 copies the large state over a link that loses messages at first, and takes over. */
+async function copyAll(pair: Pair, cluster: Service, writes: readonly Asked[]): Promise<void> {
+  cutOff(cluster, 's2');
+  await pair.reach(cluster, 's1', null, `${pair.decider} hears nothing from s2`);
+  cluster.heal();
+  const [atMs, forMs] = [cluster.nowMs, NEXT_VIEW_WITHIN_MS / 2];
+  cluster.inject({ kind: 'link', atMs, forMs, from: 's1', to: 's2', lossProbability: 0.5 });
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+  await join(pair, cluster, 's1', 's2');
+  await done(cluster, 'c2', get('z'), ': s2 had time to copy the state');
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.crash('s1');
+  for (const { node, request, response } of writes.filter((_, at) => at % 7 === 6)) {
+    await expectValue(
+      cluster,
+      'c2',
+      request.key,
+      response?.result ?? '',
+      `${node} wrote it. Then s2 copied a large state while messages were lost, and took over`,
+      () =>
+        'A copy has every key. If the state travels in several messages, any of them may be lost: the copy is whole only when all of them have arrived.',
+    );
+  }
+}
+
+const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
-    title: `${MANY} writes of one client all count, and so do those of ${MANY} clients`,
+    title: `${MANY} writes of one client all count, and so do those of ${MANY} clients${pair ? ', once and after a copy' : ''}`,
     reading: store.reading,
     guide:
       'Drop nothing from a queue or a list because it is long. Keep the name of a client and the number of its command apart: joined, c1 with 11 is c11 with 1.',
     run: async (subject) => {
-      const cluster = await store.begin(subject, MANY);
+      const cluster = await store.begin(subject, pair ? MANY + 1 : MANY);
+      const unanswered = pair && (await writeAndLeave(cluster));
       const numbers = Array.from({ length: MANY }, (_, index) => index + 1);
       const queued = numbers.map((at) => cluster.request('c1', put(`x${at}`, `a${at}`)));
       for (const write of queued)
@@ -28,11 +79,14 @@ const crowd = (id: string, store: AnyStore): LabTest =>
       const writes = numbers.map((at) => cluster.request(`c${at}`, put(`y${at}`, `b${at}`)));
       await cluster.runFor(3 * PING_EVERY_MS);
       cluster.heal();
+      if (unanswered) cutOff(cluster, ABSENT);
       for (const write of writes)
         await expectAnswer(cluster, write, `${MANY} clients wrote at once, and one still waits`);
       for (const { node, request } of writes.slice(9, 12))
         await expectValue(cluster, 'c2', request.key, `b${node.slice(1)}`, `${node} wrote it`);
+      if (unanswered) await returnAndRepeat(cluster, unanswered);
       expectLinearizable(cluster);
+      if (pair) await copyAll(pair, cluster, [...queued, ...writes]);
     },
   });
 
@@ -65,7 +119,7 @@ const longNames = labTest<PrimaryBackup>({
 });
 
 export const crowds = {
-  B: [crowd('B38', storeOfB)],
-  C: [crowd('C39', storeOfC)],
+  B: [crowd('B38', storeOfB, pairOfB)],
+  C: [crowd('C39', storeOfC, pairOfC)],
   D: [crowd('D22', storeOfD), longNames],
 };

@@ -3,18 +3,53 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
-import { ANSWER_WITHIN_MS, done, expectValue, get, put } from '../clients.ts';
+import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
-import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+
+/** Two equal appends and two puts of one key wait at s1 together. */
+async function similarWrites(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pair, subject, 4);
+  cluster.cutOneWay('s1', 's2');
+  const writes = [append('x', 'a'), append('x', 'a'), put('y', 'b'), put('y', 'c')].map(
+    (command, index) => cluster.request(`c${index + 1}`, command),
+  );
+  await cluster.runFor(3 * PING_EVERY_MS);
+  cluster.heal();
+  for (const write of writes)
+    await answerTo(cluster, write, ': two writes of that key waited together behind a cut');
+  await expectValue(cluster, 'c1', 'x', 'aa', 'c1 and c2 each appended a, at the same time');
+}
+
+/** c1 knows only that s1 served alone. Since then, s2 has joined and has replaced s1. */
+async function readAtTheFirstServer(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 2);
+  await done(cluster, 'c1', put('x', 'old'));
+  cluster.heal();
+  cluster.partition(['c1'], [pair.decider, 's2']);
+  await join(pair, cluster, 's1', 's2');
+  cutOff(cluster, 's1', 'c1');
+  await pair.reach(cluster, 's2', null, `${pair.decider} hears nothing from s1`);
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(4 * PING_EVERY_MS);
+  cluster.expect(
+    read.response?.result !== 'old',
+    `c1 reads 'old' from x, which holds 'new'. c1 reaches only s1, which served alone at first, then was the ${pair.leader} before s2, and was replaced`,
+    read,
+    'A server needs a lease for each read that it answers alone, in any place. That no write of the key is under way there says nothing about the server that has replaced it.',
+  );
+}
 
 const latePut = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
-    title: 'a put takes effect once, also one of the empty text or of the present value',
+    title:
+      'a write takes effect once, also an empty one, one of the present value, or one like another',
     reading: { work: 'lee-2015', section: 'completion record durability' },
     guide:
-      "Remember every write, also a put and one that changed nothing: done again later, it undoes the write of another client. Tell a repeated command by its number, not by its result: '' is falsy.",
+      "Remember every write, also a put and one that changed nothing: done again later, it undoes the write of another client. Tell a repeated command by its number, not by its result: '' is falsy. Do not merge or drop a waiting write because another one has the same key or value.",
     run: async (subject) => {
       for (const value of ['', 'old']) {
         const cluster = await both(pair, subject, 2);
@@ -33,6 +68,7 @@ const latePut = (id: string, pair: Pair): LabTest =>
           `c2 wrote it after c1 wrote '${value}', and then the first message of c1 reached s1`,
         );
       }
+      await similarWrites(pair, subject);
     },
   });
 
@@ -56,8 +92,13 @@ const replacedLeader = (id: string, pair: Pair): LabTest =>
           !one.answered,
           `${one.node} reaches only s1, which was replaced, and answers its ${one.request.kind} of ${one.request.key} with '${one.response?.result ?? ''}'. At s2, that key holds 'new'`,
           one,
+          cluster.sent(({ node, atMs }) => node === one.node && atMs >= one.invokedAtMs).length ===
+            0
+            ? `${one.node} sent no message for this command. A client cannot answer from what it remembers: another client may have written since.`
+            : undefined,
         );
       }
+      if (pair === pairOfC) await readAtTheFirstServer(pair, subject);
     },
   });
 

@@ -5,10 +5,10 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
-import { answerTo, append, done, get } from '../clients.ts';
+import { answerTo, append, done, expectValue, get } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
-import { both, join, pairOfB } from '../pair.ts';
+import { both, join, pairOfB, pairOfC } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import {
   type Asked,
@@ -76,9 +76,54 @@ async function returnAsBackup(subject: Subject<PrimaryBackup>): Promise<void> {
   expectLinearizable(cluster);
 }
 
+/** s2 cannot confirm a write for long, and its client is silent. Then another write follows in the same view. */
+async function writeAfterALongWait(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfB, subject, 2);
+  await done(cluster, 'c1', get('x'));
+  cluster.cutOneWay('s2', 's1');
+  cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(PING_EVERY_MS);
+  cutOff(cluster, 'c1');
+  await cluster.runFor(1.5 * NEXT_VIEW_WITHIN_MS);
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  const value = await done(cluster, 'c2', append('x', 'b'), ' once s1 hears s2 again');
+  cluster.crash('s1');
+  const read = cluster.request('c2', get('x'));
+  const result = await answerTo(cluster, read, ' after s1 has crashed');
+  // The write of c1 is still open, so it may take effect now.
+  cluster.expect(
+    result === value || (value === 'b' && result === 'ba'),
+    `c2 was told that x holds '${value}', and reads '${result}' after s2 has taken over. Before that, c1 asked to append a, and no message of s2 reached s1 for a long time`,
+    read,
+    'A backup may have performed a command whose confirmation does not come. So while the view lasts, the primary neither drops that command nor gives its number to another one.',
+  );
+}
+
+/** s2 applies one write while s1 is away with another one. So both have applied equally many. */
+async function returnWithAsManyWrites(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfC, subject, 2);
+  writeToS1Alone(cluster);
+  await reachChain(cluster, ['s2'], `${MASTER} hears nothing from s1`);
+  await cluster.runFor(ROUND_TRIP_MS);
+  await done(cluster, 'c2', append('y', 'b'));
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await join(pairOfC, cluster, 's2', 's1');
+  await expectValue(
+    cluster,
+    'c2',
+    'y',
+    'b',
+    's2 applied that write while s1 was away with another one, and s1 has returned as tail',
+    () =>
+      `${REPLACE_ALL} Two servers that have applied equally many writes may have different ones.`,
+  );
+}
+
 const writeAfterTheCopy = labTest<PrimaryBackup>({
   id: 'B27',
-  title: 'the confirmation of a copy does not complete a write that came after the copy',
+  title: 'both servers agree on a write that follows an unconfirmed copy or an unconfirmed write',
   reading,
   guide:
     'A command that arrives while the state is under way is not in that state. Forward it, and answer when the backup has confirmed it, too.',
@@ -107,6 +152,7 @@ const writeAfterTheCopy = labTest<PrimaryBackup>({
     cluster.request('c2', get('x'));
     await cluster.runFor(NEXT_VIEW_WITHIN_MS);
     expectLinearizable(cluster);
+    await writeAfterALongWait(subject);
   },
 });
 
@@ -137,6 +183,7 @@ const formerHead = labTest<PrimaryBackup>({
     const write = writeToS1Alone(cluster);
     await reachChain(cluster, ['s2'], `${MASTER} hears nothing from s1`);
     await returnAndTakeOver(cluster, write);
+    await returnWithAsManyWrites(subject);
   },
 });
 
