@@ -28,7 +28,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'after',
       `${examples(
         ['npx netsplit step', 'the latest failure of the lab you are in'],
-        ['npx netsplit step B6', 'the latest failure of that test'],
+        ['npx netsplit step first-contact B6', 'the latest failure of that test'],
         ['npx netsplit step run.trace --at 41', 'that run, at that event'],
         ['npx netsplit step raft --scenario split-vote --solution', 'a story to step through'],
       )}
