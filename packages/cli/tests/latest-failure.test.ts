@@ -88,7 +88,8 @@ test.each([
   ['step A99', 'echo has no part or test "A99"'],
   ['step . A', 'A is a part'],
   ['step A1 --solution', '--solution starts a new run'],
-  ['view A1 --nodes 3', '--nodes starts a new run'],
+  // Without the check, --host ends the command before it starts a server.
+  ['view A1 --nodes 3 --host 127.0.0.1', '--nodes starts a new run'],
 ])('%s is refused with its cause', async (line, cause) => {
   const { trouble } = await typed(await failed(), ...line.split(' '));
   expect(trouble?.message).toContain(cause);
