@@ -17,7 +17,7 @@ export interface FigureOptions {
   readonly seed?: number;
 }
 
-/** At most this many rows of a long curve are printed; the picture has all. */
+/** A longer series is thinned to about this many rows; the picture has all. A shorter one keeps every row. */
 const MOST_ROWS = 24;
 
 export function asksForFigures({ plot, figure, members, runs }: FigureOptions): boolean {
