@@ -87,6 +87,7 @@ test('netsplit test does not send a student on while the part has passes of olde
 test.each([
   ['step A99', 'echo has no part or test "A99"'],
   ['step . A', 'A is a part'],
+  ['step lab.json lab.json', 'Give one trace'],
   ['step A1 --solution', '--solution starts a new run'],
   // Without the check, --host ends the command before it starts a server.
   ['view A1 --nodes 3 --host 127.0.0.1', '--nodes starts a new run'],

@@ -25,6 +25,8 @@ export function failureOfTest(
 ): string | undefined {
   if (first === undefined) return undefined;
   if (second === undefined && !isTestId(first, desk)) return undefined;
+  if (desk.labNamed(first) === undefined && existsSync(resolve(desk.cwd, first)))
+    throw new UsageError(`Give one trace, or a lab and a test. ${first} is no lab.`);
   const { lab, test } =
     second === undefined ? targetIn(desk.lab(), first) : targetOf(desk, first, second);
   if (test === undefined)
