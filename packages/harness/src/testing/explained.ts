@@ -42,7 +42,7 @@ const KINDS: ReadonlySet<Violation['kind']> = new Set(['invariant', 'expectation
  *
  * Explainers run only after a failure. So they change no verdict, cost right code nothing, and may look for more than the lab
  * demands. An explainer that throws a `TypeError` or a `RangeError` has no finding: the code may send messages of any shape.
- * An explainer must not call `inspect`: by then the grader's jail has released the nodes.
+ * `inspect` throws in an explainer, because by then the grader's jail has released the nodes.
  */
 export function explained<P extends Protocol>(
   tests: readonly LabTest[],
@@ -94,6 +94,7 @@ function withCause<P extends Protocol>(test: LabTest, addCause: AddCause<P>): La
     } catch (thrown) {
       if (!(thrown instanceof LabFailure)) throw thrown;
       const failed = clusters[thrown.cluster ?? -1] as Cluster<P> | undefined;
+      if (failed !== undefined) failed.inspect = refuseInspection;
       const violation = failed && addCause(failed, thrown.violation, test);
       if (violation === undefined) throw thrown;
       const { violates, ran } = thrown;
@@ -107,6 +108,10 @@ function withCause<P extends Protocol>(test: LabTest, addCause: AddCause<P>): La
     }
   };
   return { ...test, run };
+}
+
+function refuseInspection(): never {
+  throw new Error('an explainer cannot call inspect: the test has ended, and its nodes are gone');
 }
 
 function firstFinding<P extends Protocol, Found>(
