@@ -4,6 +4,7 @@ import type { Terminal } from '../../terminal/terminal.ts';
 import { prepare, type RecordData } from '../../threads/record-mutant.ts';
 import { shareOut } from '../../threads/share-out.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
+import { missedTests } from './missed-tests.ts';
 
 const THREAD_MODULE = new URL('../../threads/record-mutant.ts', import.meta.url);
 
@@ -14,7 +15,7 @@ export async function recordAll(
   terminal: Terminal,
 ): Promise<ExitCode> {
   const { listMutants, recordFailures } = await import('@netsplit/harness');
-  const done: { lab: string; recorded: readonly string[] }[] = [];
+  const done: { lab: string; recorded: readonly string[]; uncaught: readonly Uncaught[] }[] = [];
   for (const lab of labs) {
     terminal.status(`${lab.name}: looking for changes`);
     const recorded = await recordFailures({
@@ -34,15 +35,36 @@ export async function recordAll(
       },
     });
     terminal.clearStatus();
-    done.push({ lab: lab.name, recorded });
-    const { bold, dim } = terminal.colours;
+    const uncaught = await uncaughtMutants(lab);
+    done.push({ lab: lab.name, recorded, uncaught });
+    const { bold, dim, yellow } = terminal.colours;
     const mutants = (await listMutants(lab.dir)).filter((name) => recorded.includes(name));
     const run = mutants.length > MOST_NAMED ? `${mutants.length} mutants` : recorded.join(', ');
     const what = run === '' ? 'nothing has changed' : `changed tests run on ${run}`;
     terminal.say(`${bold(lab.name)} ${what} ${dim('(mutants/failures.json)')}`);
+    for (const { mutant, test } of uncaught)
+      terminal.say(
+        yellow(`  ! ${test} does not catch ${mutant}, although its caught-by line says so`),
+      );
   }
   terminal.answer({ labs: done });
   return ExitCode.ok;
 }
 
 const MOST_NAMED = 4;
+
+interface Uncaught {
+  readonly mutant: string;
+  readonly test: string;
+}
+
+async function uncaughtMutants({ dir }: Lab): Promise<readonly Uncaught[]> {
+  const { listMutants, readFailureTable, readMutant } = await import('@netsplit/harness');
+  const table = await readFailureTable(dir);
+  const uncaught: Uncaught[] = [];
+  for (const mutant of await listMutants(dir)) {
+    for (const test of missedTests(table, await readMutant(dir, mutant)))
+      uncaught.push({ mutant, test });
+  }
+  return uncaught;
+}

@@ -1,6 +1,7 @@
 import type { Lab } from '@netsplit/course';
 import type { LabTest } from '@netsplit/harness';
 import { drawn } from './drawn.ts';
+import { missedTests } from './missed-tests.ts';
 
 /** The size of a sample of a lab's checks, and the seed that draws it. */
 export interface Sample {
@@ -33,11 +34,9 @@ export async function mutantsToRun(
   const table = await readFailureTable(lab.dir);
   const recorded: string[] = [];
   for (const name of mutants.filter((one) => !stale.includes(one))) {
-    const fails = table.mutants[name]?.fails ?? {};
     // A run reports a header that cannot be read.
     const header = await readMutant(lab.dir, name).catch(() => undefined);
-    const isCaught = (id: string): boolean => fails[id]?.startsWith('test-error') === false;
-    if (header?.caughtBy.every(isCaught) === true) recorded.push(name);
+    if (header !== undefined && missedTests(table, header).length === 0) recorded.push(name);
   }
   const sample = drawn(recorded, count, (name) => `${seed} ${name}`);
   return mutants.filter((name) => sample.includes(name) || !recorded.includes(name));
