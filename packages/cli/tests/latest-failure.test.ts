@@ -100,3 +100,18 @@ test('replay --solution does not claim that the code has changed', async () => {
   const { stdout } = await typed(await failed(), 'replay', 'A1', '--solution');
   expect(stdout).toContain('recorded on other code than the reference');
 });
+
+test('replay looks for a test in the lab of --lab', async () => {
+  const { dir } = await failed();
+  expect(await asked(new LoneLab(), 'replay', 'A1', '--lab', dir)).toMatchObject({ same: true });
+});
+
+test('replay says where a test belongs that follows --lines', async () => {
+  const { stderr, trouble } = await typed(new LoneLab(), 'replay', '--lines', 'A1');
+  expect(`${stderr} ${trouble?.message}`).toContain('put it first: A1 --lines');
+});
+
+test('a scenario in the place of a lab leads to --scenario', async () => {
+  const { trouble } = await typed({ dir: import.meta.dirname }, 'simulate', 'lost-reply');
+  expect(trouble?.hint).toContain('npx netsplit simulate first-contact --scenario lost-reply');
+});

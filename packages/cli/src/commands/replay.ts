@@ -61,7 +61,13 @@ Of a counterexample that explore kept, it also says whether these steps still vi
 Exit code 0: the run is the same as recorded. 1: it differs, and the first difference is printed. 3: the recording is damaged.`,
     )
     .action(async (trace: string, test: string | undefined, options: ReplayOptions) =>
-      finish(await replayTrace(failureOfTest(trace, test, context) ?? trace, options, context)),
+      finish(
+        await replayTrace(
+          failureOfTest(trace, test, context, options.lab) ?? trace,
+          options,
+          context,
+        ),
+      ),
     );
 }
 

@@ -16,19 +16,22 @@ export const TEST_ARGUMENT = [
 /**
  * The trace of the latest failure of `B6` or of `first-contact B6`. Undefined if the words name no test.
  *
+ * @param labName the lab of a test that stands alone. Default: the current lab
  * @throws {InputError} if that test has left no trace
  */
 export function failureOfTest(
   first: string | undefined,
   second: string | undefined,
   { desk, terminal }: Context,
+  labName?: string,
 ): string | undefined {
   if (first === undefined) return undefined;
   if (second === undefined && !isTestId(first, desk)) return undefined;
+  if (second === undefined && labName === undefined && desk.labs.length === 0) return undefined;
   if (desk.labNamed(first) === undefined && existsSync(resolve(desk.cwd, first)))
     throw new UsageError(`Give one trace, or a lab and a test. ${first} is no lab.`);
   const { lab, test } =
-    second === undefined ? targetIn(desk.lab(), first) : targetOf(desk, first, second);
+    second === undefined ? targetIn(desk.lab(labName), first) : targetOf(desk, first, second);
   if (test === undefined)
     throw new UsageError(`${second ?? first} is a part. Name one of its tests.`);
   const file = failureFile(lab, test.id);
@@ -45,7 +48,7 @@ export function failureOfTest(
 /** A file or a lab of the same name goes first. */
 function isTestId(word: string, desk: Context['desk']): boolean {
   if (!TEST_ID.test(word) || existsSync(resolve(desk.cwd, word))) return false;
-  return desk.labs.length > 0 && desk.labNamed(word) === undefined;
+  return desk.labNamed(word) === undefined;
 }
 
 const OF_A_NEW_RUN = ['scenario', 'solution', 'nodes', 'seed', 'bin'] as const;

@@ -14,6 +14,11 @@ const DEEPEST_INDENT = 8;
 
 /** Reads the value of `--lines`: `63`, `58,63` or `58-63`. */
 export function chosenNumbers(text: string, what: 'events' | 'calls'): readonly number[] {
+  if (/^[a-z]/i.test(text)) {
+    throw new InvalidArgumentError(
+      `Give the numbers of ${what}. If ${text} is a test or a trace, put it first: ${text} --lines`,
+    );
+  }
   const numbers = text.split(',').flatMap((word) => {
     const [, first, last = first] = /^\s*#?(\d+)(?:-#?(\d+))?$/.exec(word) ?? [];
     const length = Number(last) - Number(first) + 1;

@@ -83,6 +83,14 @@ export class Desk {
   }
 
   #unknownLab(name: string): never {
+    const commands = this.labs
+      .filter(({ manifest }) => manifest.scenarios.some(({ id }) => id === name))
+      .map((lab) => `npx netsplit simulate ${lab.name} --scenario ${name}`);
+    if (commands.length > 0)
+      throw new UsageError(
+        `"${name}" is a scenario, not a lab.`,
+        `Name its lab, too: ${commands.join(', or ')}`,
+      );
     const names = this.labs.map((lab) => lab.name);
     const meant = nearest(name, names);
     throw new UsageError(
