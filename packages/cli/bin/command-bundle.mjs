@@ -15,6 +15,7 @@ const BIN = dirname(fileURLToPath(import.meta.url));
 const ENTRIES = [
   'main',
   'survivors/try-mutation',
+  'threads/cover-test',
   'threads/record-mutant',
   'threads/run-test',
   'threads/verify-step',

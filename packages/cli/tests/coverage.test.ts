@@ -1,30 +1,113 @@
-import type { TestResult } from '@netsplit/harness';
-import { describe, expect, test } from 'vitest';
-import { coverageOf, coverageText } from '../src/commands/test/coverage.ts';
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
 
-function result(ran: Partial<TestResult>): TestResult {
-  return { clusters: 0, events: 0, faults: 0, ...ran } as TestResult;
+/** The solution, whose server runs `code` before it answers. The word is always 'hello'. */
+function labWith(code: string, members = ''): LoneLab {
+  const lab = new LoneLab();
+  const edited = lab
+    .read('solution/index.ts')
+    .replace('this.send(from, word);', (answer) => `${code}\n${answer}`)
+    .replace('extends Node<string> {', (head) => `${head} ${members}`);
+  lab.write('solution/index.ts', edited);
+  return lab;
 }
 
-describe('what the tests of a run have tried', () => {
-  test('is summed over all of them, and told in a sentence', () => {
-    const results = [
-      result({ clusters: 1, events: 40, faults: 1 }),
-      result({ clusters: 100, events: 35_786, faults: 740 }),
-      result({ explored: { states: 100_342, complete: true } }),
-    ];
-    expect(coverageOf(results)).toEqual({
-      clusters: 101,
-      events: 35_826,
-      faults: 741,
-      states: 100_342,
-    });
-    expect(coverageText(coverageOf(results))).toBe(
-      '101 clusters ran, with 35,826 events and 741 faults; 100,342 states explored',
-    );
-  });
+const COVER = ['test', '--solution', '--coverage'];
 
-  test('is not told where no cluster ran', () => {
-    expect(coverageText(coverageOf([result({})]))).toBe('');
-  });
+async function gapsOf(lab: LoneLab) {
+  const { coverage } = await asked(lab, ...COVER);
+  expect(coverage).toMatchObject({ differingTests: [], unreadFiles: [] });
+  const { limits, neverRun } = coverage as Record<'limits' | 'neverRun', { text: string }[]>;
+  return { limits: limits.map(({ text }) => text), neverRun: neverRun.map(({ text }) => text) };
+}
+
+test('--coverage shows a limit with the highest value, and leaves the verdict alone', async () => {
+  const { stdout, exitCode } = await typed(labWith('if (word.length > 80) return;'), ...COVER);
+  expect(stdout).toContain(
+    'solution/index.ts:24  word.length > 80  // word.length was at most 5, and the limit is 80',
+  );
+  expect(exitCode).toBe(0);
+});
+
+test('--coverage tells a reached limit from an unreached one, to the number', async () => {
+  const unreached = [
+    'n > 5',
+    'n <= 5',
+    'n >= 6',
+    'n < 6',
+    '5 < n',
+    '6 <= n',
+    'n === 6',
+    'n % 6',
+    'n & 7',
+    'n > most',
+    'Math.min(5, n)',
+    'word.slice(0, 5)',
+    '[...word].slice(-5)',
+  ];
+  const others = [
+    'n > 4',
+    'n >= 5',
+    'n < 5',
+    '5 <= n',
+    'n === 5',
+    'n % 5',
+    'Math.min(n, 4)',
+    'word.slice(0, 4)',
+    'word.slice(9)',
+    'n < Infinity',
+    'word > from',
+  ];
+  const code = `const n = word.length, most = 9; void [${[...unreached, ...others].join()}];`;
+  expect((await gapsOf(labWith(code))).limits).toEqual(unreached);
+});
+
+test('--coverage lists only the beginning of code that never ran', async () => {
+  const lab = labWith(
+    `if (word === '') { if (from) return; }
+    if (word) void 0; else return;
+    switch (word) { case 'bye': this.rest(); break; default: }
+    void (word ? 1 : 2);
+    try { void 0; } catch { word = 'caught'; }`,
+    'rest() { return 1; }',
+  );
+  expect((await gapsOf(lab)).neverRun).toEqual([
+    'rest() { return 1; }',
+    "if (word === '') { if (from) return; }",
+    'else return;',
+    'this.rest();',
+    '… : 2',
+    "word = 'caught';",
+  ]);
+});
+
+test('the probes of --coverage do not change what code does', async () => {
+  const lab = labWith(
+    `let none: any, turns = 0
+    none?.list.slice(0, 3)
+    none?.list!.slice(0, 3)
+    none?.slice(0, 3)
+    outer: for (const a of [1, 2]) for (const b of [a]) if (turns++ < b) continue outer
+    do turns++; while (turns < 3)
+    type Pair = [number, number]
+    const pair = (): { of: Pair } => ({ of: [1, 2] })
+    function* count() { yield Math.min(...pair().of) }
+    if (turns + [...count()][0]! !== 4) return`,
+    'constructor() { super() }',
+  );
+  expect((await gapsOf(lab)).neverRun).toHaveLength(1);
+});
+
+test('--coverage counts only the chosen tests', async () => {
+  const lab = labWith("if (this.now() > 50) word += '';");
+  expect((await typed(lab, ...COVER, '-t', 'A1')).stdout).toContain('never ran');
+  expect((await typed(lab, ...COVER)).stdout).toContain('ran every statement');
+});
+
+test('--coverage says why it measures neither failing code nor a program', async () => {
+  const lab = labWith('return;');
+  expect((await typed(lab, ...COVER)).stdout).toContain('--coverage needs tests that all pass');
+  const { trouble } = await typed(lab, 'test', '--coverage', '--bin', 'node x.js');
+  expect(trouble?.message).toContain('only code in TypeScript');
 });

@@ -8,7 +8,8 @@ import { sayCallLines } from './test/call-lines.ts';
 import { choiceOf } from './test/choice.ts';
 import { clearestOf } from './test/clearest.ts';
 import { updateAdviceInTraces, withOpenAdvice } from './test/open-advice.ts';
-import { coverageOf } from './test/coverage.ts';
+import { sayCoverage } from './test/coverage.ts';
+import { totalsOf } from './test/totals.ts';
 import { diagnosisOf, sayDiagnosis } from './test/diagnosis.ts';
 import { ExitCode } from '../exit-code.ts';
 import { preferTrace } from '../runs/latest-failure.ts';
@@ -58,6 +59,7 @@ interface TestOptions {
   readonly twice?: boolean;
   readonly all?: boolean;
   readonly diagnosis: boolean;
+  readonly coverage?: boolean;
   readonly jobs?: number;
   readonly lines?: readonly number[] | true;
 }
@@ -103,6 +105,10 @@ export function define(command: Command, context: Context, finish: Finish): void
       'if a test of functions fails, print the lines of your code that ran in these calls (3,7 or 3-7), with their values (default: those that the failure shows, or the last)',
       (text: string) => chosenNumbers(text, 'calls'),
     )
+    .option(
+      '--coverage',
+      'if the tests pass, list the code that they never ran and the limits that they never reached',
+    )
     .option('-v, --verbose', 'print the kinds of fault that each property drew')
     .option('--solution', 'test the reference instead of your code')
     .addOption(binProgram)
@@ -118,6 +124,7 @@ export function define(command: Command, context: Context, finish: Finish): void
         ['npx netsplit test first-contact --test A2', 'one test'],
         ['npx netsplit test --watch', 'again at every save'],
         ['npx netsplit test raft A5 --repeat 100', 'one test with a hundred seeds'],
+        ['npx netsplit test raft --coverage', 'the code that no test has tried'],
         ['npx netsplit test paxos B40 --states 200000', 'a search that goes further'],
         ['npx netsplit test raft B --skip B14', 'a part without its longest test'],
         ['npx netsplit test first-contact --seed 7 --runs 1000', 'other cases, and more of them'],
@@ -142,8 +149,9 @@ async function test(
   const [{ lab }] = named;
   const targets = options.test === undefined ? named : ([targetIn(lab, options.test)] as const);
   const source = codeSource(options, desk.cwd);
-  if (options.lines !== undefined && isProgram(source)) {
-    throw new UsageError('--lines follows only code in TypeScript, not a program.');
+  for (const option of ['lines', 'coverage'] as const) {
+    if (options[option] !== undefined && isProgram(source))
+      throw new UsageError(`--${option} follows only code in TypeScript, not a program.`);
   }
   if (source === 'src' && ensureOwnCode(lab)) {
     terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
@@ -250,6 +258,10 @@ async function runOnce(
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
     }
     const { codeHash } = subject;
+    const coverage =
+      options.coverage === true && !isProgram(source)
+        ? await sayCoverage(results, { labDir: lab.dir, source, codeHash, how }, jobs, terminal)
+        : undefined;
     if (results.length > 0)
       sayWhatNow(
         { lab, results, shown: clearest, problems, source, codeHash, language: loaded.language },
@@ -259,6 +271,7 @@ async function runOnce(
       ...documentOf(lab, subject, results, problems, options),
       sessions,
       calls,
+      coverage,
       diagnosis: diagnosis ?? null,
     });
     const isSound =
@@ -291,7 +304,7 @@ function documentOf(
     faults,
     passed,
     failed: results.length - passed,
-    ran: coverageOf(results),
+    ran: totalsOf(results),
     tests: results.map(resultDocument),
     types: { checked: problems !== undefined, problems: problems ?? [] },
   };

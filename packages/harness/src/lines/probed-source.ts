@@ -3,6 +3,7 @@
 import type { SourceFile } from '../subject/check.ts';
 import { boundNames, child, children, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { walk } from '../subject/syntax/walk.ts';
+import { endOf, Insertions, startOf } from './insertions.ts';
 import { effectOf, isCondition, resultOf, type ShownValues, type Watch } from './shown-values.ts';
 
 /** The name under which rewritten code finds its {@link Probes}. */
@@ -27,19 +28,12 @@ export interface Statement {
   readonly values: ShownValues;
 }
 
-interface Insertion {
-  readonly at: number;
-  readonly text: string;
-  /** Among insertions at one place, ends come first, the innermost first, and then beginnings, the outermost first. */
-  readonly rank: number;
-}
-
 /** Rewrites the files of one bundle, and numbers their statements. */
 export class ProbedSource {
   readonly statements: Statement[] = [];
   #slots = 0;
   #file: SourceFile = { path: '', name: '', text: '' };
-  #insertions: Insertion[] = [];
+  #insertions = new Insertions();
 
   /** A file with syntax that only the compiler knows stays as it is. */
   rewrite(file: SourceFile): string {
@@ -50,7 +44,7 @@ export class ProbedSource {
       return file.text;
     }
     this.#file = file;
-    this.#insertions = [];
+    this.#insertions = new Insertions();
     /** The nodes whose statements report. A suspended generator would leave its call open, so it does not. */
     const probed = new Set<SyntaxNode | undefined>();
     walk(program, (node, { parent }) => {
@@ -60,22 +54,18 @@ export class ProbedSource {
       if (isFunction) this.#function(node, parent);
       else this.#statement(node, parent);
     });
-    const sorted = this.#insertions.toSorted((a, b) => a.at - b.at || a.rank - b.rank);
-    const pieces = sorted.map(({ at, text }, index) => {
-      return file.text.slice(sorted[index - 1]?.at ?? 0, at) + text;
-    });
-    return pieces.join('') + file.text.slice(sorted.at(-1)?.at ?? 0);
+    return this.#insertions.appliedTo(file.text);
   }
 
   #function(node: SyntaxNode, parent: SyntaxNode | undefined): void {
     const body = child(node, 'body');
     if (body === undefined) return;
     const [enter, leave] = [`${PROBES}.enter(); try {`, `} finally { ${PROBES}.leave(); }`];
-    if (body.type === 'BlockStatement') this.#wrap(body, `{ ${enter}`, `${leave} }`);
+    if (body.type === 'BlockStatement') this.#insertions.wrap(body, `{ ${enter}`, `${leave} }`);
     // A callback that only computes would fill the list. A condition, or a function with a name, is worth its line.
     else if (parent?.type === 'VariableDeclarator' || isCondition(body)) {
       const from = parent?.type === 'VariableDeclarator' ? parent : node;
-      this.#wrap(body, ` (() => { ${enter} return (`, `); ${leave} })()`);
+      this.#insertions.wrap(body, ` (() => { ${enter} return (`, `); ${leave} })()`);
       this.#begin(body, from, endOf(from), (watch) => resultOf(body, watch));
     }
   }
@@ -126,7 +116,7 @@ export class ProbedSource {
     if (body === undefined || declared === undefined) return;
     const names = boundNames(child(declared, 'id')).map((name) => ({ name, slot: this.#slots++ }));
     const reports = names.map(({ name, slot }) => `${PROBES}.value(${slot}, ${name});`).join(' ');
-    this.#wrap(body, `{ ${PROBES}.at(${this.statements.length}); ${reports} `, ' }');
+    this.#insertions.wrap(body, `{ ${PROBES}.at(${this.statements.length}); ${reports} `, ' }');
     const shown: ShownValues = (values) =>
       names.map(({ name, slot }) => `${name} = ${values.get(slot)}`).join(', ');
     this.#add(loop, startOf(body), () => shown);
@@ -142,33 +132,22 @@ export class ProbedSource {
     // A function that is wrapped would lose its name.
     if (expression === undefined || /^(?:ArrowFunction|Function|Class)E/.test(expression.type))
       return;
-    this.#wrap(expression, ` (${PROBES}.at(${this.statements.length}), `, ')');
+    this.#insertions.wrap(expression, ` (${PROBES}.at(${this.statements.length}), `, ')');
     this.#add(from, end, valuesOf);
   }
 
   #whole(node: SyntaxNode, valuesOf: (watch: Watch) => ShownValues): void {
-    this.#wrap(node, `{ ${PROBES}.at(${this.statements.length}); `, ' }');
+    this.#insertions.wrap(node, `{ ${PROBES}.at(${this.statements.length}); `, ' }');
     this.#add(node, endOf(node), valuesOf);
   }
 
   #add(from: SyntaxNode, end: number, valuesOf: (watch: Watch) => ShownValues): void {
     const text = this.#file.text.slice(startOf(from), end).replaceAll(/\s+/g, ' ');
     const values = valuesOf((expression) => {
-      this.#wrap(expression, ` ${PROBES}.value(${this.#slots}, (`, '))');
+      this.#insertions.wrap(expression, ` ${PROBES}.value(${this.#slots}, (`, '))');
       return this.#slots++;
     });
     const { line } = from.loc.start;
     this.statements.push({ file: this.#file.name, line, text: text.replace(/[ {]+$/, ''), values });
   }
-
-  #wrap(node: SyntaxNode, before: string, after: string): void {
-    const rank = this.#insertions.length + 1;
-    this.#insertions.push(
-      { at: startOf(node), text: before, rank },
-      { at: endOf(node), text: after, rank: -rank },
-    );
-  }
 }
-
-const startOf = (node: SyntaxNode): number => Number(node['start']);
-const endOf = (node: SyntaxNode): number => Number(node['end']);

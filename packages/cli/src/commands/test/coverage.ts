@@ -1,33 +1,91 @@
-import type { TestResult } from '@netsplit/harness';
-import { withCommas } from '../../terminal/with-commas.ts';
+// `netsplit test --coverage`: the parts of a student's code that the passed tests say nothing about.
 
-/** How much the tests of a run have tried, all together. */
-export interface Coverage {
-  readonly clusters: number;
-  readonly events: number;
-  /** Planned faults, not counting those that only end another. */
-  readonly faults: number;
-  /** States of explored clusters. */
-  readonly states: number;
+import type { CoverageGaps, Observations, SourceText, TestResult } from '@netsplit/harness';
+import type { Terminal } from '../../terminal/terminal.ts';
+import type { CoverageData } from '../../threads/cover-test.ts';
+
+interface Coverage extends CoverageGaps {
+  /** Tests that ran differently with the probes, for example into a time limit. */
+  readonly differingTests: readonly string[];
 }
 
-export function coverageOf(results: readonly TestResult[]): Coverage {
-  const sum = (of: (result: TestResult) => number): number =>
-    results.reduce((total, result) => total + of(result), 0);
-  return {
-    clusters: sum(({ clusters }) => clusters),
-    events: sum(({ events }) => events),
-    faults: sum(({ faults }) => faults),
-    states: sum(({ explored }) => explored?.states ?? 0),
-  };
+/** Runs the tests of `results` again, and prints the gaps. Undefined if they cannot be measured. */
+export async function sayCoverage(
+  results: readonly TestResult[],
+  tested: Omit<CoverageData, 'tests'>,
+  jobs: number,
+  terminal: Terminal,
+): Promise<Coverage | undefined> {
+  const { yellow } = terminal.colours;
+  terminal.say();
+  if (results.length === 0 || results.some(({ status }) => status === 'failed')) {
+    terminal.say(yellow('--coverage needs tests that all pass. Name those, or --skip the others.'));
+    return undefined;
+  }
+  const coverage = await measure(results, tested, jobs, terminal);
+  if (coverage === undefined)
+    terminal.say(yellow('Your code has changed since the tests ran, so --coverage has no result.'));
+  else sayGaps(coverage, terminal);
+  return coverage;
 }
 
-/** `1,702 clusters ran, with 2,104,311 events and 4,873 faults; 124,000 states were explored`; empty when no cluster ran. */
-export function coverageText({ clusters, events, faults, states }: Coverage): string {
-  const count = (value: number, one: string, many: string): string =>
-    `${withCommas(value)} ${value === 1 ? one : many}`;
-  const explored = states === 0 ? '' : `; ${count(states, 'state', 'states')} explored`;
-  return clusters === 0
-    ? ''
-    : `${count(clusters, 'cluster', 'clusters')} ran, with ${count(events, 'event', 'events')} and ${count(faults, 'fault', 'faults')}${explored}`;
+async function measure(
+  results: readonly TestResult[],
+  tested: Omit<CoverageData, 'tests'>,
+  threads: number,
+  terminal: Terminal,
+): Promise<Coverage | undefined> {
+  const { loadCovered } = await import('@netsplit/harness');
+  const { prepareWith } = await import('../../threads/cover-test.ts');
+  const { shareOut } = await import('../../threads/share-out.ts');
+  const data: CoverageData = { ...tested, tests: results.map(({ id }) => id) };
+  const code = await loadCovered(data);
+  if (code.subject.codeHash !== data.codeHash) return undefined;
+  const task = { module: new URL('../../threads/cover-test.ts', import.meta.url), data };
+  const runPiece = await prepareWith(code, data);
+  const seen: Observations[] = [];
+  const fingerprints: string[] = [];
+  for await (const [piece, run] of shareOut({ pieces: results.length, threads, task, runPiece })) {
+    seen.push(run.seen);
+    fingerprints[piece] = run.fingerprint;
+    terminal.status(`  Coverage: ${seen.length} of ${results.length} tests`);
+  }
+  terminal.clearStatus();
+  const differing = results.filter(({ fingerprint }, at) => fingerprint !== fingerprints[at]);
+  return { ...code.gapsAfter(seen), differingTests: differing.map(({ id }) => id) };
+}
+
+function sayGaps(
+  { limits, neverRun, unreadFiles, differingTests }: Coverage,
+  terminal: Terminal,
+): void {
+  const { bold, cyan, dim, yellow } = terminal.colours;
+  const placeOf = ({ file, line }: SourceText): string => `${file}:${line}`;
+  const width = Math.max(0, ...[...limits, ...neverRun].map((gap) => placeOf(gap).length));
+  const lineOf = (gap: SourceText): string => `  ${dim(placeOf(gap).padEnd(width))}  ${gap.text}`;
+  if (limits.length > 0) terminal.say(bold('Limits that these tests never reached'));
+  for (const gap of limits) {
+    const comment = `// ${gap.value} was at most ${gap.highest}, and the limit is ${gap.limit}`;
+    terminal.say(`${lineOf(gap)}  ${cyan(comment)}`);
+  }
+  if (limits.length > 0)
+    terminal.say(
+      '  To try the code behind a limit, lower the limit for a while, and run the tests again.',
+    );
+  if (neverRun.length > 0) terminal.say(bold('Statements and bodies that these tests never ran'));
+  for (const gap of neverRun) terminal.say(lineOf(gap));
+  if (width > 0)
+    terminal.say(
+      'The tests say nothing about these places. Could a longer or larger run get there, and is the code right then?',
+    );
+  else if (unreadFiles.length === 0)
+    terminal.say('These tests ran every statement of your code, and no unreached limit was found.');
+  if (unreadFiles.length > 0)
+    terminal.say(yellow(`Not measured, because of rare syntax: ${unreadFiles.join(', ')}`));
+  if (differingTests.length > 0)
+    terminal.say(
+      yellow(
+        `The result may be inexact: ${differingTests.join(', ')} ran differently while it was measured.`,
+      ),
+    );
 }

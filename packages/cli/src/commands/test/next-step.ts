@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { type Lab, nextStep, solvedOn } from '@netsplit/course';
 import type { TestResult, TypeProblem } from '@netsplit/harness';
 import type { Context } from '../../command.ts';
-import { coverageOf, coverageText } from './coverage.ts';
+import { totalsOf, totalsText } from './totals.ts';
 import { seedSentences } from '../course/lab-lines.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { binOption, type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
@@ -45,7 +45,7 @@ export function sayWhatNow(
   if (unjudged.length > 0) {
     terminal.say(yellow(`Of these, ${unjudged.join(', ')} could not judge your code: see above.`));
   }
-  const tried = coverageText(coverageOf(results));
+  const tried = totalsText(totalsOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
   if (source !== 'solution') sayNextStep({ lab, results, source, codeHash }, { desk, terminal });
 }
@@ -101,6 +101,7 @@ function sayNextStep(
   const known = solvedOn(lab, progress);
   for (const sentence of known === undefined ? [] : seedSentences(known, word))
     terminal.say(terminal.colours.dim(sentence));
+  terminal.say(`List the code that no test has tried: npx netsplit test ${word} --coverage`);
   // A handout has no mutants to hunt.
   if (existsSync(join(lab.dir, 'mutants'))) {
     terminal.say(`Or break what others got wrong: npx netsplit hunt ${word}`);
