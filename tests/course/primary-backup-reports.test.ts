@@ -223,6 +223,14 @@ test.each([
     /s2 had sent when it was new/,
     /keeps its list Sent/,
   ],
+  [
+    'D13',
+    'register-client.ts',
+    'this.answers.clear();',
+    "if (question.kind === 'ask' || this.waiting[0]?.command.kind !== 'get') $&",
+    /2 of 3 servers replied.*now asks only s3/,
+    /must not depend on a minority/,
+  ],
 ])('%s names the cause of a mistake in %s: %s', async (id, file, was, now, cause, advice) => {
   const [failure] = await failuresWith('primary-backup', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(cause);

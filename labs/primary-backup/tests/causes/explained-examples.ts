@@ -15,6 +15,7 @@ import { partA } from '../part-a.ts';
 import { partB } from '../part-b.ts';
 import { partC } from '../part-c.ts';
 import { partD } from '../part-d.ts';
+import { similarWrites } from '../part-d/similar-writes.ts';
 import { missedRead, stuckRound, tooFewServers } from './register-rounds.ts';
 import { firstWrongAnswer, restartedPrimary, wayOfTheAnswer } from './scripted-answers.ts';
 import { secondServers } from '../several-parts/second-servers.ts';
@@ -65,3 +66,5 @@ export const explainedD = explained(
   inTests(['D1'], firstWrongAnswer),
   inTests(['D5'], missedRead),
 );
+
+export const explainedSimilarWrites = explained(similarWrites, stuckRound);

@@ -97,7 +97,24 @@ export function stuckRound(cluster: Service, violation: Violation): Finding | un
         'A server answers every question, also a repeated one, and also if it keeps its own value because that is the later one.',
     };
   }
-  if (traffic.isRecent(last)) return undefined;
+  if (traffic.isRecent(last)) {
+    const answered = questions.filter(
+      (question) =>
+        !traffic.isRecent(question) &&
+        repliesTo(cluster, client, question.event, Infinity).some(
+          ({ from }) => from === question.to,
+        ),
+    );
+    if (2 * answered.length <= servers.length) return undefined;
+    return {
+      sentence: `${answered.length} of ${servers.length} servers replied to the last message that ${client} sent them. That is a majority, and ${client} now asks only ${questions
+        .filter((question) => traffic.isRecent(question))
+        .map(({ to }) => to)
+        .join(' and ')}`,
+      advice:
+        'A client must not depend on a minority. If it counts a server for the second question without asking it, that server must hold this very number and writer, and the client has to check at once whether it has a majority. Otherwise ask each server that has not answered the present question.',
+    };
+  }
   const replied = questions.filter(({ to, event }) =>
     repliesTo(cluster, client, event, Infinity).some(({ from }) => from === to),
   );

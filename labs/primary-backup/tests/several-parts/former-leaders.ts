@@ -104,6 +104,28 @@ async function readBehind(subject: Subject<PrimaryBackup>, earlier: Command): Pr
   );
 }
 
+/** A read reaches the deposed s1 a millisecond after the late messages, so even the shortest lease still runs. */
+async function readAtOnce(subject: Subject<PrimaryBackup>, from: NodeId): Promise<void> {
+  const cluster = await both(pairOfB, subject, 3);
+  for (const client of ['c1', 'c3']) await done(cluster, client, put('x', 'old'));
+  cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [[from, 's1']] });
+  cluster.request('c3', put('y', 'other'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  leaveS1WithC1(cluster);
+  await pairOfB.reach(cluster, 's2', null, `${pairOfB.decider} hears nothing from s1`);
+  await done(cluster, 'c2', put('x', 'new'));
+  cluster.heal();
+  leaveS1WithC1(cluster);
+  await cluster.runFor(1);
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(4 * PING_EVERY_MS);
+  cluster.expect(
+    read.response?.result !== 'old',
+    `c1 reads 'old' from x at s1. But s2 had replaced s1 and answered x ← new. Late messages of ${from} had just reached s1`,
+    read,
+  );
+}
+
 const lateLease = labTest<PrimaryBackup>({
   id: 'B32',
   title: 'late messages of the view service and the backup do not let a deposed primary read',
@@ -133,6 +155,7 @@ const lateLease = labTest<PrimaryBackup>({
       read,
     );
     for (const earlier of [get('x'), put('y', 'other')]) await readBehind(subject, earlier);
+    for (const from of ['s2', decider]) await readAtOnce(subject, from);
   },
 });
 
