@@ -272,3 +272,31 @@ it('shows the merge that returned a wrong value', async () => {
     /Call \d+ of \d+\n +addWinsSet\(.*\n +returned .*value: \[ 'milk' \]/,
   );
 });
+
+it('A18 does not blame the timer of a replica that keeps sending', async () => {
+  const [failure] = await failuresWith(
+    'crdts',
+    [['state-replica.ts', 'replica: this.id', "replica: 'c'"]],
+    'A18',
+  );
+  expect(failure?.violation.sentence).toContain('c2 still gets messages of c1');
+  expect(failure?.advice).not.toContain('timer');
+});
+
+it('F4 names the restart of a device whose messages are ignored since', async () => {
+  const [failure] = await failuresWith(
+    'crdts',
+    [
+      ['todo-device.ts', 'override onTimer(): void {', 'round = 0; rounds = {}; $& this.round++;'],
+      ['todo-device.ts', "this.broadcast({ kind: 'Has',", '$& round: this.round,'],
+      ['todo-device.ts', "this.send(from, { kind: 'Writes',", '$& round: this.round,'],
+      [
+        'todo-device.ts',
+        'const { commits } = message;',
+        'if (message.round < this.rounds[from]) return; this.rounds[from] = message.round; $&',
+      ],
+    ],
+    'F4',
+  );
+  expect(failure?.advice).toContain('t2 has restarted');
+});

@@ -19,6 +19,8 @@ import {
   phoneApart,
 } from './several-parts/long-partitions.ts';
 import { oldContext, repeatedAdds } from './several-parts/old-dots.ts';
+import { manyAdders, manyCounters, manyWriters } from './several-parts/many-replicas.ts';
+import { oldTombstones } from './part-b/old-tombstones.ts';
 import { partA } from './part-a.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
@@ -65,12 +67,16 @@ const plain: readonly LabTest[] = [
   steadyCounts,
   startOfACounter,
   clocksOfCounters,
+  manyWriters,
+  manyCounters,
   ...partB,
   copiesOfSets,
   unusualElements,
   stateWithSameValue,
   unusualNames,
   oldContext,
+  manyAdders,
+  oldTombstones,
   ...partC,
   ...limitsOfDeltas,
   lateDelta,

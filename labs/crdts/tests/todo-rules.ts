@@ -246,8 +246,7 @@ export function uncommitted(cluster: Replicas): Objection | undefined {
       return {
         sentence: `${name} has not reached ${node}`,
         at,
-        advice:
-          'In every round, offer each peer all writes that it lacks, whichever device made them. Output `lists` when one arrives.',
+        advice: `In every round, offer each peer all writes that it lacks, whichever device made them. Output \`lists\` when one arrives.${adviceOnRestart(cluster, open)}`,
       };
     return {
       sentence: `${name} is still tentative at ${node}`,
@@ -259,4 +258,10 @@ export function uncommitted(cluster: Replicas): Objection | undefined {
     };
   }
   return undefined;
+}
+
+function adviceOnRestart(cluster: Replicas, write: string): string {
+  const writer = cluster.operations.find(({ id }) => id === write)?.node;
+  if (!cluster.acts.some(({ kind, node }) => kind === 'crashed' && node === writer)) return '';
+  return ` ${writer} has restarted in this run. If it numbers its writes or messages from the beginning again, its peers take them for old ones.`;
 }

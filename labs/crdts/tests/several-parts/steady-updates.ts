@@ -6,7 +6,16 @@ import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
 import { COMMITMENT, CONVERGENCE, HANDOFF, INTERVALS } from '../readings.ts';
-import { ask, cut, reboot, replicas, type Replicas, type Request, shownBy } from '../replicas.ts';
+import {
+  ask,
+  cut,
+  type Objection,
+  reboot,
+  replicas,
+  type Replicas,
+  type Request,
+  shownBy,
+} from '../replicas.ts';
 import { updatesAreLocal } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
 import { add, count } from '../specifications.ts';
@@ -42,6 +51,20 @@ function countAt(cluster: Replicas, node: NodeId): number {
   return Number(shownBy(cluster, node)?.data?.value);
 }
 
+function uselessMessage(cluster: Replicas): Objection | undefined {
+  const at = cluster
+    .delivered(({ node, from, atMs }) => node === 'c2' && from === 'c1' && atMs > SETTLE_MS / 2)
+    .at(-1);
+  return (
+    at && {
+      sentence: `c2 still gets messages of c1, and shows ${countAt(cluster, 'c2')} instead of 6`,
+      at,
+      advice:
+        'Check that the message has the count of c1, that the merge keeps it beside the count of c2, and that c2 shows the result.',
+    }
+  );
+}
+
 /** c2 and c3 do not hear each other, and their rounds alternate. So c1 gets a message twice in each round. */
 async function expectToSendBetweenMessages(cluster: Replicas): Promise<void> {
   cut(cluster, ['c2', 'c3']);
@@ -58,7 +81,7 @@ async function expectToSendBetweenMessages(cluster: Replicas): Promise<void> {
     what: 'c2 shows the count of c1, while c1 hears c2 and c3 in turn',
     cause: () =>
       cluster.sent(({ node, atMs }) => node === 'c1' && atMs > SETTLE_MS / 2).length > 0
-        ? undefined
+        ? uselessMessage(cluster)
         : {
             sentence: 'c1 has stopped sending',
             at: cluster.delivered(({ node }) => node === 'c1').at(-1),
