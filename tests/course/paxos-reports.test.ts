@@ -240,3 +240,13 @@ test.each([
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(cause);
 });
+
+test.each([
+  ['entry', /r1 applied x ← x \+ b in slot 2 .* lacks the earlier command/],
+  ["{ kind: 'no-op' }", /r1 applied x ← x \+ b in slot 2 .* lacks the earlier command/],
+  ['[...this.proposals.values()].at(-1)?.entry ?? entry', /in slot 2, r1 applied x ← x \+ b/],
+])('D25 names the found command that a leader replaces with %s', async (now, cause) => {
+  const edit: Edit = ['movable-replica.ts', 'waiting.entry', now];
+  const [failure] = await failuresWith('paxos', [edit], 'D25');
+  expect(failure?.violation.sentence).toMatch(cause);
+});

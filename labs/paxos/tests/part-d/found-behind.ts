@@ -1,10 +1,10 @@
-// Part D: a new leader finds a change, and a vote for the slot behind it.
+// Part D: a new leader finds votes for several slots. Each value waits for the slots before it, and keeps its own slot.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
-import { append } from '../log-cluster.ts';
+import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 
 const nodes = Object.fromEntries([
@@ -13,38 +13,98 @@ const nodes = Object.fromEntries([
 ]);
 const network = { delayMs: 5 };
 const guide =
+  'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it.';
+const waitAdvice =
   'In this scene r3 finds a change in one promise, and a vote for the next slot in another. Such a value waits like a new command: propose it when you have applied all slots before it.';
+const keepAdvice =
+  'In this scene r1 gets a, b and c chosen, and the other replicas do not hear that. Then r2 finds the three votes in its promises. When the turn of a slot comes, propose the value that you found for that slot.';
+
+/** A no-op or a copy in place of a chosen command has no output `applied`. It shows in the result of a later append to the same key. */
+const noAppendIsLost = invariant<ReplicatedLog>(
+  'a command that one replica has applied takes effect on all replicas',
+  (report) => {
+    const earlier: { slot: number; result: string; text: string }[] = [];
+    return (act) => {
+      if (act.kind !== 'output' || act.output !== 'applied') return;
+      const { slot, command, result } = act.data;
+      const text = `${act.node} applied ${told(command)} in slot ${slot} with the result '${result}'`;
+      const lost = earlier.find((one) => one.slot < slot && !result.startsWith(one.result));
+      if (lost !== undefined) report(`${lost.text}, and ${text}, which lacks the earlier command`);
+      earlier.push({ slot, result, text });
+    };
+  },
+  { advice: keepAdvice },
+);
+
+function behindAChange(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(waitAdvice);
+  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  // r1 and r3 choose the change. r4 and r5 learn that, and r2 and r3 do not.
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r3');
+  hand.askThrough('c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
+  hand.roundTrip('r1', 'r3');
+  for (let beats = 0; beats < 3; beats++) {
+    hand.wake('r1', HEARTBEAT_MS);
+    hand.roundTrip('r1', 'r4', 'r5');
+  }
+  // Only r2 votes for b. Then r4 and r5 choose c for its slot.
+  hand.lose('r1', 'r2');
+  hand.askThrough('c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r2');
+  hand.wake('r4');
+  hand.roundTrip('r4', 'r5');
+  hand.askThrough('c3', 'r4', append('x', 'c'));
+  hand.roundTrip('r4', 'r5');
+  // r3 leads the old members. If it asks for both slots at once, the vote for b comes back first.
+  hand.wake('r3', 2 * ALONE_MS);
+  hand.roundTrip('r3', 'r2');
+  hand.deliverFirst('r3', 'r2', Infinity);
+  hand.deliverInReverse('r2', 'r3');
+}
+
+function behindCommands(subject: Subject<ReplicatedLog>): void {
+  const invariants = [...lawsWith(keepAdvice), noAppendIsLost];
+  const hand = new ByHand(
+    subject.cluster({
+      nodes: { ...nodes, c4: 'client', c5: 'client' },
+      invariants,
+      network,
+      isByHand: true,
+    }),
+  );
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r2', 'r3');
+  // r2 and r3 vote in turn, so the next leader needs both promises. The news of each choice is lost.
+  for (const [client, value, voter] of [
+    ['c1', 'a', 'r3'],
+    ['c2', 'b', 'r2'],
+    ['c3', 'c', 'r3'],
+  ] as const) {
+    hand.lose('r1', voter);
+    hand.askThrough(client, 'r1', append('x', value));
+    hand.roundTrip('r1', voter);
+  }
+  hand.wake('r2');
+  hand.roundTrip('r2', 'r3');
+  // d arrives while the found values wait, and e after them.
+  for (const [client, value] of [
+    ['c4', 'd'],
+    ['c5', 'e'],
+  ] as const) {
+    hand.askThrough(client, 'r2', append('x', value));
+    for (let trips = 0; trips < 5; trips++) hand.roundTrip('r2', 'r3');
+  }
+}
 
 export const foundBehind: LabTest = labTest<ReplicatedLog>({
   id: 'D25',
-  title: 'a value from a promise waits for the slots before it, too',
+  title: 'a value from a promise waits for the slots before it, and keeps its slot',
   reading: { work: 'lamport-2001', section: '§3' },
   guide,
   run: async (subject) => {
     await expectAnAnswer(subject.cluster({ nodes, network }));
-    const invariants = lawsWith(guide);
-    const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
-    // r1 and r3 choose the change. r4 and r5 learn that, and r2 and r3 do not.
-    hand.wake('r1');
-    hand.roundTrip('r1', 'r3');
-    hand.askThrough('c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
-    hand.roundTrip('r1', 'r3');
-    for (let beats = 0; beats < 3; beats++) {
-      hand.wake('r1', HEARTBEAT_MS);
-      hand.roundTrip('r1', 'r4', 'r5');
-    }
-    // Only r2 votes for b. Then r4 and r5 choose c for its slot.
-    hand.lose('r1', 'r2');
-    hand.askThrough('c2', 'r1', append('x', 'b'));
-    hand.roundTrip('r1', 'r2');
-    hand.wake('r4');
-    hand.roundTrip('r4', 'r5');
-    hand.askThrough('c3', 'r4', append('x', 'c'));
-    hand.roundTrip('r4', 'r5');
-    // r3 leads the old members. If it asks for both slots at once, the vote for b comes back first.
-    hand.wake('r3', 2 * ALONE_MS);
-    hand.roundTrip('r3', 'r2');
-    hand.deliverFirst('r3', 'r2', Infinity);
-    hand.deliverInReverse('r2', 'r3');
+    behindAChange(subject);
+    behindCommands(subject);
   },
 });
