@@ -32,6 +32,7 @@ export const leaving = labTest<Swim>({
     const pair = await amongPuppets(subject, 2);
     await tell(pair, [news('m2', 'left')]);
     await untilLeft(pair);
+    await leaveWithSuspicions(subject);
   },
 });
 
@@ -121,6 +122,27 @@ async function joinDuringAProbe(subject: Subject<Swim>, isLeaving: boolean): Pro
     'If a request ends a period early, forget the open probe: its target has not had a whole period to answer.',
   );
   if (leave !== undefined) await untilLeft(cluster, leave);
+}
+
+/** A member that has left hears no refutation, so it must confirm none of its suspects. */
+async function leaveWithSuspicions(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, SIZE);
+  const heard = await tell(
+    cluster,
+    ['m3', 'm4', 'm5'].map((node) => news(node, 'suspect')),
+  );
+  await untilLeft(cluster);
+  const goneMs = cluster.nowMs;
+  await cluster.runFor(periods(spreadRounds(SIZE) + 1));
+  const late = cluster
+    .outputs('believes')
+    .find(({ atMs, data }) => atMs > goneMs && data.state === 'confirmed');
+  cluster.expect(
+    late === undefined,
+    `m1 heard that m3, m4 and m5 are suspected (#${heard.event}). It left, and then still confirmed ${late?.data.member}`,
+    late,
+    "When you answer the 'leave', stop the timer of every open suspicion. A member that has left hears no refutation.",
+  );
 }
 
 async function returnWithASuspicion(subject: Subject<Swim>): Promise<void> {
