@@ -1,0 +1,68 @@
+// Finds the expressions that treat a number differently from some bound on.
+
+import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
+
+/** One reading of an expression. Only a run shows which operand is the constant bound. */
+export interface Bound {
+  readonly value: SyntaxNode;
+  readonly bound: SyntaxNode;
+  /** Whether the bound applies to the value or to its length. */
+  readonly measure: 'number' | 'length';
+  /** Whether a value equal to the bound is treated like those below it. */
+  readonly isInclusive: boolean;
+}
+
+/** Operator → `isInclusive` if the bound stands on the right, and if it stands on the left. */
+const OPERATORS: Readonly<Record<string, readonly [right: boolean, left?: boolean]>> = {
+  '>': [true, false],
+  '<=': [true, false],
+  '<': [false, true],
+  '>=': [false, true],
+  '===': [false, false],
+  '!==': [false, false],
+  '==': [false, false],
+  '!=': [false, false],
+  '%': [false],
+  '&': [true],
+};
+
+export function boundsIn(node: SyntaxNode): readonly Bound[] {
+  if (node.type === 'BinaryExpression')
+    return between(child(node, 'left'), child(node, 'right'), OPERATORS[String(node['operator'])]);
+  const callee = child(node, 'callee');
+  const args = children(node, 'arguments');
+  if (callee?.type !== 'MemberExpression' || args.some(({ type }) => type === 'SpreadElement'))
+    return [];
+  const [object, method] = [child(callee, 'object'), keyOf(callee, 'property')];
+  if (nameOf(object) === 'Math' && method === 'min' && args.length === 2)
+    return between(args[0], args[1], [true, true]);
+  const bound = method === 'slice' || method === 'splice' ? mostTaken(args) : undefined;
+  if (object === undefined || bound === undefined || !standsAlone(object)) return [];
+  return [{ value: object, bound, measure: 'length', isInclusive: true }];
+}
+
+function between(
+  left: SyntaxNode | undefined,
+  right: SyntaxNode | undefined,
+  inclusive: (typeof OPERATORS)[string] | undefined,
+): readonly Bound[] {
+  if (left === undefined || right === undefined || inclusive === undefined) return [];
+  const reading = (value: SyntaxNode, bound: SyntaxNode, isInclusive?: boolean): Bound[] =>
+    isInclusive === undefined || value.type === 'Literal' || typeof bound['value'] === 'string'
+      ? []
+      : [{ value, bound, measure: 'number', isInclusive }];
+  return [...reading(left, right, inclusive[0]), ...reading(right, left, inclusive[1])];
+}
+
+/** The `n` of `slice(0, n)` and of `slice(-n)`. */
+function mostTaken([first, second]: readonly SyntaxNode[]): SyntaxNode | undefined {
+  if (first?.['value'] === 0) return second;
+  return first?.['operator'] === '-' && second === undefined ? child(first, 'argument') : undefined;
+}
+
+/** A probe around `super` is no valid code, and one around `a?.b` would end the optional chain. */
+function standsAlone(node: SyntaxNode): boolean {
+  if (node.type === 'Super' || node['optional'] === true) return false;
+  const inner = child(node, 'object') ?? child(node, 'callee') ?? child(node, 'expression');
+  return inner === undefined || standsAlone(inner);
+}

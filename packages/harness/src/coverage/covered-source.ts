@@ -1,0 +1,139 @@
+// Rewrites a student's files so that they report which code runs, and how close numbers come to their bounds.
+
+import { endOf, Insertions, startOf } from '../lines/insertions.ts';
+import { PROBES } from '../lines/probed-source.ts';
+import type { SourceFile } from '../subject/check.ts';
+import { parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { type TreePosition, walk } from '../subject/syntax/walk.ts';
+import { type Bound, boundsIn } from './bounds.ts';
+
+/** A piece of a student's file. */
+export interface SourceText {
+  /** `src/server.ts` */
+  readonly file: string;
+  readonly line: number;
+  /** On one line. */
+  readonly text: string;
+}
+
+/** Code that control may or may not reach. */
+export interface Branch {
+  readonly slot: number;
+  /** The slot of the statement before it, or of the code around it. It cannot run unless that has. */
+  readonly after: number | undefined;
+  readonly source: SourceText;
+}
+
+export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
+  readonly valueSlot: number;
+  readonly boundSlot: number;
+  /** The text of the value. */
+  readonly value: string;
+  readonly source: SourceText;
+}
+
+/** Rewrites the files of one bundle, and numbers their probes. */
+export class CoveredSource {
+  readonly branches: Branch[] = [];
+  readonly bounds: ProbedBound[] = [];
+  /** Files with syntax that only the compiler knows. They stay as they are. */
+  readonly unreadFiles: string[] = [];
+  #slots = 0;
+
+  rewrite(file: SourceFile): string {
+    let program: SyntaxNode;
+    try {
+      program = parse(file.text);
+    } catch {
+      this.unreadFiles.push(file.name);
+      return file.text;
+    }
+    const insertions = new Insertions();
+    /** For each node, the slot that has run before its next part runs. */
+    const latest = new Map<SyntaxNode | undefined, number | undefined>();
+    walk(program, (node, position) => {
+      const { parent } = position;
+      const after = latest.get(parent);
+      latest.set(node, after);
+      const form = formOf(node, position);
+      if (form !== undefined) {
+        const slot = this.#slots++;
+        const [open, separator, close] = PROBE_AROUND[form];
+        insertions.wrap(node, `${open}${PROBES}.number(${slot}, 1)${separator}`, close);
+        latest.set(node, slot);
+        if (form === 'in-list') latest.set(parent, slot);
+        this.branches.push({ slot, after, source: branchText(file, node, position) });
+      }
+      for (const bound of boundsIn(node)) this.#probeBound(bound, node, file, insertions);
+    });
+    return insertions.appliedTo(file.text);
+  }
+
+  #probeBound(
+    { value, bound, measure, isInclusive }: Bound,
+    whole: SyntaxNode,
+    file: SourceFile,
+    insertions: Insertions,
+  ): void {
+    const [valueSlot, boundSlot] = [this.#slots++, this.#slots++];
+    insertions.wrap(value, ` ${PROBES}.${measure}(${valueSlot}, (`, '))');
+    insertions.wrap(bound, ` ${PROBES}.number(${boundSlot}, (`, '))');
+    const text = `${measure === 'length' ? 'the length of ' : ''}${textOf(file, value).text}`;
+    this.bounds.push({
+      valueSlot,
+      boundSlot,
+      isInclusive,
+      value: text,
+      source: textOf(file, whole),
+    });
+  }
+}
+
+const PROBE_AROUND = {
+  'in-list': [' ', '; ', ''],
+  statement: ['{ ', '; ', ' }'],
+  expression: [' (', ', ', ')'],
+} as const;
+
+/** How a node stands in its parent. Undefined if it needs no probe of its own. */
+function formOf(
+  node: SyntaxNode,
+  { parent, property }: TreePosition,
+): keyof typeof PROBE_AROUND | undefined {
+  if (!/^(?:body|consequent|alternate)$/.test(property)) return undefined;
+  if (/^(?:FunctionDeclaration|EmptyStatement)$/.test(node.type) || node['directive'] !== undefined)
+    return undefined;
+  const type = parent?.type ?? '';
+  if (type === 'BlockStatement' || type === 'SwitchCase') return 'in-list';
+  if (/^(?:If|For|ForIn|ForOf|While)Statement$/.test(type)) return 'statement';
+  if (type === 'ConditionalExpression') return 'expression';
+  if (!type.includes('Function')) return undefined;
+  return node.type === 'BlockStatement' ? 'statement' : 'expression';
+}
+
+/** A block or a bare `return` says little, so a body is shown after its head. */
+function branchText(
+  file: SourceFile,
+  node: SyntaxNode,
+  { parent = node, property }: TreePosition,
+): SourceText {
+  const own = textOf(file, node);
+  if (parent.type === 'IfStatement' && property === 'alternate')
+    return { ...own, text: `else ${own.text}` };
+  if (parent.type === 'ConditionalExpression')
+    return { ...own, text: `… ${property === 'alternate' ? ':' : '?'} ${own.text}` };
+  if (Array.isArray(parent[property])) return own;
+  // The name of a method stands before its function.
+  const lineBefore = file.text.slice(startOf(parent) - parent.loc.start.column, startOf(parent));
+  const name = parent.type === 'FunctionExpression' ? lineBefore.split(/\W/).at(-1) : '';
+  const whole = textOf(file, parent, node);
+  return { ...whole, text: `${name}${whole.text}` };
+}
+
+const LONGEST_TEXT = 120;
+
+function textOf(file: SourceFile, first: SyntaxNode, last = first): SourceText {
+  const whole = file.text.slice(startOf(first), endOf(last)).replaceAll(/\s+/g, ' ');
+  const text = whole.length > LONGEST_TEXT ? `${whole.slice(0, LONGEST_TEXT)}…` : whole;
+  return { file: file.name, line: first.loc.start.line, text };
+}
