@@ -40,6 +40,9 @@ test('--coverage tells a reached limit from an unreached one, to the number', as
     '6 <= n',
     'n === 6',
     'n % 6',
+    'word.substring(0, 9)',
+    '[...word].splice(9)',
+    '[n][Math.floor(this.now() / 50)] < 9',
     'n & 7',
     'n > most',
     'Math.min(5, n)',
@@ -53,6 +56,8 @@ test('--coverage tells a reached limit from an unreached one, to the number', as
     '5 <= n',
     'n === 5',
     'n % 5',
+    '-n % 3',
+    'n & 8',
     'Math.min(n, 4)',
     'word.slice(0, 4)',
     'word.slice(9)',
@@ -110,4 +115,11 @@ test('--coverage says why it measures neither failing code nor a program', async
   expect((await typed(lab, ...COVER)).stdout).toContain('--coverage needs tests that all pass');
   const { trouble } = await typed(lab, 'test', '--coverage', '--bin', 'node x.js');
   expect(trouble?.message).toContain('only code in TypeScript');
+});
+
+test('--coverage lists a countdown that never ended, and lists a limit only once', async () => {
+  const lab = labWith('void [--this.left > 0, word.length > 80, this.now() < 50];', 'left = 1000;');
+  expect(await asked(lab, ...COVER)).toMatchObject({
+    coverage: { oneSided: [{ text: '--this.left > 0', result: true }] },
+  });
 });

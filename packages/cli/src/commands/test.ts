@@ -258,15 +258,15 @@ async function runOnce(
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
     }
     const { codeHash } = subject;
-    const coverage =
-      options.coverage === true && !isProgram(source)
-        ? await sayCoverage(results, { labDir: lab.dir, source, codeHash, how }, jobs, terminal)
-        : undefined;
     if (results.length > 0)
       sayWhatNow(
         { lab, results, shown: clearest, problems, source, codeHash, language: loaded.language },
         context,
       );
+    const coverage =
+      options.coverage === true && !isProgram(source)
+        ? await sayCoverage(results, { labDir: lab.dir, source, codeHash, how }, jobs, terminal)
+        : undefined;
     terminal.answer({
       ...documentOf(lab, subject, results, problems, options),
       sessions,

@@ -36,7 +36,7 @@ export function boundsIn(node: SyntaxNode): readonly Bound[] {
   const [object, method] = [child(callee, 'object'), keyOf(callee, 'property')];
   if (nameOf(object) === 'Math' && method === 'min' && args.length === 2)
     return between(args[0], args[1], [true, true]);
-  const bound = method === 'slice' || method === 'splice' ? mostTaken(args) : undefined;
+  const bound = mostTaken(method, args);
   if (object === undefined || bound === undefined || !standsAlone(object)) return [];
   return [{ value: object, bound, measure: 'length', isInclusive: true }];
 }
@@ -54,10 +54,16 @@ function between(
   return [...reading(left, right, inclusive[0]), ...reading(right, left, inclusive[1])];
 }
 
-/** The `n` of `slice(0, n)` and of `slice(-n)`. */
-function mostTaken([first, second]: readonly SyntaxNode[]): SyntaxNode | undefined {
+/** The `n` of `slice(0, n)`, `slice(-n)`, `splice(n)` and their like. */
+function mostTaken(
+  method: string | undefined,
+  [first, second]: readonly SyntaxNode[],
+): SyntaxNode | undefined {
+  if (method !== 'slice' && method !== 'splice' && method !== 'substring') return undefined;
   if (first?.['value'] === 0) return second;
-  return first?.['operator'] === '-' && second === undefined ? child(first, 'argument') : undefined;
+  if (second !== undefined) return undefined;
+  if (first?.['operator'] === '-') return child(first, 'argument');
+  return method === 'splice' ? first : undefined;
 }
 
 /** A probe around `super` is no valid code, and one around `a?.b` would end the optional chain. */

@@ -14,6 +14,8 @@ export interface UnreachedLimit extends SourceText {
 /** The parts of some code that its tests say nothing about. */
 export interface CoverageGaps {
   readonly limits: readonly UnreachedLimit[];
+  /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result, such as a countdown or a deadline. */
+  readonly oneSided: readonly (SourceText & { readonly result: boolean })[];
   /** Of code that never ran, only the first statement or the outermost body is listed. */
   readonly neverRun: readonly SourceText[];
   /** Files that could not be measured. */
@@ -39,6 +41,10 @@ export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
       observe(seen, slot, value);
       return value;
     },
+    outcome: (slot: number, value: boolean) => {
+      observe(seen, slot, Number(value));
+      return value;
+    },
     length: (slot: number, value: unknown) => {
       observe(seen, slot, Array.isArray(value) || typeof value === 'string' ? value.length : NaN);
       return value;
@@ -48,12 +54,18 @@ export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
 }
 
 function gapsOf(
-  { bounds, branches, unreadFiles }: CoveredSource,
+  { bounds, branches, comparisons, unreadFiles }: CoveredSource,
   seen: Observations,
 ): CoverageGaps {
   const hasRun = (slot: number): boolean => seen[slot] !== undefined;
+  const limits = bounds.flatMap((bound) => unreached(bound, seen) ?? []);
+  const listed = new Set(limits.map(keyOf));
   return {
-    limits: bounds.flatMap((bound) => unreached(bound, seen) ?? []),
+    limits,
+    oneSided: comparisons.flatMap(({ slot, source }) => {
+      const { low = 0, high = 1 } = seen[slot] ?? {};
+      return low === high && !listed.has(keyOf(source)) ? { ...source, result: high === 1 } : [];
+    }),
     neverRun: branches
       .filter(({ slot, after }) => !hasRun(slot) && (after === undefined || hasRun(after)))
       .map(({ source }) => source),
@@ -61,16 +73,21 @@ function gapsOf(
   };
 }
 
+const keyOf = ({ file, line, text }: SourceText): string => `${file}:${line} ${text}`;
+
 /** A comparison with 0 or 1 asks whether something exists, and is no limit. */
 const LOWEST_LIMIT = 2;
 
 function unreached(
-  { valueSlot, boundSlot, isInclusive, value, source }: ProbedBound,
+  { valueSlot, boundSlot, operator, isInclusive, value, source }: ProbedBound,
   seen: Observations,
 ): UnreachedLimit | undefined {
   const [values, bounds] = [seen[valueSlot], seen[boundSlot]];
   if (values === undefined || bounds === undefined) return undefined;
   const [highest, limit] = [values.high, bounds.high];
+  // A negative number may have wrapped, and `& 4` tests a flag.
+  if ((operator === '%' || operator === '&') && values.low < 0) return undefined;
+  if (operator === '&' && !Number.isInteger(Math.log2(limit + 1))) return undefined;
   const isLimit = limit === bounds.low && Number.isFinite(limit) && limit >= LOWEST_LIMIT;
   const isBelow = isInclusive ? highest <= limit : highest < limit;
   return isLimit && isBelow ? { ...source, value, highest, limit } : undefined;

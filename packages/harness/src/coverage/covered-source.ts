@@ -27,6 +27,8 @@ export interface Branch {
 export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
   readonly valueSlot: number;
   readonly boundSlot: number;
+  /** Undefined for a call. */
+  readonly operator: unknown;
   /** The text of the value. */
   readonly value: string;
   readonly source: SourceText;
@@ -35,6 +37,8 @@ export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
 /** Rewrites the files of one bundle, and numbers their probes. */
 export class CoveredSource {
   readonly branches: Branch[] = [];
+  /** The slot of a comparison sees 1 for true, and 0 for false. */
+  readonly comparisons: Omit<Branch, 'after'>[] = [];
   readonly bounds: ProbedBound[] = [];
   /** Files with syntax that only the compiler knows. They stay as they are. */
   readonly unreadFiles: string[] = [];
@@ -64,6 +68,11 @@ export class CoveredSource {
         if (form === 'in-list') latest.set(parent, slot);
         this.branches.push({ slot, after, source: branchText(file, node, position) });
       }
+      if (/^[<>]=?$/.test(String(node['operator']))) {
+        const slot = this.#slots++;
+        insertions.wrap(node, ` ${PROBES}.outcome(${slot}, `, ')');
+        this.comparisons.push({ slot, source: textOf(file, node) });
+      }
       for (const bound of boundsIn(node)) this.#probeBound(bound, node, file, insertions);
     });
     return insertions.appliedTo(file.text);
@@ -82,6 +91,7 @@ export class CoveredSource {
     this.bounds.push({
       valueSlot,
       boundSlot,
+      operator: whole['operator'],
       isInclusive,
       value: text,
       source: textOf(file, whole),

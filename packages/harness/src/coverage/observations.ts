@@ -1,4 +1,4 @@
-/** The lowest and the highest number that a probe has seen. Both are NaN once it has seen another value. */
+/** The lowest and the highest number that a probe has seen. */
 export interface SeenRange {
   low: number;
   high: number;
@@ -8,10 +8,10 @@ export interface SeenRange {
 export type Observations = (SeenRange | undefined)[];
 
 export function observe(seen: Observations, slot: number, value: unknown): void {
-  const number = typeof value === 'number' ? value : NaN;
-  const range = (seen[slot] ??= { low: number, high: number });
-  range.low = Math.min(range.low, number);
-  range.high = Math.max(range.high, number);
+  if (typeof value !== 'number' || Number.isNaN(value)) return;
+  const range = (seen[slot] ??= { low: value, high: value });
+  range.low = Math.min(range.low, value);
+  range.high = Math.max(range.high, value);
 }
 
 export function merged(all: readonly Observations[]): Observations {

@@ -18,7 +18,11 @@ export async function sayCoverage(
 ): Promise<Coverage | undefined> {
   const { yellow } = terminal.colours;
   terminal.say();
-  if (results.length === 0 || results.some(({ status }) => status === 'failed')) {
+  if (results.length === 0) {
+    terminal.say(yellow('--coverage measures tests, not saved sessions.'));
+    return undefined;
+  }
+  if (results.some(({ status }) => status === 'failed')) {
     terminal.say(yellow('--coverage needs tests that all pass. Name those, or --skip the others.'));
     return undefined;
   }
@@ -56,12 +60,15 @@ async function measure(
 }
 
 function sayGaps(
-  { limits, neverRun, unreadFiles, differingTests }: Coverage,
+  { limits, oneSided, neverRun, unreadFiles, differingTests }: Coverage,
   terminal: Terminal,
 ): void {
   const { bold, cyan, dim, yellow } = terminal.colours;
   const placeOf = ({ file, line }: SourceText): string => `${file}:${line}`;
-  const width = Math.max(0, ...[...limits, ...neverRun].map((gap) => placeOf(gap).length));
+  const width = Math.max(
+    0,
+    ...[...limits, ...oneSided, ...neverRun].map((gap) => placeOf(gap).length),
+  );
   const lineOf = (gap: SourceText): string => `  ${dim(placeOf(gap).padEnd(width))}  ${gap.text}`;
   if (limits.length > 0) terminal.say(bold('Limits that these tests never reached'));
   for (const gap of limits) {
@@ -72,14 +79,19 @@ function sayGaps(
     terminal.say(
       '  To try the code behind a limit, lower the limit for a while, and run the tests again.',
     );
-  if (neverRun.length > 0) terminal.say(bold('Statements and bodies that these tests never ran'));
+  if (oneSided.length > 0) terminal.say(bold('Comparisons that always had the same result'));
+  for (const gap of oneSided) terminal.say(`${lineOf(gap)}  ${cyan(`// always ${gap.result}`)}`);
+  if (neverRun.length > 0)
+    terminal.say(bold('Code that these tests never ran (of an if or a loop: its body)'));
   for (const gap of neverRun) terminal.say(lineOf(gap));
   if (width > 0)
     terminal.say(
       'The tests say nothing about these places. Could a longer or larger run get there, and is the code right then?',
     );
   else if (unreadFiles.length === 0)
-    terminal.say('These tests ran every statement of your code, and no unreached limit was found.');
+    terminal.say(
+      'These tests ran every statement of index.ts and its imports. No unreached limit was found.',
+    );
   if (unreadFiles.length > 0)
     terminal.say(yellow(`Not measured, because of rare syntax: ${unreadFiles.join(', ')}`));
   if (differingTests.length > 0)
