@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-const SKIPPED = new Set(['node_modules', 'dist', 'coverage']);
+const SKIPPED = new Set(['node_modules', 'dist']);
 // A student's own code: a lab's check tells them what may be imported.
 const STUDENTS = /^labs\/[^/]+\/src$/;
 
