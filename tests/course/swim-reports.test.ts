@@ -16,6 +16,24 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /began its last period at 1000 ms.*again each time/,
     ['prober.ts', "this.setTimer('period'", "if (this.now() === 0) this.setTimer('period'"],
   ],
+  ...['A8', 'A9'].map((id): (typeof MISTAKES)[number] => [
+    'an ack that ends all errands',
+    id,
+    /got the ack of another ping \(#\d+\).*only the errand with its number/,
+    ['prober.ts', 'this.errands.delete(number);', 'this.errands.clear();'],
+  ]),
+  [
+    'a request that replaces the last errand',
+    'A8',
+    /with that number\. Keep one entry.*under the same number\.$/,
+    ['prober.ts', 'this.errands.set(', 'this.errands.clear(); this.errands.set('],
+  ],
+  [
+    'an answered probe that ends all errands',
+    'A9',
+    /its own probe.*only the errand with its number/,
+    ['prober.ts', 'probe.isAnswered = true;', 'probe.isAnswered = true; this.errands.clear();'],
+  ],
   [
     'a failed probe that still confirms',
     'C2',
@@ -178,6 +196,19 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     'D5',
     /have taken new names .* but m\d believes/,
     ['believer.ts', 'this.send(to,', 'if (this.generation === 1) this.send(to,'],
+  ],
+  [
+    'a probe that outlives a departure',
+    'D8',
+    /in its earlier life \(#\d+\).*Forget the open probe/,
+    ['member.ts', 'return this.goOut();', '{ super.beginPeriod(); return this.goOut(); }'],
+    ['member.ts', 'this.probe = undefined;', ''],
+  ],
+  [
+    'a join that resumes only one suspicion',
+    'D9',
+    /never confirmed m4.*every open suspicion/,
+    ['believer.ts', "(known.state === 'suspect')", "(known.state === 'suspect') return"],
   ],
 ];
 

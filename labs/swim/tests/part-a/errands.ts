@@ -4,6 +4,7 @@ import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
 import { names, periods, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, numberOf, sentSince } from '../puppets.ts';
+import { withOtherAck } from './lost-errand.ts';
 
 interface Errand {
   readonly asker: NodeId;
@@ -97,14 +98,19 @@ async function runErrands(subject: Subject<Swim>, scene: Scene): Promise<void> {
     const acks = sentSince(cluster, asked, 'ack').filter(({ to }) => to === asker);
     const request = `${asker} asked m1 under number ${number} to ping ${target} (#${asked.event})`;
     cluster.expect(answer !== undefined, `${request}, and m1 did not ping it`, asked, advice);
+    const lost = withOtherAck(cluster, asked, target, {
+      sentence: `${request}. ${story}. ${target} answered after ${delayMs} ms, and m1 sent ${asker} no ack of ${target} with that number`,
+      at: acks[0] ?? answer,
+      advice,
+    });
     cluster.expect(
       acks.some(
         (ack) =>
           numberOf(ack) === number && ack.message.kind === 'ack' && ack.message.member === target,
       ),
-      `${request}. ${story}. ${target} answered after ${delayMs} ms, and m1 sent ${asker} no ack of ${target} with that number`,
-      acks[0] ?? answer,
-      advice,
+      lost.sentence,
+      lost.at,
+      lost.advice,
     );
   }
 }

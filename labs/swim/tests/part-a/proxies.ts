@@ -4,6 +4,7 @@ import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
 import { group, isReport, periodAt, periods, type Group, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from '../puppets.ts';
+import { withOtherAck } from './lost-errand.ts';
 
 export const proxies = labTest<Swim>({
   id: 'A9',
@@ -20,6 +21,7 @@ export const proxies = labTest<Swim>({
     await outliveAnOlderErrand(subject);
     await hearALateAck(subject);
     for (const pinged of ['as its own probe', 'for m3'] as const) await pingAnew(subject, pinged);
+    await outliveTheOwnProbe(subject);
   },
 });
 
@@ -107,11 +109,16 @@ async function expectForwarded(
   advice: string,
 ): Promise<void> {
   await cluster.runFor(ANSWER_MS + 50);
+  const lost = withOtherAck(cluster, asked, 'm4', {
+    sentence: `m2 asked m1 under number 71 to ping m4 (#${asked.event}). ${story}. m4 needs ${ANSWER_MS} ms to answer, and m1 forwarded no ack with that number`,
+    at: cluster.delivered(({ from, event }) => from === 'm4' && event > asked.event)[0] ?? asked,
+    advice,
+  });
   cluster.expect(
     forwardedAck(cluster, asked, 71) !== undefined,
-    `m2 asked m1 under number 71 to ping m4 (#${asked.event}). ${story}. m4 needs ${ANSWER_MS} ms to answer, and m1 forwarded no ack with that number`,
-    cluster.delivered(({ from, event }) => from === 'm4' && event > asked.event)[0] ?? asked,
-    advice,
+    lost.sentence,
+    lost.at,
+    lost.advice,
   );
 }
 
@@ -140,6 +147,31 @@ async function outliveAnOlderErrand(subject: Subject<Swim>): Promise<void> {
     `Then the time of an older errand (#${older.event}) ran out`,
     'Keep each errand for a whole period from its own ping-req. When one is over, forget only that one.',
   );
+}
+
+/** The ack of m1's own probe is slow, and comes while an errand is open. */
+async function outliveTheOwnProbe(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  for (let turn = 0; turn < 8; turn++) {
+    const { to, atMs, event } = await nextSent(cluster, 'ping');
+    // The errand needs the links of these two.
+    if (to === 'm2' || to === 'm4') continue;
+    cluster.inject({
+      kind: 'link',
+      atMs,
+      from: to,
+      to: 'm1',
+      delayMs: ACK_WITHIN_MS + ANSWER_MS / 2,
+    });
+    cluster.inject({ kind: 'link', atMs, from: 'm4', to: 'm1', delayMs: ANSWER_MS });
+    await cluster.runFor(ACK_WITHIN_MS);
+    return expectForwarded(
+      cluster,
+      await ask(cluster, 'm2', 71, 'm4'),
+      `m1 was still waiting for the ack of its own probe (#${event})`,
+      'Keep your errands apart from your own probe: run them while it is open, and keep them when it is answered.',
+    );
+  }
 }
 
 async function hearALateAck(subject: Subject<Swim>): Promise<void> {

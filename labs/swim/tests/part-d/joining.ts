@@ -1,8 +1,17 @@
 import { labTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { identity, spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
-import { beliefs, names, periods, probesOf, type Group, type GroupAct } from '../group.ts';
+import {
+  beliefs,
+  isReport,
+  names,
+  periods,
+  probesOf,
+  type Group,
+  type GroupAct,
+} from '../group.ts';
 import {
   amongPuppets,
   carries,
@@ -76,6 +85,7 @@ async function askUntilWelcomed(
   const from = others.find((node) => asked.has(node)) ?? 'm2';
   const updates = [...others.map((node) => news(node, 'alive')), news(`m${members + 1}`, 'left')];
   const welcome = await deliver(cluster, { kind: 'welcome', from, updates });
+  for (const node of others) expectNoOldProbe(cluster, node);
   for (const update of updates) {
     const advice = update.state === 'left' ? KEEP_THE_DEPARTED : undefined;
     expectBelief(cluster, update, `m1 ${how} and was welcomed`, welcome, advice);
@@ -102,6 +112,28 @@ async function askUntilWelcomed(
     advice:
       'In every life, the n of spreadRounds(n) counts you and the members that you take for alive or suspect.',
   });
+}
+
+/** Fails the test if m1 doubts this puppet because of a ping from before its `join`. */
+function expectNoOldProbe(cluster: Group, node: NodeId): void {
+  if (beliefs(cluster).of('m1', node)?.state === 'alive') return;
+  const join = cluster.acts.find((act) => act.kind === 'requested' && act.request.kind === 'join');
+  const report = cluster
+    .outputs('believes')
+    .find((act) => isReport(act) && act.data.member === node);
+  if (join === undefined || report === undefined || report.event < join.event) return;
+  const ping = cluster
+    .sent(
+      ({ node: sender, event, message }) =>
+        sender === 'm1' && event < report.event && message.kind === 'ping',
+    )
+    .at(-1);
+  cluster.expect(
+    ping?.to !== node || ping.event >= join.event,
+    `m1 joined again (#${join.event}) and reported ${node}, which acks every ping. It had last pinged ${node} in its earlier life (#${ping?.event})`,
+    report,
+    "Forget the open probe when your departure ends, or on 'join'. A member that has left ignores the ack, so that probe says nothing of its target.",
+  );
 }
 
 /** The welcome comes from a member that has restarted itself, and knows of few nodes. */

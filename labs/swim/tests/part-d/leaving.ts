@@ -1,4 +1,5 @@
 import { labTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
@@ -27,12 +28,13 @@ export const leaving = labTest<Swim>({
     await leaveAmidNews(subject);
     await leaveTwice(subject);
     for (const isLeaving of [true, false]) await joinDuringAProbe(subject, isLeaving);
-    await returnWithASuspicion(subject);
+    await returnWithSuspicions(subject, ['m3']);
     // The last member has nobody to tell.
     const pair = await amongPuppets(subject, 2);
     await tell(pair, [news('m2', 'left')]);
     await untilLeft(pair);
     await leaveWithSuspicions(subject);
+    await returnWithSuspicions(subject, ['m3', 'm4', 'm5']);
   },
 });
 
@@ -145,36 +147,40 @@ async function leaveWithSuspicions(subject: Subject<Swim>): Promise<void> {
   );
 }
 
-async function returnWithASuspicion(subject: Subject<Swim>): Promise<void> {
+async function returnWithSuspicions(
+  subject: Subject<Swim>,
+  suspects: readonly NodeId[],
+): Promise<void> {
   const cluster = await amongPuppets(subject, SIZE);
   const leave = cluster.request('m1', { kind: 'leave' });
   await cluster.runFor(periods(3));
-  cluster.crash('m3');
-  // The suspicion is neither the first nor the last news that m1 has.
+  for (const node of suspects) cluster.crash(node);
+  // A suspicion is neither the first nor the last news that m1 has.
   const heard = await tell(cluster, [
     news('m2', 'alive', 1),
-    news('m3', 'suspect'),
-    news('m4', 'alive', 1),
+    ...suspects.map((node) => news(node, 'suspect')),
+    news('m6', 'alive', 1),
   ]);
   await untilLeft(cluster, leave);
   await cluster.runFor(periods(spreadRounds(SIZE)));
   cluster.request('m1', { kind: 'join' });
   let hello = await nextSent(cluster, 'hello');
-  for (let tries = 0; hello.to === 'm3' && tries < 20; tries++)
+  for (let tries = 0; suspects.includes(hello.to) && tries < 20; tries++)
     hello = await nextSent(cluster, 'hello');
   const updates = names(SIZE)
     .slice(1)
-    .map((node) => news(node, node === 'm3' ? 'suspect' : 'alive'));
+    .map((node) => news(node, suspects.includes(node) ? 'suspect' : 'alive'));
   const welcome = await deliver(cluster, {
     kind: 'welcome',
-    from: hello.to === 'm3' ? 'm2' : hello.to,
+    from: suspects.includes(hello.to) ? 'm2' : hello.to,
     updates,
   });
   await cluster.runFor(periods(2 * SIZE + spreadRounds(SIZE)));
+  const open = suspects.find((node) => beliefs(cluster).of('m1', node)?.state !== 'confirmed');
   cluster.expect(
-    beliefs(cluster).of('m1', 'm3')?.state === 'confirmed',
-    `m1 heard that m3 is suspected (#${heard.event}), left, and joined again. m3 has crashed, and m1 never confirmed it`,
+    open === undefined,
+    `${suspects.join(', ')} crashed. m1 heard that ${suspects.length === 1 ? 'it is' : 'they are'} suspected (#${heard.event}), left, and joined again. It never confirmed ${open}`,
     welcome,
-    "Leaving stops the timers of your suspicions. On 'join', set them again, or forget your old beliefs: a suspicion that you know already is no news, and starts no timer.",
+    "Leaving stops the timers of your suspicions. On 'join', set the timer of every open suspicion again, or forget your old beliefs: a suspicion that you know already is no news, and starts no timer.",
   );
 }
