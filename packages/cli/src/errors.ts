@@ -1,3 +1,4 @@
+import { fileURLToPath } from 'node:url';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ExitCode } from './exit-code.ts';
@@ -120,6 +121,19 @@ const MACHINE: Readonly<Record<string, readonly [what: string, todo: string]>> =
 
 function machineTrouble(error: Error): Trouble | undefined {
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
+  const url = 'url' in error ? String(error.url) : '';
+  if (
+    code === 'ERR_MODULE_NOT_FOUND' &&
+    url.startsWith('file:') &&
+    !url.includes('/node_modules/')
+  ) {
+    return {
+      kind: 'machine',
+      message: `A file that this command imports is missing: ${fileURLToPath(url)}`,
+      hint: 'Restore the file, or correct its import. In a clone, git status shows deleted files.',
+      exitCode: ExitCode.machine,
+    };
+  }
   if (code === 'ERR_MODULE_NOT_FOUND' && OWN_PACKAGE !== undefined) {
     return missingPackages(OWN_PACKAGE);
   }
