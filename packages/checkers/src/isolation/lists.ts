@@ -146,7 +146,7 @@ function expectWritten(
       findings.show(
         'unwritten-read',
         [reader],
-        () => `${readText()}, and nobody appended ${textOf(value)}`,
+        () => `${readText()}, and nobody appended ${textOf(value)} to ${key}`,
       );
     } else if (findings.isAborted(write.transaction)) {
       showAborted(write.transaction, reader, key, value, findings);
