@@ -338,3 +338,30 @@ test("transactions: the report does not take a repeated 'prepared' for the vote"
     [];
   expect(Number(vote)).toBeLessThan(Number(restart));
 }, 120_000);
+
+test('F1 does not send finished code to the beginning if it locks a whole store', async () => {
+  const [failure] = await failuresWith(
+    'transactions',
+    [
+      [
+        'spanner.ts',
+        'if (cell.lock.transaction !== transaction) {',
+        'if ([...this.cells.values()].some(({ lock }) => lock && lock.transaction !== transaction)) {',
+      ],
+    ],
+    'F1',
+  );
+  expect(failure?.advice).toContain('one key, not');
+});
+
+test('a value that another key has got is named with the key that lacks it', async () => {
+  const [failure] = await failuresWith(
+    'transactions',
+    [
+      ['spanner.ts', 'this.cells.get(call.key)', 'this.cells.get(call.key[0])'],
+      ['spanner.ts', 'this.cells.set(call.key,', 'this.cells.set(call.key[0],'],
+    ],
+    'F1',
+  );
+  expect(failure?.violation.sentence).toMatch(/nobody appended "r\d" to x2/);
+});

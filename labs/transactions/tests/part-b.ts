@@ -205,7 +205,7 @@ export const partB: readonly LabTest[] = [
     reading,
     violates: 'a participant is blocked only while all participants are uncertain',
     guide:
-      'First make B1 pass. An uncertain participant keeps asking all others, also after a restart.',
+      'First make B1 pass. An uncertain participant keeps asking all others, also after a restart. A participant that knows the outcome tells it, also if it has read it from its journal.',
     scene: scene<Transactions>({
       nodes: { coordinator: 1, participant: [2, 4] },
       network: unreliable,

@@ -1,4 +1,4 @@
-// Parts C, D and F. A transaction is aborted, waits or misses an append, although no other one is open. Advice on conflicts would mislead.
+// Parts C, D and F. A transaction is aborted, waits or misses an append, although it has no rival. Advice on conflicts would mislead.
 
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
@@ -19,6 +19,11 @@ function ranOneByOne({ operations }: Run): boolean {
 }
 
 export const abortedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
+  if (violation.sentence.endsWith('no other transaction uses its keys'))
+    return {
+      advice:
+        'Two transactions of one client run at once, on different keys of the same stores. A lock covers one key, not a whole store. Keep the state and the replies of each transaction apart.',
+    };
   const advice = FALSE_CONFLICTS[id];
   const isAborted = cluster.operations.at(-1)?.response?.kind === 'aborted';
   return advice !== undefined &&

@@ -1,8 +1,10 @@
 // Part D. The calls to the stores are given, so a test can stop a client at a chosen write.
 
-import type { Act } from '@netsplit/harness';
+import type { Act, Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { transact } from '../../scenarios/clusters.ts';
+import { ORACLE } from '../../given.ts';
+import { PERCOLATOR, transact } from '../../scenarios/clusters.ts';
+import { isolation } from '../history.ts';
 import { type Asked, type Run, WITHIN_MS } from '../run.ts';
 
 /** Runs until a new act passes `isLast`, or until `asked` is answered. */
@@ -38,4 +40,18 @@ export async function untilLocked(
     (act) => act.kind === 'wrote' && unchanged.delete(act.key) && unchanged.size === 0,
   );
   return asked;
+}
+
+export function scene(subject: Subject<Transactions>, advice: string): Run {
+  const invariants = [isolation('snapshot-isolation', advice)];
+  return subject.cluster({ nodes: PERCOLATOR, invariants, network: { delayMs: 0.5 } });
+}
+
+export async function untilNextWrite(cluster: Run, asked: Asked): Promise<void> {
+  await untilAct(
+    cluster,
+    asked,
+    'changes a row',
+    (act) => act.kind === 'wrote' && act.node !== ORACLE,
+  );
 }

@@ -2,28 +2,13 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { ORACLE, storeOf } from '../../given.ts';
-import { PERCOLATOR, transact } from '../../scenarios/clusters.ts';
-import { isolation } from '../history.ts';
-import { untilAct, untilLocked } from './row-changes.ts';
-import { answered, type Asked, type Run } from '../run.ts';
+import { storeOf } from '../../given.ts';
+import { transact } from '../../scenarios/clusters.ts';
+import { scene, untilAct, untilLocked, untilNextWrite } from './row-changes.ts';
+import { answered } from '../run.ts';
 import { audit } from '../workloads.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
-
-function scene(subject: Subject<Transactions>, advice: string): Run {
-  const invariants = [isolation('snapshot-isolation', advice)];
-  return subject.cluster({ nodes: PERCOLATOR, invariants, network: { delayMs: 0.5 } });
-}
-
-async function untilNextWrite(cluster: Run, asked: Asked): Promise<void> {
-  await untilAct(
-    cluster,
-    asked,
-    'changes a row',
-    (act) => act.kind === 'wrote' && act.node !== ORACLE,
-  );
-}
 
 /** The first key and the last one are only read, so neither can be the primary. */
 async function leavesTwoSecondaries(subject: Subject<Transactions>, first: string): Promise<void> {

@@ -91,6 +91,40 @@ async function staysTurnedBack(cluster: Run): Promise<void> {
   );
 }
 
+/** The coordinator restarts while it compensates, and its first messages after that are lost. */
+async function repeatsAfterARestart(cluster: Run): Promise<void> {
+  cluster.cutOneWay('c1', 's2');
+  cluster.request('c1', saga('s1', 's2'));
+  await cluster.runFor(SILENCE_MS);
+  restart(cluster);
+  await cluster.runFor(PATIENCE_MS);
+  cluster.heal();
+  await allEnd(
+    cluster,
+    'c1 restarted when its patience with s2 was over, and its next messages to s2 were lost',
+    'A crash erases timers. In onStart, set the timer that repeats the open message, also for a saga that has turned back.',
+  );
+}
+
+async function timesTheLastStep(cluster: Run): Promise<void> {
+  const forMs = 2.5 * PATIENCE_MS;
+  const asked = cluster.request('c1', saga('s1', 's2', 's3'));
+  cluster.cutOneWay('s3', 'c1');
+  await cluster.runUntil(() => cluster.outputs('performed').length === 3, {
+    withinMs: WITHIN_MS,
+    what: 's3 performs its step',
+  });
+  await cluster.runFor(forMs);
+  cluster.heal();
+  await ends(
+    cluster,
+    asked,
+    'aborted',
+    `s3 was silent for ${forMs} ms`,
+    'Wait at most twice PATIENCE_MS for each step, also for a later one.',
+  );
+}
+
 /** While s1 is silent, some other saga always waits for the slow s2. */
 async function timesEachSaga(cluster: Run): Promise<void> {
   const advice =
@@ -125,7 +159,14 @@ export const resumedSaga = labTest<Transactions>({
   reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
   guide: 'First make E3 and E4 pass.',
   run: async (subject) => {
-    for (const play of [stillGivesUp, resumesEach, staysTurnedBack, timesEachSaga])
+    for (const play of [
+      stillGivesUp,
+      resumesEach,
+      staysTurnedBack,
+      timesEachSaga,
+      repeatsAfterARestart,
+      timesTheLastStep,
+    ])
       await play(subject.cluster(spec));
   },
 });

@@ -2,10 +2,11 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
+import { PATIENCE_MS } from '../../given.ts';
 import { groups, PERCOLATOR, SPANNER, transact } from '../../scenarios/clusters.ts';
 import { longCluster } from '../long-cluster.ts';
 import { cutAtTheDecision, cutDuringAMove, lostAnswer } from '../part-g/long-cuts.ts';
-import { answered, CUT_MS, ends, type Run } from '../run.ts';
+import { answered, CUT_MS, ends, type Run, spread } from '../run.ts';
 import { answeredIn, healFor } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
 
@@ -86,6 +87,54 @@ async function silentWriter(subject: Subject<Transactions>): Promise<void> {
   await ends(cluster, reader, 'committed', 'it only reads', advice);
 }
 
+/** Another writer finds the lock of a committed writer, long after it was taken. */
+async function rivalOfASilentWriter(subject: Subject<Transactions>): Promise<void> {
+  const advice = `The stores did not hear of the commit of r1 for ${CUT_MS} ms, and then r2 wrote x. A lock never expires: its writer may have committed.`;
+  const cluster = longCluster(subject, IN_F, advice);
+  await commits(cluster, 'c1', WRITER);
+  const links = linksOf(cluster).filter((link) => !link.includes('c2'));
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links });
+  await cluster.runFor(CUT_MS);
+  const rival = cluster.request('c2', transact('read x, append x'));
+  await cluster.runFor(PATIENCE_MS);
+  cluster.heal();
+  await answered(cluster, rival);
+}
+
+/** The second writer has one of its locks when it aborts, and cannot release it. */
+async function silentLoser(subject: Subject<Transactions>): Promise<void> {
+  const cluster = longCluster(subject, IN_F, LOCKS_LAST);
+  const winner = cluster.request('c1', transact('append y'));
+  const loser = cluster.request('c2', transact(WRITER), { atMs: 10 });
+  cluster.inject({ kind: 'cut', atMs: 11.5, links: [['c2', 's1']], forMs: LATE_MS });
+  await cluster.runFor(LATE_MS);
+  await answered(cluster, winner, loser);
+  await audit(cluster);
+}
+
+/** The groups are cut apart at each step of a writer. Transactions of one key follow: readers soon, and writers much later. */
+async function singleKeysInACut(subject: Subject<Transactions>): Promise<void> {
+  const advice = `The groups were cut apart during r1, and transactions of one key followed. A transaction in one shard respects locks, too. ${LOCKS_LAST}`;
+  const calm = longCluster(subject, IN_G, advice);
+  await commits(calm, 'c1', WRITER);
+  const between = calm.sent(({ node, to }) => node.startsWith('s') && to.startsWith('s'));
+  for (const atMs of spread([...new Set(between.map((act) => act.atMs))], 4)) {
+    const cluster = longCluster(subject, IN_G, advice);
+    const asked = [cluster.request('c1', transact(WRITER))];
+    await cluster.runFor(atMs + 0.5);
+    cluster.partition(['s1'], ['s2']);
+    await cluster.runFor(100);
+    for (const key of ['x', 'y']) asked.push(cluster.request('c2', transact(`read ${key}`)));
+    await cluster.runFor(LATE_MS);
+    for (const key of ['x', 'y'])
+      asked.push(cluster.request('c2', transact(`read ${key}, append ${key}`)));
+    await cluster.runFor(100);
+    cluster.heal();
+    await answered(cluster, ...asked);
+    await audit(cluster);
+  }
+}
+
 function longCut(id: string, part: Part, ...more: readonly Scene[]): LabTest {
   const guide = `The network was cut for ${CUT_MS} ms. Repeat each message until it has its reply, with no limit on the tries. This holds for a read and for the release of a lock too.`;
   return labTest<Transactions>({
@@ -149,10 +198,10 @@ function lateCopies(id: string, part: Part): LabTest {
 export const longRunsOfD = [slowReader('D16', IN_D), longCut('D17', IN_D)];
 export const longRunsOfF = [
   slowReader('F12', IN_F),
-  longCut('F13', IN_F, silentWriter),
+  longCut('F13', IN_F, silentWriter, rivalOfASilentWriter, silentLoser),
   lateCopies('F14', IN_F),
 ];
 export const longRunsOfG = [
-  longCut('G25', IN_G, cutAtTheDecision, lostAnswer, cutDuringAMove),
+  longCut('G25', IN_G, cutAtTheDecision, lostAnswer, cutDuringAMove, singleKeysInACut),
   lateCopies('G26', IN_G),
 ];

@@ -1,0 +1,38 @@
+import { labTest } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { storeOf } from '../../given.ts';
+import { transact } from '../../scenarios/clusters.ts';
+import { answered, ends } from '../run.ts';
+import { scene, untilNextWrite } from './row-changes.ts';
+
+const advice =
+  'A client runs several transactions at once. A reader waits for a lock of its own client as for any other, and cleans it up only after PATIENCE_MS.';
+
+export const ownLocks = labTest<Transactions>({
+  id: 'D24',
+  title: 'a reader lets a running writer of its own client commit',
+  reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
+  guide: 'First make D2 pass.',
+  run: async (subject) => {
+    // Either key may be the primary.
+    for (const [primary, other] of [
+      ['x', 'y'],
+      ['y', 'x'],
+    ] as const) {
+      const cluster = scene(subject, advice);
+      const writer = cluster.request('c1', transact('append x, append y'));
+      await untilNextWrite(cluster, writer);
+      const slow = { from: 'c1', to: storeOf(other), delayMs: 10 };
+      cluster.inject({ kind: 'link', atMs: cluster.nowMs, ...slow });
+      const reader = cluster.request('c1', transact(`read ${primary}`));
+      await ends(
+        cluster,
+        writer,
+        'committed',
+        'no message was lost, and the other transaction only reads',
+        advice,
+      );
+      await answered(cluster, reader);
+    }
+  },
+});
