@@ -19,6 +19,7 @@ import {
   restart,
 } from './log-cluster.ts';
 import { expectLinearizable, logLaws } from './log-laws.ts';
+import { crashWhileDeleting } from './part-b/interrupted-deletion.ts';
 import { leaderChanges } from './part-b/leader-changes.ts';
 import { logProperties } from './part-b/log-properties.ts';
 import { laggardAmong } from './causes/log-stalls.ts';
@@ -248,6 +249,7 @@ const alone = labTest<ReplicatedLog>({
       await doneWith(cluster, asked);
       await expectResult(cluster, 'c2', get('x'), 'ab');
     }
+    await crashWhileDeleting(subject);
   },
 });
 

@@ -2,7 +2,6 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -19,15 +18,13 @@ import {
   put,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
-import { lawsWith, runAtMost } from '../steering.ts';
+import { favour, lawsWith, runAtMost } from '../steering.ts';
+import { CATCH_UP_MS, expectToCatchUp } from './catching-up.ts';
 
 const reading = { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' };
 
 const COMMANDS = 130;
 const AWAY_MS = 12_000;
-
-/** The handout sets no pace for catching up. This is enough for one slot in each time-out. */
-const CATCH_UP_MS = 60_000;
 
 /** All clients but c1 take turns with their commands. */
 async function goOn(cluster: LogCluster): Promise<void> {
@@ -40,32 +37,25 @@ async function goOn(cluster: LogCluster): Promise<void> {
 
 const absentReplica = labTest<ReplicatedLog>({
   id: 'B62',
-  title: `a replica that has missed ${COMMANDS} commands catches up`,
+  title: `a replica that has missed ${COMMANDS} commands catches up, also if it tries to lead`,
   reading,
   guide:
-    'Keep a slot until every replica has applied it, however long one is silent and however long the log grows.',
+    'Keep a slot until every replica has applied it, however long one is silent and however long the log grows. A new leader has to learn all slots that it has missed, so do not cut a promise short.',
   run: async (subject) => {
-    const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
-    await getDone(cluster, 'c1', put('x', 'a'));
-    const [away = ''] = except(cluster, lastHeardBy(cluster, 'c1'));
-    cluster.crash(away);
-    await goOn(cluster);
-    cluster.restart(away);
-    // A replica that is sent a whole store applies only later commands, so commands keep coming.
-    const untilMs = cluster.nowMs + CATCH_UP_MS;
-    for (let waitMs = 250; cluster.nowMs < untilMs; waitMs *= 2) {
-      await cluster.runFor(waitMs);
-      const command = append('x', waitMs);
-      await getDone(cluster, 'c2', command);
-      await cluster.runFor(2 * HEARTBEAT_MS);
-      if (appliersOf(cluster, command).has(away)) return;
+    for (const isCandidate of [false, true]) {
+      const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
+      await getDone(cluster, 'c1', put('x', 'a'));
+      const [away = ''] = except(cluster, lastHeardBy(cluster, 'c1'));
+      cluster.crash(away);
+      await goOn(cluster);
+      cluster.restart(away);
+      if (isCandidate) {
+        await favour(cluster, away, except(cluster, away));
+        await getDone(cluster, 'c1', append('x', 'b'), CATCH_UP_MS);
+        await expectResult(cluster, 'c1', get('y'), String(COMMANDS - 1));
+      }
+      await expectToCatchUp(cluster, away, 'c2');
     }
-    const last = append('x', 'z');
-    await getDone(cluster, 'c2', last);
-    await cluster.runUntil(() => appliersOf(cluster, last).has(away), {
-      withinMs: ANSWER_WITHIN_MS,
-      what: `${away} applies a new command, a minute after its restart`,
-    });
   },
 });
 

@@ -18,6 +18,7 @@ import {
 } from '../log-cluster.ts';
 import { logLaws as invariants } from '../log-laws.ts';
 import { runAtMost } from '../steering.ts';
+import { DELETED_WITHIN_MS, expectToCatchUp } from './catching-up.ts';
 
 const shortLoss = labTest<ReplicatedLog>({
   id: 'B24',
@@ -44,7 +45,8 @@ const shortLoss = labTest<ReplicatedLog>({
 
 const lastCommand = labTest<ReplicatedLog>({
   id: 'B25',
-  title: 'a replica gets the command that it has missed, though no other command follows',
+  title:
+    'a replica gets the command that it has missed, though no other command follows, and goes on after a crash',
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
   guide:
     'Let each replica answer a heartbeat with the last slot that it has applied, and send it all later chosen slots. Keep them until it has applied them. After a restart, apply the chosen slots on your disk.',
@@ -81,6 +83,17 @@ const lastCommand = labTest<ReplicatedLog>({
         withinMs: ANSWER_WITHIN_MS,
         what: `${behind} gets ${told(command)}, which was chosen while it was down`,
       });
+      // Its next message may say that it has the slot. The others may then delete the slot while it is down.
+      const gotAt = cluster.acts.at(-1)?.event ?? 0;
+      await runAtMost(
+        cluster,
+        2 * HEARTBEAT_MS,
+        () => cluster.sent(({ node, event }) => node === behind && event >= gotAt).length > 0,
+      );
+      cluster.crash(behind);
+      await cluster.runFor(DELETED_WITHIN_MS);
+      cluster.restart(behind);
+      await expectToCatchUp(cluster, behind, 'c1');
     }
   },
 });
