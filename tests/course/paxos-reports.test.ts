@@ -250,3 +250,35 @@ test.each([
   const [failure] = await failuresWith('paxos', [edit], 'D25');
   expect(failure?.violation.sentence).toMatch(cause);
 });
+
+test.each<[string, string, Edit[], RegExp, RegExp]>([
+  [
+    'B7',
+    'an empty disk',
+    [
+      ['log-acceptor.ts', 'save(this.disk, `slot', 'void (this.disk, `slot'],
+      ['log-acceptor.ts', "save(this.disk, 'promised', ballot);", ''],
+      ['log-learner.ts', 'old.length === 0', 'true'],
+    ],
+    /no replica has saved anything/,
+    /Do step 6/,
+  ],
+  [
+    'B25',
+    'a command that was applied and not saved',
+    [['log-acceptor.ts', 'save(this.disk, `slot', "if (this.id !== 'r3') save(this.disk, `slot"]],
+    /r3 applied slot 1 .* none of its writes/,
+    /^Save a chosen command/,
+  ],
+  [
+    'B27',
+    'a leader that knew the chosen value',
+    [['replica.ts', 'this.proposals.clear();', '']],
+    /had taken x ← x \+ b for chosen/,
+    /^A replica that knows/,
+  ],
+])('%s names %s', async (id, _, edits, cause, advice) => {
+  const [failure] = await failuresWith('paxos', edits, id);
+  expect(failure?.violation.sentence).toMatch(cause);
+  expect(failure?.violation.advice).toMatch(advice);
+});

@@ -29,16 +29,19 @@ import { statedVotes } from './stated-votes.ts';
 import { answersOnlyCopies, nobodyStands } from '../causes/first-leader.ts';
 import { firstCommand } from '../causes/first-command.ts';
 import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
+import { appliedNotSaved, proposedAgainstChosen } from '../causes/known-values.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { wrongAnswer, wrongStore } from '../causes/wrong-results.ts';
 
 const causes = [
+  nothingSaved,
   wrongStore,
+  proposedAgainstChosen,
   whyTwoValues,
   wrongAnswer,
-  nothingSaved,
   whereItStops,
   behindWithoutLoss,
+  appliedNotSaved,
   whoIsBehind,
 ];
 
