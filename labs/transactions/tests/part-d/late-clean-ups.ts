@@ -48,7 +48,7 @@ export const lateCleanUps: readonly LabTest[] = [
 
         const busy = scene(
           subject,
-          `c1 crashed after its commit, and ${LATER_COMMITS} transactions wrote ${primary} before the clean-up of ${other}. Search all writes of the primary row for the start timestamp of the lock.`,
+          `c1 crashed after its commit, and ${LATER_COMMITS} transactions tried to write ${primary} before the clean-up of ${other}. Search all writes of the primary row for the start timestamp of the lock.`,
         );
         await crashAfterCommit(busy);
         for (let count = 0; count < LATER_COMMITS; count++)

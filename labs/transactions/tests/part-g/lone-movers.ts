@@ -28,7 +28,7 @@ export const loneMovers = labTest<Transactions>({
         await answeredIn(
           cluster,
           cluster.request(group === 'g2' ? 'c1' : 'c2', transact('read x, append x')),
-          `Only server ${place + 1} of each group runs. The shard of x went to ${group}, and the first messages of that move were lost`,
+          `Only server ${place + 1} of each group runs. The shard of x went to ${group}, and the network was cut when that move began`,
           'Every server asks for configurations and repeats the messages of a move. Each such message, an acknowledgement too, must reach every server of the other group in the end.',
         );
       }

@@ -136,7 +136,8 @@ async function singleKeysInACut(subject: Subject<Transactions>): Promise<void> {
 }
 
 function longCut(id: string, part: Part, ...more: readonly Scene[]): LabTest {
-  const guide = `The network was cut for ${CUT_MS} ms. Repeat each message until it has its reply, with no limit on the tries. This holds for a read and for the release of a lock too.`;
+  const guide =
+    'The network was cut for many seconds. Repeat each message until it has its reply, with no limit on the tries. This holds for a read and for the release of a lock too.';
   return labTest<Transactions>({
     id,
     title: 'transactions outlast a long cut, and leave no lock behind',
