@@ -268,7 +268,9 @@ describe('netsplit verify', () => {
   test('passes a lab that is sound', async () => {
     const lab = new NearLab();
     expect(await lab.document(['verify', '.', '--record'])).toEqual({
-      document: { labs: [{ lab: 'echo', recorded: ['the starter', 'never-asks-again'] }] },
+      document: {
+        labs: [{ lab: 'echo', recorded: ['the starter', 'never-asks-again'], uncaught: [] }],
+      },
       exitCode: 0,
     });
     const { document, exitCode } = await lab.document(['verify', '.']);
