@@ -1,3 +1,4 @@
+import { loadCovered, runTests } from '@netsplit/harness';
 import { expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -58,6 +59,8 @@ test('--coverage tells a reached limit from an unreached one, to the number', as
     'n % 5',
     '-n % 3',
     'n & 8',
+    'n < 9 + this.now()',
+    'n - 5 > 1',
     'Math.min(n, 4)',
     'word.slice(0, 4)',
     'word.slice(9)',
@@ -89,7 +92,7 @@ test('--coverage lists only the beginning of code that never ran', async () => {
 
 test('the probes of --coverage do not change what code does', async () => {
   const lab = labWith(
-    `let none: any, turns = 0
+    `let none: { list?: string } & string | undefined, turns = 0
     none?.list.slice(0, 3)
     none?.list!.slice(0, 3)
     none?.slice(0, 3)
@@ -122,4 +125,15 @@ test('--coverage lists a countdown that never ended, and lists a limit only once
   expect(await asked(lab, ...COVER)).toMatchObject({
     coverage: { oneSided: [{ text: '--this.left > 0', result: true }] },
   });
+});
+
+test('the observations of two threads add up', async () => {
+  const lab = labWith("if (this.now() > 50) word += ''; else from += '';");
+  const { tests } = await import(`${lab.dir}/tests/index.ts`);
+  const code = { labDir: lab.dir, source: 'solution' } as const;
+  const [one, other] = [await loadCovered(code), await loadCovered(code)];
+  await runTests({ tests: [tests[0]], subject: one.subject });
+  await runTests({ tests: [tests[1]], subject: other.subject });
+  for (const { seen } of [one, other]) expect(one.gapsAfter([seen]).neverRun).toHaveLength(1);
+  expect(one.gapsAfter([one.seen, other.seen]).neverRun).toEqual([]);
 });
