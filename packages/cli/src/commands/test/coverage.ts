@@ -90,7 +90,7 @@ function sayGaps(
     );
   else if (unreadFiles.length === 0)
     terminal.say(
-      'These tests ran every statement of index.ts and its imports. No unreached limit was found.',
+      'These tests ran every statement in those of your files that are imported. No unreached limit was found.',
     );
   if (unreadFiles.length > 0)
     terminal.say(yellow(`Not measured, because of rare syntax: ${unreadFiles.join(', ')}`));
