@@ -137,3 +137,10 @@ test('the observations of two threads add up', async () => {
   for (const { seen } of [one, other]) expect(one.gapsAfter([seen]).neverRun).toHaveLength(1);
   expect(one.gapsAfter([one.seen, other.seen]).neverRun).toEqual([]);
 });
+
+test('a solved lab suggests --coverage, unless the command has that option', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  expect((await typed(lab, 'test')).stdout).toContain('--coverage');
+  expect((await typed(lab, 'test', '--coverage')).stdout).not.toContain('--coverage');
+});

@@ -258,13 +258,15 @@ async function runOnce(
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
     }
     const { codeHash } = subject;
+    const { language } = loaded;
+    const hasCoverage = options.coverage === true;
     if (results.length > 0)
       sayWhatNow(
-        { lab, results, shown: clearest, problems, source, codeHash, language: loaded.language },
+        { lab, results, shown: clearest, problems, source, codeHash, language, hasCoverage },
         context,
       );
     const coverage =
-      options.coverage === true && !isProgram(source)
+      hasCoverage && !isProgram(source)
         ? await sayCoverage(results, { labDir: lab.dir, source, codeHash, how }, jobs, terminal)
         : undefined;
     terminal.answer({

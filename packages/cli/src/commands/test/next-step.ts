@@ -16,14 +16,13 @@ interface Outcome {
   readonly problems: readonly TypeProblem[] | undefined;
   readonly source: CodeSource;
   readonly codeHash: string;
+  readonly hasCoverage: boolean;
   readonly language?: string | undefined;
 }
 
 /** The last lines of a test run: how many pass, and what to type next. */
-export function sayWhatNow(
-  { lab, results, shown, problems, source, codeHash, language }: Outcome,
-  { desk, terminal }: Context,
-): void {
+export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void {
+  const { lab, results, shown, problems, source, language } = outcome;
   const { bold, green, yellow, dim } = terminal.colours;
   const failed = results.filter(({ status }) => status === 'failed');
   const count = `${results.length - failed.length} of ${results.length} tests pass`;
@@ -47,7 +46,7 @@ export function sayWhatNow(
   }
   const tried = totalsText(totalsOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
-  if (source !== 'solution') sayNextStep({ lab, results, source, codeHash }, { desk, terminal });
+  if (source !== 'solution') sayNextStep(outcome, { desk, terminal });
 }
 
 function isUnjudged({ explored }: TestResult): boolean {
@@ -55,7 +54,7 @@ function isUnjudged({ explored }: TestResult): boolean {
 }
 
 function sayNextStep(
-  { lab, results, source, codeHash }: Pick<Outcome, 'lab' | 'results' | 'source' | 'codeHash'>,
+  { lab, results, source, codeHash, hasCoverage }: Outcome,
   { desk, terminal }: Pick<Context, 'desk' | 'terminal'>,
 ): void {
   const progress = desk.progressOf(lab).read();
@@ -101,7 +100,8 @@ function sayNextStep(
   const known = solvedOn(lab, progress);
   for (const sentence of known === undefined ? [] : seedSentences(known, word))
     terminal.say(terminal.colours.dim(sentence));
-  terminal.say(`List the code that no test has tried: npx netsplit test ${word} --coverage`);
+  if (!hasCoverage)
+    terminal.say(`List the code that no test has tried: npx netsplit test ${word} --coverage`);
   // A handout has no mutants to hunt.
   if (existsSync(join(lab.dir, 'mutants'))) {
     terminal.say(`Or break what others got wrong: npx netsplit hunt ${word}`);
