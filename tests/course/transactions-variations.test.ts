@@ -48,19 +48,25 @@ test('A3 rejects a participant that votes only once, also with backoff', async (
   ]);
 }, 120_000);
 
-test('clients that double their interval outlast the long cuts', { timeout: 120_000 }, async () => {
-  const doubling: Edit[] = [
-    [
-      'spanner.ts',
-      'this.setTimer(transaction, RETRY_MS);',
-      'own[phase] = 2 * (own[phase] ?? RETRY_MS / 2); this.setTimer(transaction, own[phase]);',
-    ],
-    ['groups.ts', '  open = new', '  waits = {}; open = new'],
-    [
-      'groups.ts',
-      'this.setTimer(id, 2 * RETRY_MS);',
-      'this.waits[id] = 2 * (this.waits[id] ?? RETRY_MS / 2); this.setTimer(id, this.waits[id]);',
-    ],
-  ];
-  expect(sentencesOf(await failuresWith('transactions', doubling, 'F12 F13 G25'))).toEqual([]);
-});
+test(
+  'clients that double their interval up to half a second outlast the long cuts',
+  { timeout: 120_000 },
+  async () => {
+    const doubling: Edit[] = [
+      [
+        'spanner.ts',
+        'this.setTimer(transaction, RETRY_MS);',
+        'own[phase] = Math.min(500, 2 * (own[phase] ?? RETRY_MS / 2)); this.setTimer(transaction, own[phase]);',
+      ],
+      ['groups.ts', '  open = new', '  waits = {}; open = new'],
+      [
+        'groups.ts',
+        'this.setTimer(id, 2 * RETRY_MS);',
+        'this.waits[id] = Math.min(500, 2 * (this.waits[id] ?? RETRY_MS / 2)); this.setTimer(id, this.waits[id]);',
+      ],
+    ];
+    expect(
+      sentencesOf(await failuresWith('transactions', doubling, 'F12 F13 F18 G25 G37')),
+    ).toEqual([]);
+  },
+);

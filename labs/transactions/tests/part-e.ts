@@ -7,19 +7,19 @@ import {
   scene,
 } from '@netsplit/harness';
 import fc from 'fast-check';
-import type { Saga, Transactions } from '../contract.ts';
+import type { Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { SAGA } from '../scenarios/clusters.ts';
 import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
 import { answersOf, everyRun } from './every-run.ts';
 import { answered, crashPoints, ends, type Run, spread, WITHIN_MS } from './run.ts';
 import { noneIsHalfDone, sagaOrder } from './part-e/saga-rules.ts';
+import { BACKWARD_RECOVERY, saga, SERVICES } from './part-e/sagas.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
 
-const reading = { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' };
+const reading = BACKWARD_RECOVERY;
 const spec = { nodes: SAGA, invariants: [sagaOrder] };
 const EFFECTS = ['performed', 'compensated'];
-const SERVICES = ['s1', 's2', 's3'];
 /** One step may take this long. Three take more than twice PATIENCE_MS. */
 const SILENCE_MS = 380;
 const liveness = {
@@ -27,13 +27,6 @@ const liveness = {
   withinMs: WITHIN_MS,
   what: 'every saga ends with all of its steps in effect, or none',
 };
-
-function saga(refusedBy?: string, services = SERVICES): Saga {
-  return {
-    kind: 'saga',
-    steps: services.map((service) => ({ service, isPossible: service !== refusedBy })),
-  };
-}
 
 /** Lets late messages arrive before it looks at the result. */
 async function settle(cluster: Run): Promise<void> {

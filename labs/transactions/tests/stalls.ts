@@ -15,7 +15,7 @@ export async function answeredIn(
   });
 }
 
-/** Ends a long cut. A node that doubles its interval may try again only when as much time has passed once more. */
+/** Ends a long cut, and waits for a node that doubles its interval without a limit. That mistake fails in `long-silence.ts`, which names it. */
 export async function healFor(cluster: Run, asked: Asked): Promise<void> {
   cluster.heal();
   const untilMs = 2 * cluster.nowMs - asked.invokedAtMs;

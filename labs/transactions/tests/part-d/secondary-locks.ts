@@ -1,11 +1,11 @@
 // Part D. A secondary lock comes late, or stays after the commit.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { type Act, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { storeOf } from '../../given.ts';
+import { PATIENCE_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { scene, untilAct, untilLocked, untilNextWrite } from './row-changes.ts';
-import { answered } from '../run.ts';
+import { answered, WITHIN_MS } from '../run.ts';
 import { audit } from '../workloads.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
@@ -79,3 +79,40 @@ export const secondaryLocks: readonly LabTest[] = [
     },
   }),
 ];
+
+export const lostRelease: LabTest = labTest<Transactions>({
+  id: 'D26',
+  title: 'a client replaces its secondary locks, also if its first try is lost',
+  reading,
+  guide: 'First make D2 pass.',
+  run: async (subject) => {
+    const advice =
+      'After the commit, replace each other lock by a write, and repeat these calls like all others. Otherwise the next reader waits for PATIENCE_MS. You may answer first.';
+    // Either key may be the secondary.
+    for (const key of ['x', 'y']) {
+      const cluster = scene(subject, advice);
+      const writer = await untilLocked(cluster, 'c1', ['x', 'y']);
+      const isChange = (act: Act<Transactions>) => act.kind === 'wrote' && act.key === key;
+      const locked = cluster.acts.findLast(isChange);
+      await untilNextWrite(cluster, writer);
+      cluster.inject({
+        kind: 'cut',
+        atMs: cluster.nowMs,
+        links: [['c1', storeOf(key)]],
+        forMs: 3 * PATIENCE_MS,
+      });
+      await cluster.runFor(3 * PATIENCE_MS);
+      await answered(cluster, writer);
+      await cluster.runUntil(() => cluster.acts.findLast(isChange) !== locked, {
+        withinMs: WITHIN_MS,
+        what: `c1 replaces its lock on ${key}`,
+        cause: () =>
+          locked && {
+            sentence: `c1 has answered ${writer.id}, but the row ${key} has not changed since its prewrite in #${locked.event}`,
+            at: cluster.acts.findLast(({ kind }) => kind === 'dropped') ?? writer,
+            advice,
+          },
+      });
+    }
+  },
+});

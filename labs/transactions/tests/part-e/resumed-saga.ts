@@ -6,6 +6,7 @@ import { PATIENCE_MS } from '../../given.ts';
 import { SAGA } from '../../scenarios/clusters.ts';
 import { answered, ends, type Run, WITHIN_MS } from '../run.ts';
 import { noneIsHalfDone, sagaOrder } from './saga-rules.ts';
+import { BACKWARD_RECOVERY } from './sagas.ts';
 
 const spec = { nodes: SAGA, invariants: [sagaOrder] };
 const SILENCE_MS = 3 * PATIENCE_MS;
@@ -156,7 +157,7 @@ async function timesEachSaga(cluster: Run): Promise<void> {
 export const resumedSaga = labTest<Transactions>({
   id: 'E8',
   title: 'each saga keeps its own patience and its direction, also after a restart',
-  reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
+  reading: BACKWARD_RECOVERY,
   guide: 'First make E3 and E4 pass.',
   run: async (subject) => {
     for (const play of [

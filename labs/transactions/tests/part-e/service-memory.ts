@@ -5,6 +5,7 @@ import type { Saga, Transactions } from '../../contract.ts';
 import { SAGA } from '../../scenarios/clusters.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
 import { sagaOrder } from './saga-rules.ts';
+import { BACKWARD_RECOVERY } from './sagas.ts';
 
 const spec = { nodes: SAGA, invariants: [sagaOrder], network: { delayMs: 1 } };
 const LATER_SAGAS = 24;
@@ -26,7 +27,7 @@ export const serviceMemory = labTest<Transactions>({
   id: 'E7',
   title:
     'a service undoes no refused step, and remembers a compensation after a restart and many sagas',
-  reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
+  reading: BACKWARD_RECOVERY,
   guide: 'A service syncs each change of a step, and keeps that record.',
   run: async (subject) => {
     const restarted = subject.cluster(spec);

@@ -3,30 +3,15 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
-import { groups, PERCOLATOR, SPANNER, transact } from '../../scenarios/clusters.ts';
+import { transact } from '../../scenarios/clusters.ts';
 import { longCluster } from '../long-cluster.ts';
 import { cutAtTheDecision, cutDuringAMove, lostAnswer } from '../part-g/long-cuts.ts';
 import { answered, CUT_MS, ends, type Run, spread } from '../run.ts';
 import { answeredIn, healFor } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
+import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
+import { silentStores } from './long-silence.ts';
 
-const IN_D = {
-  nodes: PERCOLATOR,
-  level: 'snapshot-isolation',
-  reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
-} as const;
-const IN_F = {
-  nodes: SPANNER,
-  level: 'strict-serializable',
-  reading: { work: 'corbett-2012', section: '4.1.3 Serving Reads at a Timestamp' },
-} as const;
-const IN_G = {
-  nodes: groups(1),
-  level: 'strict-serializable',
-  reading: { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' },
-} as const;
-
-type Part = typeof IN_D | typeof IN_F | typeof IN_G;
 type Scene = (subject: Subject<Transactions>) => Promise<void>;
 
 const WRITER = 'append x, append y';
@@ -163,6 +148,7 @@ function longCut(id: string, part: Part, ...more: readonly Scene[]): LabTest {
         await audit(cluster);
       }
       for (const scene of more) await scene(subject);
+      await silentStores(subject, part);
     },
   });
 }

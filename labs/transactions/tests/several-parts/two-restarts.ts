@@ -7,6 +7,7 @@ import { PATIENCE_MS } from '../../given.ts';
 import { SAGA, TWO_PHASE } from '../../scenarios/clusters.ts';
 import { ATOMIC_COMMITMENT, begin, twoPhaseRules, untilPrepared } from '../commit-rules.ts';
 import { noneIsHalfDone, sagaOrder } from '../part-e/saga-rules.ts';
+import { BACKWARD_RECOVERY } from '../part-e/sagas.ts';
 import { answered, isolate, type Run, WITHIN_MS } from '../run.ts';
 
 const network = { delayMs: 5 };
@@ -114,7 +115,7 @@ export const participantTwice: LabTest = labTest<Transactions>({
 export const sagaTwice: LabTest = labTest<Transactions>({
   id: 'E9',
   title: 'a saga ends after two restarts of its coordinator in a row, and a crash inside onStart',
-  reading: { work: 'garcia-molina-salem-1987', section: '4 Backward Recovery' },
+  reading: BACKWARD_RECOVERY,
   guide: `First make E4 pass. ${KEEP_RECORDS}`,
   run: async (subject) => {
     for (const crash of SECOND_CRASHES) {
