@@ -5,6 +5,14 @@ import { type Edit, failuresWith } from './edited-reference.ts';
 
 test.each([
   [
+    'D3',
+    'movable-replica.ts',
+    'this.since = this.applied;',
+    'this.since ||= this.applied;',
+    /r4 and r5 did not have the log up to there/,
+    /switched off after the answer/,
+  ],
+  [
     'A1',
     'acceptor.ts',
     'ballot < promised',
@@ -162,7 +170,7 @@ test.each([
     'movable-replica.ts',
     'applied >= this.since',
     'true',
-    /r4 did not have it then/,
+    /r4 did not have the log up to there/,
     /each copy of it/,
   ],
   [

@@ -40,11 +40,19 @@ export class ByHand {
   }
 
   /** Runs the timers of one node. By default they run long enough for a new ballot. */
-  wake(node: NodeId, forMs: number = LEADER_TIMEOUT_MAX_MS): void {
+  wake(node: NodeId, forMs: number = LEADER_TIMEOUT_MAX_MS, isDone = () => false): void {
     const untilMs = this.#cluster.nowMs + forMs;
     const isDue = (event: Pending): boolean =>
       event.kind === 'timer' && event.node === node && event.atMs <= untilMs;
-    while (this.#takeFirst(isDue)) this.#takeOwnEvents();
+    while (!isDone() && this.#takeFirst(isDue)) this.#takeOwnEvents();
+  }
+
+  /** Runs the timers of one node until it sends a message, such as the first of a ballot. */
+  wakeUntilSent(node: NodeId): void {
+    const before = this.#cluster.eventCount;
+    this.wake(node, LEADER_TIMEOUT_MAX_MS, () =>
+      this.#waiting().some(({ cause }) => cause > before),
+    );
   }
 
   /** Delivers the waiting messages of `caller` to the callees, and then the replies to them. */

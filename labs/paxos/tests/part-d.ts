@@ -56,6 +56,7 @@ async function change(cluster: LogCluster, ...replicas: readonly NodeId[]): Prom
     result === names,
     `the members are now '${names}', and c1 answered '${result}'`,
     asked,
+    'The result of a change is the names of its members, with a space between them. This holds too if the members stay the same.',
   );
 }
 
@@ -115,9 +116,36 @@ const newMembersDecide = labTest<ReplicatedLog>({
     );
     cutOff(cluster, 'r1', 'r2', 'r3');
     await getDone(cluster, 'c1', append('x', 'b'));
+    await change(cluster, 'r3', 'r4', 'r5');
     expectLinearizable(cluster);
   },
 });
+
+/** Makes these replicas the members, and switches r1, r2 and r3 off at the answer. */
+async function handOver(
+  cluster: LogCluster,
+  kept: readonly NodeId[],
+  heirs: readonly NodeId[],
+): Promise<void> {
+  // The new members miss so much that they cannot get it in a moment. They are down, so they stand for no election.
+  for (const heir of heirs) cluster.crash(heir);
+  let right = '';
+  for (let number = 0; number < 300; number++) {
+    right += number % 10;
+    await getDone(cluster, 'c2', append('x', number % 10));
+  }
+  for (const heir of heirs) cluster.restart(heir);
+  await change(cluster, ...kept, ...heirs);
+  for (const old of ['r1', 'r2', 'r3']) cluster.crash(old);
+  const asked = cluster.request('c2', get('x'));
+  const value = await doneWith(cluster, asked);
+  cluster.expect(
+    value === right,
+    `x holds ${right.length} digits, and c2 answered with ${value.length} of them`,
+    asked,
+  );
+  await getDone(cluster, 'c1', append('x', 'd'));
+}
 
 const oldOnesMayGo = labTest<ReplicatedLog>({
   id: 'D3',
@@ -126,26 +154,11 @@ const oldOnesMayGo = labTest<ReplicatedLog>({
   guide:
     'A majority of the old members has the log, and perhaps nobody else. Answer the change when a majority of the new ones has applied everything up to it.',
   run: async (subject) => {
-    const cluster = movable(subject, 6);
-    const heirs = ['r4', 'r5', 'r6'];
-    // The new members miss so much that they cannot get it in a moment. They are down, so they stand for no election.
-    for (const heir of heirs) cluster.crash(heir);
-    let right = '';
-    for (let number = 0; number < 300; number++) {
-      right += number % 10;
-      await getDone(cluster, 'c2', append('x', number % 10));
-    }
-    for (const heir of heirs) cluster.restart(heir);
-    await change(cluster, ...heirs);
-    for (const old of ['r1', 'r2', 'r3']) cluster.crash(old);
-    const asked = cluster.request('c2', get('x'));
-    const value = await doneWith(cluster, asked);
-    cluster.expect(
-      value === right,
-      `x holds ${right.length} digits, and c2 answered with ${value.length} of them`,
-      asked,
-    );
-    await getDone(cluster, 'c1', append('x', 'd'));
+    await handOver(movable(subject, 6), [], ['r4', 'r5', 'r6']);
+    // A second change needs its own count. r1 stays a member and has the log, but one of three may crash.
+    const cluster = movable(subject);
+    await change(cluster, 'r1', 'r2');
+    await handOver(cluster, ['r1'], ['r4', 'r5']);
   },
 });
 

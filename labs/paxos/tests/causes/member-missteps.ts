@@ -98,23 +98,29 @@ export function answeredEarly(cluster: LogCluster, { kind }: Violation): Cause |
   const holders = members.filter((member) => hasChange(cluster, member, answer.event));
   if (holders.length >= majority(members.length)) return undefined;
   return {
-    sentence: `${answer.node} answered ${told(command)} at #${answer.event}. The change is in slot ${slot}, and ${members.filter((member) => !holders.includes(member)).join(' and ')} did not have it then`,
+    sentence: `${answer.node} answered ${told(command)} at #${answer.event}. The change is in slot ${slot}, and ${members.filter((member) => !holders.includes(member)).join(' and ')} did not have the log up to there`,
     at: answer,
     advice:
       'The old members may be switched off after the answer. So answer a change, and each copy of it, only when a majority of the new members has the log up to and including its slot. That also holds after a restart: save the slot of the change with the store and the members.',
   };
 }
 
-/** Whether a replica had the last change by an event. One that is sent a whole store says nothing, and saves the members. */
+/** Whether a replica had the log up to the last change by an event. One that is sent a whole store says nothing, and saves the members. */
 function hasChange(cluster: LogCluster, replica: NodeId, until: number): boolean {
   const slot = changeBefore(cluster, Infinity)?.data.slot ?? 0;
   const names = JSON.stringify(membersOf(cluster, Infinity));
-  return cluster.acts.some(
+  const own = cluster.acts.filter(({ node, event }) => node === replica && event <= until);
+  const said = own.filter((act) => act.kind === 'output');
+  if (said.some(({ output, data }) => output === 'applied' && data.slot >= slot)) return true;
+  const known = new Set(said.map(({ data }) => data.slot));
+  if (cluster.outputs('applied').every(({ data }) => data.slot > slot || known.has(data.slot)))
+    return true;
+  const withOutput = new Set(said.map(({ event }) => event));
+  return own.some(
     (act) =>
-      act.node === replica &&
-      act.event <= until &&
-      ((act.kind === 'output' && act.data.slot >= slot) ||
-        (act.kind === 'wrote' && JSON.stringify(act.value ?? null).includes(names))),
+      act.kind === 'wrote' &&
+      !withOutput.has(act.event) &&
+      JSON.stringify(act.value ?? null).includes(names),
   );
 }
 

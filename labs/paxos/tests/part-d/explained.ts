@@ -2,7 +2,8 @@
 
 import { explained, type LabTest } from '@netsplit/harness';
 import { aroundAChange } from './around-a-change.ts';
-import { fewerMembers } from './fewer-members.ts';
+import { outsideLeaders } from './outside-leaders.ts';
+import { fewerMembers, moreMembers } from './resized-members.ts';
 import { firstMembers } from './first-members.ts';
 import { foundBehind } from './found-behind.ts';
 import { withGuide } from '../causes/guides.ts';
@@ -27,6 +28,8 @@ export const explainedD: readonly LabTest[] = explained(
     firstMembers,
     fewerMembers,
     foundBehind,
+    outsideLeaders,
+    moreMembers,
   ],
   chosenByOthers,
   countedTooSoon,

@@ -16,6 +16,8 @@ const guide =
   'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it.';
 const waitAdvice =
   'In this scene r3 finds a change in one promise, and a vote for the next slot in another. Such a value waits like a new command: propose it when you have applied all slots before it.';
+const holeAdvice =
+  'In this scene r3 finds a change, and a hole behind it. The new members may have filled that hole. A command that does nothing waits like any other: propose it when you have applied all slots before it.';
 const keepAdvice =
   'In this scene r1 gets a, b and c chosen, and the other replicas do not hear that. Then r2 finds the three votes in its promises. When the turn of a slot comes, propose the value that you found for that slot.';
 
@@ -27,6 +29,7 @@ const noAppendIsLost = invariant<ReplicatedLog>(
     return (act) => {
       if (act.kind !== 'output' || act.output !== 'applied') return;
       const { slot, command, result } = act.data;
+      if (command.kind !== 'append') return;
       const text = `${act.node} applied ${told(command)} in slot ${slot} with the result '${result}'`;
       const lost = earlier.find((one) => one.slot < slot && !result.startsWith(one.result));
       if (lost !== undefined) report(`${lost.text}, and ${text}, which lacks the earlier command`);
@@ -36,10 +39,12 @@ const noAppendIsLost = invariant<ReplicatedLog>(
   { advice: keepAdvice },
 );
 
-function behindAChange(subject: Subject<ReplicatedLog>): void {
-  const invariants = lawsWith(waitAdvice);
+/** r1 and r3 choose r2, r4 and r5 as members. r4 and r5 learn that, and r2 and r3 do not. */
+function afterAChange(
+  subject: Subject<ReplicatedLog>,
+  invariants: ReturnType<typeof lawsWith>,
+): ByHand {
   const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
-  // r1 and r3 choose the change. r4 and r5 learn that, and r2 and r3 do not.
   hand.wake('r1');
   hand.roundTrip('r1', 'r3');
   hand.askThrough('c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
@@ -48,6 +53,19 @@ function behindAChange(subject: Subject<ReplicatedLog>): void {
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', 'r4', 'r5');
   }
+  return hand;
+}
+
+/** If r3 asks for several slots at once, the vote for the change comes back last. */
+function leadOldMembers(hand: ByHand): void {
+  hand.wake('r3', 2 * ALONE_MS);
+  hand.roundTrip('r3', 'r2');
+  hand.deliverFirst('r3', 'r2', Infinity);
+  hand.deliverInReverse('r2', 'r3');
+}
+
+function behindAChange(subject: Subject<ReplicatedLog>): void {
+  const hand = afterAChange(subject, lawsWith(waitAdvice));
   // Only r2 votes for b. Then r4 and r5 choose c for its slot.
   hand.lose('r1', 'r2');
   hand.askThrough('c2', 'r1', append('x', 'b'));
@@ -56,11 +74,26 @@ function behindAChange(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r4', 'r5');
   hand.askThrough('c3', 'r4', append('x', 'c'));
   hand.roundTrip('r4', 'r5');
-  // r3 leads the old members. If it asks for both slots at once, the vote for b comes back first.
-  hand.wake('r3', 2 * ALONE_MS);
-  hand.roundTrip('r3', 'r2');
-  hand.deliverFirst('r3', 'r2', Infinity);
-  hand.deliverInReverse('r2', 'r3');
+  leadOldMembers(hand);
+}
+
+function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
+  const hand = afterAChange(subject, [
+    ...lawsWith(holeAdvice),
+    { ...noAppendIsLost, advice: holeAdvice },
+  ]);
+  // r4 and r5 choose b. r2 misses that, and votes for c in the next slot.
+  hand.askThrough('c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r4', 'r5');
+  hand.lose('r1', 'r2');
+  hand.askThrough('c3', 'r1', append('x', 'c'));
+  hand.roundTrip('r1', 'r2');
+  leadOldMembers(hand);
+  hand.lose('r3', 'r4');
+  for (let beats = 0; beats < 3; beats++) {
+    hand.wake('r3', HEARTBEAT_MS);
+    hand.roundTrip('r3', 'r2', 'r4');
+  }
 }
 
 function behindCommands(subject: Subject<ReplicatedLog>): void {
@@ -106,5 +139,6 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     await expectAnAnswer(subject.cluster({ nodes, network }));
     behindAChange(subject);
     behindCommands(subject);
+    holeBehindAChange(subject);
   },
 });

@@ -5,11 +5,12 @@ import { lateCrash } from './late-crash.ts';
 import { partF } from '../part-f.ts';
 import { patientLimits } from './patient-limits.ts';
 import { lostGame, whyUndecided } from '../causes/patient-stalls.ts';
+import { restartedLeader } from './restarted-leader.ts';
 import { secondTurns } from './second-turns.ts';
 import { suspicions } from './suspicions.ts';
 
 export const explainedF: readonly LabTest[] = explained(
-  [...partF, lateCrash, ...suspicions, ...patientLimits, ...secondTurns],
+  [...partF, lateCrash, ...suspicions, ...patientLimits, ...secondTurns, restartedLeader],
   lostGame,
   whyUndecided,
 );

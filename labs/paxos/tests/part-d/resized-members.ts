@@ -1,4 +1,4 @@
-// Part D: five members become three.
+// Part D: five members become three, and three become five.
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
@@ -46,5 +46,38 @@ export const fewerMembers: LabTest = labTest<ReplicatedLog>({
     hand.roundTrip('r3', 'r4', 'r5');
     hand.askThrough('c4', 'r3', append('x', 'c'));
     hand.roundTrip('r3', 'r2');
+  },
+});
+
+const AFTER_GROWTH =
+  'In this scene r3 gets the promises of r2 and r3, which are no majority of the five new members. Ask for promises after every change, also after one that removes no member.';
+
+export const moreMembers: LabTest = labTest<ReplicatedLog>({
+  id: 'D27',
+  title: 'a leader needs new promises after a change that only adds members',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide: AFTER_GROWTH,
+  run: async (subject) => {
+    const spec = { nodes: NODES, network: { delayMs: 5 } };
+    await expectAnAnswer(subject.cluster(spec));
+    const hand = new ByHand(
+      subject.cluster({ ...spec, invariants: lawsWith(AFTER_GROWTH), isByHand: true }),
+    );
+    // r1 and r2 choose the change. Then r1, r4 and r5 choose b, and only r1 knows that.
+    hand.wake('r1');
+    hand.roundTrip('r1', 'r2');
+    hand.askThrough('c1', 'r1', { kind: 'members', replicas: FIVE });
+    hand.roundTrip('r1', 'r2');
+    hand.wake('r1', HEARTBEAT_MS);
+    hand.roundTrip('r1', 'r4', 'r5');
+    hand.askThrough('c2', 'r1', append('x', 'b'));
+    hand.roundTrip('r1', 'r4', 'r5');
+    // r3 leads r2, has the change chosen again, and meets r4.
+    hand.wake('r3', ALONE_MS);
+    hand.roundTrip('r3', 'r2');
+    hand.roundTrip('r3', 'r2');
+    hand.lose('r3', 'r4');
+    hand.askThrough('c3', 'r3', append('x', 'c'));
+    hand.roundTrip('r3', 'r2', 'r4');
   },
 });
