@@ -144,3 +144,22 @@ test('a solved lab suggests --coverage, unless the command has that option', asy
   expect((await typed(lab, 'test')).stdout).toContain('--coverage');
   expect((await typed(lab, 'test', '--coverage')).stdout).not.toContain('--coverage');
 });
+
+test('--coverage finds a limit in an assignment', async () => {
+  const lab = labWith(
+    'let n = word.length; n %= 64; this.all[n++] &= 255; n %= 4;',
+    'all = { 5: 9 };',
+  );
+  expect((await gapsOf(lab)).limits).toEqual(['n %= 64']);
+});
+
+test('--coverage names a file that it cannot measure, and does not call it covered', async () => {
+  const { stdout } = await typed(labWith('type Twice = 1; type Twice = 2;'), ...COVER);
+  expect(stdout).toContain('Not measured, because of rare syntax: solution/index.ts');
+  expect(stdout).not.toContain('ran every statement');
+});
+
+test('--coverage names the tests that its probes have changed', async () => {
+  const lab = labWith("this.output('size', String(this.onMessage).length);");
+  expect((await typed(lab, ...COVER)).stdout).toMatch(/may be inexact: A1.* ran differently/);
+});

@@ -29,6 +29,11 @@ const OPERATORS: Readonly<Record<string, readonly [right: boolean, left?: boolea
 export function boundsIn(node: SyntaxNode): readonly Bound[] {
   if (node.type === 'BinaryExpression')
     return between(child(node, 'left'), child(node, 'right'), OPERATORS[String(node['operator'])]);
+  if (node['operator'] === '%=' || node['operator'] === '&=') {
+    const target = child(node, 'left');
+    const operator = OPERATORS[node['operator'].slice(0, 1)];
+    return isPlainPath(target) ? between(target, child(node, 'right'), operator) : [];
+  }
   const callee = child(node, 'callee');
   const args = children(node, 'arguments');
   if (callee?.type !== 'MemberExpression' || args.some(({ type }) => type === 'SpreadElement'))
@@ -71,4 +76,11 @@ function standsAlone(node: SyntaxNode): boolean {
   if (node.type === 'Super' || node['optional'] === true) return false;
   const inner = child(node, 'object') ?? child(node, 'callee') ?? child(node, 'expression');
   return inner === undefined || standsAlone(inner);
+}
+
+/** `n` or `this.a.n`, which a probe can read a second time. */
+function isPlainPath(node: SyntaxNode | undefined): boolean {
+  if (node?.type === 'MemberExpression')
+    return node['computed'] !== true && isPlainPath(child(node, 'object'));
+  return node?.type === 'Identifier' || node?.type === 'ThisExpression';
 }

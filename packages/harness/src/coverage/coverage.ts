@@ -86,8 +86,8 @@ function unreached(
   if (values === undefined || bounds === undefined) return undefined;
   const [highest, limit] = [values.high, bounds.high];
   // A negative number may have wrapped, and `& 4` tests a flag.
-  if ((operator === '%' || operator === '&') && values.low < 0) return undefined;
-  if (operator === '&' && !Number.isInteger(Math.log2(limit + 1))) return undefined;
+  if (/^[%&]/.test(String(operator)) && values.low < 0) return undefined;
+  if (/^&/.test(String(operator)) && !Number.isInteger(Math.log2(limit + 1))) return undefined;
   const isLimit = limit === bounds.low && Number.isFinite(limit) && limit >= LOWEST_LIMIT;
   const isBelow = isInclusive ? highest <= limit : highest < limit;
   return isLimit && isBelow ? { ...source, value, highest, limit } : undefined;

@@ -85,7 +85,11 @@ export class CoveredSource {
     insertions: Insertions,
   ): void {
     const [valueSlot, boundSlot] = [this.#slots++, this.#slots++];
-    insertions.wrap(value, ` ${PROBES}.${measure}(${valueSlot}, (`, '))');
+    const probe = ` ${PROBES}.${measure}(${valueSlot}, (`;
+    // A call cannot be the target of an assignment, so there the probe goes before the bound.
+    if (whole.type === 'AssignmentExpression')
+      insertions.wrap(bound, ` (${probe}${file.text.slice(startOf(value), endOf(value))})), `, ')');
+    else insertions.wrap(value, probe, '))');
     insertions.wrap(bound, ` ${PROBES}.number(${boundSlot}, (`, '))');
     const text = `${measure === 'length' ? 'the length of ' : ''}${textOf(file, value).text}`;
     this.bounds.push({
