@@ -41,6 +41,19 @@ test('step says that the test of its failure has passed since', async () => {
   expect((await typed(lab, 'step', 'B1')).stderr).not.toContain('has passed since');
 });
 
+test.each(['step', 'step B1', 'step .netsplit/failures/echo-B1.trace.ndjson'])(
+  '%s says that the code was saved after the failure',
+  async (line) => {
+    const lab = await failed();
+    const words = line.split(' ').map((word) => word.replace('.netsplit', `${lab.dir}/$&`));
+    expect((await typed(lab, ...words)).stderr).toBe('');
+    edit(lab, 'tries = 0');
+    expect((await typed(lab, ...words)).stderr).toContain('src/index.ts was saved after this');
+    await typed(lab, 'test');
+    expect((await typed(lab, ...words)).stderr).toBe('');
+  },
+);
+
 test('hint prefers a failure of the latest code to one of older code', async () => {
   const lab = await failed();
   expect(await asked(lab, 'hint')).toMatchObject({ test: 'A1' });

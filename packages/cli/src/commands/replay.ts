@@ -63,7 +63,7 @@ Exit code 0: the run is the same as recorded. 1: it differs, and the first diffe
     .action(async (trace: string, test: string | undefined, options: ReplayOptions) =>
       finish(
         await replayTrace(
-          failureOfTest(trace, test, context, options.lab) ?? trace,
+          failureOfTest(trace, test, context, options.lab)?.file ?? trace,
           options,
           context,
         ),

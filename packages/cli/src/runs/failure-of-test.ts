@@ -1,9 +1,11 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { Lab } from '@netsplit/course';
 import type { Context } from '../command.ts';
 import { InputError, UsageError } from '../errors.ts';
 import { targetIn, targetOf } from '../workspace/target.ts';
-import { failureFile, sayIfPassedSince } from './latest-failure.ts';
+import { failureFile } from './latest-failure.ts';
+import { sayIfOutdated, sayIfPathIsOutdated } from './outdated-failure.ts';
 
 /** `B6`, `F.10` or `E2.18` */
 const TEST_ID = /^[a-z][\d.]*\d$/i;
@@ -22,9 +24,9 @@ export const TEST_ARGUMENT = [
 export function failureOfTest(
   first: string | undefined,
   second: string | undefined,
-  { desk, terminal }: Context,
+  { desk }: Context,
   labName?: string,
-): string | undefined {
+): { readonly lab: Lab; readonly file: string } | undefined {
   if (first === undefined) return undefined;
   if (second === undefined && !isTestId(first, desk)) return undefined;
   if (second === undefined && labName === undefined && desk.labs.length === 0) return undefined;
@@ -41,8 +43,7 @@ export function failureOfTest(
       `A test of a cluster writes its trace when it fails: npx netsplit test ${desk.wordFor(lab)} ${test.id}`,
     );
   }
-  sayIfPassedSince(lab, file, { desk, terminal });
-  return file;
+  return { lab, file };
 }
 
 /** A file or a lab of the same name goes first. */
@@ -53,17 +54,23 @@ function isTestId(word: string, desk: Context['desk']): boolean {
 
 const OF_A_NEW_RUN = ['scenario', 'solution', 'nodes', 'seed', 'bin'] as const;
 
-/** Like {@link failureOfTest}, for a command that shows the recording and runs no code. */
+/** Like {@link failureOfTest}, for a command that shows the recording and runs no code. It says if that is outdated. */
 export function recordingOfTest(
   first: string | undefined,
   second: string | undefined,
   options: Partial<Record<(typeof OF_A_NEW_RUN)[number], unknown>>,
   context: Context,
 ): string | undefined {
-  const file = failureOfTest(first, second, context);
+  const failure = failureOfTest(first, second, context);
+  if (failure === undefined) {
+    if (first !== undefined) sayIfPathIsOutdated(first, context);
+    return undefined;
+  }
   const option = OF_A_NEW_RUN.find((name) => options[name] !== undefined);
-  if (file === undefined || option === undefined) return file;
-  throw new UsageError(
-    `--${option} starts a new run, and a test names a recorded one. Give one of the two.`,
-  );
+  if (option !== undefined)
+    throw new UsageError(
+      `--${option} starts a new run, and a test names a recorded one. Give one of the two.`,
+    );
+  sayIfOutdated(failure.lab, failure.file, context);
+  return failure.file;
 }

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import type { Context } from '../command.ts';
 import { failuresOf } from '../workspace/desk.ts';
 
 /** The newest trace of a failing test. */
@@ -16,20 +15,6 @@ export function latestFailure(lab: Lab): string | undefined {
 
 export function failureFile(lab: Lab, test: string): string {
   return join(failuresOf(lab), `${lab.name}-${test}.trace.ndjson`);
-}
-
-/** A trace stays when its test passes, so it may show a mistake that is mended. */
-export function sayIfPassedSince(
-  lab: Lab,
-  file: string,
-  { desk, terminal }: Pick<Context, 'desk' | 'terminal'>,
-): void {
-  const results = desk.progressOf(lab).read().labs[lab.name]?.tests ?? {};
-  for (const [test, { status, at }] of Object.entries(results)) {
-    if (status !== 'passed' || failureFile(lab, test) !== file) continue;
-    if (Date.parse(at) > statSync(file).mtimeMs)
-      terminal.aside(`${test} has passed since this failure was recorded.`);
-  }
 }
 
 /** Makes a trace the newest, so that `view` and `step` open the failure that `test` printed in full. */
