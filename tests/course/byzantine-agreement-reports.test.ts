@@ -141,6 +141,27 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'last stable checkpoint',
   ],
   [
+    'a stable checkpoint discards view-changes',
+    'D31',
+    ['replica.ts', 'this.stable = proof;', 'this.stable = proof; this.viewChanges.clear();'],
+    'before checkpoint 4 was stable',
+    'discards no view-change',
+  ],
+  [
+    'a replica that leaves its view discards early votes',
+    'D7',
+    ['replica.ts', 'this.votes.filter((vote) => vote.view >= view)', '[]'],
+    'came before the new-view',
+    'also when you leave your view',
+  ],
+  [
+    'a replica takes only the text of a checkpoint',
+    'D3',
+    ['replica.ts', '= checkpoint.state;', '= { ...this.service, text: checkpoint.state.text };'],
+    'each executed once',
+    'whole state',
+  ],
+  [
     'a miner without a block lets its timer end',
     'E9',
     ['miner.ts', 'onTimer(): void {', 'onTimer(): void { if (this.tip === GENESIS) return;'],

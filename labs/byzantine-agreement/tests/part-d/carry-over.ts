@@ -124,6 +124,10 @@ export const carryOver = labTest<Pbft>({
       ...STABLE,
       viewChange('s4', 2, [certificate(nth(5))]),
     );
-    primary.expectSent({ kind: 'new-view', view: 2 }, 's1 and s4 ask for that view');
+    primary.expectSent(
+      { kind: 'new-view', view: 2 },
+      's1 asked for that view before checkpoint 4 was stable, and s4 afterwards',
+      'Keep and count a view-change also if its checkpoint is below yours. A stable checkpoint discards no view-change.',
+    );
   },
 });

@@ -280,6 +280,7 @@ const acrossViews = labTest<Pbft>({
     backup.expectSent(
       { kind: 'reply', result: 'ab' },
       'all messages for number 2 came before the new-view',
+      'Keep the pre-prepares, prepares and commits of a later view, also when you leave your view. Handle them after O.',
     );
     await backup.gets(
       proposal(3, letter(2), 1),
