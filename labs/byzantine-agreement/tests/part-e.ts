@@ -112,6 +112,9 @@ const invalidBlocks = labTest<Mining>({
     for (const invalid of [withoutProof(after(SECOND, 9)), ...spentAgain]) {
       await show(subject, PAID, SECOND, invalid, after(invalid));
       await show(subject, after(invalid), invalid, PAID, SECOND);
+      // A valid block waits for the same parent.
+      await show(subject, invalid, after(SECOND), PAID, SECOND);
+      await show(subject, after(SECOND), invalid, PAID, SECOND);
     }
     await show(subject, PAID, after(null, 2, TO_SELF));
   },

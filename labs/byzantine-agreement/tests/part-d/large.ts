@@ -143,7 +143,13 @@ const wholeLists = labTest<Pbft>({
       newView(1, three, carried.with(2, proposal(4, letter(3), 1))),
       newView(1, three, carried.with(1, proposal(2, B, 1))),
     ]) {
-      await new Solo(subject, 's3').gets(invalid);
+      const misled = await new Solo(subject, 's3').gets(invalid);
+      await misled.gets(newView(1, three, carried));
+      misled.expectSent(
+        { kind: 'prepare', view: 1, sequence: 3 },
+        'a valid new-view has followed the invalid one',
+        'An invalid new-view changes nothing. Finish all checks before you change a field.',
+      );
     }
     for (const unproven of prepared) {
       const certificates = prepared.map((one) =>
@@ -153,6 +159,14 @@ const wholeLists = labTest<Pbft>({
         newView(1, [...TWO, viewChange('s4', 1, certificates)], carried),
       );
       await new Solo(subject, 's3').gets(viewChange('s4', 2, certificates), viewChange('s1', 2));
+    }
+
+    // s3 has no use for proofs up to its own checkpoint. But a backup that is behind will check them.
+    for (const invalid of [
+      viewChange('s4', 2, [{ prePrepare: nth(1), prepares: [] }]),
+      viewChange('s4', 2, [], checkpoints(4, 's4')),
+    ]) {
+      await new Solo(subject, 's3').gets(...stable(4), invalid, viewChange('s1', 2));
     }
   },
 });

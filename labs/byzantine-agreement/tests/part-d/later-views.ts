@@ -107,6 +107,22 @@ const ofLaterViews = labTest<Pbft>({
       { kind: 'view-change', view: 3 },
       's1 asked for that view before view 1 began, and s4 afterwards',
     );
+
+    const proposed = await new Solo(subject, 's3').gets(far, EMPTY, third);
+    proposed.expectSent(
+      { kind: 'prepare', view: 3 },
+      'the pre-prepare of that view came before view 1 began',
+    );
+
+    const votes = [...prepares(next, 's4'), ...prepares(proposal(1, A), 's4')];
+    for (const both of [votes, votes.toReversed()]) {
+      const voter = await new Solo(subject, 's3').gets(...both, EMPTY, next);
+      voter.expectSent(
+        { kind: 'commit', view: 1 },
+        'it has its own prepare and one of s4, which has sent a prepare for that number in view 0, too',
+        'Keep the votes of each view apart. A replica’s vote must neither replace nor block its vote in another view.',
+      );
+    }
   },
 });
 

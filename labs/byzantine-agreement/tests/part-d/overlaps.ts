@@ -63,6 +63,18 @@ const severalCheckpoints = labTest<Pbft>({
   },
 });
 
+function expectNoVoteUpTo(low: number, replica: Solo, kind: 'pre-prepare' | 'prepare'): void {
+  for (let sequence = 1; sequence <= low; sequence++) {
+    const act = replica.sent({ kind, sequence });
+    replica.cluster.expect(
+      act === undefined,
+      `s3 sent a ${kind} for number ${sequence}, although its checkpoint ${low} was stable`,
+      act,
+      'Propose and vote only above your stable checkpoint h, also if min-s is lower. A backup skips the numbers of O up to h. A primary’s next number is above h.',
+    );
+  }
+}
+
 const checkpointOfAView = labTest<Pbft>({
   id: 'D15',
   title: 'a new view moves the water marks only up, and only with a proof',
@@ -98,7 +110,33 @@ const checkpointOfAView = labTest<Pbft>({
       viewChange('s4', 1, [], [...invented, ...stable, ...invented]),
     ]) {
       // A prepare shows that the water marks have moved, and a reply to c2 that the state is false.
-      await new Solo(subject, 's3').gets(newView(1, [...TWO, third]), proposal(9, letter(5), 1), B);
+      for (const three of [
+        [...TWO, third],
+        [third, ...TWO],
+      ]) {
+        await new Solo(subject, 's3').gets(newView(1, three), proposal(9, letter(5), 1), B);
+      }
+    }
+
+    const backup = await new Solo(subject, 's3').gets(
+      ...stable,
+      newView(1, [...TWO, viewChange('s4', 1, [certificate(nth(1))])], [proposal(1, letter(1), 1)]),
+    );
+    expectNoVoteUpTo(4, backup, 'prepare');
+
+    // The others have gone on to view 3 and made a checkpoint there. It comes before or after s3 begins view 2.
+    const last = viewChange('s4', 2);
+    for (const messages of [
+      [...stable, last],
+      [last, ...stable],
+    ]) {
+      const primary = await new Solo(subject, 's3').gets(
+        viewChange('s1', 2),
+        viewChange('s2', 3),
+        ...messages,
+        B,
+      );
+      expectNoVoteUpTo(4, primary, 'pre-prepare');
     }
   },
 });
@@ -137,6 +175,17 @@ const lateMessages = labTest<Pbft>({
     entered.expectSent(
       { kind: 'prepare', view: 3 },
       'it has entered that view; the new-view for view 1 only came late',
+    );
+
+    const behind = await new Solo(subject, 's3').gets(
+      viewChange('s1', 3),
+      viewChange('s1', 1),
+      viewChange('s4', 3),
+    );
+    behind.expectSent(
+      { kind: 'view-change', view: 3 },
+      's1 and s4 ask for that view; s1 has also asked for view 1, which came late',
+      'A replica’s view-change must not replace its view-change for a higher view. If you keep both, count again after you have joined a view: f + 1 replicas may still be ahead.',
     );
   },
 });

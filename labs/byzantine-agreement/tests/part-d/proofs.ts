@@ -91,6 +91,25 @@ const wholeProof = labTest<Pbft>({
       'it has three messages for checkpoint 4, two of which came before its timer fired',
     );
 
+    const prepared = [1, 2, 3, 4].map(nth).map(certificate);
+    const primary = await new Solo(subject, 's3').gets(
+      ...checkpoints(4, 's1', 's2'),
+      viewChange('s1', 2, prepared),
+      viewChange('s2', 2, prepared),
+      ...checkpoints(4, 's4'),
+      ...LEAVE,
+    );
+    primary.expectSent(
+      { kind: 'view-change', view: 3 },
+      's1 and s4 ask for that view',
+      'First make D9 pass.',
+    );
+    primary.expectSent(
+      { kind: 'view-change', sequence: 4 },
+      'it has three messages for checkpoint 4, two of which came before it began view 2 as the primary',
+      'A checkpoint message belongs to no view. Keep it also when you send a new-view.',
+    );
+
     // The rules judge the proof in its own view-change.
     await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), ...FORGETFUL, ...TWO);
     await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4', 's1'), ...TWO);
@@ -166,6 +185,9 @@ const cleanProofs = labTest<Pbft>({
       viewChange('s4', 7, [{ prePrepare: proposal(1, A, 3), prepares: [] }]),
     ];
     await new Solo(subject, 's3').gets(...prepared, newView(7, claims, [proposal(1, A, 7)]));
+
+    // "b" takes the number of "a", but does not prepare. The certificate of "a" stays the latest, with its own pre-prepare.
+    await new Solo(subject, 's3').gets(...prepared, EMPTY, proposal(1, B, 1), ...LEAVE);
   },
 });
 

@@ -5,7 +5,7 @@ import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { B, letter, newView, nth, phases, proposal, viewChange } from '../script.ts';
+import { B, letter, newView, nth, phases, proposal, request, viewChange } from '../script.ts';
 
 const askFor = (view: number) => ['s1', 's2', 's3'].map((by) => viewChange(by, view));
 
@@ -34,11 +34,12 @@ const noPostponing = labTest<Pbft>({
   title: 'neither a busy client nor a traitor can put off a timeout',
   reading: LIVENESS,
   guide:
-    'Time requests in the order of their first arrival: a retry keeps its place, and a client’s next request goes to the end.',
+    'Time requests in the order of their first arrival, not by their timestamps: a retry keeps its place, and a client’s next request goes to the end.',
   run: async (subject) => {
-    for (const retries of [[], [B]]) {
+    const high = request('b', 9, 'c2');
+    for (const [starved, ...retries] of [[B], [B, B], [high]] as const) {
       // s3 lags behind, so each request of c1 comes before it has executed the last one.
-      const backup = await new Solo(subject, 's3').gets(letter(1), B);
+      const backup = await new Solo(subject, 's3').gets(letter(1), starved);
       for (let sequence = 1; sequence <= 4; sequence++) {
         await backup.gets(letter(sequence + 1), ...retries, ...phases(nth(sequence)));
         await backup.cluster.runFor(VIEW_TIMEOUT_MS / 2);
@@ -61,11 +62,14 @@ const noPostponing = labTest<Pbft>({
     );
 
     const misled = await new Solo(subject, 's4').gets(...askFor(1), newView(1, []));
-    await misled.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+    for (let count = 0; count < 8; count++) {
+      await misled.cluster.runFor(VIEW_TIMEOUT_MS / 2);
+      await misled.gets(newView(1, []));
+    }
     misled.expectSent(
       { kind: 'view-change', view: 2 },
-      'it has waited twice its timeout, and the only new-view was invalid',
-      'Check a new-view before you stop the timer. An invalid one changes nothing.',
+      'it has waited twice its timeout, and every new-view was invalid',
+      'Check a new-view before you stop or set the timer. An invalid one changes nothing.',
     );
   },
 });
@@ -140,6 +144,19 @@ export const fullTime = labTest<Pbft>({
         advice,
       );
     }
+
+    const joining = new Solo(subject, 's10', 10);
+    for (const view of [1, 2, 3, 4]) {
+      await joining.gets(...askFor(view), ...['s4', 's5', 's6'].map((by) => viewChange(by, view)));
+    }
+    await joining.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+    const early = joining.sent({ kind: 'view-change', view: 5 });
+    joining.cluster.expect(
+      early === undefined,
+      `s10 gave up view 4 long before its timeout of ${16 * VIEW_TIMEOUT_MS} ms. It had joined four view changes of others`,
+      early,
+      'Double the timeout also when you join f + 1 others, not only when your own timer fires.',
+    );
   },
 });
 

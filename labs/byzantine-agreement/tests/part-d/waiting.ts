@@ -1,11 +1,55 @@
 import { labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { type PbftMessage, VIEW_TIMEOUT_MS } from '../../given.ts';
 import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { A, B, checkpoints, newView, phases, proposal, viewChange } from '../script.ts';
+import {
+  A,
+  B,
+  checkpoints,
+  letter,
+  newView,
+  nth,
+  phases,
+  prepares,
+  proposal,
+  viewChange,
+} from '../script.ts';
 
 const OTHERS = ['s1', 's2', 's4'];
+
+type Unserved = readonly [messages: readonly PbftMessage[], story: string, advice: string];
+
+const UNTIL_EXECUTED =
+  'A request waits until you execute it. Its timer runs also if it has a number, has prepared, or has committed behind a gap.';
+const SECOND = proposal(2, A);
+const STAGES = [
+  [[SECOND], 'has a pre-prepare'],
+  [[SECOND, ...prepares(SECOND, 's4')], 'has prepared'],
+  [phases(SECOND), 'has committed as number 2'],
+] as const;
+
+/** After each of these, a request of c1 still waits at s3. */
+const UNSERVED: readonly Unserved[] = [
+  ...STAGES.flatMap(([messages, stage]): Unserved[] => [
+    [[A, ...messages], `it ${stage}, but is not executed`, UNTIL_EXECUTED],
+    [
+      [...messages, A],
+      `it ${stage} and came from c1 after that, but is not executed`,
+      UNTIL_EXECUTED,
+    ],
+  ]),
+  [
+    [letter(1), letter(2), ...phases(nth(1))],
+    'timestamp 2 came while timestamp 1 waited, and only 1 is executed',
+    'Keep a client’s next request, also while its last one waits. When you execute a request, drop only those up to its timestamp.',
+  ],
+  [
+    [letter(2), letter(1), ...phases(nth(1))],
+    'timestamp 2 came before timestamp 1, and only 1 is executed',
+    'A late request must not replace a newer one of its client. Compare the timestamps.',
+  ],
+];
 
 export const waitingRequests = labTest<Pbft>({
   id: 'D29',
@@ -56,5 +100,15 @@ export const waitingRequests = labTest<Pbft>({
       'the request of c2 has waited for twice VIEW_TIMEOUT_MS, and no checkpoint has executed it',
       'When you take the state of a checkpoint, drop only the requests that it has executed. The others go on waiting, and their timer goes on running.',
     );
+
+    for (const [messages, story, advice] of UNSERVED) {
+      const backup = await new Solo(subject, 's3').gets(...messages);
+      await backup.cluster.runFor(2 * VIEW_TIMEOUT_MS);
+      backup.expectSent(
+        { kind: 'view-change' },
+        `a request of c1 has waited for twice VIEW_TIMEOUT_MS: ${story}`,
+        advice,
+      );
+    }
   },
 });

@@ -81,13 +81,14 @@ const longCut = labTest<Mining>({
         last,
       );
     }
-    await announcesWhileBusy(miners(subject, 3, ['m2', 'm3']));
+    for (const grows of [false, true])
+      await announcesWhileBusy(miners(subject, 3, ['m2', 'm3']), grows);
   },
 });
 
-/** m2 keeps m1 busy, and m3 waits for the tip. */
-async function announcesWhileBusy(cluster: Cluster<Mining>): Promise<void> {
-  const block = blockOn(GENESIS);
+/** m2 keeps m1 busy, with one block or with a chain that grows. m3 waits for the tip. */
+async function announcesWhileBusy(cluster: Cluster<Mining>, grows: boolean): Promise<void> {
+  let block = blockOn(GENESIS);
   while (cluster.nowMs < LAST_MS + ANNOUNCE_MS) {
     await tell(cluster, { kind: 'block', block });
     await tell(cluster, { kind: 'get-block', hash: digestOf(block) });
@@ -96,12 +97,13 @@ async function announcesWhileBusy(cluster: Cluster<Mining>): Promise<void> {
     // A miner may pass a new block on at once. That message may be lost, so it does not count.
     const later = cluster.sent(({ to, atMs }) => to === 'm3' && atMs > ANNOUNCE_MS);
     if (later.some(({ message }) => message.kind === 'block')) return;
+    if (grows) block = blockOn(digestOf(block));
   }
   cluster.expect(
     false,
     `m1 has not announced its tip to m3 for ${LAST_MS} ms, while messages of m2 and requests kept coming`,
     cluster.delivered(({ node }) => node === 'm1').at(-1),
-    'Broadcast your tip every ANNOUNCE_MS, also while other miners announce the same block. Set that timer only in onStart and in onTimer: setTimer moves a timer that is already set.',
+    'Broadcast your tip every ANNOUNCE_MS, also while other miners announce the same block or new ones. Set that timer only in onStart and in onTimer: setTimer moves a timer that is already set.',
   );
 }
 
