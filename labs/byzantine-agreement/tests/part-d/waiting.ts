@@ -45,7 +45,8 @@ const UNSERVED: readonly Unserved[] = [
     'Keep a client’s next request, also while its last one waits. When you execute a request, drop only those up to its timestamp.',
   ],
   [
-    [letter(2), letter(1), ...phases(nth(1))],
+    // The timer runs for the request of c2 at first, so only the queue remembers timestamp 2.
+    [B, letter(2), letter(1), ...phases(nth(1)), ...phases(proposal(2, B))],
     'timestamp 2 came before timestamp 1, and only 1 is executed',
     'A late request must not replace a newer one of its client. Compare the timestamps.',
   ],
