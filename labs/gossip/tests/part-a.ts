@@ -3,6 +3,7 @@ import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { Gossip, Tell } from '../contract.ts';
 import { cycleAt, CYCLE_MS, type Manner } from '../given.ts';
+import { mixLateAndTimelyFeedback } from './part-a/late-feedback.ts';
 import { cycles, isFeedback, isQuiet, isRumour, learnings, mannerText, sites } from './sites.ts';
 import { feedbackIsOfTheCyclesStart, heardFromSomebody } from './rumour-rules.ts';
 import { interestIsLostByTheRule } from './rumour-rules.ts';
@@ -168,6 +169,7 @@ const interestIsLost = labTest<Gossip>({
     }
     await flipCoins(subject, seed);
     await flipASureCoin(subject);
+    await mixLateAndTimelyFeedback(subject, seed);
   },
 });
 
