@@ -86,9 +86,9 @@ export const massIsConserved = invariant<Aggregation>(
   },
 );
 
-/** After a receipt the sender of a transfer forgets it. So a receipt must name a transfer that has arrived. */
+/** After a receipt the sender of a transfer forgets it. So a receipt must name a transfer that has arrived. The other answer, outdated, names the present epoch. */
 export const receiptsAreTrue = invariant<Aggregation>(
-  'a receipt says that this very transfer has been added, in the epoch in which both are',
+  'a receipt says that this very transfer has been added, in the epoch in which both are, and outdated names the present epoch',
   (report) => {
     const came = new Set<string>();
     const epochs = new Map<NodeId, number>();
@@ -98,13 +98,21 @@ export const receiptsAreTrue = invariant<Aggregation>(
         const { epoch, number } = act.message;
         came.add(`${act.node} ${act.from} ${epoch} ${number}`);
       }
-      if (act.kind !== 'sent' || act.message.kind !== 'receipt') return;
+      if (act.kind !== 'sent') return;
+      const present = epochs.get(act.node) ?? act.message.epoch;
+      if (act.message.kind === 'outdated' && act.message.epoch < present) {
+        report(
+          `${act.node} is in epoch ${present}, and sent ${act.to} outdated with epoch ${act.message.epoch}`,
+          act,
+          'Put your own epoch into outdated, not that of the transfer. The other node learns from it which epoch to join.',
+        );
+      }
+      if (act.message.kind !== 'receipt') return;
       const { epoch, number } = act.message;
       const named = `a receipt for transfer ${number} of epoch ${epoch}`;
       if (!came.has(`${act.node} ${act.to} ${epoch} ${number}`)) {
         report(`${act.node} sent ${act.to} ${named}, which has not come from there`);
       }
-      const present = epochs.get(act.node) ?? epoch;
       if (present > epoch) {
         report(`${act.node} is in epoch ${present}, and sent ${act.to} ${named}`);
       }
