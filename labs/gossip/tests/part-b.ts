@@ -4,7 +4,7 @@ import { ACTIVE_MS, CYCLE_MS, DORMANT_MS, RETENTION_SITES, type Direction } from
 import { compareStamps } from '../given.ts';
 import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
-import { writeOverADormantCertificate } from './part-b/written-again.ts';
+import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/written-again.ts';
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
 import { RULES_OF_REPLICAS } from './replica-rules.ts';
@@ -438,6 +438,7 @@ const laterItemStays = labTest<AntiEntropy>({
       );
     }
     await writeOverADormantCertificate(subject, seed);
+    await writeBeforeAnAwakening(subject);
   },
 });
 

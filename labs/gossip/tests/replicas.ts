@@ -130,3 +130,8 @@ export function text(value: string | null): string {
 export function dropContactsOf(cluster: Replicas, from: NodeId): void {
   cluster.inject({ kind: 'rule', atMs: cluster.nowMs, from, message: 'compare', verdict: 'drop' });
 }
+
+/** A stamp, written for a failure message. */
+export function stampText({ time, site }: Stamp): string {
+  return `(${time}, ${site})`;
+}

@@ -15,6 +15,7 @@ import {
   write,
 } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { meetTwoActivations } from './two-activations.ts';
 
 const reading = { work: 'demers-1987', section: 'Dormant Death Certificates' };
 
@@ -88,8 +89,9 @@ export const awakenings: readonly LabTest[] = [
         connectOnly(cluster, 's1', 's2', 's3', 's4');
         await cluster.runFor(firstTimeEndsMs - cluster.nowMs);
         await cancels(cluster, other, 's5');
-        return;
+        break;
       }
+      await meetTwoActivations(subject);
     },
   }),
 ];

@@ -17,6 +17,8 @@ import {
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles } from '../sites.ts';
+import { delay, pair } from './pairs.ts';
+import { deleteTwice } from './two-deletions.ts';
 
 const DORMANT = { work: 'demers-1987', section: 'Dormant Death Certificates' };
 
@@ -45,7 +47,7 @@ const lateCertificateCancels = labTest<AntiEntropy>({
   title: 'a certificate that arrives after its time still cancels an older item',
   reading: DORMANT,
   guide:
-    'First take the certificate in the place of the older item, like any newer entry. Then look whether its time is over, and put it aside.',
+    'First take the certificate in the place of the older item, like any newer entry. Then look whether its time is over, and put it aside. A wanted key may have no entry any more: leave it out of your answer.',
   run: async (subject, { seed }) => {
     const cluster = await allHaveTea(subject, 2, seed);
     const atMs = cluster.nowMs;
@@ -66,8 +68,16 @@ const lateCertificateCancels = labTest<AntiEntropy>({
       `the certificate of "tea" came to s2 after its time, and s2 still finds ${text(value)}`,
       late,
     );
+    await wantADormantCertificate(pair(subject));
   },
 });
+
+/** s2 wants a certificate, and s1 hears that when it is dormant. The invariants check what s1 answers. */
+async function wantADormantCertificate(cluster: Replicas): Promise<void> {
+  delay(cluster, { message: 'update', from: 's2', forMs: cycles(1.5) }, ACTIVE_MS + cycles(2));
+  cluster.request('s1', remove('tea'), { atMs: cycles(0.5) });
+  await cluster.runFor(ACTIVE_MS + cycles(4));
+}
 
 const pushedItemAwakens = labTest<AntiEntropy>({
   id: 'B16',
@@ -150,6 +160,7 @@ const laterDeletionWins = labTest<AntiEntropy>({
         };
       },
     });
+    await deleteTwice(subject);
   },
 });
 

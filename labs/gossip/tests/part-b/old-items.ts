@@ -2,9 +2,17 @@
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
-import { ACTIVE_MS, compareStamps, type Stamp } from '../../given.ts';
+import { ACTIVE_MS, compareStamps } from '../../given.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
-import { dropContactsOf, remove, replicas, resolveBy, stampOf, write } from '../replicas.ts';
+import {
+  dropContactsOf,
+  remove,
+  replicas,
+  resolveBy,
+  stampOf,
+  stampText,
+  write,
+} from '../replicas.ts';
 import { cycles } from '../sites.ts';
 
 /** When s1 writes each key, and when s2 deletes it. Live items stand before, between and after the old ones. */
@@ -17,10 +25,11 @@ const KEYS = [
   { key: 'tea', writtenMs: 600, deletedMs: undefined },
 ] as const;
 
-/** The two ways by which the items of s1 come to s2, and the site that must begin no contact. */
+/** The ways by which the items of s1 come to s2, and the site that must begin no contact. */
 const WAYS = [
   { direction: 'pull', silent: 's1', kind: 'digest' },
   { direction: 'push', silent: 's2', kind: 'update' },
+  { direction: 'push', silent: 's1', kind: 'digest' },
 ] as const;
 
 export const eachOldItemAwakens = labTest<AntiEntropy>({
@@ -28,7 +37,7 @@ export const eachOldItemAwakens = labTest<AntiEntropy>({
   title: 'each old item of a message awakens its certificate, also if only the sites differ',
   reading: { work: 'demers-1987', section: 'Dormant Death Certificates' },
   guide:
-    'Look for a dormant certificate for every version of a digest and every item of an update: do not leave the loop early. Compare with compareStamps: at equal times the site decides.',
+    'Look for a dormant certificate for every version of a digest and every item of an update, in each direction: do not leave the loop early. Compare with compareStamps: at equal times the site decides.',
   run: async (subject, { seed }) => {
     for (const way of WAYS) await bringItems(subject, seed, way);
   },
@@ -62,12 +71,8 @@ async function bringItems(
     );
     cluster.expect(
       cluster.outputs('awakened').some(({ data }) => data.key === key),
-      `the ${kind} of s1 has "${key}" with the stamp ${stampText(item)}. s2 retains a dormant certificate with the greater stamp ${stampText(certificate)}, and did not awaken it`,
+      `in a ${direction}, the ${kind} of s1 has "${key}" with the stamp ${stampText(item)}. s2 retains a dormant certificate with the greater stamp ${stampText(certificate)}, and did not awaken it`,
       came,
     );
   }
-}
-
-function stampText({ time, site }: Stamp): string {
-  return `(${time}, ${site})`;
 }

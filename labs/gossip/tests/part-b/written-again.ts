@@ -1,4 +1,4 @@
-// Part B: a key is written again while its certificate is dormant. Then the oldest version comes back.
+// Part B: a key is written again after its deletion, and the oldest version comes back.
 
 import type { Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
@@ -14,6 +14,7 @@ import {
   write,
 } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { delay, drop, pair } from './pairs.ts';
 
 /** s1 retains the certificate. It gets the new item by a request, or from s2. */
 export async function writeOverADormantCertificate(
@@ -47,4 +48,24 @@ export async function writeOverADormantCertificate(
       'A newer entry replaces a dormant certificate, whether a request or an update brings it. Delete that certificate, or it may awaken and take the place of the entry.',
     );
   }
+}
+
+/** A late digest awakens the certificate of s1. When it is dormant again, it meets an item from between its two times. */
+export async function writeBeforeAnAwakening(subject: Subject<AntiEntropy>): Promise<void> {
+  const cluster = pair(subject);
+  cluster.request('s2', write('tea', 'green'));
+  delay(cluster, { message: 'digest', from: 's2', forMs: cycles(1.5) }, ACTIVE_MS + cycles(3));
+  await cluster.runFor(cycles(1.5));
+  const forMs = 2 * ACTIVE_MS + cycles(5);
+  drop(cluster, { message: 'compare', forMs });
+  drop(cluster, { message: 'update', forMs });
+  cluster.request('s1', remove('tea'));
+  cluster.request('s2', write('tea', 'black'), { atMs: cycles(2.5) });
+  await cluster.runFor(forMs + cycles(3));
+  const value = await read(cluster, 's1', 'tea');
+  cluster.expect(
+    value === 'black',
+    `s2 wrote "black" after s1 had deleted "tea". Three cycles after they met again, s1 finds ${text(value)}`,
+    cluster.operations.at(-1),
+  );
 }
