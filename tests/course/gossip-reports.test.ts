@@ -251,6 +251,65 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /sent it on only \d+ ms later.*only for the first of them/,
     ['thrifty-broadcaster.ts', 'if (this.waiting.length === 0) ', ''],
   ],
+  [
+    'a certificate that is activated when it arrives',
+    'B6',
+    /and passed it on with.*as it arrives/,
+    [
+      'replica.ts',
+      'this.keep(entry);',
+      "this.keep(entry.kind === 'item' ? entry : activate(entry, this.now()));",
+    ],
+  ],
+  [
+    'a dormant certificate that hides a newer item',
+    'B7',
+    /has output no change since.*also a dormant one/,
+    [
+      'replica.ts',
+      'this.dormant.delete(key);',
+      "if (entry.kind !== 'item') this.dormant.delete(key);",
+    ],
+    [
+      'replica.ts',
+      'this.entries.get(request.key)',
+      'this.dormant.get(request.key) ?? this.entries.get(request.key)',
+    ],
+  ],
+  [
+    'an entry that is taken without a comparison',
+    'B23',
+    /only by one with a greater stamp/,
+    [
+      'replica.ts',
+      'if (isNewer(versionOf(entry), this.versionOf(entry.key))) this.keep(entry);',
+      'this.keep(entry);',
+    ],
+  ],
+  [
+    'an earlier activation that wins',
+    'B13',
+    /digest of s1 shows the earlier activation/,
+    ['version.ts', '0) > (held', '0) !== (held'],
+  ],
+  [
+    'a turn that never moves on',
+    'C11',
+    /no message from b2 or b3.*move on to the next/,
+    ['broadcaster.ts', 'this.turn += 1;', ''],
+  ],
+  [
+    'a batch that is never emptied',
+    'C8',
+    /unasked.*empty the batch/,
+    ['thrifty-broadcaster.ts', 'this.waiting = [];', ''],
+  ],
+  [
+    'numbers with gaps',
+    'C7',
+    /each gap adds a range/,
+    ['broadcaster.ts', 'this.broadcasts += 1;', 'this.broadcasts = this.texts.list.length + 1;'],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

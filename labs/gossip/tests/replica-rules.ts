@@ -123,10 +123,14 @@ const nothingOlderComesBack = invariant<AntiEntropy>(
   (report) => {
     const held = new Map<string, ReplicaOutputs['changed'] & { event: number }>();
     const deletions = new Deletions();
+    const awakenedMs = new Map<string, number>();
     let lastRequest: number | undefined;
     return (act) => {
       deletions.add(act);
       if (act.kind === 'requested') lastRequest = act.event;
+      if (act.kind === 'output' && act.output === 'awakened') {
+        awakenedMs.set(`${act.node} ${act.data.key}`, act.atMs);
+      }
       if (act.kind !== 'output' || act.output !== 'changed') return;
       const { node, data, atMs } = act;
       const it = `${node} ${data.key}`;
@@ -141,8 +145,8 @@ const nothingOlderComesBack = invariant<AntiEntropy>(
         before.value === null
           ? `its deletion at ${time} ms${retains ? ', whose certificate it retains' : ''}`
           : `${text(before.value)} of ${time} ms`;
-      const advice =
-        before.value === null ? adviceAfterDeletion(data.value, atMs - time) : undefined;
+      const ageMs = atMs - Math.max(time, awakenedMs.get(it) ?? 0);
+      const advice = before.value === null ? adviceAfterDeletion(data.value, ageMs) : undefined;
       report(
         `at ${atMs} ms ${node} took ${data.value === null ? 'the deletion' : text(data.value)} of ${data.stamp.time} ms for "${data.key}": it had ${had} (#${before.event})`,
         act,

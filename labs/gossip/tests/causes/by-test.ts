@@ -2,13 +2,14 @@
 
 import { explained, type LabTest } from '@netsplit/harness';
 import {
+  activatedOnArrival,
   missedAwakening,
   noDeletion,
   shortAwakening,
   uncountedCertificate,
   withheldCertificate,
 } from './certificates.ts';
-import { unshownEntry, wrongDirection } from './entries.ts';
+import { unshownEntry, vanishedItem, wrongDirection } from './entries.ts';
 import { tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
 import { stoppedFlood } from './stopped-flood.ts';
 
@@ -33,10 +34,13 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained(
         [test],
         uncountedCertificate,
+        activatedOnArrival,
         shortAwakening,
         missedAwakening,
         withheldCertificate,
       );
+    case 'B7':
+      return explained([test], vanishedItem);
     case 'B13':
       return explained([test], uncountedCertificate);
     case 'C1':

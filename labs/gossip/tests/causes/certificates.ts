@@ -123,6 +123,26 @@ export const withheldCertificate: Explainer<AntiEntropy> = (cluster, { kind }) =
   };
 };
 
+/** While the first activation still spread, a site that had got it sent a later one. */
+export const activatedOnArrival: Explainer<AntiEntropy> = (cluster) => {
+  const activationIn = ({ message }: { message: ReplicaMessage }): number | undefined =>
+    versionsIn(message)[0]?.activatedMs ?? undefined;
+  for (const got of cluster.delivered(({ message }) => message.kind === 'update')) {
+    const gotMs = activationIn(got);
+    if (gotMs === undefined || got.atMs >= gotMs + ACTIVE_MS) continue;
+    if (cluster.outputs('awakened').some(({ event }) => event <= got.event)) return undefined;
+    const [at] = cluster.sent((act) => act.node === got.node && activationIn(act) === got.atMs);
+    if (at === undefined) continue;
+    return {
+      sentence: `${at.node} got the certificate with the activation ${gotMs} ms (#${got.event}), and passed it on with ${got.atMs} ms`,
+      at,
+      advice:
+        'Keep a certificate as it arrives. Only a deletion and an awakening set activatedMs. Otherwise each site starts its time anew, and it never ends.',
+    };
+  }
+  return undefined;
+};
+
 function versionsIn(message: ReplicaMessage): readonly Version[] {
   if (message.kind === 'compare') return [];
   return message.kind === 'digest' ? message.versions : message.entries.map(versionOf);

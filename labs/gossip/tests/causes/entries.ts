@@ -43,3 +43,18 @@ export const unshownEntry: Explainer<AntiEntropy> = (cluster, { kind }) => {
   }
   return undefined;
 };
+
+/** The last read found nothing at a site whose last output for that key is an item. */
+export const vanishedItem: Explainer<AntiEntropy> = (cluster, { kind }) => {
+  const read = cluster.operations.at(-1);
+  if (kind !== 'expectation' || read?.request.kind !== 'read') return undefined;
+  if (read.response?.kind !== 'found' || read.response.value !== null) return undefined;
+  const at = lastChange(cluster, read.node, read.request.key);
+  if (at === undefined || at.data.value === null) return undefined;
+  return {
+    sentence: `${at.node} took that item at #${at.event}, and has output no change since`,
+    at,
+    advice:
+      'When an item replaces a certificate, delete that certificate, also a dormant one. Otherwise it may hide the item from a read, or remove the item when it awakens or when you check its age.',
+  };
+};

@@ -63,12 +63,25 @@ function usualHop(hops: readonly Hop[]): Hop | undefined {
 export function whySlow(cluster: Group, limits: Limits): Cause | undefined {
   const hops = hopsOf(cluster);
   return (
+    onlyAnswers(hops) ??
     longWait(hops, LONGEST_WAY, limits.maxMs) ??
     longWait(hops, USUAL_WAY, limits.medianMs) ??
     heldBatch(hops, limits.medianMs) ??
     skippedText(hops) ??
     earlyGraft(hops)
   );
+}
+
+/** No text of the load went along the tree. */
+function onlyAnswers(hops: readonly Hop[]): Cause | undefined {
+  const [hop] = hops;
+  if (hop === undefined || hops.some(({ isAnswer }) => !isAnswer)) return undefined;
+  return {
+    sentence: `No node sent a text of these operations unasked: ${hop.act.node} got ${hop.text} (#${hop.got.event}), and sent it only in answer to ${hop.act.to}`,
+    at: hop.act,
+    advice:
+      'If texts wait for a batch, check that each batch sets its timer: empty the batch when you send it, and reset any flag for that timer. Otherwise the tree has no links left: prune only for a text that is not new.',
+  };
 }
 
 function longWait(hops: readonly Hop[], links: number, limitMs: number): Cause | undefined {

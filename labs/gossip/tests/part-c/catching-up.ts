@@ -49,6 +49,15 @@ const theNextIsAsked = labTest<TreeBroadcast>({
       withinMs: CAUGHT_UP_MS,
       what: 'b4 heard only from b1, which has crashed. Now b4 gets "tea" from b2 or b3',
       cause: () => {
+        const heard = cluster.delivered(({ node, from }) => node === 'b4' && from !== 'b1');
+        if (!heard.some(({ atMs }) => atMs >= crashedAtMs)) {
+          return {
+            sentence: 'since the crash, b4 has got no message from b2 or b3',
+            at: cluster.sent(({ node }) => node === 'b2').at(-1),
+            advice:
+              'A node can only ask a neighbour that has announced the text. Send your digest to one neighbour each second, even without news, and then move on to the next. The links of the tree have their turn, too.',
+          };
+        }
         const sent = cluster.sent(({ node, atMs }) => node === 'b4' && atMs >= crashedAtMs);
         const inVain = sent.filter(({ to }) => to === 'b1');
         // Digests in turn send a third of the messages to b1. More than half means that the grafts go there, too.

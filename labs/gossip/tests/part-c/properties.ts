@@ -203,7 +203,7 @@ const nothingGrows = labTest<TreeBroadcast>({
       late <= MOST_GROWTH * early,
       `with ${TEXTS / 4} texts a message had ${Math.round(early)} bytes on average, with ${TEXTS} texts ${Math.round(late)}: it must not grow with what was sent before`,
       largest,
-      'Announce texts with a digest, not with a list. Answer a graft with only the texts that the neighbour lacks.',
+      'Announce texts with a digest, not with a list. Number your own broadcasts 1, 2, 3: each gap adds a range to the digest. Answer a graft with only the texts that the neighbour lacks.',
     );
     // First let the nodes repair the latest losses.
     await cluster.runFor(QUIET_MS);
