@@ -329,7 +329,8 @@ const onlyThisHandoversAnswerCounts = labTest<ConsistentHashing>({
 async function handEachOtherTheSameKeys(subject: Subject<ConsistentHashing>): Promise<void> {
   // Messages overtake each other, and are slow enough for two handovers of one key to cross.
   const network = { delayMs: { kind: 'uniform', minMs: 5, maxMs: 60 } } as const;
-  const store = await storeOf(subject, { nodes: 2, copies: 1, network });
+  // Members that hand keys on without a pause send many messages while their views differ.
+  const store = await storeOf(subject, { nodes: 2, copies: 1, network, maxEvents: 250_000 });
   for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
   for (let times = 0; times < 4; times++) {
     // n2 leaves, and n1 does not hear of it: so n1 hands each key back to n2.

@@ -26,12 +26,13 @@ export async function storeOf(
     readonly nodes: number;
     readonly members?: number;
     readonly copies: number;
-  } & Pick<ClusterSpec<ConsistentHashing>, 'network'>,
+  } & Pick<ClusterSpec<ConsistentHashing>, 'network' | 'maxEvents'>,
 ): Promise<Store> {
-  const { nodes, members = nodes, copies, network } = options;
+  const { nodes, members = nodes, copies, network, ...limits } = options;
   const store = subject.cluster({
     nodes: Object.fromEntries(namesUpTo(nodes).map((name) => [name, 'node'])),
     network: { delayMs: 5, ...network },
+    ...limits,
   });
   await joinAll(store, namesUpTo(members), copies);
   return store;
