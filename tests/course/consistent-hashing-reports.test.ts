@@ -79,6 +79,19 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a hint that names a keeper that has answered',
+    'G1',
+    /whether the hint named n\d or another keeper/,
+    ['member.ts', 'request, standIn, keeper);', 'request, standIn, keepers.at(-1) ?? keeper);'],
+    ['member.ts', 'this.hints.set(keeper, forKeeper);', 'this.store(keeper, key, versions, HINT);'],
+  ],
+  [
+    'a ring that still has a member that left',
+    'E8',
+    /n2 has sent it nothing but gossip.*build it anew/,
+    ['member.ts', 'this.membersNow().map((name)', '[this.id].map((name)'],
+  ],
+  [
     'versions without quorums',
     'F2',
     /also needs quorums/,

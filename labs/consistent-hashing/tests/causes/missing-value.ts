@@ -99,6 +99,6 @@ export function failWithoutHint(store: Store, absent: NodeId, value: string): vo
     false,
     `${sentence}. ${toldArrival(arrival, value)}`,
     store.operations.findLast((look) => look.node === node),
-    `${counting}A stand-in keeps the write as a hint for ${absent} until ${absent} has confirmed it, and its answer to a look lists the value under hints['${absent}']. Look whether ${node} made the hint, and whether it deleted it.`,
+    `${counting}A stand-in keeps the write as a hint for ${absent} until ${absent} has confirmed it, and its answer to a look lists the value under hints['${absent}']. Look whether ${node} made the hint, whether the hint named ${absent} or another keeper, and whether ${node} deleted it.`,
   );
 }

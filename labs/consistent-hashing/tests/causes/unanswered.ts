@@ -25,6 +25,22 @@ export function whyUnanswered(
     : { ...reason, sentence: `${sentence}. ${reason.sentence}` };
 }
 
+/** For a leave that has to hand a key to `keeper`: the node has sent that keeper nothing but gossip. */
+export function noHandover(
+  store: Store,
+  leave: Asked,
+  keeper: string,
+): StallCause<ConsistentHashing> | undefined {
+  const sent = store.sent(({ node, to }) => node === leave.node && to === keeper);
+  if (sent.some(({ message }) => !isGossip(message))) return undefined;
+  return {
+    sentence: `${keeper} is the only member now, and ${leave.node} has sent it nothing but gossip`,
+    at: leave,
+    advice:
+      'Keep a key while you know of no member. Look for its owner again by a timer, also after a leave. If you keep the ring in a field, build it anew at each change of membersNow().',
+  };
+}
+
 /** The node joined again during its leave, or left during a put or get. */
 function changedStanding(store: Store, waiting: Asked): StallCause<ConsistentHashing> | undefined {
   const { node, request } = waiting;

@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { answered, expectKept, kept, listed, stored, storeOf } from '../store.ts';
+import { noHandover } from '../causes/unanswered.ts';
+import { answered, EVENTUALLY_MS, expectKept, kept, listed, stored, storeOf } from '../store.ts';
 
 export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
   id: 'E8',
@@ -38,7 +39,11 @@ export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
     const again = store.request('n2', { kind: 'leave' });
     await store.runFor(100);
     store.heal();
-    await answered(store, again);
+    await store.runUntil(() => again.answered, {
+      withinMs: EVENTUALLY_MS,
+      what: 'n2 is asked to leave, and answers',
+      cause: () => noHandover(store, again, 'n1'),
+    });
     await expectKept(store, ['n1'], 1, new Map([['k1', ['one']]]));
   },
 });
