@@ -22,3 +22,13 @@ export function manyKeysOf(
 export function oneUnderEach(keys: readonly string[]): ReadonlyMap<string, readonly string[]> {
   return new Map(keys.map((key) => [key, ['one']]));
 }
+
+/** The first key whose walk meets the members in one of these orders. */
+export function keyWithWalk(...walks: readonly (readonly string[])[]): string {
+  for (let number = 1; number <= 5000; number++) {
+    const key = `k${number}`;
+    if (walks.some((walk) => String(keepersOf(walk, walk.length, key)) === String(walk)))
+      return key;
+  }
+  throw new Error(`no key has the walk ${walks.join(' or ')}`);
+}

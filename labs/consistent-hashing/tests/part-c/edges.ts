@@ -15,6 +15,10 @@ function hashThatDraws(draw: number): Hash64 {
   return { high: Number(key >> 32n), low: Number(BigInt.asUintN(32, key)) };
 }
 
+/** The published code takes a signed number of 32 bits. With this many buckets, half of all last jumps end beyond 2³². */
+const MOST_BUCKETS = 2 ** 31 - 1;
+const FAR_JUMPERS = Array.from({ length: 20 }, (_, index) => ({ high: index + 1, low: index }));
+
 export const jumpsAtTheEdge = labTest<ConsistentHashing>({
   id: 'C10',
   title: 'jump hash gives the published bucket where a jump ends at the edge of one',
@@ -30,6 +34,16 @@ export const jumpsAtTheEdge = labTest<ConsistentHashing>({
       functions.expect(
         buckets === expected,
         `for a hash whose first key >> 33 is ${draw}, and 2 buckets, the published code gives ${expected}, and jumpBuckets ${buckets}`,
+      );
+    }
+    for (const hash of FAR_JUMPERS) {
+      const result = functions.call('jumpBuckets', [hash], MOST_BUCKETS);
+      const expected = jumpByDefinition(hash, MOST_BUCKETS);
+      functions.expect(
+        JSON.stringify(result) === `[${expected}]`,
+        `for ${MOST_BUCKETS} buckets the published code gives [${expected}], and jumpBuckets ${JSON.stringify(result)}`,
+        result,
+        'A jump may end beyond 2³². Round it down with Math.floor: | 0 and >>> 0 keep only 32 bits of it.',
       );
     }
   },

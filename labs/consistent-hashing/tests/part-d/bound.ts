@@ -44,6 +44,15 @@ const CASES: readonly Case[] = [
     story: 'a has the weight 1, b has the weight 500, and they share the keys k1 to k8',
     advice: 'The next member with room may be hundreds of points away: set no limit on the walk',
   },
+  {
+    members: ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ name, zone: name < 'f' ? 'x' : 'y' })),
+    percent: 100,
+    keys: ['k1', 'k2', 'k3', 'k4', 'k5', 'k6'].flatMap((key) => [key, key, key]),
+    story:
+      'a to e are in the zone x, f is in the zone y, and they share the keys k1 to k6, each three times',
+    advice:
+      'Walk clockwise, and not along the preference list: zones do not change where a key goes',
+  },
 ];
 
 export const oneBoundForAll = labTest<ConsistentHashing>({

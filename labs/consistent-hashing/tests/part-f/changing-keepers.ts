@@ -1,10 +1,12 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { EVENTUALLY_MS, expectKept, stored, storeOf } from '../store.ts';
+import { loseAKeeperThatConfirmed, writeAfterAConfirmation } from './outdated-confirmations.ts';
 
 export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
   id: 'F8',
-  title: 'a handover ends when the keeper that it waits for leaves',
+  title:
+    'a handover ends when the keeper that it waits for leaves, and counts no outdated confirmation',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
     'When the members change, a key may have other keepers. Begin its handover anew in onMembers: if all keepers that are left have confirmed already, no further answer comes to end it.',
@@ -28,5 +30,7 @@ export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
       }),
     });
     await expectKept(store, ['n1'], 3, new Map([['k1', ['one']]]));
+    await loseAKeeperThatConfirmed(subject);
+    await writeAfterAConfirmation(subject);
   },
 });

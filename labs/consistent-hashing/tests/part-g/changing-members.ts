@@ -62,6 +62,27 @@ export async function standInForAStranger(subject: Subject<ConsistentHashing>): 
   );
 }
 
+/** n1 has a copy that it cannot hand to n2, and a hint of the same key for n2. Then n2 leaves. */
+export async function inheritAHintBesideACopy(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, members: 1, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  await stored(store, 'n1', key, 'direct');
+  store.cutOneWay('n1', 'n2');
+  await answered(store, store.request('n2', { kind: 'join', copies: 1 }));
+  await store.runFor(100);
+  await stored(store, 'n1', key, 'hinted', { sloppy: true });
+  store.request('n2', { kind: 'leave' });
+  await store.runFor(500);
+  store.heal();
+  await expectKept(
+    store,
+    ['n1'],
+    1,
+    new Map([[key, ['direct', 'hinted']]]),
+    `n1 had a copy of ${key}, and a hint of it for n2. Then n2 left, and n1 became the keeper. Reconcile such a hint with your copy: neither replaces the other.`,
+  );
+}
+
 function withholdNews(store: Store, to: string): void {
   store.inject({
     kind: 'rule',

@@ -4,10 +4,12 @@ import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, expectKept, keepersOf, namesUpTo, stored, storeOf } from '../store.ts';
 import {
   askAStandInThatLeft,
+  inheritAHintBesideACopy,
   joinAgainWithAHint,
   standInForAStranger,
 } from './changing-members.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
+import { joinDuringAWrite } from './waiting-requests.ts';
 
 export const anyMemberStandsIn = labTest<ConsistentHashing>({
   id: 'G8',
@@ -22,6 +24,8 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await joinAgainWithAHint(subject);
     await askAStandInThatLeft(subject);
     await standInForAStranger(subject);
+    await inheritAHintBesideACopy(subject);
+    await joinDuringAWrite(subject);
   },
 });
 

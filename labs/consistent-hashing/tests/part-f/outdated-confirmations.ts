@@ -1,0 +1,67 @@
+// Scenes in which n3 hands a key to n2 and n4. n2 confirms first, and then its confirmation goes out of date.
+
+import type { Subject } from '@netsplit/harness';
+import type { ConsistentHashing } from '../../contract.ts';
+import { keyWithWalk } from '../backlog.ts';
+import { type Asked, kept, put, type Store, stored, storeOf } from '../store.ts';
+
+const KEY = keyWithWalk(['n3', 'n2', 'n4', 'n1'], ['n2', 'n3', 'n4', 'n1']);
+
+export async function loseAKeeperThatConfirmed(subject: Subject<ConsistentHashing>): Promise<void> {
+  const { store, leave } = await halfHandedOver(subject);
+  connectOnly(store, 'n1', 'n2', 'n3');
+  store.request('n2', { kind: 'leave' });
+  await store.runFor(1000);
+  store.expect(
+    !leave.answered,
+    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then n2 left, and n1 took its place. n4 was cut off all the time, and n3 said ${leave.response?.kind}`,
+    leave,
+    'The confirmation of a former keeper does not count. Delete a key only when each of its present keepers has confirmed it.',
+  );
+}
+
+export async function writeAfterAConfirmation(subject: Subject<ConsistentHashing>): Promise<void> {
+  const { store, leave } = await halfHandedOver(subject);
+  // n1 does not hear of the leave, so it sends its write to n3.
+  const { nowMs: atMs } = store;
+  store.inject({ kind: 'rule', atMs, to: 'n1', message: 'gossip', verdict: 'drop', forMs: 200 });
+  connectOnly(store, 'n1', 'n3');
+  put(store, 'n1', KEY, 'two');
+  await store.runFor(200);
+  // A former keeper need not take the write.
+  if (!(await kept(store, 'n3', KEY)).values.includes('two')) return;
+  connectOnly(store, 'n3', 'n4');
+  await store.runFor(500);
+  store.expect(
+    !leave.answered,
+    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took the value two. It has not reached n2 since, and said ${leave.response?.kind}`,
+    leave,
+    'A confirmation covers only the versions that were sent. When you take a write during a handover, all keepers have to confirm the key again.',
+  );
+}
+
+async function halfHandedOver(
+  subject: Subject<ConsistentHashing>,
+): Promise<{ readonly store: Store; readonly leave: Asked }> {
+  const store = await storeOf(subject, { nodes: 4, copies: 2 });
+  await stored(store, 'n3', KEY, 'one', { w: 2 });
+  connectOnly(store, 'n2', 'n3');
+  const leave = store.request('n3', { kind: 'leave' });
+  await store.runFor(500);
+  store.expect(
+    !leave.answered,
+    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. n4 was cut off, and n3 said ${leave.response?.kind}`,
+    leave,
+    'Delete a key when all of its keepers have confirmed it. Answer a leave when you have no key left.',
+  );
+  return { store, leave };
+}
+
+/** These nodes reach each other, and every other node is alone. */
+function connectOnly(store: Store, ...nodes: string[]): void {
+  store.heal();
+  store.partition(
+    nodes,
+    ...store.nodes.filter((node) => !nodes.includes(node)).map((node) => [node]),
+  );
+}
