@@ -110,9 +110,12 @@ export function answeredAfterStop(
   key: string,
   untilMs: number,
 ): string | undefined {
-  const changes = [...cluster.outputs('serves'), ...cluster.outputs('stops')]
-    .filter(({ data }) => data.shard === shardOf(key))
-    .toSorted((one, other) => one.event - other.event);
+  // A server that reads its log again may stop and serve in one event, so the order of the acts counts.
+  const changes = cluster.acts.flatMap((act) =>
+    act.kind === 'output' && act.output !== 'configuration' && act.data.shard === shardOf(key)
+      ? [act]
+      : [],
+  );
   const commands = commandsOf(cluster).filter(({ request }) => request.key === key);
   for (const { id, node, request, answeredAtMs = Infinity } of commands.toReversed()) {
     if (answeredAtMs > untilMs) continue;

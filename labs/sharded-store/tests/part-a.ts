@@ -4,6 +4,7 @@ import { type CalledFunctions, functionProperty, labTest, type LabTest } from '@
 import fc from 'fast-check';
 import type { ShardedStore } from '../contract.ts';
 import { type Configuration, LOG, SHARDS } from '../given.ts';
+import { adviceOnOldConfiguration } from './causes/old-configuration.ts';
 import { mastersAgree, toldConfiguration } from './rules.ts';
 import { ask, configurationFrom, join, leave, move, query, type Store, store } from './store.ts';
 
@@ -226,6 +227,7 @@ const oldConfigurations = labTest<ShardedStore>({
           told.number === known.number && toldConfiguration(told) === toldConfiguration(known),
           `${master} says that configuration ${known.number} was ${toldConfiguration(told) || 'empty'}. It was ${toldConfiguration(known) || 'empty'}`,
           cluster.operations.at(-1),
+          adviceOnOldConfiguration(known, told),
         );
       }
     }
