@@ -26,8 +26,16 @@ const WAITS_FOR_CONFIRMATIONS: readonly Edit[] = [
 ];
 
 test.each([
-  ['C37 C38', 'one table keeps the newer answers', oneTable('!own || own.number < answer.number')],
-  ['C39 D17 D18', 'a group waits for its confirmations before it goes on', WAITS_FOR_CONFIRMATIONS],
+  [
+    'C4 C37 C38',
+    'one table keeps the newer answers',
+    oneTable('!own || own.number < answer.number'),
+  ],
+  [
+    'C16 C39 D1 D17 D18',
+    'a group waits for its confirmations before it goes on',
+    WAITS_FOR_CONFIRMATIONS,
+  ],
 ])('%s pass if %s', SLOW, async (ids, _how, edits) => {
   expect(sentencesOf(await failuresWith('sharded-store', edits, ids))).toEqual([]);
 });
@@ -41,6 +49,54 @@ interface Mistake {
 }
 
 const MISTAKES: readonly Mistake[] = [
+  {
+    mistake: 'a group takes the answers of a shard over without its log',
+    id: 'C4',
+    edits: [
+      ...oneTable('false'),
+      [
+        SERVER,
+        "case 'given':",
+        '$& for (const [client, answer] of message.data.answered) this.answered.set(client, answer);',
+      ],
+    ],
+    sentence: /g2 restarted/,
+    advice: /Put the answers into the entry/,
+  },
+  {
+    mistake: 'a move changes the shards of the old configuration',
+    id: 'A5',
+    edits: [
+      [
+        'shard-master.ts',
+        'shards.map((present, at) => (at === shard ? group : present))',
+        'Object.assign(shards, { [shard]: group })',
+      ],
+    ],
+    sentence: /says that configuration 2 was/,
+    advice: /share an array/,
+  },
+  {
+    mistake: 'a query for 0 gets the latest configuration',
+    id: 'A5',
+    edits: [['shard-master.ts', 'number ?? Infinity', 'number || Infinity']],
+    sentence: /says that configuration 0 was/,
+    advice: /0 is a number/,
+  },
+  {
+    mistake: 'a server takes a configuration over without its log',
+    id: 'B2',
+    edits: [[SERVER, "this.append({ kind: 'configure'", "this.onEntry({ kind: 'configure'"]],
+    sentence: /on a message of m\d, and not on an entry/,
+    advice: /in onEntry only/,
+  },
+  {
+    mistake: 'a server takes the data of the present move twice',
+    id: 'C17',
+    edits: [[SERVER, '!this.isAwaited(entry)', 'entry.number !== this.configuration.number']],
+    sentence: /output 'serves' for shard \d .* and again/,
+    advice: /still waits for the shard/,
+  },
   {
     mistake: 'a move drops a group without shards',
     id: 'A18',

@@ -7,6 +7,7 @@ import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
 import { cutGroups, moveTo, storeWithShard } from './one-shard.ts';
 import { invariants } from './part-b.ts';
+import { expectOnceAfterRestart } from './part-c/retry-after-restart.ts';
 import {
   answerTo,
   append,
@@ -145,6 +146,7 @@ const sessionsMoveToo = labTest<ShardedStore>({
       asked,
     );
     await expectValue(cluster, KEY, 'ab', 'b was appended once', 'c2');
+    await expectOnceAfterRestart(subject);
   },
 });
 

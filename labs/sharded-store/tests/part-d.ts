@@ -7,6 +7,7 @@ import { BusyClients } from './busy-clients.ts';
 import { commandsOf } from './history.ts';
 import { sizeOf } from './memory.ts';
 import { invariants } from './part-b.ts';
+import { expectServedWhileBehind } from './part-d/client-ahead.ts';
 import {
   ask,
   done,
@@ -69,6 +70,7 @@ const othersGoOn = labTest<ShardedStore>({
       others,
       'g2 has this shard, and keeps another one for g1, which is down',
     );
+    await expectServedWhileBehind(subject);
   },
 });
 

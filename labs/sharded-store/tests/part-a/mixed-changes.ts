@@ -1,8 +1,29 @@
 import { labTest } from '@netsplit/harness';
-import type { ShardedStore } from '../../contract.ts';
+import type { MasterRequest, ShardedStore } from '../../contract.ts';
+import { type Configuration, SHARDS } from '../../given.ts';
 import { expectGroups, fewestMoves } from '../part-a.ts';
 import { mastersAgree, toldConfiguration } from '../rules.ts';
-import { ask, join, leave, store } from '../store.ts';
+import { ask, join, leave, move, type Store, store } from '../store.ts';
+
+async function expectFewestMoves(
+  cluster: Store,
+  before: Configuration,
+  request: MasterRequest,
+  groups: readonly string[],
+): Promise<Configuration> {
+  const { shards, number } = before;
+  const after = await ask(cluster, request);
+  expectGroups(cluster, after, number + 1, groups);
+  const moved = after.shards.filter((owner, shard) => owner !== shards[shard]).length;
+  const least = fewestMoves({ shards, groups });
+  cluster.expect(
+    moved <= least,
+    `${moved} shards move, and ${least} would do. Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`,
+    cluster.operations.at(-1),
+    'Make A2 pass, and call assign with the shards of the latest configuration. Call it once for a request, however many groups the request names.',
+  );
+  return after;
+}
 
 export const mixedChanges = labTest<ShardedStore>({
   id: 'A11',
@@ -17,19 +38,13 @@ export const mixedChanges = labTest<ShardedStore>({
       [join('g2', 'g3'), ['g1', 'g2', 'g3']],
       [join('g4'), ['g1', 'g2', 'g3', 'g4']],
       [leave('g5', 'g1'), ['g2', 'g3', 'g4']],
+      [join('g5'), ['g2', 'g3', 'g4', 'g5']],
     ] as const) {
-      const { shards, number } = before;
-      const after = await ask(cluster, request);
-      expectGroups(cluster, after, number + 1, groups);
-      const moved = after.shards.filter((owner, shard) => owner !== shards[shard]).length;
-      const least = fewestMoves({ shards, groups });
-      cluster.expect(
-        moved <= least,
-        `${moved} shards move, and ${least} would do. Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`,
-        cluster.operations.at(-1),
-        'Make A2 pass, and call assign with the shards of the latest configuration.',
-      );
-      before = after;
+      before = await expectFewestMoves(cluster, before, request, groups);
     }
+    // If the groups left one by one, g2 would give a shard away and then get another one.
+    for (const shard of before.shards.keys())
+      before = await ask(cluster, move(shard, shard < SHARDS / 2 ? 'g2' : 'g5'));
+    await expectFewestMoves(cluster, before, leave('g4', 'g5'), ['g2', 'g3']);
   },
 });

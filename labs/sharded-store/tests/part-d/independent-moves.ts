@@ -3,6 +3,7 @@ import type { ShardedStore } from '../../contract.ts';
 import { groupOf } from '../../given.ts';
 import { invariants } from '../part-b.ts';
 import { ask, join, MOVED_WITHIN_MS, settled, stop, store } from '../store.ts';
+import { expectIndependentDeletions } from './independent-deletions.ts';
 
 const GROUPS = ['g1', 'g2', 'g3'];
 
@@ -44,12 +45,13 @@ async function expectOtherMoves(
 
 export const independentMoves = labTest<ShardedStore>({
   id: 'D18',
-  title: 'a group that is down holds up no move between two other groups in the same change',
+  title: 'a group that is down holds up no move between two other groups, and no deletion after it',
   reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
   guide:
     'Each shard moves for itself. Ask for all shards that the group waits for, and hand out all that it keeps, not only the first or the last one.',
   run: async (subject) => {
     for (const down of ['g2', 'g3']) await expectOtherMoves(subject, ['g1'], down);
     for (const down of ['g1', 'g2']) await expectOtherMoves(subject, ['g1', 'g2'], down);
+    await expectIndependentDeletions(subject);
   },
 });

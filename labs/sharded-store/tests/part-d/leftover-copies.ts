@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../../contract.ts';
-import { serversOf } from '../../given.ts';
+import { LOG, serversOf } from '../../given.ts';
 import { sizeOf } from '../memory.ts';
 import {
   cutFromLog,
@@ -23,7 +23,7 @@ const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement'
 const SIZE = 50_000;
 
 /** Makes the groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
-async function storeWithLongValue(
+export async function storeWithLongValue(
   subject: Subject<ShardedStore>,
   groups = ['g1', 'g2'],
 ): Promise<Store> {
@@ -34,11 +34,20 @@ async function storeWithLongValue(
   return cluster;
 }
 
+interface Deletion {
+  readonly story: string;
+  readonly withinMs: number;
+  readonly size?: number;
+  readonly limit?: number;
+  readonly shard?: number;
+  readonly advice?: string;
+}
+
 /** Fails unless the servers are rid of the long value within `withinMs`: they keep fewer than `limit` characters. */
-async function expectDeleted(
+export async function expectDeleted(
   cluster: Store,
   servers: readonly NodeId[],
-  { story, withinMs, limit = SIZE }: { story: string; withinMs: number; limit?: number },
+  { story, withinMs, size = SIZE, limit = size, shard = SHARD, advice }: Deletion,
 ): Promise<void> {
   const keeper = (): NodeId | undefined =>
     servers.find((server) => sizeOf(cluster.inspect(server)) >= limit);
@@ -49,12 +58,12 @@ async function expectDeleted(
   const stubborn = keepsToOne(cluster, old, next) ?? keepsToOne(cluster, next, old);
   cluster.expect(
     false,
-    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${size}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
     stubborn?.at ??
       cluster
         .outputs('stops')
-        .findLast(({ node, data }) => node === server && data.shard === SHARD),
-    stubborn?.advice,
+        .findLast(({ node, data }) => node === server && data.shard === shard),
+    stubborn?.advice ?? advice,
   );
 }
 
@@ -132,6 +141,22 @@ const oneServerConfirms = labTest<ShardedStore>({
   },
 });
 
+/** s1 has no copy yet when g2 confirms the move, and s2 cannot append the confirmation. */
+async function expectDeletedDespiteLag(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithLongValue(subject);
+  cluster.cutOneWay(LOG, 's1');
+  await moveTo(cluster, 'g2');
+  cutFromLog(cluster, 'g1');
+  await cluster.runFor(400);
+  cluster.heal();
+  await expectDeleted(cluster, ['s1', 's2'], {
+    story: `shard ${SHARD} moved from g1 to g2 while s1 was behind its log. Then g1 could not reach its log for 400 ms, and the network healed`,
+    withinMs: MOVED_WITHIN_MS,
+    advice:
+      'Repeat a confirmation until its entry has come out of the log. A server that has not reached the configuration of a move has no copy yet. It must not say that the copy is deleted.',
+  });
+}
+
 export const lostDeletion = labTest<ShardedStore>({
   id: 'D15',
   title: 'a moved shard is deleted although the entry with the confirmation was lost',
@@ -148,6 +173,7 @@ export const lostDeletion = labTest<ShardedStore>({
       story: `shard ${SHARD} moved from g1 to g2. Then g1 could not reach its log for 400 ms, and the network healed`,
       withinMs: MOVED_WITHIN_MS,
     });
+    await expectDeletedDespiteLag(subject);
   },
 });
 

@@ -4,6 +4,7 @@ import { answeredUnderLoad, labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
 import { invariants } from '../part-b.ts';
+import { expectCheckAtEntry } from '../part-c/stale-arrival.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -12,6 +13,7 @@ import {
   expectValue,
   get,
   join,
+  keysOf,
   leave,
   put,
   settled,
@@ -66,6 +68,7 @@ export const outdatedRefusal = labTest<ShardedStore>({
         `g2 serves the shard, and only ${lagging} is cut off from the log`,
       );
     }
+    await expectCheckAtEntry(subject);
   },
 });
 
@@ -81,17 +84,25 @@ export const lateEntries = labTest<ShardedStore>({
       await ask(cluster, join('g1'));
       await done(cluster, put('a', '1'));
       cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links: [[slow, LOG]] });
-      for (const change of [join('g2'), leave('g1')])
-        await settled(cluster, await ask(cluster, change));
+      const shared = await ask(cluster, join('g2'));
+      await settled(cluster, shared);
+      await settled(cluster, await ask(cluster, leave('g1')));
+      // A key of each move: the number in an entry does not tell a copy of the latest move from the original.
+      const other = keysOf(shared.shards[shardOf('a')] === 'g1' ? 'g2' : 'g1', shared)[0] ?? '';
       await done(cluster, append('a', '2'));
+      await done(cluster, append(other, '2'));
       cluster.heal();
       await cluster.runFor(100);
-      await expectValue(
-        cluster,
-        'a',
-        '12',
-        `the entries that ${slow} appended while shard ${shardOf('a')} moved reached the log only after c1 had appended 2`,
-      );
+      for (const [key, value] of [
+        ['a', '12'],
+        [other, '2'],
+      ] as const)
+        await expectValue(
+          cluster,
+          key,
+          value,
+          `the entries that ${slow} appended while shard ${shardOf(key)} moved reached the log only after c1 had appended 2`,
+        );
     }
   },
 });

@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { ShardedStore } from '../../contract.ts';
+import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { serversOf, SHARDS } from '../../given.ts';
 import { BusyClients } from '../busy-clients.ts';
 import { commandsOf, expectLinearizable } from '../history.ts';
@@ -30,7 +30,7 @@ import {
   type Store,
   store,
 } from '../store.ts';
-import { told } from '../told.ts';
+import { told, toldRequest } from '../told.ts';
 
 const assignment = { work: 'chang-2006', section: '5.2 Tablet Assignment' };
 const linear = { work: 'herlihy-wing-1990', section: '2.2' };
@@ -96,7 +96,18 @@ export const manyChanges = labTest<ShardedStore>({
       staying.map((_, at) => leave(passing(at))),
     ]) {
       const asked = changes.map((change, at) => cluster.request(`m${(at % 2) + 1}`, change));
-      for (const one of asked) await configurationFrom(cluster, one);
+      const answered = new Map<number, string>();
+      for (const one of asked) {
+        const { number } = await configurationFrom(cluster, one);
+        const change = toldRequest(one.request as MasterRequest);
+        cluster.expect(
+          !answered.has(number),
+          `configuration ${number} is the answer to two changes: ${answered.get(number)}, and ${change}`,
+          one,
+          'Each change makes a configuration of its own, and that one is its answer. If a master answers later, the latest configuration may be that of another change.',
+        );
+        answered.set(number, change);
+      }
     }
     const last = await ask(cluster, query());
     cluster.expect(
