@@ -70,3 +70,31 @@ test(
     ).toEqual([]);
   },
 );
+
+test('F18 accepts a store with one safe time for all of its keys', async () => {
+  const edits: Edit[] = [
+    [
+      'spanner.ts',
+      'cell.lock !== null && cell.lock.timestamp <= timestamp',
+      '[...this.cells.values()].some(({ lock }) => lock !== null && lock.timestamp <= timestamp)',
+    ],
+    [
+      'spanner.ts',
+      'cell.latest + INSTANT_MS',
+      'Math.max(...[...this.cells.values()].map(({ latest }) => latest)) + INSTANT_MS',
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('transactions', edits, 'F18'))).toEqual([]);
+}, 120_000);
+
+test('D26 accepts a client that leaves its locks to readers when its patience ends', async () => {
+  const edits: Edit[] = [
+    [
+      'percolator.ts',
+      'own.tasks = own.written',
+      "this.setTimer('quit ' + own.id, PATIENCE_MS); $&",
+    ],
+    ['percolator.ts', "if (purpose === 'patience')", "if (purpose === 'quit') own.tasks = []; $&"],
+  ];
+  expect(sentencesOf(await failuresWith('transactions', edits, 'D26'))).toEqual([]);
+}, 120_000);

@@ -2,7 +2,7 @@
 
 import { type Act, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { PATIENCE_MS, storeOf } from '../../given.ts';
+import { RETRY_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { scene, untilAct, untilLocked, untilNextWrite } from './row-changes.ts';
 import { answered, WITHIN_MS } from '../run.ts';
@@ -99,9 +99,9 @@ export const lostRelease: LabTest = labTest<Transactions>({
         kind: 'cut',
         atMs: cluster.nowMs,
         links: [['c1', storeOf(key)]],
-        forMs: 3 * PATIENCE_MS,
+        forMs: 3 * RETRY_MS,
       });
-      await cluster.runFor(3 * PATIENCE_MS);
+      await cluster.runFor(3 * RETRY_MS);
       await answered(cluster, writer);
       await cluster.runUntil(() => cluster.acts.findLast(isChange) !== locked, {
         withinMs: WITHIN_MS,

@@ -13,6 +13,7 @@ import {
   untilPrepared,
 } from '../commit-rules.ts';
 import { longCluster } from '../long-cluster.ts';
+import { owedDecisions } from '../owed-decisions.ts';
 import { sagaOrder } from '../part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
 import { allAnswered, isolate, type Run, WITHIN_MS } from '../run.ts';
@@ -70,7 +71,12 @@ export const silentParticipant: LabTest = labTest<Transactions>({
     const cluster = subject.cluster({ nodes: TWO_PHASE, invariants: twoPhaseRules });
     begin(cluster);
     await untilPrepared(cluster, 'p2');
-    await outlastsSilence(cluster, 'p2', termination.what, termination.goal);
+    await outlastsSilence(
+      cluster,
+      'p2',
+      termination.what,
+      () => allAnswered(cluster) && owedDecisions(cluster).length === 0,
+    );
   },
 });
 

@@ -37,9 +37,9 @@ function stuckTransactions(id: string, part: Part, first: string): LabTest {
         `First make ${first} pass. Here c1 had older transactions open. A new one must not reuse their timestamps or reads: other clients have committed since.`,
       );
       isolate(cluster, 's3');
-      const stuck = ['read z', 'append x2, append z2'].map((text) =>
-        cluster.request('c1', transact(text)),
-      );
+      // A store of Spanner may have one safe time for all keys, so there the writer leaves s1 alone.
+      const writer = part === IN_F ? 'append z2' : 'append x2, append z2';
+      const stuck = ['read z', writer].map((text) => cluster.request('c1', transact(text)));
       await cluster.runFor(3 * RETRY_MS);
       await commits(cluster, 'c2', 'append y');
       for (const text of ['read x, read y', 'read y, append x, append y']) {
