@@ -45,7 +45,7 @@ async function expectOtherMoves(
 
 export const independentMoves = labTest<ShardedStore>({
   id: 'D18',
-  title: 'a group that is down holds up no move between two other groups, and no deletion after it',
+  title: 'a group that is down holds up no move between two other groups, and no earlier deletion',
   reading: { work: 'corbett-2012', section: '2.2 Directories and Placement' },
   guide:
     'Each shard moves for itself. Ask for all shards that the group waits for, and hand out all that it keeps, not only the first or the last one.',

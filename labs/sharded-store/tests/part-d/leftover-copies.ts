@@ -37,9 +37,7 @@ export async function storeWithLongValue(
 interface Deletion {
   readonly story: string;
   readonly withinMs: number;
-  readonly size?: number;
   readonly limit?: number;
-  readonly shard?: number;
   readonly advice?: string;
 }
 
@@ -47,7 +45,7 @@ interface Deletion {
 export async function expectDeleted(
   cluster: Store,
   servers: readonly NodeId[],
-  { story, withinMs, size = SIZE, limit = size, shard = SHARD, advice }: Deletion,
+  { story, withinMs, limit = SIZE, advice }: Deletion,
 ): Promise<void> {
   const keeper = (): NodeId | undefined =>
     servers.find((server) => sizeOf(cluster.inspect(server)) >= limit);
@@ -58,11 +56,11 @@ export async function expectDeleted(
   const stubborn = keepsToOne(cluster, old, next) ?? keepsToOne(cluster, next, old);
   cluster.expect(
     false,
-    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${size}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
+    `${story}. ${withinMs} ms later, ${server} of g1 still keeps at least ${limit} characters. The shard that it gave away had a value of ${SIZE}${stubborn === undefined ? '' : `. ${stubborn.sentence}`}`,
     stubborn?.at ??
       cluster
         .outputs('stops')
-        .findLast(({ node, data }) => node === server && data.shard === shard),
+        .findLast(({ node, data }) => node === server && data.shard === SHARD),
     stubborn?.advice ?? advice,
   );
 }
