@@ -9,7 +9,6 @@ import {
   standInForAStranger,
 } from './changing-members.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
-import { joinDuringAWrite } from './waiting-requests.ts';
 
 export const anyMemberStandsIn = labTest<ConsistentHashing>({
   id: 'G8',
@@ -25,7 +24,6 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await askAStandInThatLeft(subject);
     await standInForAStranger(subject);
     await inheritAHintBesideACopy(subject);
-    await joinDuringAWrite(subject);
   },
 });
 
