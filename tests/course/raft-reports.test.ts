@@ -19,6 +19,12 @@ const NO_PRE_VOTE: Edit = [
   "'election'",
 ];
 
+const ALWAYS_A_CONFLICT_INDEX: Edit = [
+  'follower.ts',
+  'firstIndexOf(log, conflictTerm)',
+  'firstIndexOf(log, conflictTerm) ?? prevLogIndex',
+];
+
 const HASTY_CANDIDATES: readonly Edit[] = [
   NO_PRE_VOTE,
   [
@@ -839,6 +845,65 @@ const MISTAKES: readonly (readonly [
     ],
     /has heard no other leader since/,
     /keeps its whole log/,
+  ],
+  [
+    'a snapshot that has currentTerm after a restart',
+    'D11',
+    [
+      ALWAYS_A_CONFLICT_INDEX,
+      [
+        'records.ts',
+        'restore(state.machine, state.snapshot.machine);',
+        'if (state.log.snapshotIndex > 0) state.log.snapshotTerm = state.currentTerm; restore(state.machine, state.snapshot.machine);',
+      ],
+    ],
+    /whose entry has term \d+\. Now it refuses that index with conflictTerm/,
+    /^The term of a snapshot/,
+  ],
+  [
+    'a second snapshot at the same index that loses its term',
+    'D33',
+    [
+      ALWAYS_A_CONFLICT_INDEX,
+      [
+        'compaction.ts',
+        'if (index <= state.log.snapshotIndex) return;',
+        "if (index <= state.log.snapshotIndex) { if (state.role.kind === 'follower') state.log.snapshotTerm = 0; return; }",
+      ],
+      [
+        'commit.ts',
+        '>= SNAPSHOT_AFTER_ENTRIES',
+        '>= SNAPSHOT_AFTER_ENTRIES || state.machine.store.size === 130',
+      ],
+    ],
+    /refuses that index with conflictTerm 0/,
+    /^The term of a snapshot/,
+  ],
+  [
+    'a transfer whose timer begins again with each TimeoutNow',
+    'E3.6',
+    [
+      [
+        'transfer.ts',
+        'leader.mayHoldLease = false;',
+        "step.effects.push({ kind: 'timer', name: 'transfer', delayMs: 150 });",
+      ],
+    ],
+    /every TimeoutNow is lost/,
+    /^Set the timer of a transfer once/,
+  ],
+  [
+    'a command that is skipped because a read had the number before it',
+    'F2.26',
+    [
+      [
+        'commit.ts',
+        'const { term, command } = entry;',
+        'const { term, command, session } = entry; if (session.sequence > (machine.sessions.get(session.client)?.sequence ?? 0) + 1) return;',
+      ],
+    ],
+    /no server has applied it\. Number 2 was a read/,
+    /^A read is not in the log/,
   ],
 ];
 

@@ -202,6 +202,23 @@ const SYNC_ON_A_TIMER: readonly Edit[] = [
   ],
 ];
 
+test.each([
+  'D45',
+  'D46',
+  'E1.11',
+  'E1.12',
+  'E1.15',
+  'E2.15',
+  'E2.18',
+  'E2.29',
+  'E2.30',
+  'E3.6',
+  'F2.19',
+])('%s accepts late syncs, and entries that wait for a heartbeat', async (id) => {
+  for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS])
+    expect(await verdictsWith(edits, id)).toEqual(PASSED);
+});
+
 test('A8 accepts a server whose messages of an old term wait for a sync', async () => {
   expect(await verdictsWith(SYNC_ON_A_TIMER, 'A8', [3])).toEqual(['passed']);
 });

@@ -1,10 +1,12 @@
-// Explainers that serve one scene each. A change here makes the mutants' record stale for these scenes only.
+// Explainers that serve one or two scenes each. A change here makes the mutants' record stale for these scenes only.
 
 import { explained, explainedStops, type Finding, type LabTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { Chronicle } from '../chronicle.ts';
 import { put, carries, told } from '../commands.ts';
+import { aSnapshotHasAllKeys } from '../part-d/many-keys.ts';
+import { aClientReads } from '../part-f2/client-reads.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { explainedScenes } from './explained-scenes.ts';
 import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
@@ -20,6 +22,9 @@ const only = (
 export const singleScenes = {
   catchingUp: only('B18', explainedScenes.catchingUp, (one) => explained(one, starvedCommit)),
   commitLimits: only('B23', explainedScenes.commitLimits, (one) => explained(one, droppedEntries)),
+  D: only('D11', explainedScenes.D, (one) => explained(one, changedSnapshotTerm)),
+  manyKeys: explained([aSnapshotHasAllKeys], changedSnapshotTerm),
+  clientReads: explained([aClientReads], skippedAfterAGap),
   E2: only('E2.1', explainedScenes.E2, (one) => explainedStops(one, answerWithoutOutput)),
   F2: only('F2.1', explainedScenes.F2, (one) => explainedStops(one, readAsCommand)),
 };
@@ -97,4 +102,62 @@ function readAsCommand(cluster: RaftCluster): Found {
         "A read is no command. The client sends { kind: 'ClientRead', session, key, by } for it.",
     }
   );
+}
+
+/** A follower's refusal names a wrong term for the last index of its own snapshot. */
+function changedSnapshotTerm(cluster: RaftCluster): Finding<Raft> | undefined {
+  // A failed run may have very many refusals, so the outer loop goes over the few snapshots.
+  const replies = sentIn(cluster, 'AppendEntriesReply');
+  for (const taken of cluster.outputs('snapshot-taken')) {
+    const { index } = taken.data;
+    const at = replies.find(
+      ({ node, event, message }) =>
+        node === taken.node &&
+        event > taken.event &&
+        !message.success &&
+        message.prevLogIndex === index,
+    );
+    if (at === undefined || at.message.success) continue;
+    const { conflictTerm } = at.message;
+    const term = sentIn(cluster, 'AppendEntries').find(
+      ({ message }) => message.term === at.message.term && message.prevLogIndex === index,
+    )?.message.prevLogTerm;
+    const applied = cluster.outputs('applied').find(({ data }) => data.index === index);
+    if (term === undefined || term !== applied?.data.term) continue;
+    if (conflictTerm === undefined || conflictTerm === term) continue;
+    return {
+      sentence: `${at.node} took a snapshot up to index ${index} (#${taken.event}), whose entry has term ${term}. Now it refuses that index with conflictTerm ${conflictTerm}`,
+      isWhole: true,
+      at,
+      advice:
+        'The term of a snapshot is termAt(log, lastApplied), also if the last snapshot ends there already. Store it with the snapshot, and read it back in onStart: it may be earlier than currentTerm.',
+    };
+  }
+  return undefined;
+}
+
+/** A committed command that follows a read of its client, and that no server applies. */
+function skippedAfterAGap(cluster: RaftCluster): Found {
+  const sent = sentIn(cluster, 'AppendEntries');
+  const reads = sentIn(cluster, 'ClientRead').map(({ message }) => message.session.sequence);
+  for (const { message } of sent) {
+    for (const [offset, entry] of message.entries.entries()) {
+      if (entry.kind !== 'command' || entry.session === undefined) continue;
+      const { sequence } = entry.session;
+      if (!reads.includes(sequence - 1) || reads.includes(sequence)) continue;
+      if (Chronicle.of(cluster).appliersOf(entry.command).size > 0) continue;
+      const index = message.prevLogIndex + 1 + offset;
+      const at = sent.find(
+        (act) => act.message.term === message.term && act.message.leaderCommit >= index,
+      );
+      if (at === undefined) continue;
+      return {
+        sentence: `${at.node} has committed ${told(entry.command)} with sequence number ${sequence}, and no server has applied it. Number ${sequence - 1} was a read`,
+        at,
+        advice:
+          'A read is not in the log, so the numbers in the log have gaps. Apply a command whose number is greater than the last one of its client.',
+      };
+    }
+  }
+  return undefined;
 }

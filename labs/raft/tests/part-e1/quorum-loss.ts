@@ -2,7 +2,7 @@
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
@@ -21,8 +21,17 @@ export const standsAfterCheckQuorum = labTest<Raft>({
     const [near = '', far = ''] = except(cluster, old);
     scatter(cluster);
     // With this entry, the old leader refuses its vote to both others.
-    propose(cluster, old, put('x', 2));
-    await cluster.runFor(4 * ELECTION_TIMEOUT_MAX_MS);
+    const waiting = propose(cluster, old, put('x', 2));
+    const untilMs = cluster.nowMs + 4 * ELECTION_TIMEOUT_MAX_MS;
+    while (!waiting.answered && cluster.nowMs < untilMs) await cluster.runFor(HEARTBEAT_MS);
+    const asked = propose(cluster, old, put('y', 1));
+    await cluster.runFor(Math.max(1, untilMs - cluster.nowMs));
+    cluster.expect(
+      asked.response?.kind !== 'not-leader' || asked.response.leader !== old,
+      `${old} has lost its majority and stepped down. It answers 'not-leader', and names itself as the leader`,
+      asked,
+      'Forget the leader whenever you step down, also if the term stays the same.',
+    );
     cluster.heal();
     cutOff(cluster, far);
     const before = cluster.eventCount;

@@ -8,7 +8,7 @@ import { agreeOn, ask, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { replicate } from '../entries.ts';
 import { lose } from '../next-message.ts';
-import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 const leadsUntilRemoved = labTest<Raft>({
   id: 'E2.14',
@@ -66,7 +66,22 @@ const refusedChanges = labTest<Raft>({
       `${leader} has committed nothing yet, and did not refuse to add n1: it answered ${JSON.stringify(addition.response)}`,
       addition,
     );
+    await changeAfterASnapshot(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+/** All that the leader has committed in its term is in its snapshot. */
+async function changeAfterASnapshot(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [server = ''] = except(cluster, leader);
+  await ask(cluster, leader, { kind: 'take-snapshot' });
+  const removal = await ask(cluster, leader, { kind: 'remove-server', server });
+  cluster.expect(
+    removal.response?.kind !== 'refused',
+    `${leader} has committed x ← 1 in its term, and taken a snapshot. No change is under way, and it refuses to remove ${server}`,
+    removal,
+    'The entry at commitIndex may be the last one of the snapshot. Get its term with termAt(…): entryAt(…) no longer finds it.',
+  );
+}
 
 export const changeLimits: readonly LabTest[] = [leadsUntilRemoved, refusedChanges];

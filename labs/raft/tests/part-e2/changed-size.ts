@@ -6,7 +6,7 @@ import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { cutOff, except, raftCluster, serversOf } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster, serversOf } from '../raft-cluster.ts';
 import { changeMembers, membershipInvariants } from '../reconfiguration.ts';
 
 const invariants = [...contractInvariants, ...membershipInvariants];
@@ -49,12 +49,27 @@ const quorumOfTheLatest = labTest<Raft>({
       `${last} and ${up} are two of three members since the removal of ${removed}. They hear each other, and yet there was another election`,
       election,
     );
+    await hearOnlyTheRemoved(raftCluster(subject, { servers: 4, invariants }));
   },
 });
 
+async function hearOnlyTheRemoved(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [server = ''] = except(cluster, leader);
+  cutOff(cluster, leader, server);
+  const removal = cluster.request(leader, { kind: 'remove-server', server });
+  await cluster.runFor(NOTICED_WITHIN_MS);
+  cluster.expect(
+    removal.answered,
+    `for ${NOTICED_WITHIN_MS} ms ${leader} has reached only ${server}, which it is removing. It has not stepped down and answered that request`,
+    removal,
+    'A leader may go on sending to a server that it removes. CheckQuorum counts only the replies of the members of the latest configuration. A leader that steps down answers a waiting change.',
+  );
+}
+
 const indexOfTheEntry = labTest<Raft>({
   id: 'E2.30',
-  title: "output('reconfigured', …) has the index of the configuration's entry",
+  title: "output('reconfigured', …) has the index and the members of the configuration's entry",
   reading: { work: 'ongaro-2014', section: '§4.1' },
   guide:
     'Output the index of the entry that you apply: not commitIndex, and not the last index of the log.',
@@ -82,7 +97,27 @@ const indexOfTheEntry = labTest<Raft>({
         act,
       );
     }
+    await applyTwoChanges(raftCluster(subject, { servers: 5, invariants: contractInvariants }));
   },
 });
+
+/** A follower has the second configuration in its log when it applies the first. */
+async function applyTwoChanges(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const removed = except(cluster, leader).slice(0, 2);
+  for (const server of removed) await changeMembers(cluster, { kind: 'remove-server', server });
+  await agreeOn(cluster, put('x', 2), { by: except(cluster, ...removed) });
+  const outputs = cluster.outputs('reconfigured');
+  for (const act of outputs) {
+    const first = outputs.find(({ data }) => data.index === act.data.index) ?? act;
+    const [own, other] = [act, first].map(({ data }) => data.members.toSorted().join(', '));
+    cluster.expect(
+      own === other,
+      `${act.node} output reconfigured for index ${act.data.index} with the members ${own}, and ${first.node} with ${other} (#${first.event})`,
+      act,
+      'Output the members of the entry that you apply. Your log may have a later configuration already.',
+    );
+  }
+}
 
 export const changedSize: readonly LabTest[] = [quorumOfTheLatest, indexOfTheEntry];

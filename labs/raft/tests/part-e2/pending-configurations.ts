@@ -2,9 +2,11 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
+import { discardEntries } from '../discarded-entries.ts';
 import { nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster } from '../raft-cluster.ts';
 import { changeMembers, membershipInvariants } from '../reconfiguration.ts';
@@ -21,6 +23,7 @@ const notInTheSnapshot = labTest<Raft>({
   run: async (subject) => {
     await snapshotAroundAChange(subject, 'before');
     await snapshotAroundAChange(subject, 'during');
+    await restartAfterInstalling(subject);
   },
 });
 
@@ -55,6 +58,35 @@ async function snapshotAroundAChange(
     members.includes(removed),
     `${leader} sent a snapshot up to index ${lastIncludedIndex} with the members [${members.join(', ')}]: at that index, ${removed} was still a member`,
     sent,
+  );
+}
+
+/** A follower learns of a new member only from a snapshot. */
+async function restartAfterInstalling(subject: Subject<Raft>): Promise<void> {
+  const cluster = raftCluster(subject, { newcomers: 1, invariants });
+  await cluster.runFor(1);
+  cluster.crash('s3');
+  const by = [...except(cluster, 's3'), 'n1'];
+  await changeMembers(cluster, { kind: 'add-server', server: 'n1' });
+  await agreeOn(cluster, put('x', 1), { by });
+  await discardEntries(cluster, by);
+  cluster.restart('s3');
+  await agreeOn(cluster, put('x', 2), { by: ['s3'], among: by });
+  await cluster.runFor(HEARTBEAT_MS);
+  cutOff(cluster, 's3');
+  cluster.crash('s3');
+  cluster.restart('s3');
+  const asked = await nextSent(
+    cluster,
+    's3',
+    'RequestVote',
+    's3, which is cut off, asks for votes',
+  );
+  cluster.expect(
+    cluster.sent(({ event, to }) => event === asked.event && to === 'n1').length > 0,
+    's3 got a snapshot from after n1 was added, and restarted. Now it asks for votes, and leaves n1 out',
+    asked,
+    'Take over the members of an InstallSnapshot before you write the snapshot to the disk. Read them back in onStart.',
   );
 }
 

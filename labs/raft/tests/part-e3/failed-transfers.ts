@@ -6,12 +6,15 @@ import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { lose } from '../next-message.ts';
+import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+
+const GIVES_UP_WITHIN_MS = 4 * ELECTION_TIMEOUT_MAX_MS;
 
 export const failedTransfers = labTest<Raft>({
   id: 'E3.6',
-  title: 'a transfer fails if its target is no member, or if another server is elected',
+  title: 'a transfer fails if its target is no member, or is not elected',
   reading: { work: 'ongaro-2014', section: '§3.10' },
   guide:
     "Answer 'transferred' only when you hear that the target itself leads. Otherwise answer 'refused', once.",
@@ -45,5 +48,22 @@ export const failedTransfers = labTest<Raft>({
       `${old} was asked to hand over to ${target}, which is down. ${next} was elected instead, and ${old} answered ${JSON.stringify(transfer.response)}`,
       transfer,
     );
+    for (const lost of ['TimeoutNow', 'RequestVoteReply'] as const)
+      await nobodyWins(raftCluster(subject, { invariants: contractInvariants }), lost);
   },
 });
+
+/** Without TimeoutNow the leader stays. Without votes it steps down, and hears no next leader. */
+async function nobodyWins(cluster: RaftCluster, lost: Raft['message']['kind']): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [to = ''] = except(cluster, leader);
+  lose(cluster, { message: lost });
+  const transfer = cluster.request(leader, { kind: 'transfer-leadership', to });
+  await cluster.runFor(GIVES_UP_WITHIN_MS);
+  cluster.expect(
+    transfer.answered,
+    `every ${lost} is lost, so ${to} is not elected. After ${GIVES_UP_WITHIN_MS} ms, ${leader} has not answered the transfer`,
+    transfer,
+    "Set the timer of a transfer once, when the request arrives, and let it run when you step down. When it fires, answer 'refused'.",
+  );
+}

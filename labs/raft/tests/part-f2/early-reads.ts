@@ -6,15 +6,16 @@ import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
+import { discardEntries } from '../discarded-entries.ts';
 import { lose, nextSent } from '../next-message.ts';
-import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 const byIndex = { kind: 'read', key: 'x', by: 'index' } as const;
 const byLease = { ...byIndex, by: 'lease' } as const;
 
 const aSecondRead = labTest<Raft>({
   id: 'F2.19',
-  title: 'the round of one read does not confirm a read that came later',
+  title: 'a reply that is under way does not confirm a read that came later',
   reading: { work: 'ongaro-2014', section: '§6.4, Processing read-only queries more efficiently' },
   guide:
     'Keep a round with each waiting read. Reads may share a round only if all of them arrived before it began.',
@@ -33,8 +34,35 @@ const aSecondRead = labTest<Raft>({
       `${leader} answered a second read, though all that it has sent since that read arrived was lost`,
       second,
     );
+    await readBeforeASnapshotReply(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+async function readBeforeASnapshotReply(cluster: RaftCluster): Promise<void> {
+  await cluster.runFor(1);
+  cluster.crash('s3');
+  const by = except(cluster, 's3');
+  const leader = await agreeOn(cluster, put('x', 1), { by });
+  await discardEntries(cluster, by);
+  cluster.restart('s3');
+  const reply = await nextSent(cluster, 's3', 'InstallSnapshotReply', 's3 replies to a snapshot');
+  // The reply waits until the round of the read has begun.
+  cluster.inject({
+    kind: 'hold',
+    atMs: cluster.nowMs,
+    forMs: HEARTBEAT_MS + 10,
+    links: [['s3', leader]],
+  });
+  lose(cluster, { from: leader });
+  const read = cluster.request(leader, byIndex);
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  cluster.expect(
+    read.response?.kind !== 'applied',
+    `${leader} answered a read, though all that it has sent since the read arrived was lost. s3 had replied to a snapshot before the read (#${reply.event})`,
+    read,
+    'An InstallSnapshotReply has no round, so it confirms no read. It may be older than the read.',
+  );
+}
 
 const aLeaseBeforeACommit = labTest<Raft>({
   id: 'F2.20',

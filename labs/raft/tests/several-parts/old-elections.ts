@@ -74,14 +74,16 @@ export const oldRequests = labTest<Raft>({
 
 export const aVoteIsNoPreVote = labTest<Raft>({
   id: 'E1.11',
-  title: 'a late vote does not count as a pre-vote for the next term',
+  title: 'a late vote or pre-vote does not count as a pre-vote for the next term',
   reading: { work: 'ongaro-2014', section: '§9.6' },
   guide:
-    'Raise your term only after a majority has granted pre-votes for the new term. Count a reply only if its preVote flag fits your phase.',
+    'Raise your term only after a majority has granted pre-votes for the new term. Count a reply only if its preVote flag fits your phase, and its term is the one that you asked for.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const voters = ['s2', 's3'];
     for (const voter of voters) lose(cluster, { from: voter, message: 'RequestVote' });
+    // The pre-vote of s3 for the first election is late, too.
+    holdLink(cluster, 's3', 's1');
     await runUntilSeen(
       cluster,
       (act) =>
@@ -94,7 +96,7 @@ export const aVoteIsNoPreVote = labTest<Raft>({
     const began = cluster.eventCount;
     const [first] = cluster.sent(({ event }) => event === began);
     const term = first?.message.kind === 'RequestVote' ? first.message.term : 0;
-    for (const voter of voters) holdLink(cluster, voter, 's1');
+    holdLink(cluster, 's2', 's1');
     lose(cluster, { from: 's1' });
     await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS);
     cluster.heal();

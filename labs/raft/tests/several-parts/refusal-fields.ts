@@ -4,7 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { agreeOn } from '../cluster-scenes.ts';
+import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
@@ -21,6 +21,27 @@ async function catchUpUnderNextLeader(cluster: RaftCluster): Promise<NodeId> {
   return behind;
 }
 
+function expectFirstMissingIndex(cluster: RaftCluster, behind: NodeId): void {
+  let last = 0;
+  for (const act of cluster.sent(({ node }) => node === behind)) {
+    const { message } = act;
+    if (message.kind !== 'AppendEntriesReply') continue;
+    if (message.success) {
+      last = Math.max(last, message.matchIndex);
+      continue;
+    }
+    const { prevLogIndex = 0, conflictIndex } = message;
+    // The follower may have an entry of its own there, if it has led.
+    const hasLed = cluster.outputs('elected').some(({ node }) => node === behind);
+    if (hasLed || prevLogIndex <= last || conflictIndex === undefined) continue;
+    cluster.expect(
+      conflictIndex === last + 1,
+      `${behind} has accepted entries up to index ${last}, and refused prevLogIndex ${prevLogIndex} with conflictIndex ${conflictIndex} instead of ${last + 1}`,
+      act,
+    );
+  }
+}
+
 export const theFirstMissingIndex = labTest<Raft>({
   id: 'B21',
   title: 'the conflictIndex of a follower with a short log is the first index that it lacks',
@@ -28,25 +49,22 @@ export const theFirstMissingIndex = labTest<Raft>({
   guide: 'If your log has no entry at prevLogIndex, conflictIndex is lastIndex(log) + 1.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
-    const behind = await catchUpUnderNextLeader(cluster);
-    let last = 0;
-    for (const act of cluster.sent(({ node }) => node === behind)) {
-      const { message } = act;
-      if (message.kind !== 'AppendEntriesReply') continue;
-      if (message.success) {
-        last = Math.max(last, message.matchIndex);
-        continue;
-      }
-      const { prevLogIndex = 0, conflictIndex } = message;
-      // The follower may have an entry of its own there, if it has led.
-      const hasLed = cluster.outputs('elected').some(({ node }) => node === behind);
-      if (hasLed || prevLogIndex <= last || conflictIndex === undefined) continue;
-      cluster.expect(
-        conflictIndex === last + 1,
-        `${behind} has accepted entries up to index ${last}, and refused prevLogIndex ${prevLogIndex} with conflictIndex ${conflictIndex} instead of ${last + 1}`,
-        act,
-      );
-    }
+    expectFirstMissingIndex(cluster, await catchUpUnderNextLeader(cluster));
+  },
+});
+
+export const aMissingIndexAfterASnapshot = labTest<Raft>({
+  id: 'D46',
+  title: 'the conflictIndex of a short log counts the entries in the snapshot',
+  reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
+  guide:
+    'If your log ends before prevLogIndex, conflictIndex is lastIndex(log) + 1. After a snapshot, log.entries.length is less than the last index.',
+  run: async (subject) => {
+    const cluster = raftCluster(subject, { invariants: contractInvariants });
+    const leader = await agreeOn(cluster, put('x', 0));
+    for (const server of except(cluster, leader))
+      await ask(cluster, server, { kind: 'take-snapshot' });
+    expectFirstMissingIndex(cluster, await catchUpUnderNextLeader(cluster));
   },
 });
 
