@@ -455,3 +455,20 @@ test('C6 passes a server that makes a note after each message', { timeout: 120_0
   const edit: Edit = ['server.ts', `return ${send}`, `${send} return this.note('sent');`];
   expect(await verdictsWith([edit], 'C6', [1])).toEqual(PASSED.slice(0, 1));
 });
+
+test('D45 passes a leader that repeats its snapshot in place of heartbeats', async () => {
+  const edits: Edit[] = [
+    [
+      'replication.ts',
+      'if (progress.nextIndex <= log.snapshotIndex)',
+      'if (progress.installs) return; progress.installs = progress.nextIndex <= log.snapshotIndex; $&',
+    ],
+    [
+      'replication.ts',
+      '    sendAppendEntries(step, leader, follower, progress.nextIndex, []);',
+      'if (progress.installs) sendSnapshot(step, follower, progress); else $&',
+    ],
+    ['leader.ts', 'progress.isActive = true;\n  acknowledge(', 'progress.installs = false; $&'],
+  ];
+  expect(await verdictsWith(edits, 'D45')).toEqual(PASSED);
+});

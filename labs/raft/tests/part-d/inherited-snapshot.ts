@@ -6,7 +6,8 @@ import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS, type Message } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
 import { gotIn } from '../causes/steps.ts';
-import { agreeOn, leaderOf } from '../cluster-scenes.ts';
+import { Chronicle } from '../chronicle.ts';
+import { agreeOn, leaderOf, propose } from '../cluster-scenes.ts';
 import { carries, put } from '../commands.ts';
 import { expectLogReaches } from '../log-end.ts';
 import { lose } from '../next-message.ts';
@@ -47,7 +48,11 @@ export const aSnapshotOfAnEarlierTerm = labTest<Raft>({
       return;
     cluster.heal();
     lose(cluster, { message: 'InstallSnapshot' });
-    await agreeOn(cluster, put('x', 3), { by: [leader, follower] });
+    const later = put('x', 3);
+    propose(cluster, leader, later);
+    await cluster.runFor(6 * HEARTBEAT_MS);
+    // A leader may send no entries until its snapshot has a reply.
+    if (!Chronicle.of(cluster).appliersOf(later).has(follower)) return;
     const index = cluster.outputs('applied').at(-1)?.data.index ?? 0;
     cluster.crash(leader);
     await cluster.runFor(HEARTBEAT_MS);
