@@ -85,9 +85,11 @@ function unreached(
   const [values, bounds] = [seen[valueSlot], seen[boundSlot]];
   if (values === undefined || bounds === undefined) return undefined;
   const [highest, limit] = [values.high, bounds.high];
+  const isMask = operator === '&' || operator === '&=';
+  const wraps = isMask || operator === '%' || operator === '%=';
   // A negative number may have wrapped, and `& 4` tests a flag.
-  if (/^[%&]/.test(String(operator)) && values.low < 0) return undefined;
-  if (/^&/.test(String(operator)) && !Number.isInteger(Math.log2(limit + 1))) return undefined;
+  if (wraps && values.low < 0) return undefined;
+  if (isMask && !Number.isInteger(Math.log2(limit + 1))) return undefined;
   const isLimit = limit === bounds.low && Number.isFinite(limit) && limit >= LOWEST_LIMIT;
   const isBelow = isInclusive ? highest <= limit : highest < limit;
   return isLimit && isBelow ? { ...source, value, highest, limit } : undefined;
