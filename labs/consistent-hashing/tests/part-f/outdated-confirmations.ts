@@ -47,7 +47,7 @@ async function halfHandedOver(
   await stored(store, 'n3', KEY, 'one', { w: 2 });
   connectOnly(store, 'n2', 'n3');
   const leave = store.request('n3', { kind: 'leave' });
-  await store.runFor(500);
+  await store.runFor(1000);
   store.expect(
     !leave.answered,
     `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. n4 was cut off, and n3 said ${leave.response?.kind}`,
