@@ -37,22 +37,54 @@ test('step says that the test of its failure has passed since', async () => {
   expect((await typed(lab, 'step')).stderr).not.toContain('has passed since');
   lab.solve();
   await typed(lab, 'test', 'A1');
-  expect((await typed(lab, 'step')).stderr).toContain('A1 has passed since');
+  expect((await typed(lab, 'step', 'A1')).stderr).toContain('A1 has passed since');
   expect((await typed(lab, 'step', 'B1')).stderr).not.toContain('has passed since');
 });
 
 test.each(['step', 'step B1', 'step .netsplit/failures/echo-B1.trace.ndjson'])(
-  '%s says that the code was saved after the failure',
+  '%s says that the code has changed since the failure',
   async (line) => {
     const lab = await failed();
     const words = line.split(' ').map((word) => word.replace('.netsplit', `${lab.dir}/$&`));
     expect((await typed(lab, ...words)).stderr).toBe('');
     edit(lab, 'tries = 0');
-    expect((await typed(lab, ...words)).stderr).toContain('src/index.ts was saved after this');
+    expect((await typed(lab, ...words)).stderr).toContain('Your code has changed since');
     await typed(lab, 'test');
     expect((await typed(lab, ...words)).stderr).toBe('');
   },
 );
+
+test('step ignores a save without a change, and still opens when the code no longer loads', async () => {
+  const lab = await failed();
+  for (const file of ['src/index.ts', 'src/index copy.ts'])
+    lab.write(file, lab.read('src/index.ts'));
+  expect((await typed(lab, 'step')).stderr).toBe('');
+  lab.write('src/index.ts', "import './gone.ts';");
+  expect(await typed(lab, 'step')).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('has changed'),
+  });
+});
+
+test('step runs no code of the lab in which a trace lies', async () => {
+  const [lab, stranger] = [await failed(), new LoneLab()];
+  const trace = '.netsplit/failures/echo-A1.trace.ndjson';
+  for (const file of [trace, 'src/index.ts']) stranger.write(file, lab.read(file));
+  stranger.write('contract.ts', "throw new Error('it ran');");
+  expect(await typed(lab, 'step', `${stranger.dir}/${trace}`)).toMatchObject({
+    exitCode: 0,
+    stderr: '',
+  });
+});
+
+test('step prefers the failure of a test that has not passed since', async () => {
+  const lab = await failed();
+  lab.solve();
+  await typed(lab, 'test', 'A1');
+  expect((await asked(lab, 'step')).title).toContain('echo-B1');
+  await typed(lab, 'test');
+  expect((await asked(lab, 'step')).title).toContain('echo-A1');
+});
 
 test('hint prefers a failure of the latest code to one of older code', async () => {
   const lab = await failed();

@@ -37,7 +37,9 @@ The keys are those of the viewer: ? shows them. Without a terminal, the event is
 those around it; --json prints it as a document.`,
     )
     .action(async (what: string | undefined, test: string | undefined, options: StepOptions) =>
-      finish(await step(recordingOfTest(what, test, options, context) ?? what, options, context)),
+      finish(
+        await step((await recordingOfTest(what, test, options, context)) ?? what, options, context),
+      ),
     );
 }
 

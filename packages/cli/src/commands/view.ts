@@ -75,7 +75,9 @@ export function define(command: Command, context: Context, finish: Finish): void
       ),
     )
     .action(async (what: string | undefined, test: string | undefined, options: ViewOptions) =>
-      finish(await view(recordingOfTest(what, test, options, context) ?? what, options, context)),
+      finish(
+        await view((await recordingOfTest(what, test, options, context)) ?? what, options, context),
+      ),
     );
 }
 

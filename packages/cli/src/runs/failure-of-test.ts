@@ -55,15 +55,15 @@ function isTestId(word: string, desk: Context['desk']): boolean {
 const OF_A_NEW_RUN = ['scenario', 'solution', 'nodes', 'seed', 'bin'] as const;
 
 /** Like {@link failureOfTest}, for a command that shows the recording and runs no code. It says if that is outdated. */
-export function recordingOfTest(
+export async function recordingOfTest(
   first: string | undefined,
   second: string | undefined,
   options: Partial<Record<(typeof OF_A_NEW_RUN)[number], unknown>>,
   context: Context,
-): string | undefined {
+): Promise<string | undefined> {
   const failure = failureOfTest(first, second, context);
   if (failure === undefined) {
-    if (first !== undefined) sayIfPathIsOutdated(first, context);
+    if (first !== undefined) await sayIfPathIsOutdated(first, context);
     return undefined;
   }
   const option = OF_A_NEW_RUN.find((name) => options[name] !== undefined);
@@ -71,6 +71,6 @@ export function recordingOfTest(
     throw new UsageError(
       `--${option} starts a new run, and a test names a recorded one. Give one of the two.`,
     );
-  sayIfOutdated(failure.lab, failure.file, context);
+  await sayIfOutdated(failure.lab, failure.file, context);
   return failure.file;
 }

@@ -1,16 +1,30 @@
 import { existsSync, readdirSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import { failuresOf } from '../workspace/desk.ts';
+import { type Desk, failuresOf } from '../workspace/desk.ts';
 
-/** The newest trace of a failing test. */
-export function latestFailure(lab: Lab): string | undefined {
+/** The newest trace of a test that still fails, or else of any test. */
+export function latestFailure(lab: Lab, desk: Desk): string | undefined {
   const folder = failuresOf(lab);
   if (!existsSync(folder)) return undefined;
-  return readdirSync(folder)
+  const files = readdirSync(folder)
     .filter((name) => name.startsWith(`${lab.name}-`) && name.endsWith('.ndjson'))
     .map((name) => join(folder, name))
-    .toSorted((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs)[0];
+    .toSorted((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs);
+  const mended = mendedFailures(lab, desk);
+  return files.find((file) => !mended.has(file)) ?? files[0];
+}
+
+/** The traces whose tests have passed since they were recorded. */
+export function mendedFailures(lab: Lab, desk: Desk): ReadonlySet<string> {
+  const results = desk.progressOf(lab).read().labs[lab.name]?.tests ?? {};
+  const mended = new Set<string>();
+  for (const [test, { status, at }] of Object.entries(results)) {
+    const file = failureFile(lab, test);
+    if (status === 'passed' && existsSync(file) && Date.parse(at) > statSync(file).mtimeMs)
+      mended.add(file);
+  }
+  return mended;
 }
 
 export function failureFile(lab: Lab, test: string): string {

@@ -50,9 +50,9 @@ export async function runToShow(
 ): Promise<{ readonly source: TraceSource; readonly title: string }> {
   const lab = traceOrLab(name, { desk });
   if ('file' in lab) return { source: lab, title: lab.file };
-  const latest = options.scenario === undefined ? latestFailure(lab) : undefined;
+  const latest = options.scenario === undefined ? latestFailure(lab, desk) : undefined;
   if (latest !== undefined && options.solution !== true) {
-    sayIfOutdated(lab, latest, { desk, terminal });
+    await sayIfOutdated(lab, latest, { desk, terminal });
     return { source: { file: latest }, title: desk.shown(latest) };
   }
   const source = codeSource(options, desk.cwd);

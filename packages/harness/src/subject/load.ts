@@ -203,6 +203,11 @@ export function sourceOf(options: Omit<LoadOptions, 'contract'>): Promise<Subjec
   return readSource(options, options.checks ?? new Map());
 }
 
+/** The hash that traces and results have for a lab's code. It reads the files and runs none of them. @throws {SubjectError} */
+export async function codeHashOf(labDir: string, source: SubjectSource): Promise<string> {
+  return (await sourceOf({ labDir, source })).codeHash;
+}
+
 function nameOf(source: SubjectSource): string {
   return typeof source === 'string' ? source : `mutant:${source.mutant}`;
 }

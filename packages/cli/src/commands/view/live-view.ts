@@ -71,7 +71,7 @@ async function openingOf(
     const opening = await freshCluster(live, live.subject, { nodes, seed });
     return { opening, title: `${lab.manifest.title}, by hand` };
   }
-  const latest = scenario === undefined && solution !== true ? latestFailure(lab) : undefined;
+  const latest = scenario === undefined && solution !== true ? latestFailure(lab, desk) : undefined;
   if (latest !== undefined) {
     const title = desk.shown(latest);
     const opening = await failureOpening(latest, live);
