@@ -147,10 +147,10 @@ test('a solved lab suggests --coverage, unless the command has that option', asy
 
 test('--coverage finds a limit in an assignment', async () => {
   const lab = labWith(
-    'let n = word.length; n %= 64; this.all[n++] &= 255; n %= 4;',
+    'let n = word.length; n %= 64; n &= 7; this.all[n++] &= 255; n %= 4;',
     'all = { 5: 9 };',
   );
-  expect((await gapsOf(lab)).limits).toEqual(['n %= 64']);
+  expect((await gapsOf(lab)).limits).toEqual(['n %= 64', 'n &= 7']);
 });
 
 test('--coverage names a file that it cannot measure, and does not call it covered', async () => {

@@ -160,3 +160,10 @@ test('a scenario in the place of a lab leads to --scenario', async () => {
   const { trouble } = await typed({ dir: import.meta.dirname }, 'simulate', 'lost-reply');
   expect(trouble?.hint).toContain('npx netsplit simulate first-contact --scenario lost-reply');
 });
+
+test('step does not compare a failure of the reference with the code in src', async () => {
+  const lab = await failed();
+  lab.write('solution/index.ts', lab.read('src/index.ts'));
+  await typed(lab, 'test', 'A1', '--solution');
+  expect(await typed(lab, 'step', 'A1')).toMatchObject({ exitCode: 0, stderr: '' });
+});
