@@ -167,3 +167,10 @@ test('step does not compare a failure of the reference with the code in src', as
   await typed(lab, 'test', 'A1', '--solution');
   expect(await typed(lab, 'step', 'A1')).toMatchObject({ exitCode: 0, stderr: '' });
 });
+
+test('step opens a trace whose lab has a damaged lab.json', async () => {
+  const lab = await failed();
+  lab.write('lab.json', '{');
+  const trace = `${lab.dir}/.netsplit/failures/echo-A1.trace.ndjson`;
+  expect(await typed(new LoneLab(), 'step', trace)).toMatchObject({ exitCode: 0 });
+});

@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
-import { type Lab, labHolding } from '@netsplit/course';
+import { CourseFileError, type Lab, labHolding } from '@netsplit/course';
 import { readTrace } from '@netsplit/simulator';
 import { traceLines } from '@netsplit/simulator/file';
 import type { Context } from '../command.ts';
@@ -30,9 +30,18 @@ export async function sayIfOutdated(
 export async function sayIfPathIsOutdated(path: string, place: Place): Promise<void> {
   const file = resolve(place.desk.cwd, path);
   if (basename(dirname(file)) !== 'failures' || !existsSync(file)) return;
-  const alone = labHolding(dirname(file));
-  for (const lab of alone === undefined ? place.desk.labs : [alone])
-    await sayIfOutdated(lab, file, place);
+  for (const lab of possibleLabsOf(file, place)) await sayIfOutdated(lab, file, place);
+}
+
+function possibleLabsOf(file: string, { desk }: Place): readonly Lab[] {
+  try {
+    const alone = labHolding(dirname(file));
+    return alone === undefined ? desk.labs : [alone];
+  } catch (error) {
+    // A trace opens without its lab.
+    if (error instanceof CourseFileError) return [];
+    throw error;
+  }
 }
 
 /** False for a recording of the reference, or of a program in another language. */
