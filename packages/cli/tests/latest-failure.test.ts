@@ -161,10 +161,11 @@ test('a scenario in the place of a lab leads to --scenario', async () => {
   expect(trouble?.hint).toContain('npx netsplit simulate first-contact --scenario lost-reply');
 });
 
-test('step does not compare a failure of the reference with the code in src', async () => {
+test('step does not compare a failure of other code with the code in src', async () => {
   const lab = await failed();
-  lab.write('solution/index.ts', lab.read('src/index.ts'));
-  await typed(lab, 'test', 'A1', '--solution');
+  const trace = '.netsplit/failures/echo-A1.trace.ndjson';
+  lab.write(trace, lab.read(trace).replace('"subject":"src"', '"subject":"solution"'));
+  edit(lab, 'tries = 0');
   expect(await typed(lab, 'step', 'A1')).toMatchObject({ exitCode: 0, stderr: '' });
 });
 
