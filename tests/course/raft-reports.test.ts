@@ -959,3 +959,26 @@ test.each(['solution', 'another-solution'] as const)('%s makes no wrong step', a
     expect(found.map(({ sentence }) => `${scene.id}: ${sentence}`)).toEqual([]);
   }
 });
+
+test('E2.7 names the command that a leader drops when it removes itself', async () => {
+  const stepDown = 'becomeFollower(step, null);';
+  const edit: Edit = ['commit.ts', stepDown, `{ role.proposals.clear(); ${stepDown} }`];
+  const [failure] = await failuresWith('raft', [edit], 'E2.7');
+  expect(failure?.violation.sentence).toMatch(/committed its own removal .* r\d+ .* still waited/);
+  expect(failure?.advice).toContain("{ kind: 'deposed' }");
+});
+
+test.each<Edit>([
+  ['commit.ts', "answer(step, asker, { kind: 'reconfigured', members })", ''],
+  ['commit.ts', "answer(step, asker, { kind: 'applied', index, result })", ''],
+  ['membership.ts', "respond(step, id, { kind: 'refused', why })", ''],
+])('E2.7 blames no removal if %s lacks %s', async (...edit) => {
+  const [failure] = await failuresWith('raft', [edit], 'E2.7');
+  expect(failure?.violation.sentence).not.toContain('its own removal');
+});
+
+test('F2.7 does not blame the lease if an unwritten key reads null', async () => {
+  const [failure] = await failuresWith('raft', [['reads.ts', "?? ''", '?? null']], 'F2.7');
+  expect(failure?.violation.sentence).toContain('was null, which is not a text');
+  expect(failure?.advice).toContain('never written holds the empty text');
+});

@@ -32,6 +32,9 @@ const store: Model<Value, KvInput, Value> = {
 /** Step limit for the checker: a hundred times more than the hardest history of these tests needs. */
 const MAX_STEPS = 2_000_000;
 
+const ONLY_TEXTS =
+  "Every result is a text: the value of the key. A key that was never written holds the empty text, so a read gives store.get(key) ?? ''.";
+
 /** An operation with its command, and the act that answered it, if any. */
 interface Asked extends Operation<KvInput, Value> {
   readonly id: string;
@@ -112,12 +115,15 @@ export function expectLinearizable(cluster: RaftCluster): void {
     throw new Error('the checker names an operation that nobody asked for');
   const { command, askedAtMs, answer, output } = culprit;
   const before = result.prefix.length === 0 ? 'at first' : 'after what was answered before';
+  const isText = typeof output === 'string';
+  const given = isText ? `'${output}'` : `${JSON.stringify(output)}, which is not a text`;
   cluster.expect(
     false,
     `${answer?.node} was asked for ${told(command)} at ${round(askedAtMs)} ms, and the answer at ` +
-      `${round(answer?.atMs ?? 0)} ms was '${String(output)}'. No order of the commands gives that: ${before}, ` +
-      `${command.key} holds ${result.state}${overlooked(cluster, history, culprit)}`,
+      `${round(answer?.atMs ?? 0)} ms was ${given}. No order of the commands gives that: ${before}, ` +
+      `${command.key} holds ${result.state}${isText ? overlooked(cluster, history, culprit) : ''}`,
     answer,
+    isText ? undefined : ONLY_TEXTS,
   );
 }
 

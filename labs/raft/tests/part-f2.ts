@@ -336,7 +336,7 @@ const byLease = clusterProperty<Raft>({
   title: 'reads by lease are linearizable, as long as clocks drift within the bound',
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
-    'A lease begins when its round of heartbeats is sent. It is shorter than ELECTION_TIMEOUT_MIN_MS by the drift of both clocks. A restarted server refuses votes for ELECTION_TIMEOUT_MIN_MS.',
+    'First make part F and F2.6 pass. If only reads by lease are stale: a lease begins when its round of heartbeats is sent. It is shorter than ELECTION_TIMEOUT_MIN_MS by the drift of both clocks. A restarted server refuses votes for ELECTION_TIMEOUT_MIN_MS.',
   violates: 'a read returns the results of the latest committed write',
   scene: scene<Raft>({
     nodes: { server: [3, 5], client: [2, 3] },

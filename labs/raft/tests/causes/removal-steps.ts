@@ -2,6 +2,7 @@
 
 import { ELECTION_TIMEOUT_MAX_MS, majority } from '../../given.ts';
 import { Chronicle } from '../chronicle.ts';
+import { told } from '../commands.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { actsOf, gotIn, sentIn, type StepCheck, type WrongStep } from './steps.ts';
 
@@ -69,5 +70,37 @@ function loneLeader(cluster: RaftCluster): Found {
     at,
     advice:
       'The only member is a majority by itself, and gets no reply. So check for a majority after you append an entry, too. Count over the members of the latest configuration in your log, committed or not.',
+  };
+}
+
+/** The oldest open request is a command that still waited at a leader when that leader committed its own removal. */
+export function droppedAtRemoval(cluster: RaftCluster): Found {
+  const open = cluster.operations.find(({ answered, abandoned }) => !answered && !abandoned);
+  const asked = cluster.acts.find((act) => act.kind === 'requested' && act.id === open?.id);
+  if (asked === undefined || open?.request.kind !== 'propose') return undefined;
+  const { node, id } = open;
+  const own = actsOf(cluster, node, asked.event);
+  const outputs = own.acts.filter((act) => act.kind === 'output');
+  const at = outputs.find(
+    (act) => act.output === 'reconfigured' && !act.data.members.includes(node),
+  );
+  // Only a leader commits on a reply.
+  if (at === undefined || !gotIn(own, 'AppendEntriesReply').some(({ event }) => event === at.event))
+    return undefined;
+  const command = told(open.request.command);
+  // An election, a snapshot or the command's own turn may have lost the request before.
+  const hasOtherCause = outputs.some(
+    (act) =>
+      act.event <= at.event &&
+      (act.output === 'applied'
+        ? told(act.data.command) === command
+        : act.output !== 'reconfigured'),
+  );
+  if (hasOtherCause) return undefined;
+  return {
+    sentence: `${node} committed its own removal at #${at.event}, while ${id} (#${asked.event}) still waited. ${node} has not answered it since`,
+    at,
+    advice:
+      "A leader steps down when its removal is committed. Like any leader that steps down, it answers all waiting requests with { kind: 'deposed' } before it forgets them.",
   };
 }
