@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest';
+import { type Edit, failuresWith } from './edited-reference.ts';
+
+// Each case makes one mistake in the reference, and reads the report of one test.
+
+const inServer = (was: string, now: string): Edit => ['shard-server.ts', was, now];
+const before = (place: string, code: string): Edit => inServer(place, `${code} ${place}`);
+
+/** One table of clients for all shards. It takes `merged` when a shard brings a later answer. */
+function oneTable(merged: string): Edit[] {
+  return [
+    before('ticks = 0;', 'last = new Map();'),
+    inServer('shard?.answered.get', 'this.last.get'),
+    inServer('shard.answered.set', 'this.last.set'),
+    inServer('[...answered]', '[...this.last]'),
+    before(
+      "this.output('serves'",
+      `for (const [client, answer] of answered)
+        if (answer.number > (this.last.get(client)?.number ?? 0)) this.last.set(client, ${merged});`,
+    ),
+  ];
+}
+
+const MISTAKES = {
+  'a stored refusal': [
+    ...oneTable('answer'),
+    inServer('!this.shards.has(shardOf(command.key))', 'false'),
+    before(
+      'if (this.asked.get(client) !==',
+      "if (!shard && number > (before?.number ?? 0)) this.last.set(client, { number, result: '' });",
+    ),
+  ],
+  'a refusal that the client takes for a result': [
+    ['client.ts', 'message.result === null', 'false'],
+    ['client.ts', 'result: message.result', "result: message.result ?? ''"],
+  ],
+  'an old configuration': [
+    inServer(
+      'next.number !== this.configuration.number + 1',
+      'next.number === this.configuration.number',
+    ),
+  ],
+  'a number without its result': oneTable(
+    '{ ...answer, ...this.last.get(client), number: answer.number }',
+  ),
+  'the deletion of a live shard': [
+    before('this.leaving = this.leaving.filter', 'this.shards.get(entry.shard)?.store.clear();'),
+  ],
+  'a shard without its keys': [inServer('store: [...store]', 'store: []')],
+  'a shard without its answers': [inServer('[...answered]', '[]')],
+  'a retry that reads the key again': [
+    inServer("before?.result ?? ''", "shard.store.get(command.key) ?? ''"),
+  ],
+  'a shard that bypasses the log': [
+    inServer('if (this.isAwaited(message)) this.append(message)', 'this.onEntry(message)'),
+  ],
+  'a group that waits for a deletion for ever': [
+    inServer('this.awaited.size === 0', 'this.awaited.size + this.leaving.length === 0'),
+    inServer("case 'delete':", "case 'delete': return;"),
+  ],
+} satisfies Record<string, Edit[]>;
+
+type Mistake = keyof typeof MISTAKES;
+
+test.each<[string, Mistake, RegExp, RegExp]>([
+  ['C1', 'a stored refusal', /answered '' to d ← d1 .* did not serve/, /Store nothing/],
+  ['D5', 'a stored refusal', /did not serve/, /a refusal is not stored/],
+  [
+    'C1',
+    'a refusal that the client takes for a result',
+    /did not serve/,
+    /^A refusal is no result/,
+  ],
+  [
+    'C10',
+    'an old configuration',
+    /configuration 1 again .* behind configuration 2/,
+    /the next one/,
+  ],
+  ['C14', 'a number without its result', /Then the shard moved/, /number and its result together/],
+  ['D5', 'the deletion of a live shard', /reached the log of g2/, /only the old copy/],
+])('%s names %s', async (id, mistake, sentence, advice) => {
+  const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
+  expect(failure?.violation.sentence).toMatch(sentence);
+  expect(failure?.advice).toMatch(advice);
+});
+
+test.each<[string, Mistake]>([
+  ['C1', 'a shard without its keys'],
+  ['C10', 'a shard that bypasses the log'],
+  ['C10', 'a group that waits for a deletion for ever'],
+  ['C14', 'a shard without its answers'],
+  ['C14', 'a retry that reads the key again'],
+  ['D5', 'a shard without its keys'],
+])('%s names none of these causes for %s', async (id, mistake) => {
+  const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
+  expect(failure?.violation.sentence).not.toMatch(
+    /did not serve|behind configuration|Then the shard moved|reached the log/,
+  );
+});
