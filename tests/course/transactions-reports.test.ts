@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 type Case = readonly [mistake: string, id: string, edit: Edit, sentence: RegExp, advice: RegExp];
 
@@ -364,4 +366,89 @@ test('a value that another key has got is named with the key that lacks it', asy
     'F1',
   );
   expect(failure?.violation.sentence).toMatch(/nobody appended "r\d" to x2/);
+});
+
+test.each([
+  [
+    'a client that never retries',
+    'this.setTimer(id, 2 * RETRY_MS);',
+    /c\d has sent no server anything since/,
+    /a client repeats its request/,
+  ],
+  [
+    'a client with an old configuration',
+    "this.send(MASTER, { kind: 'which-configuration', number: null });",
+    /c\d never got/,
+    /asks for the latest configuration/,
+  ],
+  [
+    'a copy that gets no reply',
+    'this.post(repliesTo(shard, message));',
+    /still sends prepare to g\d/,
+    /reply to each copy/,
+  ],
+  [
+    'a message that is not repeated',
+    'this.post(requestsOf(shard, own));',
+    /No message has passed between the groups/,
+    /onTick/,
+  ],
+])(
+  'G9 names %s',
+  async (_, line, sentence, advice) => {
+    const [failure] = await failuresWith('transactions', [['groups.ts', line, ';']], 'G9');
+    expect(failure?.violation.sentence).toMatch(sentence);
+    expect(failure?.advice).toMatch(advice);
+  },
+  120_000,
+);
+
+test.each<Case>([
+  [
+    'a deadlock',
+    'G9',
+    [
+      'shard.ts',
+      'keysOf(steps).map(shardOf))].toSorted((a, b) => a - b)',
+      'steps.map(({ key }) => shardOf(key)))]',
+    ],
+    /g\d still sends prepare .* g\d still sends prepare/,
+    /Prevent deadlocks/,
+  ],
+  [
+    'a skipped configuration',
+    'G9',
+    [
+      'groups.ts',
+      'entry.number === this.configuration.number + 1',
+      'entry.number > this.configuration.number',
+    ],
+    /no entry with configuration 1/,
+    /only if it is the next one/,
+  ],
+])(
+  'with more runs, %s shows in the report of %s',
+  async (_, id, edit, sentence, advice) => {
+    const [result] = await runTests({
+      tests: (await testsOf('transactions')).filter((one) => one.id === id),
+      subject: await editedReference('transactions', [edit]),
+      runs: 50,
+    });
+    expect(result?.failure?.violation.sentence).toMatch(sentence);
+    expect(result?.failure?.advice).toMatch(advice);
+  },
+  120_000,
+);
+
+test.each([
+  ['A17', /The test has cut no link yet/, /^First make A1 pass/],
+  ['D25', /No client has sent any message/, /^First make D1 pass/],
+])('%s sends the starter to the first test of its part', async (id, sentence, advice) => {
+  const labDir = join(import.meta.dirname, '../../labs/transactions');
+  const [result] = await runTests({
+    tests: (await testsOf('transactions')).filter((one) => one.id === id),
+    subject: await loadSubject({ labDir, source: 'starter' }),
+  });
+  expect(result?.failure?.violation.sentence).toMatch(sentence);
+  expect(result?.failure?.advice).toMatch(advice);
 });

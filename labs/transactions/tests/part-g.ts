@@ -234,7 +234,7 @@ export const partG: readonly LabTest[] = [
     reading: moving,
     violates: rule.rule,
     guide:
-      'First make G4 and G7 pass. If a transaction waits for ever, find the group that has its shard, and the holder of its lock.',
+      'First make G4 and G7 pass. If a transaction waits for ever, find its last step. A message may be lost and not repeated, a shard may not arrive, or a key may stay locked. Prevent deadlocks, and let no late copy take a lock again.',
     scene: scene<Transactions>({
       nodes: { 'client-groups': [1, 2], server: [3, 5], log: 1, master: 1 },
       network: unreliable,

@@ -14,6 +14,7 @@ import {
   type WhichConfiguration,
 } from '../../given.ts';
 import { crashedReceivers } from './crashed-receivers.ts';
+import { groupTraffic } from './group-traffic.ts';
 
 type Run = Cluster<Transactions>;
 type Asked = Operation<Transactions>;
@@ -25,6 +26,8 @@ const RECENT_MS = 2000;
 
 const TO_RETRY =
   'A request, its entry or its answer may be lost, so a client repeats its request until it has the answer. Servers repeat their open messages in onTick.';
+const TO_ASK =
+  "The master's own message may be lost. A client without an answer asks for the latest configuration.";
 const TO_MOVE =
   'Repeat the messages of a move until the shard is in the log of its new group, and acknowledge it only then. The old group keeps the shard for that, also after later configurations.';
 
@@ -63,8 +66,7 @@ function lostClient(cluster: Run, asked: Asked, all: Configurations): Cause | un
     ? {
         sentence: `${sends}. ${node} never got it from ${MASTER}`,
         at,
-        advice:
-          "The master's own message may be lost. A client without an answer asks for the latest configuration.",
+        advice: TO_ASK,
       }
     : {
         sentence: `${sends}. ${node} got it in #${got.event}`,
@@ -72,6 +74,31 @@ function lostClient(cluster: Run, asked: Asked, all: Configurations): Cause | un
         advice:
           'A client keeps the configuration with the highest number, and looks up the group again for each retry.',
       };
+}
+
+/** A client that does not ask for the configuration that it lacks. The group that it keeps to has lost one of its keys. */
+function outdatedClient(cluster: Run, asked: Asked, all: Configurations): Cause | undefined {
+  const { node } = asked;
+  const number = all.length - 1;
+  const recent = cluster.sent((act) => act.node === node && act.atMs > cluster.nowMs - RECENT_MS);
+  const at = recent.at(-1);
+  if (at === undefined || recent.some(({ to }) => !isServer(to))) return undefined;
+  const known = Math.max(
+    0,
+    all.findLastIndex((_, one) => arrivalOf(cluster, one, [node]) !== undefined),
+  );
+  const ownerIn = (one: number, key: string) => all[one]?.[shardOf(key)];
+  const key = keysIn(asked).find(
+    (one) =>
+      ownerIn(known, one) === groupOf(at.to) &&
+      recent.every(({ to }) => groupOf(to) !== ownerIn(number, one)),
+  );
+  if (key === undefined) return undefined;
+  return {
+    sentence: `${node} still sends to ${groupOf(at.to)} in #${at.event}, but configuration ${number} has ${key} at ${ownerIn(number, key)}. ${node} never got it from ${MASTER}, and does not ask for it`,
+    at,
+    advice: TO_ASK,
+  };
 }
 
 /** The number of the first configuration that no entry of the group's log contains; -1 if it has all. */
@@ -109,6 +136,10 @@ function laggingGroup(cluster: Run, group: string, next: number, all: Configurat
     return told(
       `Ask for the number after that of the group's present configuration. If you do, ${group} has not taken configuration ${wanted}: look at onEntry.`,
     );
+  if (typeof wanted === 'number' && wanted > next)
+    return told(
+      `${group} asks for a later configuration than the one that its log lacks. Take a configuration only in onEntry, and only if it is the next one. Ask for the number after the present one.`,
+    );
   if (got === undefined && (gains.length === 0 || wanted === null))
     return told(
       "The master's own message may be lost, and the latest configuration may be several ahead. In onTick, ask for the next one by its number.",
@@ -138,10 +169,11 @@ function stuckMove(cluster: Run, asked: Asked, all: Configurations): Cause | und
     return way.length > 1 ? [`The shard of ${key} moves from ${way.join(' to ')}`] : [];
   });
   if (moves.length === 0) return undefined;
+  const { sentence, at = asked, advice } = groupTraffic(cluster, RECENT_MS);
   return {
-    sentence: moves.join('. '),
-    at: asked,
-    advice: `Look at the new group: either the shard has not arrived, or a key is still locked. ${TO_MOVE} Locks and finished transactions move with their shard, and a copy of an old entry must change nothing.`,
+    sentence: [sentence, ...moves].join('. '),
+    at,
+    advice: `Look whether the shard has arrived, with its locks and finished transactions. If not: ${TO_MOVE} Take no configuration while a shard is awaited. If it has: ${advice}`,
   };
 }
 
@@ -153,21 +185,48 @@ function lastStep(cluster: Run, asked: Asked): Cause | undefined {
   if (at === undefined || at.atMs < asked.invokedAtMs) return undefined;
   const last = `The last new entry of any log came from ${at.from} in #${at.event}`;
   const tried = lastTry(cluster, asked);
-  if (tried === undefined)
-    return { sentence: `${last}. The step after it is missing, or waits for a lock`, at };
+  if (tried === undefined) {
+    const missing = `${last}. The step after it is missing, or waits for a lock`;
+    if (!hasFaults(cluster)) return { sentence: missing, at };
+    const { sentence, advice } = groupTraffic(cluster, RECENT_MS);
+    return { sentence: `${missing}. ${sentence}`, at, advice };
+  }
   const sentence = `${last}. ${asked.node} has sent no server anything since #${tried}`;
-  // The harness explains a timer that fired without an effect.
-  const hasTimer = cluster.acts.some(
+  return hasTimerAfter(cluster, asked, tried)
+    ? { sentence, at }
+    : { sentence, at, advice: TO_RETRY };
+}
+
+/** The harness explains a timer that fired without an effect. */
+function hasTimerAfter({ acts }: Run, asked: Asked, tried: number): boolean {
+  return acts.some(
     ({ kind, node, event }) => kind === 'timer' && node === asked.node && event > tried,
   );
-  return hasTimer ? { sentence, at } : { sentence, at, advice: TO_RETRY };
+}
+
+function hasFaults({ acts }: Run): boolean {
+  return acts.some(
+    (act) => act.kind === 'dropped' || act.kind === 'crashed' || (act.kind === 'sent' && act.lost),
+  );
+}
+
+/** A client that has given up, although no server has replied to its last try. */
+function idleClient(cluster: Run, asked: Asked): Cause | undefined {
+  const tried = lastTry(cluster, asked);
+  if (tried === undefined || hasTimerAfter(cluster, asked, tried)) return undefined;
+  const replies = cluster.delivered(({ node, from }) => node === asked.node && isServer(from));
+  if (replies.some(({ event }) => event > tried)) return undefined;
+  return {
+    sentence: `${asked.node} has sent no server anything since #${tried}, and has got no reply to that`,
+    at: cluster.sent(({ event }) => event === tried).at(-1),
+    advice: TO_RETRY,
+  };
 }
 
 /** The event of the client's last message to a server, if the client has given up in a run with faults. */
 function lastTry(cluster: Run, { node: client, invokedAtMs }: Asked): number | undefined {
-  const hasFaults = cluster.acts.some(({ kind }) => kind === 'dropped' || kind === 'crashed');
   const tried = cluster.sent(({ node, to }) => node === client && isServer(to)).at(-1);
-  if (!hasFaults || tried === undefined) return undefined;
+  if (!hasFaults(cluster) || tried === undefined) return undefined;
   // Even a client that doubles its interval sends again after the first third of its wait.
   return tried.atMs - invokedAtMs < (cluster.nowMs - invokedAtMs) / 3 ? tried.event : undefined;
 }
@@ -205,9 +264,13 @@ export function stuckGroups(cluster: Run, awaited?: Asked): Cause | undefined {
   const assigned = cluster.acts.flatMap((act) =>
     act.kind === 'requested' && act.request.kind === 'assign' ? [act.request.shards] : [],
   );
-  if (assigned.length === 0) return lastStep(cluster, asked);
+  if (assigned.length === 0) return lastStep(cluster, asked) ?? idleClient(cluster, asked);
   const all = [FIRST_CONFIGURATION.shards, ...assigned];
   return (
-    lostClient(cluster, asked, all) ?? stuckMove(cluster, asked, all) ?? lastStep(cluster, asked)
+    lostClient(cluster, asked, all) ??
+    outdatedClient(cluster, asked, all) ??
+    idleClient(cluster, asked) ??
+    stuckMove(cluster, asked, all) ??
+    lastStep(cluster, asked)
   );
 }

@@ -11,7 +11,7 @@ import { audit, commits, contend } from '../workloads.ts';
 
 export const rule = isolation(
   'strict-serializable',
-  'Lock the keys that are read too, and keep each lock until the writes are applied. Change locks, data and decisions only in onEntry. A shard that moves must lose none of them.',
+  'Lock the keys that are read too, and keep each lock until the writes are applied. Change locks, data and decisions only in onEntry. A shard that moves must lose none of them. An entry may come out of the log twice: its copy must not count as another vote or step.',
 );
 const neverAborted = invariant<Transactions>(
   'every transaction of part G commits in the end',
