@@ -19,14 +19,10 @@ import {
 } from '../log-cluster.ts';
 import { type Led, sceneTest, type Tested } from '../scene-test.ts';
 import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
+import { nodesWith, OLD, SPARE } from './nodes.ts';
 
-const OLD = ['r1', 'r2', 'r3'];
-const SPARE = ['r4', 'r5'];
 const TO_R4: Members = { kind: 'members', replicas: ['r4'] };
-const NODES = Object.fromEntries([
-  ...[...OLD, ...SPARE].map((replica) => [replica, 'replica-with-members'] as const),
-  ...['c1', 'c2', 'c3'].map((client) => [client, 'client'] as const),
-]);
+const NODES = nodesWith({ clients: 3 });
 
 /** One of the first members leads, c1 and c2 know it, and x is 'a'. r4 and r5 have been down from the start. */
 async function withTwoClients({ subject, invariants }: Tested): Promise<Led> {

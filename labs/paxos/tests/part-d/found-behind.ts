@@ -6,11 +6,9 @@ import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { nodesWith } from './nodes.ts';
 
-const nodes = Object.fromEntries([
-  ...['r1', 'r2', 'r3', 'r4', 'r5'].map((replica) => [replica, 'replica-with-members'] as const),
-  ...['c1', 'c2', 'c3'].map((client) => [client, 'client'] as const),
-]);
+const nodes = nodesWith({ clients: 3 });
 const network = { delayMs: 5 };
 const guide =
   'A new leader keeps the value that its promises name for each slot. It proposes that value when it has applied all slots before it.';
@@ -100,7 +98,7 @@ function behindCommands(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(keepAdvice), noAppendIsLost];
   const hand = new ByHand(
     subject.cluster({
-      nodes: { ...nodes, c4: 'client', c5: 'client' },
+      nodes: nodesWith({ clients: 5 }),
       invariants,
       network,
       isByHand: true,

@@ -5,11 +5,9 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { lawsWith } from '../steering.ts';
+import { nodesWith, OLD } from './nodes.ts';
 
-const nodes = Object.fromEntries([
-  ...['r1', 'r2', 'r3', 'r4', 'r5'].map((replica) => [replica, 'replica-with-members'] as const),
-  ...['c1', 'c2'].map((client) => [client, 'client'] as const),
-]);
+const nodes = nodesWith({ clients: 2 });
 const network = { delayMs: 5 };
 const guide =
   'Compare the ballots of the two leaders. Compute a ballot from your place among all replicas and from their number, not from the members.';
@@ -32,7 +30,7 @@ export const outsideLeaders: LabTest = labTest<ReplicatedLog>({
       const hand = new ByHand(
         subject.cluster({ nodes, invariants: lawsWith(guide), network, isByHand: true }),
       );
-      const voters = ['r1', 'r2', 'r3'].filter((member) => member !== rival);
+      const voters = OLD.filter((member) => member !== rival);
       for (let count = 0; count < ballots; count++) {
         hand.restart(rival);
         hand.wakeUntilSent(rival);

@@ -6,12 +6,9 @@ import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { FIVE, nodesWith } from './nodes.ts';
 
-const FIVE = ['r1', 'r2', 'r3', 'r4', 'r5'];
-const NODES = Object.fromEntries([
-  ...FIVE.map((replica) => [replica, 'replica-with-members'] as const),
-  ...['c1', 'c2', 'c3', 'c4'].map((client) => [client, 'client'] as const),
-]);
+const NODES = nodesWith({ clients: 4 });
 const guide =
   'In this scene r3 gets the promises of r3, r4 and r5, and only r3 of these stays a member. Ask for promises after every change, also after one that adds no member.';
 

@@ -17,13 +17,9 @@ import {
 } from '../log-cluster.ts';
 import { type Led, sceneTest, type Tested } from '../scene-test.ts';
 import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
+import { FIVE, nodesWith, OLD, SPARE } from './nodes.ts';
 
-const OLD = ['r1', 'r2', 'r3'];
-const SPARE = ['r4', 'r5'];
-const NODES = Object.fromEntries([
-  ...[...OLD, ...SPARE].map((replica) => [replica, 'replica-with-members'] as const),
-  ...['c1', 'c2'].map((client) => [client, 'client'] as const),
-]);
+const NODES = nodesWith({ clients: 2 });
 
 /** One of the first members leads, c1 knows it, and x is 'a'. r4 and r5 are down. */
 async function withOneClient({ subject, invariants }: Tested): Promise<Led> {
@@ -101,7 +97,7 @@ const replacedChange = sceneTest(
   async (begin) => {
     const { cluster } = await begin();
     cluster.restart('r4');
-    for (const replica of [...OLD, ...SPARE]) cluster.cutOneWay(replica, 'c1');
+    for (const replica of FIVE) cluster.cutOneWay(replica, 'c1');
     const first = members('r4');
     const asked = cluster.request('c1', first);
     await runAtMost(cluster, 4 * ALONE_MS, () => appliersOf(cluster, first).size > 0);
@@ -175,7 +171,7 @@ const leaderAmongTheNew = sceneTest(
     crash(cluster, third);
     cluster.restart(unaware);
     await cluster.runFor(ALONE_MS);
-    await restart(cluster, ...[...OLD, ...SPARE].filter((replica) => !cluster.isUp(replica)));
+    await restart(cluster, ...FIVE.filter((replica) => !cluster.isUp(replica)));
     await finish(cluster);
   },
 );

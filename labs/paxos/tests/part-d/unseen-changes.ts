@@ -19,9 +19,9 @@ import {
 } from '../log-cluster.ts';
 import { expectLinearizable, logLaws } from '../log-laws.ts';
 import { ALONE_MS, connectOnly, favour, lawsWith, runAtMost } from '../steering.ts';
+import { nodesWith, OLD, SPARE } from './nodes.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
-const OLD = ['r1', 'r2', 'r3'];
 const TO_R4: Members = { kind: 'members', replicas: ['r4'] };
 
 interface Beginning {
@@ -32,12 +32,10 @@ interface Beginning {
 
 /** One of the first members leads, and x is 'a'. r4 and r5 are down. */
 async function begin(subject: Subject<ReplicatedLog>, invariants = logLaws): Promise<Beginning> {
-  const nodes: Record<NodeId, string> = {};
-  for (const replica of [...OLD, 'r4', 'r5']) nodes[replica] = 'replica-with-members';
-  for (const client of ['c1', 'c2', 'c3', 'c4']) nodes[client] = 'client';
+  const nodes = nodesWith({ clients: 4 });
   const cluster = subject.cluster({ nodes, invariants, network: { delayMs: 5 } });
   await cluster.runFor(1);
-  for (const replica of ['r4', 'r5']) cluster.crash(replica);
+  for (const replica of SPARE) cluster.crash(replica);
   await getDone(cluster, 'c1', put('x', 'a'));
   await cluster.runFor(2 * HEARTBEAT_MS);
   const leader = lastHeardBy(cluster, 'c1');
@@ -172,7 +170,7 @@ const voteOfAnHeir = labTest<ReplicatedLog>({
   guide: MEMBERS_OF_THE_SLOT,
   run: async (subject) => {
     const { cluster, leader, followers } = await begin(subject, lawsWith(MEMBERS_OF_THE_SLOT));
-    for (const replica of ['r4', 'r5']) cluster.restart(replica);
+    for (const replica of SPARE) cluster.restart(replica);
     await cluster.runFor(2 * HEARTBEAT_MS);
     // The leader and the two replicas that are no members accept b. The answer of r4 is late.
     connectOnly(cluster, leader, 'r4', 'r5', 'c1');
@@ -180,7 +178,7 @@ const voteOfAnHeir = labTest<ReplicatedLog>({
     cluster.inject({ kind: 'rule', atMs, from: 'r4', to: leader, verdict: 'delay', byMs: LATE_MS });
     const asked = cluster.request('c1', append('x', 'b'));
     await cluster.runFor(20);
-    for (const replica of ['r4', 'r5']) cluster.crash(replica);
+    for (const replica of SPARE) cluster.crash(replica);
     // The other members choose the change for that slot.
     connectOnly(cluster, ...followers, 'c2');
     const change = cluster.request('c2', TO_R4);
