@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of the first example that fails.
 
@@ -289,4 +291,54 @@ test.each<[string, string, Edit[], RegExp, RegExp]>([
   const [failure] = await failuresWith('paxos', edits, id);
   expect(failure?.violation.sentence).toMatch(cause);
   expect(failure?.violation.advice).toMatch(advice);
+});
+
+test.each([
+  [
+    'no new leader',
+    '!this.isMajority(this.promises.keys())',
+    'this.promises.size < 3',
+    /no replica has output 'accepted' since/,
+    /^Another replica has to lead/,
+  ],
+  [
+    'a slot that is left out',
+    'this.next = last + 1',
+    'this.next = last + (last ? 2 : 1)',
+    /No running replica has output 'accepted' for slot 5/,
+    /leaves out no slot/,
+  ],
+  [
+    'votes that are not counted',
+    'proposal === undefined',
+    "proposal?.entry.kind !== 'request'",
+    /r1, r2 accepted .* for slot 3/,
+    /That is a majority/,
+  ],
+  [
+    'a request that is not repeated',
+    '!this.mayPropose(slot)',
+    "entry.kind === 'no-op'",
+    /only r\d accepted .* for slot 3/,
+    /repeats each proposal/,
+  ],
+])('B61 names %s', async (_, was, now, cause, advice) => {
+  const [failure] = await failuresWith('paxos', [['replica.ts', was, now]], 'B61');
+  expect(failure?.violation.sentence).toMatch(cause);
+  expect(failure?.advice).toMatch(advice);
+});
+
+test('B61 does not blame lost requests for a command that is applied twice', async () => {
+  const edit: Edit = ['client.ts', 'onTimer(): void {', 'onTimer(): void { this.number += 1;'];
+  const [failure] = await failuresWith('paxos', [edit], 'B61');
+  expect(failure?.advice).toMatch(/^A client sends a command again under its old number/);
+});
+
+test.each(['D25', 'D26'])('%s sends the starter to D1', async (id) => {
+  const labDir = join(import.meta.dirname, '../../labs/paxos');
+  const [result] = await runTests({
+    tests: (await testsOf('paxos')).filter((one) => one.id === id),
+    subject: await loadSubject({ labDir, source: 'starter' }),
+  });
+  expect(result?.failure?.advice).toMatch(/^First make D1 pass/);
 });

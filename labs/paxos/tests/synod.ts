@@ -71,9 +71,10 @@ export async function acceptedBy(
       ({ node, message }) =>
         node === acceptor && message.kind === 'Accepted' && message.value === value,
     ).length > 0;
+  const [accept, say] = acceptors.length === 1 ? ['accepts', 'says'] : ['accept', 'say'];
   await cluster.runUntil(() => acceptors.every(accepted), {
     withinMs: CHOSEN_WITHIN_MS,
-    what: `${acceptors.join(' and ')} accept '${value}', and say so with Accepted`,
+    what: `${acceptors.join(' and ')} ${accept} '${value}', and ${say} so with Accepted`,
   });
 }
 

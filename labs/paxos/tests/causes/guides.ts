@@ -29,3 +29,15 @@ function andGuide(advice: string, test: LabTest, violation: Violation): string {
   const guide = guideOf(test, violation);
   return guide === '' ? advice : `${advice} General advice for this test: ${guide}`;
 }
+
+/** A test by hand waits only for its first command, in an ordinary cluster. Its guide is about the scene after that. */
+export function beforeTheScene<P extends Protocol>(
+  _cluster: Cluster<P>,
+  { kind }: Violation,
+  { part }: LabTest,
+): Finding<P> | undefined {
+  if (kind !== 'stalled') return undefined;
+  return {
+    advice: `First make ${part}1 pass. This is a single command without any fault: the scene of this test has not begun.`,
+  };
+}

@@ -14,6 +14,9 @@ type Cause = Finding<ReplicatedLog>;
 /** A client that still tries has sent something in this time. */
 const RECENT_MS = 1000;
 
+const COUNT_VOTES =
+  "That is a majority. Check that each replica answers the leader, also when it is asked again, and that the leader counts these answers and its own vote. Then it says output('chosen', …). A new leader proposes the slot again.";
+
 const KEEP_SLOTS =
   'Send a replica the chosen slots that it lacks. Keep each slot until every replica has applied it, also a replica that you have never heard from.';
 
@@ -58,6 +61,8 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
     if (behind === undefined) return { sentence, advice };
     return { sentence: `${sentence}. ${behind}`, advice: `${KEEP_SLOTS} ${advice}` };
   }
+  const orphaned = withoutSuccessor(cluster, [...voters], slot);
+  if (orphaned !== undefined) return orphaned;
   const members = membersOf(cluster, slot);
   const sentence = `${namesOf([...voters])} accepted that command for slot ${slot}, and no replica has output 'chosen' for that slot`;
   return {
@@ -65,7 +70,25 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
     advice:
       members.filter((member) => voters.has(member)).length < majority(members.length)
         ? `That is no majority of ${members.join(' ')}. The leader asks all replicas to accept, and asks again until they answer. A replica accepts each ballot that is not below its promise, and refuses the others, so that a replaced leader stops. A new leader proposes the slot again.`
-        : "That is a majority. Check that each replica answers the leader, also when it is asked again, and that the leader counts these answers and its own vote. Then it says output('chosen', …). A new leader proposes the slot again.",
+        : COUNT_VOTES,
+  };
+}
+
+/** All replicas that accepted the command are down, and the others have accepted nothing since. */
+function withoutSuccessor(
+  cluster: LogCluster,
+  voters: readonly NodeId[],
+  slot: number,
+): Cause | undefined {
+  const crash = cluster.acts.findLast(
+    ({ kind, node }) => kind === 'crashed' && voters.includes(node),
+  );
+  if (crash === undefined || voters.some((voter) => cluster.isUp(voter))) return undefined;
+  if (cluster.outputs('accepted').some(({ event }) => event > crash.event)) return undefined;
+  return {
+    sentence: `${namesOf(voters)} accepted that command for slot ${slot}. ${crash.node} crashed at #${crash.event}, and no replica has output 'accepted' since`,
+    advice:
+      'Another replica has to lead. Check that each begins a ballot after its time-out, tries again if that fails, and leads with the promises of a majority, its own among them. If one leads, check that it proposes the open slots, and that the client gets to it.',
   };
 }
 
@@ -105,17 +128,36 @@ function notApplied(cluster: LogCluster, slot: number): Cause {
   const hole = [...new Set([first, ...[...chosen].map((one) => one + 1)])]
     .toSorted((one, other) => one - other)
     .find((one) => one < slot && !chosen.has(one));
-  if (hole !== undefined) {
-    return {
-      sentence: `That command is chosen for slot ${slot}, and no replica has output 'chosen' for slot ${hole}`,
-      advice: `Nobody can apply slot ${slot} before slot ${hole}. A leader leaves out no slot, and repeats each proposal until it is chosen. A new leader proposes for each open slot the value that the promises name, or a command that does nothing.`,
-    };
-  }
+  if (hole !== undefined) return openHole(cluster, slot, hole);
   return {
     sentence: `That command is chosen for slot ${slot}, and no replica has output 'applied' for it`,
     advice:
       'Whenever a slot is chosen, apply all chosen slots that follow the last applied one, and go past a no-op. The leader has to know all earlier slots. Leave a command out as a copy only if its client has had that number applied.',
   };
+}
+
+/** Says how far the latest proposal has come for an open slot before that of the command. */
+function openHole(cluster: LogCluster, slot: number, hole: number): Cause {
+  const open = `That command is chosen for slot ${slot}, and no replica has output 'chosen' for slot ${hole}`;
+  const advice = `Nobody can apply slot ${slot} before slot ${hole}. A leader leaves out no slot, and repeats each proposal until it is chosen. A new leader proposes for each open slot the value that the promises name, or a command that does nothing.`;
+  const votes = cluster
+    .outputs('accepted')
+    .filter(({ node, data }) => data.slot === hole && cluster.isUp(node));
+  const last = votes.at(-1);
+  if (last === undefined)
+    return {
+      sentence: `${open}. No running replica has output 'accepted' for slot ${hole}`,
+      advice,
+    };
+  const value = valueText(last.data.command);
+  const voters = votes
+    .filter(({ data }) => valueText(data.command) === value)
+    .map(({ node }) => node);
+  const accepted = `${namesOf(voters)} accepted ${value} for slot ${hole}`;
+  const members = membersOf(cluster, hole);
+  return members.filter((member) => voters.includes(member)).length < majority(members.length)
+    ? { sentence: `${open}. Of the running replicas, only ${accepted}`, advice }
+    : { sentence: `${open}. ${accepted}`, advice: `${COUNT_VOTES} ${advice}` };
 }
 
 function notProposed(cluster: LogCluster, { node }: Asked): Cause | undefined {

@@ -14,6 +14,7 @@ import {
   put,
   restart,
 } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
 import { sceneTest, type Tested } from '../scene-test.ts';
 import { ALONE_MS, connectOnly, favour, finish, runAtMost } from '../steering.ts';
 
@@ -107,9 +108,10 @@ const lostNoOp = sceneTest(
     id: 'B61',
     title: 'a new leader fills a hole though its first requests are lost',
     guide:
-      'No client asks again for a command that does nothing. With each heartbeat, repeat the accept requests of all open slots, also of those that you took over.',
+      'If only the new leader has accepted a slot, its requests may be lost. With each heartbeat, repeat the accept requests of all open slots, also of those that you took over. No client asks again for a command that does nothing.',
   },
-  withClients,
+  // A request that is not repeated breaks no rule, so each rule keeps its own advice.
+  ({ subject }, clients: number) => withClients({ subject, invariants: logLaws }, clients),
   async (begin) => {
     for (const afterMs of TRIES_AFTER_MS) {
       for (const place of [0, 1]) {

@@ -6,7 +6,7 @@ import { outsideLeaders } from './outside-leaders.ts';
 import { fewerMembers, moreMembers } from './resized-members.ts';
 import { firstMembers } from './first-members.ts';
 import { foundBehind } from './found-behind.ts';
-import { withGuide } from '../causes/guides.ts';
+import { beforeTheScene, withGuide } from '../causes/guides.ts';
 import { whereItStops } from '../causes/log-stalls.ts';
 import {
   answeredEarly,
@@ -19,20 +19,17 @@ import { severalChanges } from './several-changes.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
-export const explainedD: readonly LabTest[] = explained(
-  [
-    ...partD,
-    ...unseenChanges,
-    ...aroundAChange,
-    ...severalChanges,
-    firstMembers,
-    fewerMembers,
-    foundBehind,
-    outsideLeaders,
-    moreMembers,
-  ],
+const causes = [
   chosenByOthers,
   countedTooSoon,
   answeredEarly,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
-);
+];
+
+export const explainedD: readonly LabTest[] = [
+  ...explained(
+    [...partD, ...unseenChanges, ...aroundAChange, ...severalChanges, firstMembers],
+    ...causes,
+  ),
+  ...explained([fewerMembers, foundBehind, outsideLeaders, moreMembers], beforeTheScene, ...causes),
+];
