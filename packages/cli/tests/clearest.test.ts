@@ -41,6 +41,15 @@ test.each([
   ).toBe(id);
 });
 
+test('a later example with a long run is not shown, however early it goes wrong', () => {
+  const [first, later] = [
+    failed('B1', 'example', 900, 'Again.'),
+    failed('B2', 'example', 20, 'Again.'),
+  ];
+  expect(shown(first, { ...later, events: 30 })).toBe('B2');
+  expect(shown(first, { ...later, events: 5000 })).toBe('B1');
+});
+
 test('a property that did not shrink gives way to a later part, if that is begun', () => {
   const results = [failed('B7', 'property', 17_000), failed('C2', 'example', 16)];
   expect(shown(...results)).toBe('B7');

@@ -44,7 +44,23 @@ export async function typedOn(
   lab: Pick<LoneLab, 'dir'>,
   ...args: readonly string[]
 ): Promise<Said> {
-  const { json, kept, terminal } = terminalFor(args, columns);
+  const kept = streams();
+  Object.assign(kept.stdout, { columns });
+  return typedInto(kept, lab, args);
+}
+
+/** The same with a user at a terminal, not in a pipe. */
+export function typedByHand(lab: Pick<LoneLab, 'dir'>, ...args: readonly string[]): Promise<Said> {
+  return typedInto({ ...streams({ NO_COLOR: '1' }, true), stdin: { isTTY: true } }, lab, args);
+}
+
+async function typedInto(
+  kept: ReturnType<typeof streams>,
+  lab: Pick<LoneLab, 'dir'>,
+  args: readonly string[],
+): Promise<Said> {
+  const json = args.includes('--json');
+  const terminal = new Terminal(kept, { json });
   try {
     const desk = new Desk(lab.dir, terminal);
     const exitCode = await runProgram(args, { terminal, desk, env: process.env });
@@ -79,10 +95,3 @@ export async function asked(
 }
 
 export type AnyDocument = Readonly<Record<string, unknown>>;
-
-function terminalFor(args: readonly string[], columns?: number) {
-  const json = args.includes('--json');
-  const kept = streams();
-  Object.assign(kept.stdout, { columns });
-  return { json, kept, terminal: new Terminal(kept, { json }) };
-}

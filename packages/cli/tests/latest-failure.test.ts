@@ -24,6 +24,16 @@ test.each(['B1', 'b1', '. B1'])(
   },
 );
 
+test('replay takes a lab for its latest failure', async () => {
+  expect(await asked(await failed(), 'replay', '.')).toMatchObject({
+    trace: expect.stringContaining('echo-A1.trace'),
+    same: true,
+  });
+  expect((await typed(new LoneLab(), 'replay', '.')).trouble?.message).toBe(
+    'echo has no recorded failure.',
+  );
+});
+
 test('step says how to get the failure of a test that has none', async () => {
   const { trouble } = await typed(new LoneLab(), 'step', 'B1');
   expect(trouble).toMatchObject({

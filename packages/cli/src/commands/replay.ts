@@ -5,7 +5,7 @@ import type { LabTest, Recheck, Replay, Subject } from '@netsplit/harness';
 import { readTrace, sentence, type Trace, type TraceProblem } from '@netsplit/simulator';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
-import { failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
+import { failureOfLab, failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
 import { loadScenarios, loadTests } from '../workspace/lab-code.ts';
 import { modelOrigin, replayModel } from './explore/model-trace.ts';
@@ -35,7 +35,7 @@ export function define(command: Command, context: Context, finish: Finish): void
   command
     .argument(
       '<trace>',
-      'the trace that a failure names, or one that simulate kept; or the lab of a test',
+      'the trace that a failure names, or one that simulate kept; or a lab, for its latest failure',
     )
     .argument(...TEST_ARGUMENT)
     .option(
@@ -60,15 +60,11 @@ Every choice of the recorded run is made again: which message arrives when, what
 Of a counterexample that explore kept, it also says whether these steps still violate the property.
 Exit code 0: the run is the same as recorded. 1: it differs, and the first difference is printed. 3: the recording is damaged.`,
     )
-    .action(async (trace: string, test: string | undefined, options: ReplayOptions) =>
-      finish(
-        await replayTrace(
-          failureOfTest(trace, test, context, options.lab)?.file ?? trace,
-          options,
-          context,
-        ),
-      ),
-    );
+    .action(async (trace: string, test: string | undefined, options: ReplayOptions) => {
+      const ofTest = await failureOfTest(trace, test, context, options.lab);
+      const file = ofTest?.file ?? failureOfLab(trace, context) ?? trace;
+      finish(await replayTrace(file, options, context));
+    });
 }
 
 async function replayTrace(

@@ -225,7 +225,9 @@ async function runOnce(
     const onEarlyFailure = (result: TestResult): void => lines.sayEarly(result);
     const session = { lab, tests, subject, source, checks, ...how, keep, jobs, onEarlyFailure };
     const stopsAtHangs = options.all !== true && !terminal.json;
-    for await (const result of runSession({ ...session, stopsAtHangs }, desk, terminal)) {
+    // A script may read the trace of any failure.
+    const showsOne = options.all !== true && terminal.interactive;
+    for await (const result of runSession({ ...session, stopsAtHangs, showsOne }, desk, terminal)) {
       results.push(result);
       lines.say(result);
       if (options.verbose === true) sayDrawn(result, terminal);

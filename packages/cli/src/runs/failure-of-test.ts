@@ -1,11 +1,12 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { Context } from '../command.ts';
 import { InputError, UsageError } from '../errors.ts';
 import { targetIn, targetOf } from '../workspace/target.ts';
-import { failureFile } from './latest-failure.ts';
+import { failureFile, latestFailure } from './latest-failure.ts';
 import { sayIfOutdated, sayIfPathIsOutdated } from './outdated-failure.ts';
+import { recordIfFailed } from './unrecorded-failure.ts';
 
 /** `B6`, `F.10` or `E2.18` */
 const TEST_ID = /^[a-z][\d.]*\d$/i;
@@ -21,12 +22,13 @@ export const TEST_ARGUMENT = [
  * @param labName the lab of a test that stands alone. Default: the current lab
  * @throws {InputError} if that test has left no trace
  */
-export function failureOfTest(
+export async function failureOfTest(
   first: string | undefined,
   second: string | undefined,
-  { desk }: Context,
+  context: Context,
   labName?: string,
-): { readonly lab: Lab; readonly file: string } | undefined {
+): Promise<{ readonly lab: Lab; readonly file: string } | undefined> {
+  const { desk } = context;
   if (first === undefined) return undefined;
   if (second === undefined && !isTestId(first, desk)) return undefined;
   if (second === undefined && labName === undefined && desk.labs.length === 0) return undefined;
@@ -37,6 +39,7 @@ export function failureOfTest(
   if (test === undefined)
     throw new UsageError(`${second ?? first} is a part. Name one of its tests.`);
   const file = failureFile(lab, test.id);
+  if (!existsSync(file)) await recordIfFailed(lab, test.id, context);
   if (!existsSync(file)) {
     throw new InputError(
       `${test.id} of ${lab.name} has no recorded failure.`,
@@ -44,6 +47,23 @@ export function failureOfTest(
     );
   }
   return { lab, file };
+}
+
+/**
+ * The trace of the latest failure of a lab. Undefined if the word names no lab of the course.
+ *
+ * @throws {InputError} if the lab has no trace
+ */
+export function failureOfLab(word: string, { desk }: Context): string | undefined {
+  const lab = desk.labNamed(word);
+  const isFile = statSync(resolve(desk.cwd, word), { throwIfNoEntry: false })?.isFile() === true;
+  if (lab === undefined || isFile) return undefined;
+  const file = latestFailure(lab, desk);
+  if (file !== undefined) return file;
+  throw new InputError(
+    `${lab.name} has no recorded failure.`,
+    `A test of a cluster writes its trace when it fails: npx netsplit test ${desk.wordFor(lab)}`,
+  );
 }
 
 /** A file or a lab of the same name goes first. */
@@ -54,14 +74,14 @@ function isTestId(word: string, desk: Context['desk']): boolean {
 
 const OF_A_NEW_RUN = ['scenario', 'solution', 'nodes', 'seed', 'bin'] as const;
 
-/** Like {@link failureOfTest}, for a command that shows the recording and runs no code. It says if that is outdated. */
+/** Like {@link failureOfTest}, for a command that shows the recording. It says if that is outdated. */
 export async function recordingOfTest(
   first: string | undefined,
   second: string | undefined,
   options: Partial<Record<(typeof OF_A_NEW_RUN)[number], unknown>>,
   context: Context,
 ): Promise<string | undefined> {
-  const failure = failureOfTest(first, second, context);
+  const failure = await failureOfTest(first, second, context);
   if (failure === undefined) {
     if (first !== undefined) await sayIfPathIsOutdated(first, context);
     return undefined;

@@ -1,6 +1,8 @@
 // Runs tests of a session in another thread.
 import { type Catalogue, labAt } from '@netsplit/course';
-import { type CheckCache, runTests } from '@netsplit/harness';
+import type { CheckCache, TestRun } from '@netsplit/harness';
+import { runOneTest } from '../commands/test/one-test.ts';
+import type { Leads } from '../commands/test/side-failures.ts';
 import { type CodeSource, loadCode } from '../workspace/code-under-test.ts';
 import { citationFrom, loadTests } from '../workspace/lab-code.ts';
 import { toSent, type SentResult } from './sent-result.ts';
@@ -18,7 +20,7 @@ export interface SessionData {
   readonly tests: readonly string[];
   /** Options of `runTests`. */
   readonly how: Pick<
-    Parameters<typeof runTests>[0],
+    TestRun,
     | 'seed'
     | 'repeat'
     | 'runs'
@@ -29,6 +31,7 @@ export interface SessionData {
     | 'traceDir'
     | 'labWord'
   >;
+  readonly leads?: Leads;
   /** The readings that failures cite. */
   readonly catalogue: Catalogue;
 }
@@ -47,8 +50,6 @@ export const prepare: Prepare<SessionData, SentResult> = async (data) => {
   return async (piece) => {
     const test = tests[piece];
     if (test === undefined) throw new Error(`no test ${data.tests[piece]}`);
-    const [result] = await runTests({ ...how, tests: [test], subject, cite });
-    if (result === undefined) throw new Error(`${test.id} was not run`);
-    return toSent(result);
+    return toSent(await runOneTest(test, { ...how, subject, cite }, data.leads));
   };
 };

@@ -31,6 +31,8 @@ export interface FailureReport {
   readonly events: readonly ToldEvent[];
   /** A search found the run. It has no clock, so the times of the events mean nothing. */
   readonly isSearched?: true;
+  /** The failure was neither shrunk nor recorded: see `briefAboveEvents` of a test run. */
+  readonly isBrief?: true;
   /** The lines that the code printed with `console` up to the last of these events. */
   readonly printed: readonly PrintedLine[];
   /** The calls of the lab's functions, if no cluster failed. */

@@ -33,6 +33,8 @@ export interface ReportOptions {
   readonly program?: string;
   /** The word that names the lab in a failure's commands: its path, if its name does not find it. Default: its name. */
   readonly labWord?: string;
+  /** The test does not run again, so the report has no events and no trace. */
+  readonly isBrief?: boolean;
   /** Receives the recorded trace, whether it is saved or not. */
   readonly onTrace?: (text: string) => void;
 }
@@ -45,7 +47,10 @@ export async function reportFailure(
   options: ReportOptions,
 ): Promise<FailureReport> {
   const { counterexample, input, walk, calls } = failure;
-  const { recorded, violation: found } = await runAgain(test, subject, failure, options);
+  const { isBrief = false } = options;
+  const { recorded, violation: found } = isBrief
+    ? { violation: failure.violation }
+    : await runAgain(test, subject, failure, options);
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
   const timed =
@@ -76,6 +81,7 @@ export async function reportFailure(
     ...(steering.length > 0 && { steering }),
     events,
     ...(isSearched && { isSearched }),
+    ...(isBrief && { isBrief }),
     printed,
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),

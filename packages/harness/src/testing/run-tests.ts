@@ -51,6 +51,11 @@ export interface TestRun {
   readonly maxEvents?: number;
   /** The number of states that each search may try. Default: the limit of each test. */
   readonly states?: number;
+  /**
+   * Saves the time of long reports: a failure is neither shrunk nor recorded, unless it is of an example with at most this many events.
+   * The verdict stays the same. Default: every failure gets its whole report.
+   */
+  readonly briefAboveEvents?: number;
   /** Called with each result as soon as it is known. */
   readonly onResult?: (result: TestResult) => void;
   readonly onStart?: (test: LabTest) => void;
@@ -124,10 +129,11 @@ async function runSeed(
   seed: number,
   onProgress: (progress: RunProgress) => void,
 ): Promise<{ readonly report: RunReport; readonly failure?: FailureReport }> {
-  const { subject, runs = DEFAULT_RUNS } = run;
+  const { subject, runs = DEFAULT_RUNS, briefAboveEvents } = run;
   const { faultSet, traceDir, cite, maxEvents, states, program, labWord } = run;
   try {
-    const options = { seed, runs, faultSet, maxEvents, states, onProgress };
+    const shrink = briefAboveEvents === undefined || test.kind !== 'property';
+    const options = { seed, runs, faultSet, maxEvents, states, onProgress, shrink };
     const report = await runShared(test, subject, options);
     const isLong = test.kind === 'example' && report.events > (run.twiceUpToEvents ?? Infinity);
     if (!isLong && (run.twice ?? isContinuousIntegration()))
@@ -138,7 +144,10 @@ async function runSeed(
       thrown instanceof LabFailure
         ? thrown
         : new LabFailure({ test, violation: testError(thrown) });
-    const how = { seed, faultSet, maxEvents, states, traceDir, cite, program, labWord };
+    const isBrief =
+      briefAboveEvents !== undefined &&
+      (test.kind !== 'example' || failure.ran.events > briefAboveEvents);
+    const how = { seed, faultSet, maxEvents, states, traceDir, cite, program, labWord, isBrief };
     // The runs that shrank the case are no drawn cases.
     const drawn =
       (failure.counterexample ?? failure.input ?? failure.walk)?.run ?? failure.ran.runs;

@@ -1,11 +1,9 @@
 import type { TestResult } from '@netsplit/harness';
+import { sideFailuresOf } from './side-failures.ts';
+import { isScripted, lengthOf, READABLE, showsWrongResult, UNSHRUNK } from './story-length.ts';
 
-/** A run of this many events can be stepped through in a few minutes. */
-const READABLE = 50;
 /** A failure with the same advice replaces the first one if it has less than this share of its events. */
 const MUCH_SHORTER = 1 / 4;
-/** A property or a search that fails after more events than this has not found a small case. */
-const UNSHRUNK = 2000;
 
 /**
  * Returns the failure to print in full.
@@ -14,9 +12,10 @@ const UNSHRUNK = 2000;
  * their advice blames the wrong thing. So a short story alone does not decide: docs/decisions/0021.
  */
 export function clearestOf(results: readonly TestResult[]): TestResult | undefined {
+  const side = sideFailuresOf(results);
   const failed = results
     .filter(({ status }) => status === 'failed')
-    .filter((one, at, all) => !refersTo(one, all.slice(0, at)));
+    .filter((one, at, all) => !side.has(one) && !refersTo(one, all.slice(0, at)));
   const ofPart = failed.filter(({ part }) => part === failed[0]?.part);
   const shown = ofPart.filter(showsWrongResult);
   const first = shown.find(isScripted) ?? shortest(shown) ?? ofPart[0];
@@ -36,19 +35,6 @@ function refersTo({ failure }: TestResult, tests: readonly TestResult[]): boolea
   return tests.some(({ id }) => words.has(id));
 }
 
-/** Whether a failure has a story that a person wrote, or is one small call of a function. */
-function isScripted({ kind, failure }: TestResult): boolean {
-  return kind === 'example' || failure?.input !== undefined;
-}
-
-/** False if the test itself threw, or never got to its subject. */
-function showsWrongResult({ failure }: TestResult): boolean {
-  if (failure === undefined) return false;
-  const { violation } = failure;
-  if (violation.kind === 'expectation') return violation.isNeverMet !== true;
-  return violation.kind !== 'vacuous' && violation.kind !== 'test-error';
-}
-
 /** The failures in the first failing part, and in parts with a passing test. The student may not have begun the others. */
 function inBegunParts(
   failed: readonly TestResult[],
@@ -63,10 +49,4 @@ function inBegunParts(
 function shortest(results: readonly TestResult[]): TestResult | undefined {
   const fewest = Math.min(...results.map(lengthOf));
   return results.find((result) => lengthOf(result) === fewest);
-}
-
-/** The number of events that lead to the violation. A test of functions has none. */
-function lengthOf(result: TestResult): number {
-  if (!showsWrongResult(result)) return Infinity;
-  return result.failure?.violation.event ?? (isScripted(result) ? 0 : Infinity);
 }

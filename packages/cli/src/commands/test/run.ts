@@ -1,3 +1,4 @@
+import { rmSync } from 'node:fs';
 import { relative } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Lab, TestVerdict } from '@netsplit/course';
@@ -17,6 +18,8 @@ import type { CodeSource } from '../../workspace/code-under-test.ts';
 import type { SessionData } from '../../threads/run-test.ts';
 import type { SentResult } from '../../threads/sent-result.ts';
 import type { SharedWork } from '../../threads/share-out.ts';
+import { failureFile } from '../../runs/latest-failure.ts';
+import { emptyLeads } from './side-failures.ts';
 
 /** A run of some of a lab's tests on one subject. */
 export interface TestSession {
@@ -44,6 +47,8 @@ export interface TestSession {
   readonly jobs?: number;
   /** Leaves out the remaining tests once {@link MOST_HANGS} have met code that never returned: each takes seconds. */
   readonly stopsAtHangs?: boolean;
+  /** Only the clearest failure is printed, so side failures need no report. */
+  readonly showsOne?: boolean;
 }
 
 const MOST_HANGS = 3;
@@ -68,9 +73,11 @@ export async function* runSession(
     checks: session.checks,
     tests: order.map(({ id }) => id),
     how,
+    leads: session.showsOne === true && canRecordLater(session) ? emptyLeads(tests) : undefined,
     catalogue,
   };
-  const { isHang, runTests } = await import('@netsplit/harness');
+  const { isHang } = await import('@netsplit/harness');
+  const { runOneTest } = await import('./one-test.ts');
   const { shareOut } = await import('../../threads/share-out.ts');
   const { fromSent, toSent } = await import('../../threads/sent-result.ts');
   let ended = 0;
@@ -84,10 +91,9 @@ export async function* runSession(
       await setImmediate();
       const place = `${ended + 1} of ${tests.length}`;
       const onProgress = progressLine(place, repeat === undefined ? 'runs' : 'seeds', terminal);
-      const due = order.slice(piece, piece + 1);
-      const [result] = await runTests({ ...how, tests: due, subject, cite, onProgress });
-      if (result === undefined) throw new Error(`${order[piece]?.id} was not run`);
-      return toSent(result);
+      const due = order[piece];
+      if (due === undefined) throw new Error(`no test ${piece}`);
+      return toSent(await runOneTest(due, { ...how, subject, cite, onProgress }, data.leads));
     },
   };
   const waiting = new Map<LabTest, TestResult>();
@@ -113,6 +119,15 @@ export async function* runSession(
   }
   // After a stop, these results have waited for tests that will not run.
   yield* tests.slice(yielded).flatMap((test) => waiting.get(test) ?? []);
+}
+
+/** Whether `step` can run a failure again from the student's progress, which keeps only its seed and its number of cases. */
+function canRecordLater(session: TestSession): boolean {
+  const { source, repeat, twice, faultSet, maxEvents, states } = session;
+  return (
+    source === 'src' &&
+    [repeat, twice, faultSet, maxEvents, states].every((one) => one === undefined)
+  );
 }
 
 /** Examples take milliseconds, the others seconds: most mistakes are known before the first property has run. */
@@ -158,6 +173,8 @@ function keepVerdict(
   };
   try {
     desk.progressOf(lab).record(lab.name, { [result.id]: verdict });
+    // The trace of an older failure must not pass for this one.
+    if (result.failure?.isBrief === true) rmSync(failureFile(lab, result.id), { force: true });
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     terminal.noticeOnce(

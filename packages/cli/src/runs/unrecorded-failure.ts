@@ -1,0 +1,44 @@
+import { existsSync } from 'node:fs';
+import type { Lab } from '@netsplit/course';
+import type { Context } from '../command.ts';
+import { InputError } from '../errors.ts';
+import { failuresOf } from '../workspace/desk.ts';
+import { citationFrom, loadTests } from '../workspace/lab-code.ts';
+import { ownCode } from '../workspace/own-code.ts';
+
+/**
+ * Runs a test again that has failed without a trace, as a side failure does. Does nothing for other tests.
+ *
+ * @throws {InputError} if the test passes now
+ */
+export async function recordIfFailed(
+  lab: Lab,
+  id: string,
+  { desk, terminal }: Context,
+): Promise<void> {
+  const verdict = desk.progressOf(lab).read().labs[lab.name]?.tests[id];
+  if (verdict?.status !== 'failed' || verdict.trace !== undefined || !existsSync(ownCode(lab)))
+    return;
+  const { DEFAULT_RUNS, loadSubject, runTests } = await import('@netsplit/harness');
+  const [tests, subject] = await Promise.all([
+    loadTests(lab),
+    loadSubject({ labDir: lab.dir, source: 'src' }),
+  ]);
+  const code = subject.codeHash === verdict.codeHash ? '' : ', on your code as it is now';
+  terminal.aside(`Running ${id} again to record it${code}.`);
+  const labWord = desk.wordFor(lab);
+  const [result] = await runTests({
+    tests: tests.filter((test) => test.id === id),
+    subject,
+    seed: verdict.seed,
+    runs: Math.max(verdict.runs, DEFAULT_RUNS),
+    traceDir: failuresOf(lab),
+    cite: citationFrom(desk.catalogue()),
+    labWord,
+  });
+  if (result?.status !== 'passed') return;
+  throw new InputError(
+    `${id} passes now with seed ${verdict.seed}, so there is no failure to show.`,
+    `Run all tests again: npx netsplit test ${labWord}`,
+  );
+}

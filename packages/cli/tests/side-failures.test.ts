@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { asked, typed, typedByHand } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+const MORE_TESTS = `import fc from 'fast-check';
+import { clusterProperty, requests, scene } from '@netsplit/harness';
+
+tests.push(
+  labTest({
+    id: 'B2', part: 'B', title: 'many words', reading,
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes });
+      for (let word = 0; word < 1100; word++) cluster.request('s1', 'hello');
+      await cluster.runFor(10);
+      const asked = cluster.request('c1', 'hello');
+      await cluster.runUntil(() => asked.answered, { withinMs: 500, what: 'the word comes back' });
+    },
+  }),
+  clusterProperty({
+    id: 'B3', part: 'B', title: 'any word', reading, violates: 'each word comes back',
+    scene: scene({
+      nodes: { client: 1, server: 1 },
+      workload: requests({ to: 'client', request: fc.string({ minLength: 1 }) }),
+      operations: [1, 9], withinMs: 10, faults: [],
+    }),
+    check: (cluster) => cluster.expect(false, 'no word came back'),
+  }),
+);
+`;
+
+/** The starter fails two short examples, a long example and a property. */
+function labOfFour(): LoneLab {
+  const lab = new LoneLab();
+  lab.write('tests/index.ts', lab.read('tests/index.ts') + MORE_TESTS);
+  const manifest = JSON.parse(lab.read('lab.json'));
+  const [, b1] = manifest.tests;
+  manifest.tests.push({ ...b1, id: 'B2' }, { ...b1, id: 'B3', kind: 'property' });
+  lab.write('lab.json', JSON.stringify(manifest));
+  return lab;
+}
+
+const traceOf = (id: string): string => `.netsplit/failures/echo-${id}.trace.ndjson`;
+const recorded = (lab: LoneLab): string =>
+  ['A1', 'B1', 'B2', 'B3'].filter((id) => lab.has(traceOf(id))).join(' ');
+const TEST = ['test', '.', '--jobs', '1', '--seed', '7'];
+const reportIn = ({ stdout }: { stdout: string }): string | undefined =>
+  /^\w+ failed[^]*/m.exec(stdout)?.[0];
+
+test('a terminal gets the report that a pipe gets, and step records a side failure later', async () => {
+  const lab = labOfFour();
+  const piped = reportIn(await typed(lab, ...TEST));
+  expect(piped).toMatch(/^A1 failed[^]*0 of 4 tests pass/);
+  const traces = ['B2', 'B3'].map((id) => [id, lab.read(traceOf(id))] as const);
+
+  expect(reportIn(await typedByHand(lab, ...TEST))).toBe(piped);
+  expect(recorded(lab)).toBe('A1 B1');
+  for (const [id, trace] of traces) {
+    expect((await typed(lab, 'step', id)).stderr).toBe(`Running ${id} again to record it.\n`);
+    expect(lab.read(traceOf(id))).toBe(trace);
+  }
+});
+
+test.each([
+  ['--all', 'A1 B1 B2 B3'],
+  ['--faults lite', 'A1 B1 B2 B3'],
+  ['B2 B3', 'B2 B3'],
+  ['B1 B3', 'B1'],
+])('test %s records %s in a terminal', async (words, ids) => {
+  const lab = labOfFour();
+  await typedByHand(lab, ...TEST, ...words.split(' '));
+  expect(recorded(lab)).toBe(ids);
+});
+
+test('step says that the code has changed since a side failure, and that its test passes', async () => {
+  const lab = labOfFour();
+  await typedByHand(lab, ...TEST);
+  lab.solve();
+  expect(await typed(lab, 'step', 'B2')).toMatchObject({
+    stderr: expect.stringContaining('on your code as it is now'),
+    trouble: { message: 'B2 passes now with seed 7, so there is no failure to show.' },
+  });
+  expect(await asked(lab, 'replay', 'B3')).toMatchObject({ same: true });
+});
