@@ -279,3 +279,41 @@ test('B40 blames the client if it answers a put from memory', async () => {
   );
   expect(failure?.advice).toMatch(/c1 sent no message for this command/);
 });
+
+test('B20 blames a backup that answers the client', async () => {
+  const [failure] = await failuresWith(
+    'primary-backup',
+    [
+      [
+        'server.ts',
+        'this.perform(asked);',
+        "this.send(asked.client, { kind: 'answer', ...this.perform(asked) });",
+      ],
+      ['server.ts', 'if (!this.is(view.primary)) this.waiting', 'this.waiting'],
+    ],
+    'B20',
+  );
+  expect(failure?.advice).toMatch(/The backup s2 answered.*A backup answers no client/);
+});
+
+test(
+  'B26 does not blame the view service alone for a missing copy',
+  { timeout: 60_000 },
+  async () => {
+    const [failure] = await failuresWith(
+      'primary-backup',
+      [
+        [
+          'server.ts',
+          'view !== this.view.number || !this.is(',
+          'view < this.view.number || !this.is(',
+        ],
+        ['server.ts', 'if (this.copiedIn !== view) {', 'if (this.copiedIn !== this.view.number) {'],
+      ],
+      'B26',
+    );
+    expect(failure?.violation.sentence).toMatch(
+      /s2 may have confirmed the new state without taking it/,
+    );
+  },
+);

@@ -80,7 +80,11 @@ export function whyWrong(
   );
   const nearest = answers.length === 0 ? '' : `. The nearest: ${answers.join(', ')}`;
   const sentence = `No order of the commands gives that together with the other answers about ${key}${nearest}`;
-  const advice = early ?? before.map((one) => answeredTooEarly(cluster, one)).findLast(Boolean);
+  const advice =
+    early ??
+    before
+      .map((one) => answeredTooEarly(cluster, one) ?? answeredByTheBackup(cluster, one))
+      .findLast(Boolean);
   if (advice !== undefined) return { sentence, advice };
   const repeated = [wrong, ...others]
     .filter((one) => isRepeatedPut(cluster, one))
@@ -222,6 +226,26 @@ function answeredTooEarly(cluster: Service, { operation, begin, end }: Timed): s
     skipped &&
     `${told(operation.request)} was answered at #${answer.event}, before ${skipped} could have confirmed it. Answer a write only when the backup, or the tail of the chain, has it.`
   );
+}
+
+/** Advice if the backup answered a write, and nothing that it sent since the request reached its primary in that view. */
+function answeredByTheBackup(
+  cluster: Service,
+  { operation, begin, end }: Timed,
+): string | undefined {
+  const asked = cluster.acts[begin];
+  const [answer] = cluster.delivered(({ event }) => event === cluster.acts[end]?.event);
+  if (!isWrite(operation.request) || asked === undefined || answer === undefined) return undefined;
+  const views = cluster.outputs('view');
+  const at = views.findLastIndex(({ event }) => event < asked.event);
+  const [view, next] = [views[at]?.data, views[at + 1]];
+  if (view?.backup !== answer.from || next?.data.primary !== view.primary) return undefined;
+  const heard = cluster.delivered(
+    ({ from, node, sentBy, event }) =>
+      from === view.backup && node === view.primary && sentBy > asked.event && event < next.event,
+  );
+  if (answer.sentBy > next.event || heard.length > 0) return undefined;
+  return `The backup ${view.backup} answered ${told(operation.request)} at #${answer.sentBy}. Its primary ${view.primary} got no confirmation in view ${view.number}, and may have gone on without that write. A backup answers no client: it confirms, and the primary answers.`;
 }
 
 /** The servers of the latest view or chain that had copied the state in it before one event, if it lasted until another. */

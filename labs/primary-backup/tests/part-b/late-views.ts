@@ -53,7 +53,7 @@ function withCopyMissed(state: State): boolean | string {
   const hasCopy = outputsIn(state, 's2', 'copied').some(({ view }) => view === second?.number);
   const copy = hasCopy
     ? `after it had output 'copied' in view ${second?.number}: the state that it took may be that of view ${first?.number}`
-    : `without having output 'copied' in view ${second?.number}: ${VIEW_SERVICE} may have counted the report of view ${first?.number}`;
+    : `without having output 'copied' in view ${second?.number}: ${VIEW_SERVICE} may have counted the report of view ${first?.number}, s1 may have counted the confirmation of that view, or s2 may have confirmed the new state without taking it`;
   return `${wrong}. s2 became primary in view ${last?.number} ${copy}`;
 }
 
