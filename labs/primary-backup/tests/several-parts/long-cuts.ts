@@ -1,18 +1,50 @@
 // Parts B to D: a cut lasts for many seconds, and nobody gives up or forgets.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
-import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 
 /** A node that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
 const CUT_OFF_MS = 21_000;
 
 const APART_MS = 6000;
+
+/** Longer than a likely lifetime of a stored answer. */
+const TWO_DAYS_MS = 48 * 60 * 60 * 1000;
+
+/** Lets two days pass. All nodes pause, so that costs no events. */
+async function pauseAll(cluster: Service): Promise<void> {
+  for (const node of cluster.nodes)
+    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: TWO_DAYS_MS });
+  await cluster.runFor(TWO_DAYS_MS + NEXT_VIEW_WITHIN_MS);
+}
+
+/** The answer to a write is lost, and the retry comes two days later. */
+async function repeatDaysLater(store: AnyStore, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await store.begin(subject, 2);
+  await done(cluster, 'c1', get('x'));
+  for (const server of store.servers) cluster.cutOneWay(server, 'c1');
+  const write = cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cutOff(cluster, 'c1');
+  await cluster.runFor(2 * PING_EVERY_MS);
+  await pauseAll(cluster);
+  await done(cluster, 'c2', append('x', 'b'), ' after all nodes have paused for two days');
+  cluster.heal();
+  await expectAnswer(cluster, write, 'c1 was cut off for two days, and the network has healed');
+  cluster.expect(
+    write.response?.result !== 'aba',
+    "c1 appended a once, and is told that x holds 'aba'. Its first answer was lost, and its retry came two days later",
+    write,
+    'A server keeps the last answer to each client, however old it is, and copies it with the state. A retry may come at any later time.',
+  );
+  expectLinearizable(cluster);
+}
 
 const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
   labTest<PrimaryBackup>({
@@ -39,6 +71,8 @@ const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
       );
       await done(cluster, 'c2', get('x'));
       expectLinearizable(cluster);
+      // A register stores no answers.
+      if (store !== storeOfD) await repeatDaysLater(store, subject);
     },
   });
 
