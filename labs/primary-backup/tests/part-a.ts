@@ -238,6 +238,13 @@ const pingsAreFew = labTest<PrimaryBackup>({
       `nothing failed for ${100 * PING_EVERY_MS} ms, and there was a change to ${toldView(latestView(cluster))}`,
     );
     for (const server of cluster.nodesOf('server')) {
+      const [first] = cluster.sent(({ node, to }) => node === server && to === VIEW_SERVICE);
+      cluster.expect(
+        first === undefined || first.atMs < PING_EVERY_MS,
+        `${server} started at 0 ms, and sent its first ping at ${Math.round(first?.atMs ?? 0)} ms`,
+        first,
+        'Send the first ping in onStart. The timer sends the later ones.',
+      );
       const pings = cluster.sent(
         ({ node, to, atMs }) => node === server && to === VIEW_SERVICE && atMs > fromMs,
       ).length;

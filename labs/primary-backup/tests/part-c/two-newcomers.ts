@@ -3,6 +3,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, expectValue, put } from '../clients.ts';
+import type { Service } from '../service.ts';
 
 const KEYS = ['x', 'y', 'z'];
 
@@ -26,6 +27,25 @@ async function askLate(subject: Subject<PrimaryBackup>): Promise<void> {
     ' once the network has healed. While that write could not get to s2, the messages reached s1 that s2 had sent when it was new';
   await answerTo(cluster, write, after);
   await expectValue(cluster, 'c1', 'x', 'b', `c1 was told so${after}`);
+}
+
+/** In a run without restarts, a server gets its place in a chain if the chain before lacks it. */
+function expectPlacesNamed(cluster: Service): void {
+  const chains = cluster.outputs('chain').map(({ data }) => data);
+  for (const joined of cluster.outputs('joined')) {
+    const { node, data } = joined;
+    const places = chains
+      .filter(
+        ({ servers }, at) => servers.includes(node) && !chains[at - 1]?.servers.includes(node),
+      )
+      .map(({ number }) => number);
+    cluster.expect(
+      places.includes(data.chain),
+      `${node} outputs 'joined' for chain ${data.chain}, but got its place in chain ${places.join(' and ')}`,
+      joined,
+      'That output names the chain in which the server got its place, also if a later chain has begun since. Let the master send that number with each member of a chain.',
+    );
+  }
 }
 
 export const twoNewcomers = labTest<PrimaryBackup>({
@@ -59,6 +79,7 @@ export const twoNewcomers = labTest<PrimaryBackup>({
       cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: [['s2', 's3']], forMs });
       for (const key of KEYS.toReversed())
         await expectValue(cluster, 'c1', key, 'a', 'c1 wrote that before s2 and s3 came');
+      expectPlacesNamed(cluster);
     }
     await askLate(subject);
   },

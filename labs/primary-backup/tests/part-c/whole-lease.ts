@@ -42,9 +42,29 @@ async function pingWithAnOldChain(subject: Subject<PrimaryBackup>): Promise<void
   );
 }
 
+/** The tail s2 pauses after its last ping, so its timer fires late. */
+async function pauseTheTail(subject: Subject<PrimaryBackup>, forMs: number): Promise<void> {
+  const network = { delayMs: MESSAGE_MS };
+  const cluster = await chainOf(subject, { servers: 2, clients: 2, network, invariants });
+  await done(cluster, 'c1', put('x', 'old'));
+  await cluster.runFor(PING_EVERY_MS - (cluster.nowMs % PING_EVERY_MS) + SHIFT_MS);
+  cutOff(cluster, 's2', 'c1');
+  cluster.inject({ kind: 'pause', node: 's2', atMs: cluster.nowMs, forMs });
+  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s2`);
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(forMs);
+  cluster.expect(
+    read.response?.result !== 'old',
+    `s2 paused for ${forMs} ms. ${MASTER} has replaced it, and x holds 'new'. But s2 still counts on its lease, and c1 reads 'old' there`,
+    read,
+    'A timer fires late after a pause, so its ticks do not measure a lease. At each read, compare this.now() with the end of the lease: DEAD_AFTER_MS after the ping was sent.',
+  );
+}
+
 export const wholeLease = labTest<PrimaryBackup>({
   id: 'C34',
-  title: 'the master does not replace a tail before its lease is over',
+  title: 'a lease is over when the master replaces the tail, also if the tail has paused',
   reading: { work: 'lampson-1996', section: 'leases' },
   guide:
     'The tail counts on DEAD_AFTER_MS from its ping, so the master must wait at least that long after the ping arrived. Compare times: five ticks of a timer may be over after little more than four intervals.',
@@ -66,5 +86,8 @@ export const wholeLease = labTest<PrimaryBackup>({
       read,
     );
     await pingWithAnOldChain(subject);
+    // After the short pause, a tick comes just before the lease ends. The long one outlasts the lease.
+    for (const forMs of [2 * (PING_EVERY_MS - SHIFT_MS), 2 * DEAD_AFTER_MS])
+      await pauseTheTail(subject, forMs);
   },
 });

@@ -55,9 +55,30 @@ const lateValue = labTest<PrimaryBackup>({
   },
 });
 
+/** The value of a write reaches only s1, and the network repeats the confirmation. */
+async function confirmTwice(cluster: Service): Promise<void> {
+  const write = cluster.request('c1', put('x', 'a'));
+  await cluster.runFor(ASKED_MS);
+  for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+  cluster.inject({
+    kind: 'link',
+    atMs: cluster.nowMs,
+    from: 's1',
+    to: 'c1',
+    duplicateProbability: 1,
+  });
+  await cluster.runFor(10 * ROUND_TRIP_MS);
+  cluster.expect(
+    !write.answered,
+    'c1 has answered x ← a, which cannot have come to more than one server of three. The network delivered each confirmation of s1 twice',
+    write,
+    'Count servers, not confirmations: keep the names of those that have confirmed, and wait for a majority.',
+  );
+}
+
 const lateConfirmation = labTest<PrimaryBackup>({
   id: 'D15',
-  title: 'a late confirmation of an earlier write does not complete the next one',
+  title: 'neither a late confirmation of an earlier write nor a repeated one completes a write',
   reading,
   guide,
   run: async (subject) => {
@@ -76,8 +97,34 @@ const lateConfirmation = labTest<PrimaryBackup>({
     );
     cluster.heal();
     await answerTo(cluster, write, ' once the network has healed');
+    await confirmTwice(registers(subject));
   },
 });
+
+/** All servers have 'old'. The unfinished write of 'new' reaches only s1. */
+async function writeOnlyToS1(cluster: Service): Promise<void> {
+  await done(cluster, 'c1', put('x', 'old'));
+  cluster.request('c1', put('x', 'new'));
+  await cluster.runFor(ASKED_MS);
+  for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+  await cluster.runFor(ROUND_TRIP_MS);
+}
+
+/** The answer of s1 with the new value reaches c2 while c2 writes the old one back. */
+async function hearOfALaterValue(cluster: Service): Promise<void> {
+  await writeOnlyToS1(cluster);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 's1', to: 'c2', delayMs: ASKED_MS });
+  cluster.cutOneWay('c3', 's1');
+  const read = cluster.request('c2', get('x'));
+  const first = await answerTo(cluster, read);
+  const second = await done(cluster, 'c3', get('x'));
+  cluster.expect(
+    first !== 'new' || second === 'new',
+    `c2 heard of 'new' from s1 after s2 and s3 had answered, and read 'new'. Then c3 asked s2 and s3, and read '${second}'`,
+    read,
+    'A reader answers with the very value that it has written back. Once the second question has begun, ignore answers to the first.',
+  );
+}
 
 const lostWriteBack = labTest<PrimaryBackup>({
   id: 'D16',
@@ -87,11 +134,7 @@ const lostWriteBack = labTest<PrimaryBackup>({
     'The message that writes a value back may be lost. Wait for a majority of confirmations, as a writer does.',
   run: async (subject) => {
     const cluster = registers(subject, { clients: 3 });
-    await done(cluster, 'c1', put('x', 'old'));
-    cluster.request('c1', put('x', 'new'));
-    await cluster.runFor(ASKED_MS);
-    for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
-    await cluster.runFor(ROUND_TRIP_MS);
+    await writeOnlyToS1(cluster);
     // Only s1 has the new value. c2 asks s1 and s2, and then reaches only s1.
     cluster.cutOneWay('c2', 's3');
     const first = cluster.request('c2', get('x'));
@@ -107,6 +150,7 @@ const lostWriteBack = labTest<PrimaryBackup>({
       first,
     );
     expectLinearizable(cluster);
+    await hearOfALaterValue(registers(subject, { clients: 3 }));
   },
 });
 

@@ -1,6 +1,6 @@
 // Parts B and C: a command arrives again, and other commands have taken effect in between.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get } from '../clients.ts';
@@ -8,6 +8,25 @@ import { expectLinearizable } from '../history.ts';
 import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
 
 const reading = { work: 'lee-2015', section: 'completion record durability' };
+
+/** An old read reaches the server between a write and its retry. */
+async function readLate(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 1);
+  await done(cluster, 'c1', get('x'));
+  const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS];
+  cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+  await done(cluster, 'c1', get('x'), ', though its first message is late');
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, forMs: delayMs, links: [['s1', 'c1']] });
+  const write = cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(delayMs);
+  const result = await answerTo(cluster, write, ' once it hears s1 again');
+  cluster.expect(
+    result === 'a',
+    `c1 appended a once, and is told that x holds '${result}'. While c1 repeated that write, an earlier read of c1 reached s1 late`,
+    write,
+    'A server answers a repeated write with its stored result. A late read must not replace that result, or lower the number that the server remembers.',
+  );
+}
 
 const lateCommand = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
@@ -35,6 +54,7 @@ const lateCommand = (id: string, pair: Pair): LabTest =>
           `c1 appended a and then b, and its first message with a reached s1 after both${isAlone ? ' and a read' : ''}`,
         );
       }
+      await readLate(pair, subject);
     },
   });
 

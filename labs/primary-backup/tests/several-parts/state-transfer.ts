@@ -35,12 +35,15 @@ export const lostState = labTest<PrimaryBackup>({
 /** A text with the characters that a format of one's own may use as separators. */
 const ANY_TEXT = 'a=b, c:d; "e"|f';
 
+const AS_PAIRS = 'Keys and values may be any text. Send the store as a list of pairs, [...store]';
+
 /** The servers take over from each other three times. Meanwhile nobody writes, and c1 cannot repeat a write whose answer was lost. */
 async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
   const cluster = await pair.begin(subject, 2);
   const entries = [
-    ['y', 'old'],
-    ['z', ANY_TEXT],
+    ['y', 'old', 'A copy has the whole store, also the values that its sender got with a copy.'],
+    ['z', ANY_TEXT, `${AS_PAIRS}: in a joined text, a value may contain the separator.`],
+    [ANY_TEXT, 'b', `${AS_PAIRS}: in a joined text, a key may contain the separator.`],
   ] as const;
   for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
   cluster.cutOneWay('s1', 'c1');
@@ -60,13 +63,8 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
   cluster.crash('s1');
   cluster.heal();
   const copies = 'and then the state was copied three times';
-  for (const [key, value] of entries) {
-    await expectValue(cluster, 'c2', key, value, `c1 wrote it, ${copies}`, () =>
-      key === 'y'
-        ? 'A copy has the whole store, also the values that its sender got with a copy.'
-        : 'Keys and values may be any text. Send the store as a list of pairs, [...store]: in a joined text, a value may contain the separator.',
-    );
-  }
+  for (const [key, value, advice] of entries)
+    await expectValue(cluster, 'c2', key, value, `c1 wrote it, ${copies}`, () => advice);
   await answerTo(cluster, write, ' once the network has healed');
   await expectValue(
     cluster,

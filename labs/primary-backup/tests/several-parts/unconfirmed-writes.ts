@@ -187,6 +187,47 @@ const formerHead = labTest<PrimaryBackup>({
   },
 });
 
+/** The write a of c1 is lost between s1 and s2, and the write b of c2 arrives. Returns the write of c2. */
+async function leaveAGap(cluster: Service, startMs: number): Promise<Asked> {
+  for (const client of ['c1', 'c2']) await done(cluster, client, get('x'));
+  await cluster.runFor(startMs);
+  cluster.cutOneWay('s1', 's2');
+  cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  const write = cluster.request('c2', append('x', 'b'));
+  await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
+  return write;
+}
+
+/** s2 is head while nobody writes. Then it is tail again, and new writes get the numbers of the gap. */
+async function returnBehindTheGap(subject: Subject<PrimaryBackup>, startMs: number): Promise<void> {
+  const cluster = await both(pairOfC, subject, 3);
+  await leaveAGap(cluster, startMs);
+  cutOff(cluster, 'c1', 'c2');
+  for (const [head, tail] of [
+    ['s1', 's2'],
+    ['s2', 's1'],
+  ] as const) {
+    cutOff(cluster, head);
+    await reachChain(cluster, [tail], `${MASTER} hears nothing from ${head}`);
+    cluster.heal();
+    cutOff(cluster, 'c1', 'c2');
+    await join(pairOfC, cluster, tail, head);
+  }
+  await done(cluster, 'c3', append('x', 'c'));
+  const value = await done(cluster, 'c3', get('x'));
+  cluster.crash('s2');
+  await expectValue(
+    cluster,
+    'c3',
+    'x',
+    value,
+    's2 answered so as tail, and nobody has written since. In an earlier place, s2 had got the write b behind a gap',
+  );
+}
+
 const writeBehindAGap = labTest<PrimaryBackup>({
   id: 'C28',
   title: 'a write that waits behind a gap when the head fails takes effect once',
@@ -197,20 +238,13 @@ const writeBehindAGap = labTest<PrimaryBackup>({
     // One of the two starts avoids a timer of s1 that would fill the gap.
     for (const startMs of [1, PING_EVERY_MS / 2]) {
       const cluster = await chainOf(subject, { servers: 2, clients: 2, invariants: chainRules });
-      for (const client of ['c1', 'c2']) await done(cluster, client, get('x'));
-      await cluster.runFor(startMs);
-      cluster.cutOneWay('s1', 's2');
-      cluster.request('c1', append('x', 'a'));
-      await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
-      cluster.heal();
-      cutOff(cluster, 'c1');
-      const write = cluster.request('c2', append('x', 'b'));
-      await cluster.runFor(ROUND_TRIP_MS / 2 + 1);
+      const write = await leaveAGap(cluster, startMs);
       cluster.crash('s1');
       await answerTo(cluster, write, ' after s1 has crashed');
       await cluster.runFor(2 * PING_EVERY_MS);
       await done(cluster, 'c2', get('x'));
       expectLinearizable(cluster);
+      await returnBehindTheGap(subject, startMs);
     }
   },
 });
