@@ -73,3 +73,17 @@ test('a server of a chain may wait half a second before it sends anything again'
     sentencesOf(await failuresWith('primary-backup', edits, 'C25 C28 C31 C34 C36 C42 C43 C49')),
   ).toEqual([]);
 });
+
+test.each([
+  ['server.ts', 'B35'],
+  ['chain-server.ts', 'C36'],
+])('the timer of %s may make up for the ticks of a pause', async (file, id) => {
+  const edits: Edit[] = [
+    [
+      file,
+      "this.setTimer('ping', PING_EVERY_MS);",
+      "this.dueMs = (this.dueMs ?? this.now()) + PING_EVERY_MS; this.setTimer('ping', Math.max(0, this.dueMs - this.now()));",
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, id))).toEqual([]);
+});

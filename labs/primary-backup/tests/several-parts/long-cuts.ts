@@ -17,11 +17,20 @@ const APART_MS = 6000;
 /** Longer than a likely lifetime of a stored answer. */
 const TWO_DAYS_MS = 48 * 60 * 60 * 1000;
 
-/** Lets two days pass. All nodes pause, so that costs no events. */
-async function pauseAll(cluster: Service): Promise<void> {
+/** Lets time pass without events. Returns the number of acts that follow. */
+async function pauseAll(cluster: Service, forMs: number): Promise<number> {
+  const before = cluster.acts.length;
   for (const node of cluster.nodes)
-    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: TWO_DAYS_MS });
-  await cluster.runFor(TWO_DAYS_MS + NEXT_VIEW_WITHIN_MS);
+    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs });
+  await cluster.runFor(forMs + PING_EVERY_MS);
+  return cluster.acts.length - before;
+}
+
+/** A timer may make up for each tick that it has missed. After two days, that would never end. */
+async function makesUpForTicks(cluster: Service): Promise<boolean> {
+  const ticks = 200;
+  const usual = await pauseAll(cluster, 10 * PING_EVERY_MS);
+  return (await pauseAll(cluster, ticks * PING_EVERY_MS)) > usual + ticks / 8;
 }
 
 /** The answer to a write is lost, and the retry comes two days later. */
@@ -33,7 +42,9 @@ async function repeatDaysLater(store: AnyStore, subject: Subject<PrimaryBackup>)
   await cluster.runFor(2 * PING_EVERY_MS);
   cutOff(cluster, 'c1');
   await cluster.runFor(2 * PING_EVERY_MS);
-  await pauseAll(cluster);
+  if (await makesUpForTicks(cluster)) return;
+  await pauseAll(cluster, TWO_DAYS_MS);
+  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
   await done(cluster, 'c2', append('x', 'b'), ' after all nodes have paused for two days');
   cluster.heal();
   await expectAnswer(cluster, write, 'c1 was cut off for two days, and the network has healed');
