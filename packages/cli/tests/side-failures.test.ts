@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { asked, typed, typedByHand } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
 
@@ -80,4 +80,23 @@ test('step says that the code has changed since a side failure, and that its tes
     trouble: { message: 'B2 passes now with seed 7, so there is no failure to show.' },
   });
   expect(await asked(lab, 'replay', 'B3')).toMatchObject({ same: true });
+});
+
+test('after half a minute, a terminal leaves out only the tests after a failure', async () => {
+  const lab = labOfFour();
+  const { now } = Date;
+  const clock = vi
+    .spyOn(Date, 'now')
+    .mockImplementation(() => now() + (lab.has('.netsplit/progress.json') ? 31_000 : 0));
+  onTestFinished(() => clock.mockRestore());
+  const slowly = (...words: string[]) => {
+    if (lab.has('.netsplit')) lab.remove('.netsplit');
+    return typedByHand(lab, ...TEST, ...words);
+  };
+  const { stdout, exitCode } = await slowly();
+  expect(stdout).toMatch(/A1 failed[^]*Not run: 3 of 4 tests, because an earlier test had failed/);
+  expect(exitCode).toBe(1);
+  expect((await slowly('--runs', '5')).stdout).toContain('0 of 4 tests pass');
+  lab.solve();
+  expect((await slowly()).stdout).toContain('3 of 4 tests pass');
 });

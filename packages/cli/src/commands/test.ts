@@ -35,7 +35,7 @@ import {
   sayFailure,
   sayTypeProblems,
 } from './test/report.ts';
-import { runSession } from './test/run.ts';
+import { runSession, whyLeftOut } from './test/run.ts';
 import { InputError, troubleOf, UsageError } from '../errors.ts';
 import { testFileChangedSince } from '../workspace/changed-tests.ts';
 import { startTypeCheck } from '../workspace/type-check.ts';
@@ -114,7 +114,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .addOption(binProgram)
     .addOption(patience)
     .option('--twice', 'also run each test, or a first case, twice and compare (always in CI)')
-    .option('-a, --all', 'show every failure in full, and go on after endless loops')
+    .option('-a, --all', 'show every failure in full, and leave out no test after a failure')
     .option('--no-diagnosis', 'do not say which classic mistake a failure looks like')
     .addHelpText(
       'after',
@@ -256,7 +256,7 @@ async function runOnce(
     const diagnosis = options.diagnosis ? await diagnosisOf(lab, results, context) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
     if (notRun > 0) {
-      const stopped = `Not run: ${notRun} of ${tests.length} tests, because each endless loop takes seconds. --all runs them anyway.`;
+      const stopped = `Not run: ${notRun} of ${tests.length} tests, because ${await whyLeftOut(results)}. --all runs them anyway.`;
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
     }
     const { codeHash } = subject;

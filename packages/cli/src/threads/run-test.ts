@@ -1,11 +1,10 @@
 // Runs tests of a session in another thread.
 import { type Catalogue, labAt } from '@netsplit/course';
 import type { CheckCache, TestRun } from '@netsplit/harness';
-import { runOneTest } from '../commands/test/one-test.ts';
-import type { Leads } from '../commands/test/side-failures.ts';
+import { type Haste, runOneTest } from '../commands/test/one-test.ts';
 import { type CodeSource, loadCode } from '../workspace/code-under-test.ts';
 import { citationFrom, loadTests } from '../workspace/lab-code.ts';
-import { toSent, type SentResult } from './sent-result.ts';
+import type { SentResult } from './sent-result.ts';
 import type { Prepare } from './share-out.ts';
 
 /** A session, as plain data. */
@@ -31,12 +30,12 @@ export interface SessionData {
     | 'traceDir'
     | 'labWord'
   >;
-  readonly leads?: Leads;
+  readonly haste?: Haste;
   /** The readings that failures cite. */
   readonly catalogue: Catalogue;
 }
 
-export const prepare: Prepare<SessionData, SentResult> = async (data) => {
+export const prepare: Prepare<SessionData, SentResult | undefined> = async (data) => {
   const { labDir, source, codeHash, checks, how, catalogue } = data;
   const [all, { subject }] = await Promise.all([
     loadTests(labAt(labDir)),
@@ -50,6 +49,6 @@ export const prepare: Prepare<SessionData, SentResult> = async (data) => {
   return async (piece) => {
     const test = tests[piece];
     if (test === undefined) throw new Error(`no test ${data.tests[piece]}`);
-    return toSent(await runOneTest(test, { ...how, subject, cite }, data.leads));
+    return runOneTest(test, { ...how, subject, cite }, data.haste);
   };
 };

@@ -19,6 +19,7 @@ import type { SessionData } from '../../threads/run-test.ts';
 import type { SentResult } from '../../threads/sent-result.ts';
 import type { SharedWork } from '../../threads/share-out.ts';
 import { failureFile } from '../../runs/latest-failure.ts';
+import type { Haste } from './one-test.ts';
 import { emptyLeads } from './side-failures.ts';
 
 /** A run of some of a lab's tests on one subject. */
@@ -47,11 +48,14 @@ export interface TestSession {
   readonly jobs?: number;
   /** Leaves out the remaining tests once {@link MOST_HANGS} have met code that never returned: each takes seconds. */
   readonly stopsAtHangs?: boolean;
-  /** Only the clearest failure is printed, so side failures need no report. */
+  /** Only the clearest failure is printed, so the tests after it get less effort. */
   readonly showsOne?: boolean;
 }
 
 const MOST_HANGS = 3;
+
+/** Wrong code may flood the network in dozens of tests. The report of the first must not wait for them all. */
+const HURRY_AFTER_SECONDS = 30;
 
 /** Runs tests. Yields the results in the order of the tests, each as soon as all before it are there. */
 export async function* runSession(
@@ -73,16 +77,16 @@ export async function* runSession(
     checks: session.checks,
     tests: order.map(({ id }) => id),
     how,
-    leads: session.showsOne === true && canRecordLater(session) ? emptyLeads(tests) : undefined,
+    haste: hasteOf(session),
     catalogue,
   };
   const { isHang } = await import('@netsplit/harness');
   const { runOneTest } = await import('./one-test.ts');
   const { shareOut } = await import('../../threads/share-out.ts');
-  const { fromSent, toSent } = await import('../../threads/sent-result.ts');
+  const { fromSent } = await import('../../threads/sent-result.ts');
   let ended = 0;
   const cite = citationFrom(catalogue);
-  const work: SharedWork<SentResult> = {
+  const work: SharedWork<SentResult | undefined> = {
     pieces: tests.length,
     threads: jobs,
     task: { module: new URL('../../threads/run-test.ts', import.meta.url), data },
@@ -93,7 +97,7 @@ export async function* runSession(
       const onProgress = progressLine(place, repeat === undefined ? 'runs' : 'seeds', terminal);
       const due = order[piece];
       if (due === undefined) throw new Error(`no test ${piece}`);
-      return toSent(await runOneTest(due, { ...how, subject, cite, onProgress }, data.leads));
+      return runOneTest(due, { ...how, subject, cite, onProgress }, data.haste);
     },
   };
   const waiting = new Map<LabTest, TestResult>();
@@ -103,7 +107,7 @@ export async function* runSession(
     terminal.clearStatus();
     ended += 1;
     const test = order[piece];
-    if (test === undefined) continue;
+    if (test === undefined || carried === undefined) continue;
     const result = fromSent(carried, test);
     if (keep) keepVerdict(result, session, desk, terminal);
     waiting.set(test, result);
@@ -117,8 +121,23 @@ export async function* runSession(
     if (isHang(result.failure?.violation)) hangs += 1;
     if (session.stopsAtHangs === true && hangs === MOST_HANGS) break;
   }
-  // After a stop, these results have waited for tests that will not run.
+  // These results have waited for tests that were left out.
   yield* tests.slice(yielded).flatMap((test) => waiting.get(test) ?? []);
+}
+
+/** Why a session has fewer results than tests. */
+export async function whyLeftOut(results: readonly TestResult[]): Promise<string> {
+  const { isHang } = await import('@netsplit/harness');
+  return results.filter(({ failure }) => isHang(failure?.violation)).length >= MOST_HANGS
+    ? 'each endless loop takes seconds'
+    : `an earlier test had failed, and ${HURRY_AFTER_SECONDS} seconds had passed`;
+}
+
+function hasteOf(session: TestSession): Haste | undefined {
+  if (session.showsOne !== true || !canRecordLater(session)) return undefined;
+  // A user who chooses the number of cases expects them all.
+  const seconds = session.runs === undefined ? HURRY_AFTER_SECONDS : Infinity;
+  return { leads: emptyLeads(session.tests), deadlineMs: Date.now() + seconds * 1000 };
 }
 
 /** Whether `step` can run a failure again from the student's progress, which keeps only its seed and its number of cases. */
