@@ -9,6 +9,17 @@ import { beliefs, live, type Group } from './group.ts';
 
 /** Describes the first wrong belief of a member about another node. Undefined if all members agree. */
 export function disagreement(cluster: Group): string | undefined {
+  return firstDisagreement(cluster)?.sentence;
+}
+
+/** `node` has a wrong belief about `other`. */
+export interface Disagreement {
+  readonly node: NodeId;
+  readonly other: NodeId;
+  readonly sentence: string;
+}
+
+export function firstDisagreement(cluster: Group): Disagreement | undefined {
   const believed = beliefs(cluster);
   const up = live(cluster);
   const isGone = (node: NodeId): boolean => believed.of(node, node)?.state === 'left';
@@ -19,18 +30,20 @@ export function disagreement(cluster: Group): string | undefined {
       const held = believed.of(node, other);
       if (!members.includes(other)) {
         if (believed.isOut(node, other) || mayHaveForgotten(cluster, node, other)) continue;
-        return `${node} believes that ${held?.member} is ${held?.state}, and ${other} is ${up.includes(other) ? 'gone' : 'down'}`;
+        const sentence = `${node} believes that ${held?.member} is ${held?.state}, and ${other} is ${up.includes(other) ? 'gone' : 'down'}`;
+        return { node, other, sentence };
       }
       const own = believed.of(other, other);
       if (held?.state === 'alive' && held.member === own?.member) continue;
-      return `${node} believes that ${held?.member ?? `nobody is at ${other}`}${held === undefined ? '' : ` is ${held.state}`}, and ${other} is up as ${own?.member}`;
+      const sentence = `${node} believes that ${held?.member ?? `nobody is at ${other}`}${held === undefined ? '' : ` is ${held.state}`}, and ${other} is up as ${own?.member}`;
+      return { node, other, sentence };
     }
   }
   return undefined;
 }
 
 /** A member that joins again may forget what it knew. No output tells of that. */
-function mayHaveForgotten(cluster: Group, node: NodeId, other: NodeId): boolean {
+export function mayHaveForgotten(cluster: Group, node: NodeId, other: NodeId): boolean {
   const join = cluster.operations.findLast(
     (operation) => operation.node === node && operation.request.kind === 'join',
   );

@@ -138,27 +138,33 @@ interface Wait {
   readonly most?: number;
   readonly story: string;
   readonly advice?: string;
+  /** Other advice, for a wait that lasts exactly so many periods. */
+  readonly mistake?: { readonly lasts: number; readonly advice: string };
 }
 
 /** Runs to the end of a suspicion. Fails the test unless m1 confirms it after `least` to `most` periods. */
 export async function expectWait(
   cluster: Group,
-  { member, since, least, most = least, story, advice }: Wait,
+  { member, since, least, most = least, story, advice, mistake }: Wait,
 ): Promise<void> {
   await cluster.runFor(Math.max(0, since.atMs + periods(most) + TOLERANCE_MS - cluster.nowMs));
-  const end = cluster
-    .outputs('believes')
-    .find(({ data }) => data.member === member && data.state === 'confirmed');
+  const confirmation = (): GroupAct | undefined =>
+    cluster
+      .outputs('believes')
+      .find(({ data }) => data.member === member && data.state === 'confirmed');
+  const isLate = confirmation() === undefined;
+  // The test has failed. The length of a wrong wait often shows its cause.
+  if (isLate) await cluster.runFor(periods(most));
+  const end = confirmation();
   const tookMs = (end?.atMs ?? cluster.nowMs) - since.atMs;
   const due = least === most ? least.toFixed(1) : `${least.toFixed(1)} to ${most.toFixed(1)}`;
-  const outcome =
-    end === undefined
-      ? 'had not confirmed it by then'
-      : `confirmed it after ${(tookMs / periods(1)).toFixed(1)}`;
+  const outcome = `${end === undefined ? 'had not confirmed' : 'confirmed'} it after ${(tookMs / periods(1)).toFixed(1)}`;
+  const isMistake =
+    mistake !== undefined && Math.abs(tookMs - periods(mistake.lasts)) <= TOLERANCE_MS;
   cluster.expect(
-    end !== undefined && tookMs >= periods(least) - TOLERANCE_MS,
+    !isLate && tookMs >= periods(least) - TOLERANCE_MS,
     `${story}. The suspicion of ${member} (#${since.event}) should last ${due} periods, and m1 ${outcome}`,
     end ?? since,
-    advice,
+    isMistake ? mistake.advice : advice,
   );
 }

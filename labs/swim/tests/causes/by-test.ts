@@ -8,6 +8,7 @@ import {
   firstNameInAMessage,
   silentAfterJoining,
 } from './lives.ts';
+import { missedNack } from './nacks.ts';
 import { stoppedPeriods, uncountedAck } from './probes.ts';
 import { ignoredRefutation, noRefutation, noSuspicion, untoldSuspect } from './refutations.ts';
 import { missedReunion } from './reunions.ts';
@@ -28,7 +29,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'D5':
       return explained([test], missedReunion);
     case 'E1':
-      return explained([test], stoppedPeriods);
+      return explained([test], stoppedPeriods, missedNack);
     default:
       return [test];
   }

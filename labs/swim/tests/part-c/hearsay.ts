@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
+import { countNoFailed, countTheSuspects } from './group-size.ts';
 import { refuteAmongFailures, waitInALargeGroup } from './large-groups.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
@@ -197,6 +198,8 @@ const eachSuspicionHasItsWait = labTest<Swim>({
     'Each suspicion has its own timer of spreadRounds(n) periods, from the moment at which you begin to suspect. The n counts you, the living and the suspected, and not the members that failed.',
   run: async (subject) => {
     await expectPlainWait(subject);
+    await countNoFailed(subject);
+    await countTheSuspects(subject);
     // The wait grows between seven members and eight.
     for (const members of [7, 8]) {
       const cluster = await amongPuppets(subject, members + 1);
@@ -209,7 +212,12 @@ const eachSuspicionHasItsWait = labTest<Swim>({
       const first = await tell(cluster, [news('m3', 'suspect'), news('m4', 'alive', 1)]);
       await cluster.runFor(periods(1));
       const second = await tell(cluster, [news('m4', 'suspect', 1)]);
-      await expectWait(cluster, { member: 'm3', since: first, least, story });
+      const miscounted = members === 7 ? 8 : 7;
+      const mistake = {
+        lasts: spreadRounds(miscounted),
+        advice: `That is the wait for ${miscounted} members. The n of spreadRounds(n) counts you and the suspect, each once. this.peers does not include you.`,
+      };
+      await expectWait(cluster, { member: 'm3', since: first, least, story, mistake });
       // The group has become smaller during this wait. A member may take that into account or not.
       await expectWait(cluster, {
         member: 'm4',

@@ -81,6 +81,12 @@ async function askUntilWelcomed(
     `m1 ${how} and got a ping, but no welcome. In the next ${UNWELCOME_PERIODS} periods it sent 'hello' ${hellos.length} times, to ${[...asked].join(', ') || 'nobody'}: any of these may be lost, and any peer may be down`,
     hellos.at(-1) ?? pinged,
   );
+  cluster.expect(
+    sentSince(cluster, pinged, 'ack').length > 0,
+    `m1 ${how}, and did not ack a ping while it waited for a welcome`,
+    pinged,
+    "While you wait for a 'welcome', read and answer all messages as usual.",
+  );
   const others = names(members).slice(1);
   const from = others.find((node) => asked.has(node)) ?? 'm2';
   const updates = [...others.map((node) => news(node, 'alive')), news(`m${members + 1}`, 'left')];

@@ -73,7 +73,7 @@ interface Patient {
 }
 
 const COUNT_THE_HEALTH =
-  'When a period ends, subtract 1 from health if the probe was acked, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. Both add 1 for each suspicion of yourself that you refute. A proxy that forwards the ack of another life is not silent. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
+  'When a period ends, subtract 1 from health if the probe was acked, directly or through a proxy, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. Both add 1 for each suspicion of yourself that you refute, and nothing when you hear it again. A proxy that forwards the ack of another life is not silent. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
 
 const STRETCH_THE_WAIT =
   'the timer for the ack to ACK_WITHIN_MS times (health + 1), with the same health as the timer of the period.';
@@ -223,6 +223,7 @@ function healthBy(rules: readonly Rule[], last: Period | undefined): Health {
 function story(last: Period | undefined): string {
   if (last === undefined) return 'nothing had changed its health';
   const { to, answered, asked, silent, refuted, renamed } = last.itsProbe;
+  const isHelped = answered !== 'no' && asked > 0 && silent.size === 0;
   const isNacked = answered === 'no' && asked > 0 && silent.size === 0;
   return [
     `its health had been ${last.health}`,
@@ -230,6 +231,7 @@ function story(last: Period | undefined): string {
       ? `only another life of ${to} had answered`
       : `${to} had ${answered === 'no' ? 'not answered' : 'answered'}`,
     ...(answered === 'no' && asked === 0 ? ['no proxy had been asked'] : []),
+    ...(isHelped ? ['it had asked proxies and heard from each'] : []),
     ...(isNacked ? ['every proxy had sent a nack'] : []),
     ...(silent.size === 0
       ? []

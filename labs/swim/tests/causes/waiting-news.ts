@@ -1,0 +1,41 @@
+// Says why a message may lack news that its sender has never passed on.
+
+import type { SentAct } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { MOST_UPDATES } from '../../given.ts';
+import type { Group } from '../group.ts';
+
+const QUEUE =
+  'Every change of a belief is news with a count of 0, also a confirmation by your own timer.';
+const SORT =
+  'Sort your news before each message, the lowest count first, and take the first MOST_UPDATES.';
+
+/** The sender of `act` learned the news in the event `learned`. */
+export function whyLeftOut(
+  cluster: Group,
+  act: SentAct<Swim>,
+  learned: number,
+): { sentence: string; advice: string } {
+  const full = cluster
+    .sent(({ node, event }) => node === act.node && event >= learned)
+    .find(
+      (one, index, all) => index < all.indexOf(act) && one.message.updates.length === MOST_UPDATES,
+    );
+  if (full !== undefined) {
+    const isOwn = cluster.delivered(({ event }) => event === learned).length === 0;
+    return {
+      sentence: `An earlier message had no room for it (#${full.event})`,
+      advice: `${isOwn ? `${QUEUE} ` : ''}An update that finds no room stays in your news with a count of 0. Count only the updates that you send. ${SORT}`,
+    };
+  }
+  if (act.message.updates.length < MOST_UPDATES) {
+    return {
+      sentence: 'The message had room for it',
+      advice: `${QUEUE} Fill each message with up to MOST_UPDATES pieces.`,
+    };
+  }
+  return {
+    sentence: 'Other updates filled the message',
+    advice: `${SORT} If you do, check that this update is among your news. ${QUEUE}`,
+  };
+}
