@@ -15,6 +15,7 @@ export const incarnations = labTest<Swim>({
     await gainADigit(subject);
     await expectPlainWait(subject);
     await missTheRefutation(subject);
+    await hearOutdatedNews(subject);
     await readPastItself(subject);
   },
 });
@@ -51,6 +52,24 @@ async function missTheRefutation(subject: Subject<Swim>): Promise<void> {
     advice:
       'The greater incarnation shows that the first suspicion was refuted, though you missed the refutation. The second suspicion is a new one: set the timer anew.',
   });
+}
+
+async function hearOutdatedNews(subject: Subject<Swim>): Promise<void> {
+  for (const outdated of [news('m3', 'suspect'), news('m3', 'alive', 1)]) {
+    const cluster = await amongPuppets(subject, 3);
+    const known = news('m3', 'suspect', 1);
+    const since = await tell(cluster, [known]);
+    await cluster.runFor(periods(2));
+    const heard = await tell(cluster, [outdated]);
+    await expectWait(cluster, {
+      member: 'm3',
+      since,
+      least: spreadRounds(3),
+      story: `m1 knew ${inWords(known)} and heard ${inWords(outdated)} (#${heard.event})`,
+      advice:
+        'That update does not override the suspicion. So it neither stops the timer nor sets it anew.',
+    });
+  }
 }
 
 async function readPastItself(subject: Subject<Swim>): Promise<void> {

@@ -27,6 +27,7 @@ export const lives = labTest<Swim>({
     await takeTheNextName(subject);
     await crashAfterJoining(subject);
     await meetTheNextLife(subject);
+    await outliveASuspicion(subject);
     await ackOfTheNextLife(subject);
     await helpInAnotherRhythm(subject);
   },
@@ -99,6 +100,21 @@ async function meetTheNextLife(subject: Subject<Swim>): Promise<void> {
     'm1 got a ping from m3#2, without updates',
     await tell(cluster, [], 'm3#2'),
     'The `from` of each message is news, too: a life that you did not know is alive. Its own update may have been retired before it reached you.',
+  );
+}
+
+async function outliveASuspicion(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const suspected = await tell(cluster, [news('m3', 'suspect')]);
+  const next = news('m3#2', 'alive');
+  const heard = await tell(cluster, [next], 'm3#2');
+  await cluster.runFor(periods(spreadRounds(3) + 1));
+  expectBelief(
+    cluster,
+    next,
+    `m1 suspected m3 (#${suspected.event}), and then heard of m3#2 (#${heard.event}), which acks every ping`,
+    heard,
+    'A later life ends the suspicion of an earlier one. Cancel its timer, or check the name and the state when it fires.',
   );
 }
 
