@@ -210,6 +210,102 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /never confirmed m4.*every open suspicion/,
     ['believer.ts', "(known.state === 'suspect')", "(known.state === 'suspect') return"],
   ],
+  [
+    'news that is counted without being sent',
+    'B2',
+    /no room for it.*Count only/,
+    ['dissemination.ts', 'MOST_UPDATES) break;', 'MOST_UPDATES) { rumour.sent += 1; continue; }'],
+  ],
+  [
+    'unsorted news',
+    'B2',
+    /filled the message\. Sort/,
+    ['dissemination.ts', 'a.sent - b.sent', '0'],
+  ],
+  [
+    'a wait that counts the failed',
+    'C9',
+    /after 12\.0.*wait for all 9/,
+    [
+      'believer.ts',
+      'return spreadRounds(this.size())',
+      'return spreadRounds(this.peers.length + 1)',
+    ],
+  ],
+  [
+    'a wait that counts no suspects',
+    'C9',
+    /A suspect is still a member/,
+    ['believer.ts', 'if (isIn(record))', "if (record.state === 'alive')"],
+  ],
+  [
+    'a wait that does not count the member itself',
+    'C9',
+    /wait for 7 members.*counts you/,
+    ['believer.ts', 'return spreadRounds(this.size())', 'return spreadRounds(this.size() - 1)'],
+  ],
+  [
+    'no contacts',
+    'D7',
+    /nothing in the last 150 periods/,
+    ['member.ts', 'this.contactADeparted();', ''],
+  ],
+  [
+    'a contact that does not tell of the failure',
+    'D7',
+    /does not tell m\S+ that it is confirmed/,
+    ['believer.ts', 'this.urgentFor(to));', 'undefined);'],
+  ],
+  [
+    'a confirmed member that keeps its name',
+    'D7',
+    /has output no new name/,
+    ['believer.ts', "if (state === 'confirmed') this.heardToHaveFailed();", ''],
+  ],
+  [
+    'an ignored new name',
+    'D7',
+    /did not output that name/,
+    ['believer.ts', 'if (!overrides(update,', 'if (!this.isMember(node) || !overrides(update,'],
+  ],
+  [
+    'a suspicion without a timer',
+    'D7',
+    /No timer has ended/,
+    ['believer.ts', 'this.setTimer(SUSPICION + node, waitMs);', ''],
+  ],
+  [
+    'no ack before the welcome',
+    'D8',
+    /did not ack a ping while it waited/,
+    ['member.ts', "case 'ping':", "case 'ping': if (this.standing === 'asking') return;"],
+  ],
+  [
+    'a nack with the number of the proxy',
+    'E1',
+    /the number of its own ping/,
+    ['lifeguard.ts', 'number: errand.number', 'number: Number(timer.slice(NACK.length))'],
+  ],
+  [
+    'a late nack',
+    'E1',
+    /sent the nack after 800 ms/,
+    ['lifeguard.ts', 'NACK_AFTER * ACK_WITHIN_MS', 'NACK_AFTER * PERIOD_MS'],
+  ],
+  [
+    'a forwarded ack that does not improve the health',
+    'E7',
+    /heard from each.*through a proxy/,
+    ['lifeguard.ts', 'health = 0;', 'health = 0; gain = 1;'],
+    ['lifeguard.ts', '[...proxies];', '[...proxies]; this.gain = 0;'],
+    ['lifeguard.ts', 'isAnswered ? -1 : 1);', 'isAnswered ? -this.gain : 1); this.gain = 1;'],
+  ],
+  [
+    'a wait whose end lies in the past',
+    'E8',
+    /confirm at once/,
+    ['lifeguard.ts', 'this.awaitRefutation(', 'if (endsAtMs > this.now()) this.awaitRefutation('],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

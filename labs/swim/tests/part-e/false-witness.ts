@@ -1,7 +1,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { periods } from '../group.ts';
-import { amongPuppets, carries, deliver, news, sentSince, tell } from '../puppets.ts';
+import { amongPuppets, carries, deliver, losePings, news, sentSince, tell } from '../puppets.ts';
+import { knowsHello, takesANewName } from './part-d-built.ts';
 
 export const falseWitness = labTest<Swim>({
   id: 'E11',
@@ -38,15 +39,20 @@ export const falseWitness = labTest<Swim>({
       `m1 only heard that m2 and m4 suspect m3 (#${heard.event}), and m3 acks every ping. But the ${claim?.message.kind} of m1 to ${claim?.to} says that m3 is suspected by m1`,
       claim,
     );
+    await witnessUnderANewName(subject);
   },
 });
 
-/** Part E does not need part D. So only a member that sends a hello has to understand one. */
-async function knowsHello(subject: Subject<Swim>): Promise<boolean> {
-  const cluster = await amongPuppets(subject, 2, 'lifeguard');
-  cluster.crash('m1');
-  await cluster.runFor(100);
-  cluster.restart('m1');
-  await cluster.runFor(periods(1));
-  return sentSince(cluster, { event: 0 }, 'hello').length > 0;
+async function witnessUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'lifeguard');
+  if (!(await takesANewName(cluster))) return;
+  losePings(cluster);
+  await cluster.runFor(periods(5));
+  const [claim] = cluster.sent(({ message }) => message.updates.some(({ by }) => by === 'm1'));
+  cluster.expect(
+    claim === undefined,
+    'm1 had become m1#2, and then its probe failed. Its suspicion has "m1" as `by`',
+    claim,
+    'A witness is a member, and this.id names only your first life. Put your present name into `by`.',
+  );
 }

@@ -3,6 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS, type Message } from '../../given.ts';
 import { JUST_BEFORE_MS, periods, probesOf, type Group } from '../group.ts';
 import { paceFollowsHealth } from './health.ts';
+import { knowsHello, takesANewName } from './part-d-built.ts';
 import {
   amongPuppets,
   deliver,
@@ -18,7 +19,7 @@ import {
 type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack';
 
 const HEALTH =
-  'Subtract 1 for a probe that was acked. A proxy is silent if it sent neither ack nor nack with the number of this probe. For a failed probe, the paper adds 1, and 1 more if a proxy is silent; memberlist adds 1 for each silent proxy, or 1 if there was no proxy. Follow one of the two. Add 1 for each suspicion of yourself that you refute.';
+  'Subtract 1 for a probe that was acked, directly or through a proxy. A proxy is silent if it sent neither ack nor nack with the number of this probe. For a failed probe, the paper adds 1, and 1 more if a proxy is silent; memberlist adds 1 for each silent proxy, or 1 if there was no proxy. Follow one of the two. Add 1 for each suspicion of yourself that you refute.';
 
 export const nacks = labTest<Swim>({
   id: 'E7',
@@ -36,9 +37,12 @@ export const nacks = labTest<Swim>({
     }
     await loseAPing(subject, { size: 4, answer: 'nack' });
     await loseAPing(subject, { size: 3, answer: 'nack', isSuspected: true });
+    await recoverThroughAProxy(subject);
     await failWithoutProxies(subject);
     await stayAlone(subject);
     await hearOfTheNextLife(subject);
+    await hearOfItsLastLife(subject);
+    if (await knowsHello(subject)) await askALaterLife(subject);
   },
 });
 
@@ -91,6 +95,21 @@ async function nackEachErrand(subject: Subject<Swim>): Promise<void> {
       'Each errand has a wait of its own for its nack. Name that timer by the number of your own ping, not by the asker or the target.',
     );
   }
+}
+
+/** At the best health, an ack changes nothing. So m1 refutes two suspicions first. */
+async function recoverThroughAProxy(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'lifeguard', [
+    { ...paceFollowsHealth, advice: HEALTH },
+  ]);
+  for (const raised of [0, 1]) await tell(cluster, [news('m1', 'suspect', raised)]);
+  losePings(cluster);
+  const { to: member } = await nextSent(cluster, 'ping');
+  const request = await nextSent(cluster, 'ping-req');
+  const number = numberOf(request);
+  await deliver(cluster, { kind: 'ack', from: request.to, number, member, updates: [] });
+  cluster.heal();
+  await cluster.runFor(periods(7));
 }
 
 /** In a group of two, m1 has no proxy to ask. Its failed probes cost a point each, by either rule. */
@@ -147,6 +166,39 @@ async function hearOfTheNextLife(subject: Subject<Swim>): Promise<void> {
     ack,
     'An ack of another life does not answer your probe, but the proxy that forwards it is not silent. Take a proxy off the silent list for each ack or nack with the number of the probe.',
   );
+}
+
+async function hearOfItsLastLife(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3, 'lifeguard');
+  if (!(await takesANewName(cluster))) return;
+  // The new name may have cost a point.
+  await cluster.runFor(periods(4));
+  // The ack of this period would make up for one point.
+  const heard = await tell(cluster, [news('m1', 'suspect')]);
+  await tell(cluster, [news('m1', 'suspect', 1)]);
+  const first = await nextSent(cluster, 'ping');
+  const second = await nextSent(cluster, 'ping');
+  const lastedMs = Math.round(second.atMs - first.atMs);
+  cluster.expect(
+    lastedMs <= periods(1),
+    `m1 had become m1#2, and heard that its earlier name is suspected (#${heard.event}). All its probes were acked, but its next period lasted ${lastedMs} ms`,
+    second,
+    'Only a suspicion that you refute costs a point. Ignore news about your earlier names.',
+  );
+}
+
+/** The name of the proxy is not that of its node. */
+async function askALaterLife(subject: Subject<Swim>): Promise<void> {
+  const advice = `The last nack came from a later life. Compare nodes with nodes: \`message.from\` is a name such as m2#2. ${HEALTH}`;
+  const cluster = await amongPuppets(subject, 3, 'lifeguard', [{ ...paceFollowsHealth, advice }]);
+  await showTheRule(cluster);
+  for (const member of ['m2#2', 'm3#2']) await tell(cluster, [news(member, 'alive')], member);
+  losePings(cluster);
+  const request = await nextSent(cluster, 'ping-req');
+  const number = numberOf(request);
+  await deliver(cluster, { kind: 'nack', from: `${request.to}#2`, number, updates: [] });
+  cluster.heal();
+  await cluster.runFor(periods(5));
 }
 
 /** A probe fails, and every proxy sends a nack. The next period shows which rule m1 follows. Then m1 recovers. */

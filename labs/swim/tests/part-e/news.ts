@@ -14,6 +14,8 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { untilLeft } from '../part-d/departure.ts';
+import { knowsHello, takesANewName } from './part-d-built.ts';
 
 export const newsWithLifeguard = labTest<Swim>({
   id: 'E9',
@@ -25,6 +27,8 @@ export const newsWithLifeguard = labTest<Swim>({
     await hearANack(subject);
     await sendANack(subject);
     await tellTheFailed(subject);
+    await nackUnderANewName(subject);
+    if (await knowsHello(subject)) await stayOut(subject);
   },
 });
 
@@ -81,5 +85,36 @@ async function tellTheFailed(subject: Subject<Swim>): Promise<void> {
     `m1 takes m3 for failed, and its ${bare?.message.kind} to m3 does not say so`,
     bare,
     'Every message to a confirmed member says that it is confirmed, a nack too. The buddy system adds to this rule of part D, and does not replace it.',
+  );
+}
+
+async function nackUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  if (!(await takesANewName(cluster))) return;
+  await askInVain(cluster);
+  const answer = await nextSent(cluster, 'nack');
+  cluster.expect(
+    answer.message.from === 'm1#2',
+    `m1 had become m1#2, and sent a nack with "${answer.message.from}" as \`from\``,
+    answer,
+    'Put your present name into `from` of every message, of a nack too.',
+  );
+}
+
+/** After its departure, m1 gets the two kinds of message that Lifeguard handles in its own way. */
+async function stayOut(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  await untilLeft(cluster);
+  const updates = [news('m2', 'alive', 1)];
+  const heard = await deliver(cluster, { kind: 'nack', from: 'm2', number: 1, updates });
+  await askInVain(cluster);
+  await cluster.runFor(periods(1));
+  const output = cluster.outputs('believes').find(({ event }) => event >= heard.event);
+  const [sent] = sentSince(cluster, heard);
+  cluster.expect(
+    output === undefined && sent === undefined,
+    `m1 had left, and got a nack and a ping-req. It still ${output === undefined ? `sent its ${sent?.message.kind}` : 'output a belief'}`,
+    output ?? sent,
+    'A member that has left ignores all messages. If LifeguardMember overrides onMessage, it has to check that, too.',
   );
 }

@@ -2,18 +2,12 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { names, periods } from '../group.ts';
-import { amongPuppets, expectWait, inWords, news, sentSince, tell } from '../puppets.ts';
+import { amongPuppets, carries, expectWait, inWords, news, sentSince, tell } from '../puppets.ts';
 import { expectRefutationRetired } from '../retirement.ts';
-
-/** The wait with 0, 1, 2 and 3 further witnesses, in shortest waits: 6 − 5 log(c + 1) / log 4. */
-const WAITS = [6, 3.5, 2.0376, 1];
+import { waitAmidChanges, WAITS, waitWith } from './waits.ts';
 
 const SPREAD =
   'Each of the first three further witnesses is news. Spread the suspicion again, with that name in `by` and a count of 0. A later witness is no news.';
-
-function waitWith(further: number, size: number): number {
-  return (WAITS[further] ?? 1) * spreadRounds(size);
-}
 
 export const witnesses = labTest<Swim>({
   id: 'E8',
@@ -45,6 +39,9 @@ export const witnesses = labTest<Swim>({
       advice:
         'The shortest wait is spreadRounds(n) times PERIOD_MS, and the longest is six times that. Your health stretches your periods, and not this wait. In a group of two there is no further witness: do not divide by 0.',
     });
+    await waitAmidChanges(subject);
+    await shareTooLate(subject, news('m7', 'alive', 1));
+    await shareTooLate(subject, news('m7', 'confirmed'));
   },
 });
 
@@ -97,6 +94,13 @@ async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
     carriers.at(-1) ?? heard,
     SPREAD,
   );
+  const again = cluster.outputs('believes').find(({ event }) => event === heard.event);
+  cluster.expect(
+    again === undefined,
+    `m1 heard of a further witness, and output ${inWords(again?.data)}, though its belief has not changed`,
+    again,
+    "Output 'believes' only for a new name, state or incarnation. Pass a further witness on without an output.",
+  );
 }
 
 /** Two suspicions begin at different times. They have one further witness in common. */
@@ -136,7 +140,28 @@ async function shareLate(subject: Subject<Swim>): Promise<void> {
   await cluster.runFor(periods(least));
   for (const by of ['m3', 'm4', 'm5']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
   const story = `three further witnesses came after ${least} periods, when the shortest wait was over`;
-  await expectWait(cluster, { member: 'm7', since, least, story });
+  const advice =
+    'The wait counts from the beginning of the suspicion. If a witness moves its end into the past, confirm at once.';
+  await expectWait(cluster, { member: 'm7', since, least, story, advice });
+}
+
+/** A witness speaks when the suspicion has ended. */
+async function shareTooLate(subject: Subject<Swim>, end: Update): Promise<void> {
+  const cluster = await amongPuppets(subject, 7, 'lifeguard');
+  await tell(cluster, [news('m7', 'suspect')]);
+  await tell(cluster, [end]);
+  const late = news('m7', 'suspect', 0, 'm3');
+  const heard = await tell(cluster, [late], 'm3');
+  await tell(cluster, [], 'm4');
+  const passed = sentSince(cluster, heard).find(({ message }) =>
+    message.updates.some(({ by }) => by === 'm3'),
+  );
+  cluster.expect(
+    !carries(passed, late),
+    `m1 knew ${inWords(end)}. Then it heard ${inWords(late)} from a further witness (#${heard.event}), and passed that on`,
+    passed,
+    'A witness counts only while you suspect that member and incarnation. After a refutation or a confirmation it is old news.',
+  );
 }
 
 /** The suspicion has more witnesses than the group has members left. */
