@@ -82,6 +82,35 @@ describe('the report of an effect that came twice', () => {
     const [result] = await runTests({ tests: [scene], subject: subjectOf({ site: Site }) });
     expect(result?.failure?.conclusion).toMatch(/done at #\d+: s1 sent its rumour again$/);
   });
+
+  test('does not take the same news about another node for a repetition', async () => {
+    class Member extends Node<object, never, never, { believes: object }> {
+      suspects = ['s1', 's2'];
+      override onStart(): void {
+        if (this.id === 's1') this.setTimer('period', 100);
+      }
+      override onTimer(): void {
+        this.send('s2', { member: this.suspects.pop(), state: 'suspect' });
+        this.setTimer('period', 100);
+      }
+      override onMessage(_from: string, news: object): void {
+        this.output('believes', news);
+      }
+    }
+    const scene = labTest({
+      id: 'A1',
+      title: 'a suspicion ends',
+      reading: { work: 'das-2002', section: '§4.2' },
+      run: async (subject) => {
+        const cluster = subject.cluster({ nodes: { s1: 'member', s2: 'member' } });
+        await cluster.runFor(250);
+        cluster.expect(false, 's2 suspects for too long', cluster.outputs().at(-1));
+      },
+    });
+    const [result] = await runTests({ tests: [scene], subject: subjectOf({ member: Member }) });
+    expect(result?.failure?.violation.sentence).toBe('s2 suspects for too long');
+    expect(result?.failure?.conclusion).toBeUndefined();
+  });
 });
 
 describe('the report of an effect that came twice because its record was gone', () => {

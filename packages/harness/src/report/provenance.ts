@@ -64,8 +64,8 @@ function hasWritten({ state = [] }: TraceEvent, value: unknown): boolean {
 
 /**
  * Finds an earlier event in which the node made the same output for the same message: a request that took effect twice. The
- * texts that message and output share must be equal in both events. Numbers, such as a counter, may differ if the later
- * message is a retry of the earlier one.
+ * texts that message and output share must be equal in both events, and so must the nodes that the output names. Numbers,
+ * such as a counter, may differ if the later message is a retry of the earlier one.
  */
 export function sameBefore(end: TraceEvent, trace: Trace): TraceEvent | undefined {
   if (end.kind !== 'message') return undefined;
@@ -76,6 +76,7 @@ export function sameBefore(end: TraceEvent, trace: Trace): TraceEvent | undefine
       .partsOf(effect.data)
       .filter((part) => typeof part === 'string' && holds(end.message, part));
     if (texts.length === 0) continue;
+    const nodes = trace.header.nodes.filter(({ id }) => holds(effect.data, id));
     const alike = trace.events.filter(
       (event) =>
         event.n < end.n &&
@@ -86,6 +87,7 @@ export function sameBefore(end: TraceEvent, trace: Trace): TraceEvent | undefine
           (other) =>
             other.do === 'output' &&
             other.kind === effect.kind &&
+            nodes.every(({ id }) => holds(other.data, id)) &&
             texts.every((text) => holds(other.data, text) && holds(event.message, text)),
         ),
     );
