@@ -3,6 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Synod } from '../contract.ts';
 import { ROUND_TRIP_MS } from '../given.ts';
+import { duel } from './part-a/duel.ts';
 import { everyBallot } from './part-a/every-ballot.ts';
 import {
   acceptedBy,
@@ -215,6 +216,7 @@ const aDuel = labTest<Synod>({
       withinMs: 2 * CHOSEN_WITHIN_MS,
       what: 'four proposers that began at the same time all learn which value is chosen',
     });
+    await duel(subject);
   },
 });
 
