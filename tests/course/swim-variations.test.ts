@@ -155,6 +155,50 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Ed
     ],
   ],
   [
+    'its own failed probe does not shorten its own wait',
+    'E4 E8',
+    [
+      [
+        'lifeguard.ts',
+        'suspicion.witnesses.length - 1',
+        'suspicion.witnesses.slice(1).filter((one) => one !== this.name()).length',
+      ],
+    ],
+  ],
+  [
+    'a further witness is output like any other news',
+    'E8',
+    [
+      [
+        'lifeguard.ts',
+        'this.rumours.set(node, { update: { member, state, incarnation, by }, sent: 0 });',
+        'this.spread({ member, state, incarnation, by });',
+      ],
+    ],
+  ],
+  [
+    'a join forgets the group, and only a peer that was asked may welcome',
+    'D8 E8',
+    [
+      ['member.ts', "standing: Standing = 'in';", '$& greeted = new Set();'],
+      [
+        'member.ts',
+        'this.isLeaving = false;',
+        '$& this.records.clear(); this.rumours.clear(); this.isFounder = false;',
+      ],
+      [
+        'member.ts',
+        "this.say(this.random.pick(this.peers), { kind: 'hello' });",
+        "{ const peer = this.random.pick(this.peers); this.greeted.add(peer); this.say(peer, { kind: 'hello' }); }",
+      ],
+      [
+        'member.ts',
+        'this.hear(message);',
+        "if (message.kind === 'welcome' && !this.greeted.has(from)) return; $&",
+      ],
+    ],
+  ],
+  [
     'a member makes all these choices of memberlist at once',
     'D8 E1 E2 E3 E7 E8',
     [

@@ -54,7 +54,7 @@ async function waitInBadHealth(subject: Subject<Swim>): Promise<void> {
   });
 }
 
-/** m7 has a turn in the rest of this round or in the next, long before the wait is over. */
+/** m1 may count itself as a further witness, as in memberlist, or count only those that it hears of. */
 async function becomeAWitness(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 7, 'lifeguard');
   cluster.crash('m7');
@@ -62,9 +62,10 @@ async function becomeAWitness(subject: Subject<Swim>): Promise<void> {
     member: 'm7',
     since: await tell(cluster, [news('m7', 'suspect')]),
     least: waitWith(1, 7),
+    most: waitWith(0, 7),
     story: 'm1 heard that m2 suspects m7, and then its own probes of m7 failed',
     advice:
-      'If your own probe of a suspect fails, you are a further witness: shorten your own wait, too. You count once, however many of your probes fail.',
+      'If your own probe of a suspect fails, the wait does not begin anew. You count as one further witness at most, however many of your probes fail.',
   });
 }
 
@@ -91,13 +92,16 @@ async function returnWithASuspicion(subject: Subject<Swim>): Promise<void> {
   const since = await tell(cluster, [suspicion]);
   await untilLeft(cluster);
   cluster.request('m1', { kind: 'join' });
-  await nextSent(cluster, 'hello');
+  let hello = await nextSent(cluster, 'hello');
+  // A welcome of m7 would not say that m7 is suspected.
+  if (hello.to === 'm7') hello = await nextSent(cluster, 'hello');
+  if (hello.to === 'm7') return;
   const alive = names(6)
     .slice(1)
     .map((node) => news(node, 'alive'));
   const welcome = await deliver(cluster, {
     kind: 'welcome',
-    from: 'm2',
+    from: hello.to,
     updates: [...alive, suspicion],
   });
   await expectWait(cluster, {

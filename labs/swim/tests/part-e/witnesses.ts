@@ -94,13 +94,6 @@ async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
     carriers.at(-1) ?? heard,
     SPREAD,
   );
-  const again = cluster.outputs('believes').find(({ event }) => event === heard.event);
-  cluster.expect(
-    again === undefined,
-    `m1 heard of a further witness, and output ${inWords(again?.data)}, though its belief has not changed`,
-    again,
-    "Output 'believes' only for a new name, state or incarnation. Pass a further witness on without an output.",
-  );
 }
 
 /** Two suspicions begin at different times. They have one further witness in common. */
