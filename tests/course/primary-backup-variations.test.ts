@@ -87,3 +87,23 @@ test.each([
   ];
   expect(sentencesOf(await failuresWith('primary-backup', edits, id))).toEqual([]);
 });
+
+test('the view service may count on timers that are never late', async () => {
+  const look = "this.setTimer('look', PING_EVERY_MS);";
+  const onTheBeat =
+    "this.dueMs = (this.dueMs ?? this.now()) + PING_EVERY_MS; this.setTimer('look', this.dueMs - this.now());";
+  // Once in onStart, and once in onTimer.
+  const edit: Edit = ['view-service.ts', look, onTheBeat];
+  expect(sentencesOf(await failuresWith('primary-backup', [edit, edit], 'B35 B55'))).toEqual([]);
+});
+
+test('a new server of a chain may ask for the state only every half second', async () => {
+  const edits: Edit[] = [
+    [
+      'chain-server.ts',
+      'if (before !== undefined) {',
+      'if (before !== undefined && (this.now() + 200) % 500 < PING_EVERY_MS) {',
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'C28 C43'))).toEqual([]);
+});

@@ -67,3 +67,18 @@ export async function reachChain(
     cause: () => whyNoChange(cluster),
   });
 }
+
+/**
+ * Leaves the new tail of the latest chain, if there is a chain, time to copy the state and to report that. It may ask for the state
+ * only every half second. A missing copy is no failure here.
+ */
+export async function leaveTimeToJoin(cluster: Service): Promise<void> {
+  const chain = latestChain(cluster);
+  if (chain === undefined) return;
+  const isReported = (): boolean =>
+    cluster
+      .outputs('joined')
+      .some(({ event, atMs }) => event > chain.event && atMs <= cluster.nowMs - 2 * PING_EVERY_MS);
+  const untilMs = chain.atMs + NEXT_CHAIN_WITHIN_MS;
+  while (!isReported() && cluster.nowMs < untilMs) await cluster.runFor(PING_EVERY_MS);
+}

@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { chainRules } from './chain-rules.ts';
-import { chainOf, reachChain } from './chain.ts';
+import { chainOf, leaveTimeToJoin, reachChain } from './chain.ts';
 import { leaveTimeToCopy } from './copy.ts';
 import { invariants } from './part-b.ts';
 import { reachView, service, type Service } from './service.ts';
@@ -61,6 +61,7 @@ export async function join(
   await pair.reach(cluster, first, second, `${pair.decider} hears ${second} now`);
   await cluster.runFor(6 * PING_EVERY_MS);
   await leaveTimeToCopy(cluster);
+  await leaveTimeToJoin(cluster);
 }
 
 /** Makes a cluster in which s1 orders the writes and s2 follows it. */

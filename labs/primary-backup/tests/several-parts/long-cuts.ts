@@ -3,10 +3,10 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
-import { append, done, expectValue, get, put } from '../clients.ts';
+import { ANSWER_WITHIN_MS, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
-import { cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 
 /** A node that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
@@ -14,47 +14,28 @@ const CUT_OFF_MS = 21_000;
 
 const APART_MS = 6000;
 
-/** Longer than a likely lifetime of a stored answer. */
-const TWO_DAYS_MS = 48 * 60 * 60 * 1000;
+/** Only servers may pause. The timers of the other nodes go on, so a longer pause costs too many events. */
+const PAUSE_MS = 61_000;
 
-/** Lets time pass without events. Returns the number of acts that follow. */
-async function pauseAll(cluster: Service, forMs: number): Promise<number> {
-  const before = cluster.acts.length;
-  for (const node of cluster.nodes)
-    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs });
-  await cluster.runFor(forMs + PING_EVERY_MS);
-  return cluster.acts.length - before;
-}
-
-/** A timer may make up for each tick that it has missed. After two days, that would never end. */
-async function makesUpForTicks(cluster: Service): Promise<boolean> {
-  const ticks = 200;
-  const usual = await pauseAll(cluster, 10 * PING_EVERY_MS);
-  return (await pauseAll(cluster, ticks * PING_EVERY_MS)) > usual + ticks / 8;
-}
-
-/** The answer to a write is lost, and the retry comes two days later. */
-async function repeatDaysLater(store: AnyStore, subject: Subject<PrimaryBackup>): Promise<void> {
+/** A retry completes a write. Its first message arrives over a minute later. */
+async function repeatAfterAPause(store: AnyStore, subject: Subject<PrimaryBackup>): Promise<void> {
   const cluster = await store.begin(subject, 2);
   await done(cluster, 'c1', get('x'));
-  for (const server of store.servers) cluster.cutOneWay(server, 'c1');
-  const write = cluster.request('c1', append('x', 'a'));
-  await cluster.runFor(2 * PING_EVERY_MS);
-  cutOff(cluster, 'c1');
-  await cluster.runFor(2 * PING_EVERY_MS);
-  if (await makesUpForTicks(cluster)) return;
-  await pauseAll(cluster, TWO_DAYS_MS);
-  await cluster.runFor(NEXT_VIEW_WITHIN_MS);
-  await done(cluster, 'c2', append('x', 'b'), ' after all nodes have paused for two days');
-  cluster.heal();
-  await expectAnswer(cluster, write, 'c1 was cut off for two days, and the network has healed');
-  cluster.expect(
-    write.response?.result !== 'aba',
-    "c1 appended a once, and is told that x holds 'aba'. Its first answer was lost, and its retry came two days later",
-    write,
-    'A server keeps the last answer to each client, however old it is, and copies it with the state. A retry may come at any later time.',
+  const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS + PAUSE_MS + NEXT_VIEW_WITHIN_MS];
+  cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+  await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
+  for (const node of store.servers)
+    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: PAUSE_MS });
+  await cluster.runFor(delayMs);
+  await expectValue(
+    cluster,
+    'c2',
+    'x',
+    'a',
+    'c1 appended a once. Then both servers paused for a minute, and a late message with that write reached s1',
+    () =>
+      'A server keeps the last answer to each client, however old it is, and copies it with the state. A command may arrive again at any later time.',
   );
-  expectLinearizable(cluster);
 }
 
 const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
@@ -83,7 +64,7 @@ const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
       await done(cluster, 'c2', get('x'));
       expectLinearizable(cluster);
       // A register stores no answers.
-      if (store !== storeOfD) await repeatDaysLater(store, subject);
+      if (store !== storeOfD) await repeatAfterAPause(store, subject);
     },
   });
 
