@@ -8,6 +8,9 @@ import { missedTests } from './missed-tests.ts';
 
 const THREAD_MODULE = new URL('../../threads/record-mutant.ts', import.meta.url);
 
+/** With so many, another thread pays even for one job: a watched thread needs no time-out around each run. */
+const MANY_MUTANTS = 20;
+
 /** Updates each lab's `mutants/failures.json`, from which hunts and diagnoses are made. */
 export async function recordAll(
   labs: readonly Lab[],
@@ -29,6 +32,7 @@ export async function recordAll(
         yield* shareOut({
           pieces: due.length,
           threads: jobs,
+          onlyWatches: due.length >= MANY_MUTANTS,
           task: { module: THREAD_MODULE, data },
           runPiece,
         });
