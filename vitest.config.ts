@@ -28,6 +28,25 @@ const REFERENCES = ARE_LABS_VERIFIED ? ['tests/lab.test.ts'] : [];
 /** Tests that replace a module with `vi.mock`. Each file needs a process of its own. */
 const MOCKED = '*.mocked.test.ts';
 
+/** The slowest test files of the packages that import no other package of ours than the simulator. */
+const SLOW_IN_BASE = {
+  simulator: ['all-faults', 'fork', 'readme', 'state-laws', 'value', 'trace/file', 'trace/state'],
+  'packages/checkers': [
+    'broadcast',
+    'causal',
+    'linearizability',
+    'membership',
+    'sequential',
+    'session',
+  ],
+  'packages/explorer': ['bounds', 'eventually', 'readme', 'row-table', 'second-thread'],
+};
+
+/** Those of them that no recent change can have broken. */
+const UNAFFECTED = Object.entries(SLOW_IN_BASE)
+  .filter(([folder]) => !hasChanged(`${folder}/`, 'simulator/', 'package-lock.json'))
+  .flatMap(([folder, names]) => names.map((name) => `${folder}/tests/${name}.test.ts`));
+
 /** The tests of some workspaces. Their files share processes: loading and optimizing hundreds of modules takes longer than most files run. */
 function testsOf(name: string, folders: readonly string[]): TestProjectInlineConfiguration {
   return {
@@ -35,7 +54,9 @@ function testsOf(name: string, folders: readonly string[]): TestProjectInlineCon
       ...SHARED,
       name,
       include: folders.map((folder) => `${folder}/tests/**/*.test.ts`),
-      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES].map((pattern) => `**/${pattern}`),
+      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES, ...UNAFFECTED].map(
+        (pattern) => `**/${pattern}`,
+      ),
       isolate: false,
       // Properties run thousands of clusters, perhaps on a machine that is busy with something else.
       testTimeout: 120_000,
@@ -122,7 +143,10 @@ function commands(): TestProjectInlineConfiguration {
   const variations = untried.map((lab) => `course/${lab}-variations.test.ts`);
   const slow = ['interrupted', 'late-signal', 'seeds-tried', 'workers'];
   const grader = ['packages/grader/', 'packages/cli/src/commands/grade', 'packages/cli/bin/'];
-  return { test: { ...test, exclude: [...variations, ...leftOut('grading', slow, grader)] } };
+  const large = leftOut('scale', ['scale'], ['simulator/']);
+  return {
+    test: { ...test, exclude: [...variations, ...large, ...leftOut('grading', slow, grader)] },
+  };
 }
 
 /** The site is built once, before its tests. They use the browser, and get a second try like its own. */
