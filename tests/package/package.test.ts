@@ -184,7 +184,7 @@ describe('a course that the package begins in an empty folder', () => {
       );
     }
     const tested = await inCourse('test', 'first-contact', 'A');
-    expect(tested.text).toContain('6 of 6 tests pass');
+    expect(tested.text).toContain('7 of 7 tests pass');
     expect(tested.exitCode).toBe(0);
   });
 
