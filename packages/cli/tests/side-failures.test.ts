@@ -58,6 +58,7 @@ test('a terminal gets the report that a pipe gets, and step records a side failu
     expect((await typed(lab, 'step', id)).stderr).toBe(`Running ${id} again to record it.\n`);
     expect(lab.read(traceOf(id))).toBe(trace);
   }
+  expect((await asked(lab, 'step')).title).toContain('echo-A1');
 });
 
 test.each([
@@ -80,6 +81,8 @@ test('step says that the code has changed since a side failure, and that its tes
     trouble: { message: 'B2 passes now with seed 7, so there is no failure to show.' },
   });
   expect(await asked(lab, 'replay', 'B3')).toMatchObject({ same: true });
+  await typed(lab, 'test', 'B2');
+  expect((await typed(lab, 'step', 'B2')).trouble?.message).toContain('passed in its last run');
 });
 
 test('after half a minute, a terminal leaves out only the tests after a failure', async () => {

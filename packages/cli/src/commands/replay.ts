@@ -195,7 +195,7 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   const failedAt = recorded.violations[0]?.n ?? recorded.events.length;
   const lastTold = outcome.kind === 'same' ? failedAt : outcome.event - 1;
   for (const event of recorded.events.slice(Math.max(0, lastTold - MOST_TOLD), lastTold)) {
-    const place = `#${event.n}`.padEnd(6) + `${(event.t / 1000).toFixed(1)} ms`.padStart(10);
+    const place = `#${event.n} `.padEnd(6) + `${(event.t / 1000).toFixed(1)} ms`.padStart(10);
     // Today's code may have other fields in the same run, and a student may have added output to find the mistake.
     const today = now?.eventAt(event.n);
     const told = today && now ? sentence(today, now) : sentence(event, recorded);

@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, utimesSync } from 'node:fs';
 import type { Lab } from '@netsplit/course';
 import type { Context } from '../command.ts';
 import { InputError } from '../errors.ts';
@@ -9,7 +9,7 @@ import { ownCode } from '../workspace/own-code.ts';
 /**
  * Runs a test again that has failed without a trace, as a side failure does. Does nothing for other tests.
  *
- * @throws {InputError} if the test passes now
+ * @throws {InputError} if the test has passed, or passes now
  */
 export async function recordIfFailed(
   lab: Lab,
@@ -17,8 +17,9 @@ export async function recordIfFailed(
   { desk, terminal }: Context,
 ): Promise<void> {
   const verdict = desk.progressOf(lab).read().labs[lab.name]?.tests[id];
-  if (verdict?.status !== 'failed' || verdict.trace !== undefined || !existsSync(ownCode(lab)))
-    return;
+  if (verdict?.status === 'passed')
+    throw new InputError(`${id} passed in its last run, and has no recorded failure.`);
+  if (verdict === undefined || verdict.trace !== undefined || !existsSync(ownCode(lab))) return;
   const { DEFAULT_RUNS, loadSubject, runTests } = await import('@netsplit/harness');
   const [tests, subject] = await Promise.all([
     loadTests(lab),
@@ -36,6 +37,9 @@ export async function recordIfFailed(
     cite: citationFrom(desk.catalogue()),
     labWord,
   });
+  const [file, failedAt] = [result?.failure?.traceFile, new Date(verdict.at)];
+  // The failure that `test` printed in full stays the latest.
+  if (file !== undefined) utimesSync(file, failedAt, failedAt);
   if (result?.status !== 'passed') return;
   throw new InputError(
     `${id} passes now with seed ${verdict.seed}, so there is no failure to show.`,

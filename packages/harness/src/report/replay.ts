@@ -125,6 +125,13 @@ async function replayOnce(
     else throw thrown;
   }
   const outcome = compare(recorded, text.toString(), violation, divergence);
+  const isSearch =
+    origin.kind === 'test' &&
+    tests.some(({ id, kind }) => id === origin.test && kind === 'exhaustive');
+  if (isSearch && outcome.kind === 'same' && endsOtherwise(recorded, readable(outcome.text))) {
+    const why = 'The search finds another failure now, whose run begins in the same way.';
+    return { kind: 'different', event: outcome.events + 1, field: '', why, text: outcome.text };
+  }
   if (outcome.kind === 'different' || origin.kind !== 'exploration') return outcome;
   if (violation?.kind === 'code') return outcome;
   // A replay does not evaluate the property. If all states are the same, the violation is, too; if not, it is unknown. It is also
@@ -134,6 +141,15 @@ async function replayOnce(
   return isSame && origin.broken.kind !== 'sometimes'
     ? outcome
     : { ...outcome, violation: undefined };
+}
+
+/** A replay stops after the recorded events, also if the search has planned further steps. */
+function endsOtherwise(recorded: Trace, now: Trace): boolean {
+  return (
+    recorded.end !== undefined &&
+    recorded.end.fingerprint !== now.end?.fingerprint &&
+    recorded.violations[0]?.message !== now.violations[0]?.message
+  );
 }
 
 /**
@@ -190,12 +206,14 @@ function compare(
   }
   const { event, field, sentence } = difference;
   const told = divergence?.event === event ? divergence.message : sentence;
-  const why = text === '' && divergence === undefined ? NOT_REACHED : told;
+  const why = text === '' && divergence === undefined ? whyNotReached(violation) : told;
   return { kind: 'different', event, field, why, text };
 }
 
-const NOT_REACHED =
-  'The test no longer gets to the recorded run: it fails before that, or its search finds no failure.';
+function whyNotReached(violation: Violation | undefined): string {
+  const why = violation === undefined ? 'it finds no failure now' : 'it fails before that';
+  return `The test no longer gets to the recorded run: ${why}.`;
+}
 
 /** Leaves out printed lines: a student who adds a `console.log` still replays the same run. */
 function withoutLogs(trace: Trace): Trace {
