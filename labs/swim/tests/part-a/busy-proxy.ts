@@ -1,0 +1,34 @@
+import { labTest } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { ACK_WITHIN_MS } from '../../given.ts';
+import { names, periods } from '../group.ts';
+import { amongPuppets, deliver, nextSent, sentSince } from '../puppets.ts';
+
+const SIZE = 6;
+
+export const busyProxy = labTest<Swim>({
+  id: 'A11',
+  title: 'a member asks its proxies though it keeps pinging for others',
+  reading: { work: 'das-2002', section: '§3.1, SWIM Failure Detector' },
+  guide:
+    'First make A9 pass. setTimer replaces a running timer of the same name. A ping for another member must not set the timer of your own probe anew: the period may then end before you have asked a proxy.',
+  run: async (subject) => {
+    const cluster = await amongPuppets(subject, SIZE);
+    const probe = await nextSent(cluster, 'ping');
+    cluster.cutOneWay('m1', probe.to);
+    const [target = 'm2', ...askers] = names(SIZE).filter(
+      (one) => one !== 'm1' && one !== probe.to,
+    );
+    // The periods of the askers begin at different times, so their requests come one by one.
+    for (const from of askers) {
+      await cluster.runFor(0.8 * ACK_WITHIN_MS);
+      await deliver(cluster, { kind: 'ping-req', from, number: 70, target, updates: [] });
+    }
+    await cluster.runFor(probe.atMs + periods(0.9) - cluster.nowMs);
+    cluster.expect(
+      sentSince(cluster, probe, 'ping-req').length > 0,
+      `m1 probed ${probe.to} (#${probe.event}), got no ack of it for ${periods(0.9)} ms, and asked no proxy. Meanwhile ${askers.length} members asked it to ping ${target}`,
+      probe,
+    );
+  },
+});
