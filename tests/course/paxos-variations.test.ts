@@ -1,5 +1,12 @@
+import { runTests } from '@netsplit/harness';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import {
+  type Edit,
+  editedReference,
+  failuresWith,
+  sentencesOf,
+  testsOf,
+} from './edited-reference.ts';
 
 test.each(['this.random.integer(1, 10)', '3 * Number(this.id[1])', '2 * ROUND_TRIP_MS'])(
   'a refused proposer may wait for %s ms',
@@ -12,3 +19,27 @@ test.each(['this.random.integer(1, 10)', '3 * Number(this.id[1])', '2 * ROUND_TR
     expect(sentencesOf(await failuresWith('paxos', [edit], 'A7'))).toEqual([]);
   },
 );
+
+test('a client may miss many leaders that replace each other', { timeout: 60_000 }, async () => {
+  const subject = await editedReference('paxos', [
+    // A follower ignores clients, and refuses the heartbeat of a replaced leader.
+    ['replica.ts', "this.tell(client, { kind: 'not-leader', number, leader: this.leader });", ''],
+    [
+      'replica.ts',
+      'if (message.ballot < this.promised) return;',
+      "if (message.ballot < this.promised) return this.tell(from, { kind: 'refused', ballot: message.ballot, promised: this.promised });",
+    ],
+    // A leader answers only a client that has asked it.
+    ['replica.ts', 'next: Slot = 1;', '$& asked = new Map<NodeId, number>();'],
+    ['replica.ts', 'this.next += 1;', '$& this.asked.set(client, number);'],
+    [
+      'replica.ts',
+      'this.leader === this.id && this.mayAnswer()',
+      '$& && this.asked.get(client) === number',
+    ],
+  ]);
+  const tests = (await testsOf('paxos')).filter(({ id }) => id === 'B68');
+  // With this seed, an answer takes more than three seconds.
+  const results = await runTests({ tests, subject, seed: 57, runs: 1, twice: false });
+  expect(results.map(({ failure }) => failure?.violation.sentence)).toEqual([undefined]);
+});

@@ -17,7 +17,16 @@ const RING = [
 ] as const;
 
 /** The two seconds of B11, with room for the hold and for one more election. */
-const WITHIN_MS = 3000;
+const DUEL_MS = 3000;
+
+/** In that time, a duel takes over 4000 messages. Replicas that wait between their ballots send about 500. */
+const DUEL_MESSAGES = 3000;
+
+/** In the ring, right leaders keep replacing each other. A client that tries the replicas in turn may miss many. */
+const WITHIN_MS = 30_000;
+
+/** Not every hold starts a duel. */
+const HOLDS = 5;
 
 function formRing(cluster: LogCluster): void {
   for (const [one, next, delayMs] of RING) {
@@ -44,16 +53,19 @@ export const rivalCandidates: LabTest = labTest<ReplicatedLog>({
       [one, next],
       [next, one],
     ]);
-    for (let number = 1; number <= 2; number++) {
+    for (let number = 1; number <= HOLDS; number++) {
       // The followers hear no heartbeat and prepare ballots, which then arrive together.
       cluster.inject({ kind: 'hold', atMs: cluster.nowMs, forMs: LEADER_TIMEOUT_MAX_MS, links });
       const command = put('x', number);
       const asked = cluster.request('c1', command);
       const isApplied = (): boolean => appliersOf(cluster, command).size > 0;
-      await runAtMost(cluster, WITHIN_MS, () => asked.answered);
+      await runAtMost(cluster, DUEL_MS, () => asked.answered);
+      const messages = cluster.sent(({ atMs }) => atMs >= asked.invokedAtMs).length;
+      const isDuel = !isApplied() && messages > DUEL_MESSAGES;
+      if (!isDuel) await runAtMost(cluster, WITHIN_MS - DUEL_MS, () => asked.answered);
       cluster.expect(
         asked.answered,
-        `r1 and r3 cannot hear each other, nor can r2 and r4. Each reaches a majority, but ${isApplied() ? 'c1 has not answered' : 'none has applied'} ${told(command)} after ${WITHIN_MS} ms`,
+        `r1 and r3 cannot hear each other, nor can r2 and r4. Each reaches a majority, but ${isApplied() ? 'c1 has not answered' : 'none has applied'} ${told(command)} after ${isDuel ? DUEL_MS : WITHIN_MS} ms`,
         asked,
         isApplied()
           ? 'The leader may change before it answers. Let the client try the replicas in turn, and answer a copy of a command with its stored result.'
