@@ -1,4 +1,4 @@
-import { loadSubject, replay, runTests } from '@netsplit/harness';
+import { loadSubject, replay, runTests, type SubjectSource } from '@netsplit/harness';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,8 @@ test('the replay of a search says whether changed code fails in another run, or 
   const subject = await loadSubject({ labDir, source: 'starter' });
   const [result] = await runTests({ tests, subject, traceDir });
   const trace = readFileSync(result?.failure?.traceFile ?? '', 'utf8');
-  const on = async (source) => replay(trace, await loadSubject({ labDir, source }), { tests });
+  const on = async (source: SubjectSource) =>
+    replay(trace, await loadSubject({ labDir, source }), { tests });
 
   expect(await on('starter')).toMatchObject({ kind: 'same' });
   expect(await on({ mutant: 'performs-every-copy' })).toMatchObject({

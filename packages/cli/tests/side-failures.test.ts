@@ -66,7 +66,7 @@ test.each([
   ['--faults lite', 'A1 B1 B2 B3'],
   ['B2 B3', 'B2 B3'],
   ['B1 B3', 'B1'],
-])('test %s records %s in a terminal', async (words, ids) => {
+])('with %s, a terminal records %s', async (words, ids) => {
   const lab = labOfFour();
   await typedByHand(lab, ...TEST, ...words.split(' '));
   expect(recorded(lab)).toBe(ids);
