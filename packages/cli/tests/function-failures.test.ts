@@ -100,3 +100,15 @@ test('--lines says so if no test has failed', async () => {
   expect(stdout).toContain('none has failed');
   expect(exitCode).toBe(0);
 });
+
+test.each(['step', 'replay'])(
+  '%s of a failure of functions names the command for its statements',
+  async (command) => {
+    const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong', all[2]);`);
+    await typed(lab, 'test', 'A1');
+    expect((await typed(lab, command, 'A1')).trouble).toMatchObject({
+      message: 'A1 fails in a call of your functions. No cluster has failed, so there is no trace.',
+      hint: expect.stringMatching(/npx netsplit test .* A1 .*--lines 3$/),
+    });
+  },
+);

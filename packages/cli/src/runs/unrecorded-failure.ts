@@ -9,7 +9,7 @@ import { ownCode } from '../workspace/own-code.ts';
 /**
  * Runs a test again that has failed without a trace, as a side failure does. Does nothing for other tests.
  *
- * @throws {InputError} if the test has passed, or passes now
+ * @throws {InputError} if the test has passed, passes now, or fails in a function
  */
 export async function recordIfFailed(
   lab: Lab,
@@ -26,7 +26,7 @@ export async function recordIfFailed(
     loadSubject({ labDir: lab.dir, source: 'src' }),
   ]);
   const code = subject.codeHash === verdict.codeHash ? '' : ', on your code as it is now';
-  terminal.aside(`Running ${id} again to record it${code}.`);
+  terminal.aside(`${id} has no trace: running it again${code}.`);
   const labWord = desk.wordFor(lab);
   const [result] = await runTests({
     tests: tests.filter((test) => test.id === id),
@@ -40,6 +40,12 @@ export async function recordIfFailed(
   const [file, failedAt] = [result?.failure?.traceFile, new Date(verdict.at)];
   // The failure that `test` printed in full stays the latest.
   if (file !== undefined) utimesSync(file, failedAt, failedAt);
+  if (result?.failure?.lines !== undefined) {
+    throw new InputError(
+      `${id} fails in a call of your functions. No cluster has failed, so there is no trace.`,
+      `To see the statements of that call: ${result.failure.lines}`,
+    );
+  }
   if (result?.status !== 'passed') return;
   throw new InputError(
     `${id} passes now with seed ${verdict.seed}, so there is no failure to show.`,
