@@ -28,6 +28,13 @@ tests.push(
 );
 `;
 
+const ENDLESS_RETRIES = `import { Node } from '@netsplit/simulator/node';
+export class Server extends Node {}
+export class Client extends Node {
+  override onRequest() { this.setTimer('again', 100); }
+  override onTimer() { this.setTimer('again', 100); }
+}`;
+
 /** The starter fails two short examples, a long example and a property. */
 function labOfFour(): LoneLab {
   const lab = new LoneLab();
@@ -55,7 +62,7 @@ test('a terminal gets the report that a pipe gets, and step records a side failu
   expect(reportIn(await typedByHand(lab, ...TEST))).toBe(piped);
   expect(recorded(lab)).toBe('A1 B1');
   for (const [id, trace] of traces) {
-    expect((await typed(lab, 'step', id)).stderr).toBe(`Running ${id} again to record it.\n`);
+    expect((await typed(lab, 'step', id)).stderr).toBe(`${id} has no trace: running it again.\n`);
     expect(lab.read(traceOf(id))).toBe(trace);
   }
   expect((await asked(lab, 'step')).title).toContain('echo-A1');
@@ -103,3 +110,34 @@ test('after half a minute, a terminal leaves out only the tests after a failure'
   lab.solve();
   expect((await slowly()).stdout).toContain('3 of 4 tests pass');
 });
+
+test.each([
+  [
+    'one run',
+    'const cluster = subject.cluster({ nodes, maxEvents: Infinity }); cluster.request("c1", "x"); await cluster.runFor(1e12);',
+  ],
+  [
+    'many runs',
+    'for (const end = performance.now() + 60_000; performance.now() < end; ) await subject.cluster({ nodes }).runFor(1);',
+  ],
+])(
+  'after half a minute, a terminal stops a test of %s that comes after a failure',
+  async (_, body) => {
+    const lab = new LoneLab();
+    const slow = `tests[1] = labTest({ id: 'B1', title: 'slow', reading, run: async (subject) => { ${body} } });`;
+    lab.write('tests/index.ts', lab.read('tests/index.ts') + slow);
+    lab.write('src/index.ts', ENDLESS_RETRIES);
+    // B1 begins just before the deadline.
+    const startMs = Date.now();
+    let failedAtMs: number | undefined;
+    const clock = vi.spyOn(Date, 'now').mockImplementation(() => {
+      if (!lab.has('.netsplit/progress.json')) return startMs;
+      failedAtMs ??= performance.now();
+      return startMs + 29_500 + Math.floor(performance.now() - failedAtMs);
+    });
+    onTestFinished(() => clock.mockRestore());
+    expect((await typedByHand(lab, ...TEST)).stdout).toMatch(/A1 failed[^]*Not run: 1 of 2 tests/);
+    expect(lab.read('.netsplit/progress.json')).not.toContain('B1');
+    expect(recorded(lab)).toBe('A1');
+  },
+);

@@ -1,11 +1,11 @@
-import { type LabTest, runTests, type TestRun } from '@netsplit/harness';
+import { type LabTest, runTests, type Subject, type TestRun } from '@netsplit/harness';
 import { type SentResult, toSent } from '../../threads/sent-result.ts';
 import { comesAfterClearer, type Leads, noteLead, QUICK_EVENTS } from './side-failures.ts';
 
 /** Saves work on the tests that come after a clearer failure. Plain data. */
 export interface Haste {
   readonly leads: Leads;
-  /** From this time of `Date.now()` on, such tests are left out. */
+  /** From this time of `Date.now()` on, such tests are stopped or left out. */
   readonly deadlineMs: number;
 }
 
@@ -16,10 +16,33 @@ export async function runOneTest(
   haste: Haste | undefined,
 ): Promise<SentResult | undefined> {
   const isBehind = haste !== undefined && comesAfterClearer(haste.leads, test);
-  if (isBehind && Date.now() > haste.deadlineMs) return undefined;
-  const briefAboveEvents = isBehind ? QUICK_EVENTS : undefined;
-  const [result] = await runTests({ ...how, tests: [test], briefAboveEvents });
+  const isLate = (): boolean => isBehind && Date.now() > haste.deadlineMs;
+  if (isLate()) return undefined;
+  const hasty = isBehind && {
+    briefAboveEvents: QUICK_EVENTS,
+    subject: stoppedAt(haste.deadlineMs, how.subject),
+  };
+  const [result] = await runTests({ ...how, ...hasty, tests: [test] });
+  // The deadline itself may have failed the test.
+  if (isLate()) return undefined;
   if (result === undefined) throw new Error(`${test.id} was not run`);
   if (haste !== undefined) noteLead(haste.leads, result);
   return toSent(result);
+}
+
+/** A run ends this long after the deadline, so that it is late by any clock. */
+const GRACE_MS = 1000;
+
+/** The subject with clusters that fail after a deadline. A run that records a failure is not stopped. */
+function stoppedAt(deadlineMs: number, subject: Subject): Subject {
+  if (deadlineMs === Infinity) return subject;
+  return {
+    ...subject,
+    cluster: (spec, place) => {
+      if (place?.recorder !== undefined) return subject.cluster(spec, place);
+      const leftMs = deadlineMs + GRACE_MS - Date.now();
+      if (leftMs <= 0) throw new Error('the deadline has passed');
+      return subject.cluster({ ...spec, wallMs: Math.min(leftMs, spec.wallMs ?? leftMs) }, place);
+    },
+  };
 }
