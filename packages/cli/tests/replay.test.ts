@@ -41,6 +41,13 @@ describe('netsplit replay', () => {
     expect(await asked(lab, 'replay', trace)).toMatchObject({ same: true, subject: 'solution' });
   });
 
+  test('prints an event once if only its timer differs', async () => {
+    const { lab, trace } = await recorded();
+    lab.write('src/index.ts', lab.read('src/index.ts').replace('(word, 30)', '(word, 31)'));
+    const { stdout } = await typed(lab, 'replay', trace);
+    expect(stdout).toMatch(/31.*\n {2}in both {3}c1 was asked.*\n(?! {2}now)/);
+  });
+
   test('names the first event that goes another way, recorded and now, with exit code 1', async () => {
     const { lab, trace } = await recorded();
     lab.write(

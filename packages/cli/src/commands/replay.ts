@@ -221,8 +221,10 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   terminal.say(outcome.why);
   const then = recorded.eventAt(outcome.event);
   const today = now?.eventAt(outcome.event);
-  if (then !== undefined) terminal.say(`  recorded  ${sentence(then, recorded)}`);
-  if (today !== undefined && now !== undefined) terminal.say(`  now       ${sentence(today, now)}`);
+  const [was, is] = [then && sentence(then, recorded), today && now && sentence(today, now)];
+  // A sentence leaves out details, such as timers.
+  if (was !== undefined) terminal.say(`  ${was === is ? 'in both ' : 'recorded'}  ${was}`);
+  if (is !== undefined && is !== was) terminal.say(`  now       ${is}`);
   if (recorded.header.codeHash === subject.codeHash) {
     terminal.say(
       'The code seems to be the same as then. So it may depend on something outside the simulation, such as the time or random numbers of this machine.',
