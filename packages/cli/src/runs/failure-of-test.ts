@@ -5,7 +5,7 @@ import type { Context } from '../command.ts';
 import { InputError, UsageError } from '../errors.ts';
 import { targetIn, targetOf } from '../workspace/target.ts';
 import { failureFile, latestFailure } from './latest-failure.ts';
-import { sayIfOutdated, sayIfPathIsOutdated } from './outdated-failure.ts';
+import { prepareFailure, prepareFailureAt } from './opened-failure.ts';
 import { recordIfFailed } from './unrecorded-failure.ts';
 
 /** `B6`, `F.10` or `E2.18` */
@@ -83,7 +83,7 @@ export async function recordingOfTest(
 ): Promise<string | undefined> {
   const failure = await failureOfTest(first, second, context);
   if (failure === undefined) {
-    if (first !== undefined) await sayIfPathIsOutdated(first, context);
+    if (first !== undefined) await prepareFailureAt(first, context);
     return undefined;
   }
   const option = OF_A_NEW_RUN.find((name) => options[name] !== undefined);
@@ -91,6 +91,6 @@ export async function recordingOfTest(
     throw new UsageError(
       `--${option} starts a new run, and a test names a recorded one. Give one of the two.`,
     );
-  await sayIfOutdated(failure.lab, failure.file, context);
+  await prepareFailure(failure.lab, failure.file, context);
   return failure.file;
 }

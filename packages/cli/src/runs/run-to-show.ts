@@ -5,7 +5,7 @@ import type { Context } from '../command.ts';
 import { codeSource, loadCode } from '../workspace/code-under-test.ts';
 import { ensureOwnCode } from '../workspace/own-code.ts';
 import { latestFailure } from './latest-failure.ts';
-import { sayIfOutdated } from './outdated-failure.ts';
+import { prepareFailure } from './opened-failure.ts';
 import { lacksReference, recordedRun } from './recorded-scenario.ts';
 import { recordScenario, scenarioOf } from './scenario-run.ts';
 import { InputError } from '../errors.ts';
@@ -52,7 +52,7 @@ export async function runToShow(
   if ('file' in lab) return { source: lab, title: lab.file };
   const latest = options.scenario === undefined ? latestFailure(lab, desk) : undefined;
   if (latest !== undefined && options.solution !== true) {
-    await sayIfOutdated(lab, latest, { desk, terminal });
+    await prepareFailure(lab, latest, { desk, terminal });
     return { source: { file: latest }, title: desk.shown(latest) };
   }
   const source = codeSource(options, desk.cwd);

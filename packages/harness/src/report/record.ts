@@ -63,7 +63,7 @@ export interface RecordedFailure {
 
 /**
  * Longer runs are recorded without states. The states of a runaway cluster only grow: recording them all takes up to ten
- * seconds, and nobody steps through so many events.
+ * seconds. `withAddedStates` adds them for a user who opens the trace.
  */
 export const MOST_EVENTS_WITH_STATE = 5000;
 /** A test may wait long before it fails. Only the states show where a wrong value came from, or that a handler did nothing. */
@@ -126,6 +126,21 @@ export async function recordFailure(
   };
 }
 
+/** The violation of a trace, with the place of its line. */
+export function violationIn(
+  trace: string,
+):
+  | { readonly violation: RecordedViolation; readonly lineStart: number; readonly lineEnd: number }
+  | undefined {
+  const lineStart = trace.lastIndexOf('\n{"violation":') + 1;
+  const lineEnd = trace.indexOf('\n', lineStart);
+  if (lineStart === 0 || lineEnd === -1) return undefined;
+  const { violation } = JSON.parse(trace.slice(lineStart, lineEnd)) as {
+    violation: RecordedViolation;
+  };
+  return { violation, lineStart, lineEnd };
+}
+
 /** Adds the findings of a report to the violation of a trace. With `n`, it moves to that event, where the viewer opens. */
 export function withFindings(
   trace: string,
@@ -134,12 +149,9 @@ export function withFindings(
     ...words
   }: Partial<Pick<TraceViolation, 'n' | 'message' | 'conclusion' | 'advice' | 'steering'>>,
 ): string {
-  const lineStart = trace.lastIndexOf('\n{"violation":') + 1;
-  if (lineStart === 0) return trace;
-  const lineEnd = trace.indexOf('\n', lineStart);
-  const { violation } = JSON.parse(trace.slice(lineStart, lineEnd)) as {
-    violation: RecordedViolation;
-  };
+  const found = violationIn(trace);
+  if (found === undefined) return trace;
+  const { violation, lineStart, lineEnd } = found;
   return (
     trace.slice(0, lineStart) +
     JSON.stringify({ violation: { ...violation, n: n ?? violation.n, ...words } }) +

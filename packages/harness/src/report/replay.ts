@@ -44,6 +44,14 @@ export type Replay =
       readonly text: string;
     };
 
+/** The possible origins of a trace, and how the new run is recorded. */
+export interface ReplayOptions {
+  readonly tests?: readonly LabTest[];
+  readonly scenarios?: readonly Scenario[];
+  /** Whether the new trace has the states of the nodes, which may take seconds to write. Default: as the recording. */
+  readonly withState?: boolean;
+}
+
 /** A trace cannot be run again here: it is unreadable, comes from another lab, or names no test or scenario that is here. */
 export class NotReplayable extends Error {
   override readonly name = 'NotReplayable';
@@ -58,23 +66,22 @@ export class NotReplayable extends Error {
 export async function replay(
   trace: string,
   subject: Subject,
-  { tests = [], scenarios = [] }: { tests?: readonly LabTest[]; scenarios?: readonly Scenario[] },
+  options: ReplayOptions,
 ): Promise<Replay> {
   const recorded = readable(trace);
-  return repeatIfPaused(() => replayOnce(recorded, subject, tests, scenarios));
+  return repeatIfPaused(() => replayOnce(recorded, subject, options));
 }
 
 async function replayOnce(
   recorded: Trace,
   subject: Subject,
-  tests: readonly LabTest[],
-  scenarios: readonly Scenario[],
+  options: ReplayOptions,
 ): Promise<Replay> {
+  const { tests = [], scenarios = [] } = options;
   const origin = originOf(recorded.header, subject);
   const text = new TraceText();
   const cluster = origin.kind === 'test' ? origin.cluster : 0;
-  // States are recorded only if the recording has them: those of a runaway cluster take seconds to write.
-  const withState = recorded.events.some((event) => 'state' in event);
+  const withState = options.withState ?? recorded.events.some((event) => 'state' in event);
   const recorder = (ordinal: number): TraceWriter | undefined =>
     ordinal === cluster
       ? new TraceWriter(text, aboutOf(recorded.header), { withState })
