@@ -8,11 +8,14 @@ import { isTried } from './tests/course/some-labs.ts';
 
 const ROOT = import.meta.dirname;
 
+// Tests compare the output of commands as text, without colours.
+// The grader starts its processes from the bundle, as it does in the command.
+const ENV = { NO_COLOR: '1', NETSPLIT_LAUNCHER: join(ROOT, 'packages/cli/bin/run-entry.mjs') };
+
 /** The options of every project. */
 const SHARED = {
-  // Tests compare the output of commands as text, without colours.
-  // The grader starts its processes from the bundle, as it does in the command.
-  env: { NO_COLOR: '1', NETSPLIT_LAUNCHER: join(ROOT, 'packages/cli/bin/run-entry.mjs') },
+  // With extra certificates, Node 20 takes three times as long to start. The tests start it hundreds of times, and use no network.
+  env: { ...ENV, NODE_EXTRA_CA_CERTS: '' },
   // Projects share compiled modules only if they have the same root.
   root: ROOT,
   experimental: { fsModuleCache: true },
@@ -149,6 +152,12 @@ function commands(): TestProjectInlineConfiguration {
   };
 }
 
+/** An installation may ask the registry, so it keeps the machine's certificates. */
+function archive(): TestProjectInlineConfiguration {
+  const { test } = suite('end-to-end:archive', 600_000, ['package']);
+  return { test: { ...test, env: ENV } };
+}
+
 /** The site is built once, before its tests. They use the browser, and get a second try like its own. */
 function site(): TestProjectInlineConfiguration {
   const { test } = suite('end-to-end:site', 240_000, ['site']);
@@ -195,7 +204,7 @@ export default defineConfig({
       suite('determinism', 60_000),
       ...(ARE_LABS_VERIFIED ? [] : [otherSolutions()]),
       // Projects run in the order of their names. This one is the longest file, and must not come last.
-      suite('end-to-end:archive', 600_000, ['package']),
+      archive(),
       commands(),
       site(),
       ...(canBrowse ? [browser()] : []),
