@@ -4,6 +4,7 @@ import {
   type LabTest,
   loadSubject,
   reportFailure,
+  runTests,
   type Subject,
 } from '@netsplit/harness';
 import { readTrace } from '@netsplit/simulator';
@@ -981,4 +982,19 @@ test('F2.7 does not blame the lease if an unwritten key reads null', async () =>
   const [failure] = await failuresWith('raft', [['reads.ts', "?? ''", '?? null']], 'F2.7');
   expect(failure?.violation.sentence).toContain('was null, which is not a text');
   expect(failure?.advice).toContain('never written holds the empty text');
+});
+
+test.each([
+  ['B22', 'leader-gives-up-on-a-follower', /has sent none to s3 since #/],
+  ['B35', 'entries-commit-the-whole-log', /AppendEntries that ends at index 64/],
+  ['E2.12', 'restarts-with-the-members-of-its-snapshot', /applied its own removal/],
+  ['E2.23', 'a-snapshot-overrides-later-members', /entry \((#\d+)\)[^]*\1 .*snapshot-installed/],
+  ['E2.27', 'votes-only-for-known-members', /s1 refused n1/],
+])('%s leads to the mistake of %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/raft');
+  const [result] = await runTests({
+    tests: (await testsOf('raft')).filter((one) => one.id === id),
+    subject: await loadSubject({ labDir, source: { mutant } }),
+  });
+  expect(result?.failure?.text).toMatch(said);
 });

@@ -9,6 +9,7 @@ import { aSnapshotHasAllKeys } from '../part-d/many-keys.ts';
 import { aClientReads } from '../part-f2/client-reads.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { explainedScenes } from './explained-scenes.ts';
+import { removedLeader } from './heartbeat-causes.ts';
 import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
 
 type Found = WrongStep | undefined;
@@ -19,13 +20,15 @@ const only = (
   explain: (one: readonly LabTest[]) => readonly LabTest[],
 ): readonly LabTest[] => tests.flatMap((test) => (test.id === id ? explain([test]) : [test]));
 
+const partE2 = only('E2.12', explainedScenes.E2, (one) => explained(one, removedLeader));
+
 export const singleScenes = {
   catchingUp: only('B18', explainedScenes.catchingUp, (one) => explained(one, starvedCommit)),
   commitLimits: only('B23', explainedScenes.commitLimits, (one) => explained(one, droppedEntries)),
   D: only('D11', explainedScenes.D, (one) => explained(one, changedSnapshotTerm)),
   manyKeys: explained([aSnapshotHasAllKeys], changedSnapshotTerm),
   clientReads: explained([aClientReads], skippedAfterAGap),
-  E2: only('E2.1', explainedScenes.E2, (one) => explainedStops(one, answerWithoutOutput)),
+  E2: only('E2.1', partE2, (one) => explainedStops(one, answerWithoutOutput)),
   F2: only('F2.1', explainedScenes.F2, (one) => explainedStops(one, readAsCommand)),
 };
 

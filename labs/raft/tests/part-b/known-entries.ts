@@ -1,6 +1,6 @@
 // A scene of part B: a leader that goes back over a whole term, and limits its messages, sends only entries that its follower has.
 
-import { labTest } from '@netsplit/harness';
+import { explained, labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
 import { agreeOnMany, BACKLOG_WITHIN_MS } from '../backlog.ts';
@@ -8,11 +8,12 @@ import { agreeOn, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { cutOff, except, raftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { uncheckedCommit } from '../causes/unchecked-commit.ts';
 
 /** More entries than a leader with a limit of 64 sends in one message. */
 const SHARED = 70;
 
-export const knownEntriesBeforeAConflict = labTest<Raft>({
+const scene = labTest<Raft>({
   id: 'B35',
   title: 'a message that ends before a conflict commits nothing after its last entry',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, AppendEntries RPC' },
@@ -35,3 +36,5 @@ export const knownEntriesBeforeAConflict = labTest<Raft>({
     });
   },
 });
+
+export const knownEntriesBeforeAConflict = explained([scene], uncheckedCommit);

@@ -1,6 +1,6 @@
 // A scene of part B: the next leader commits a command that a deposed leader has taken.
 
-import { labTest } from '@netsplit/harness';
+import { explained, labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { Chronicle } from '../chronicle.ts';
@@ -8,11 +8,12 @@ import { agreeOn } from '../cluster-scenes.ts';
 import { put, told } from '../commands.ts';
 import { replicate } from '../entries.ts';
 import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { abandonedFollower } from '../causes/heartbeat-causes.ts';
 
 /** Longer than most limits that a server may put on a waiting request. */
 const CUT_OFF_MS = 5000;
 
-export const anOpenOutcome = labTest<Raft>({
+const scene = labTest<Raft>({
   id: 'B22',
   title: 'a deposed or cut-off leader does not say that a command in its log has no effect',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
@@ -41,3 +42,5 @@ export const anOpenOutcome = labTest<Raft>({
     }
   },
 });
+
+export const anOpenOutcome = explained([scene], abandonedFollower);

@@ -74,14 +74,18 @@ export const aConfigurationAfterASnapshot = labTest<Raft>({
     const snapshot = arrived.findLast(({ message }) => message.kind === 'InstallSnapshot');
     // A correct leader may never send an entry before the one before it is acknowledged. Then the scene cannot be played.
     if (accepted === undefined || snapshot === undefined || snapshot.event < accepted.event) return;
+    // Later copies of a snapshot change nothing, so the report ends at the first one.
+    const first = arrived.find(
+      ({ event, message }) => event > accepted.event && message.kind === 'InstallSnapshot',
+    );
     cluster.heal();
     for (const server of [follower, other]) cluster.resume(server);
     await cluster.runUntil(() => latestLeader(cluster) === follower, {
       withinMs: LEADER_WITHIN_MS,
       what: `${follower} is elected with the vote of ${other}: they are two of the three members in its log`,
       cause: () => ({
-        sentence: `${follower} acknowledged the removal of ${removed} (#${accepted.event}), and then got a snapshot that ends before that entry (#${snapshot.event})`,
-        at: snapshot,
+        sentence: `${follower} acknowledged the removal of ${removed} (#${accepted.event}), and then got a snapshot that ends before that entry (#${first?.event})`,
+        at: first,
       }),
     });
   },

@@ -4,6 +4,7 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
+import { noElection } from '../causes/election-causes.ts';
 import { agreeOn, LEADER_WITHIN_MS, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { runUntilSeen } from '../entries.ts';
@@ -61,6 +62,7 @@ const anUnknownLeader = labTest<Raft>({
     await runUntilSeen(cluster, (act) => act.kind === 'output' && act.output === 'elected', {
       withinMs: LEADER_WITHIN_MS,
       what: `${unknown} and ${other} elect n1`,
+      cause: () => noElection(cluster, ['n1']),
     });
     await leaderOf(cluster, { among: ['n1'], what: `${unknown} and ${other} follow n1` });
     await agreeOn(cluster, put('x', 3), { by: [behind, other, 'n1'] });
