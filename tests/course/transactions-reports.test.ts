@@ -452,3 +452,20 @@ test.each([
   expect(result?.failure?.violation.sentence).toMatch(sentence);
   expect(result?.failure?.advice).toMatch(advice);
 });
+
+test.each([
+  ['A16', 'start-forgets-the-change', /its onStart took it out/],
+  ['B6', 'missing-reply-aborts', /had all votes and sent 'committable'/],
+  ['D5', 'prewrite-after-rollback', /prewrite the primary first/],
+  ['E7', 'service-keeps-few-steps', /had deleted its record 'r1'/],
+  ['F14', 'store-forgets-releases', /after 'release' in (#\d+)[^]*\1 .*release\(transaction r1,/],
+  ['G5', 'reads-without-the-log', /heard neither its log nor another server/],
+  ['G13', 'takes-any-configuration', /while that log lacked configuration 1/],
+])('%s leads to the mistake of %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/transactions');
+  const [result] = await runTests({
+    tests: (await testsOf('transactions')).filter((one) => one.id === id),
+    subject: await loadSubject({ labDir, source: { mutant } }),
+  });
+  expect(result?.failure?.text).toMatch(said);
+});

@@ -12,10 +12,21 @@ interface LeftLock {
   readonly advice: string;
 }
 
+/** A message of one transaction may carry the list of a key, and so the names of earlier writers. */
+function isAbout({ operations }: Run, message: unknown, id: string): boolean {
+  if (!mentions(message, id)) return false;
+  const withoutLists = JSON.stringify(message, (_, value: unknown) =>
+    Array.isArray(value) && value.every((one) => typeof one === 'string') ? [] : value,
+  );
+  return mentions(withoutLists, id) || !operations.some((one) => mentions(withoutLists, one.id));
+}
+
 /** Finds a writer whose last message to the store of a key is of the same kind as its first one, which asked for the lock. */
 function lockOf(cluster: Run, { id }: Asked, key: string): LeftLock | undefined {
   const store = storeOf(key);
-  const about = cluster.delivered(({ node, message }) => node === store && mentions(message, id));
+  const about = cluster.delivered(
+    ({ node, message }) => node === store && isAbout(cluster, message, id),
+  );
   const [first] = about.filter(({ message }) => mentions(message, key));
   if (first === undefined) return undefined;
   const name = nameOf(first.message);

@@ -119,6 +119,14 @@ function removed({ writer, key }: Miss, removal: Call, calls: readonly Call[]): 
       advice: `Only the primary row decides the outcome, so commit it first. If any of its writes, not only the latest, has the start timestamp of ${id}, roll the other locks of ${id} forward. Check the owner of a lock before you remove or replace it.`,
     };
   }
+  const prewrite = lockOf(calls, kept.call.key, id).prewrite?.act;
+  if (kept.client === writer.client && prewrite !== undefined && prewrite.event > act.event) {
+    return {
+      sentence: `${sentence}, and then ${keeps}. That row got the lock of ${id} only in #${prewrite.event}`,
+      at: kept.act,
+      advice: `A clean-up that finds neither a lock nor a write in the primary row rolls back. So prewrite the primary first, and the other keys only when that has succeeded. Commit the primary first, and only if its lock is still there.`,
+    };
+  }
   return {
     sentence: `${sentence}, and then ${keeps}`,
     at: kept.act,

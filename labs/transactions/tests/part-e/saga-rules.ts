@@ -79,7 +79,7 @@ function end(course: Course, answer: string): Wrong {
     (answer === 'aborted' && inEffect === 0)
   )
     return undefined;
-  const sentence = `c1 answered ${id} with '${answer}' while ${inEffect} of its ${steps.length} steps were in effect`;
+  const sentence = `c1 answered ${id} with '${answer}' while ${inEffect} of its ${steps.length} steps ${inEffect === 1 ? 'was' : 'were'} in effect`;
   if (answer === 'aborted') {
     return [
       `${sentence}: ${steps[inEffect - 1]?.service} has not output 'compensated'`,

@@ -1,11 +1,12 @@
 // Part E. A command reaches a service again after a restart, or after many other sagas.
 
-import { labTest } from '@netsplit/harness';
+import { explained, labTest } from '@netsplit/harness';
 import type { Saga, Transactions } from '../../contract.ts';
 import { SAGA } from '../../scenarios/clusters.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
 import { sagaOrder } from './saga-rules.ts';
 import { BACKWARD_RECOVERY } from './sagas.ts';
+import { deletedStep } from '../causes/spoiled-record.ts';
 
 const spec = { nodes: SAGA, invariants: [sagaOrder], network: { delayMs: 1 } };
 const LATER_SAGAS = 24;
@@ -23,7 +24,7 @@ function beginWithLateStep(cluster: Run) {
   return cluster.request('c1', REFUSED);
 }
 
-export const serviceMemory = labTest<Transactions>({
+const scene = labTest<Transactions>({
   id: 'E7',
   title:
     'a service undoes no refused step, and remembers a compensation after a restart and many sagas',
@@ -54,3 +55,5 @@ export const serviceMemory = labTest<Transactions>({
     await answered(unheard, unheard.request('c1', REFUSED));
   },
 });
+
+export const serviceMemory = explained([scene], deletedStep);
