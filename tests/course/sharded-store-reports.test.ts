@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of one test.
 
@@ -97,4 +99,21 @@ test.each<[string, Mistake]>([
   expect(failure?.violation.sentence).not.toMatch(
     /did not serve|behind configuration|Then the shard moved|reached the log/,
   );
+});
+
+test.each([
+  ['A3', 'one-group-has-the-rest', /differ by one shard at most/],
+  ['A4', 'the-last-group-leaves', /The rule .* every shard to one of its groups/],
+  ['A10', 'finds-a-group-by-a-part-of-its-name', /lack g1, g2, which no leave has named/],
+  ['B14', 'skips-an-empty-put', /The key should hold ''/],
+  ['C5', 'gives-nothing-while-it-waits', /also while it waits for another one/],
+  ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
+  ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],
+])('%s leads to the mistake of %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/sharded-store');
+  const [result] = await runTests({
+    tests: (await testsOf('sharded-store')).filter((one) => one.id === id),
+    subject: await loadSubject({ labDir, source: { mutant } }),
+  });
+  expect(result?.failure?.text).toMatch(said);
 });

@@ -124,7 +124,12 @@ export function answeredAfterStop(
     // One event may bring both a command and a configuration, in either order.
     const last = changes.findLast((act) => act.node === answer?.from && act.event <= answer.sentBy);
     if (answer === undefined || last?.output !== 'stops' || last.event === answer.sentBy) continue;
-    return `${answer.from} answered ${told(request)} of ${node} at #${answer.sentBy}, after it had stopped serving the shard at #${last.event}. A shard may leave while a command is on its way to the log: check in onEntry that the group still serves it.`;
+    const [cause] = cluster.delivered(({ event }) => event === answer.sentBy);
+    const advice =
+      cause?.from === node
+        ? 'It answered as soon as the command arrived. Every new command goes through the log, a get too, and a copy that the group keeps for the next owner serves no command.'
+        : 'A shard may leave while a command is on its way to the log: check in onEntry that the group still serves it.';
+    return `${answer.from} answered ${told(request)} of ${node} at #${answer.sentBy}, after it had stopped serving the shard at #${last.event}. ${advice}`;
   }
   return undefined;
 }

@@ -138,6 +138,10 @@ export function expectGroups(
       : Math.max(...sizes) - Math.min(...sizes) <= 1 &&
           sizes.reduce((sum, size) => sum + size, 0) === SHARDS,
     `configuration ${number} does not divide the shards evenly: ${toldConfiguration(configuration)}`,
+    undefined,
+    groups.length === 0
+      ? undefined
+      : 'The groups are right, and their shares are not: they may differ by one shard at most. Make A1 and A2 pass, and call assign with all groups of the new configuration after each join or leave.',
   );
 }
 

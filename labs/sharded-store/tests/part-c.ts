@@ -250,7 +250,12 @@ const notBeforeTheData = labTest<ShardedStore>({
       );
       cluster.heal();
       await answerTo(cluster, asked, ': the network has healed');
-      await expectValue(cluster, KEY, 'a', `${goal} has got the shard in the end`);
+      await expectValue(
+        cluster,
+        KEY,
+        'a',
+        `the shard was moved to ${goal}, and the network has healed`,
+      );
     }
   },
 });

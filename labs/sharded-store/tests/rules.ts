@@ -7,7 +7,7 @@ import { type Configuration, groupOf, NO_GROUPS, SHARDS } from '../given.ts';
 
 /** Masters that restart read the log from its beginning, so they output all configurations again. */
 export const mastersAgree = invariant<ShardedStore>(
-  'all shard masters have the same configurations, in the same order',
+  'all shard masters have the same configurations, in the same order, and each gives every shard to one of its groups',
   (report) => {
     const first = new Map<number, { readonly node: NodeId; readonly text: string }>();
     const latest = new Map<NodeId, number>();

@@ -229,7 +229,7 @@ function withoutEntry(
   const wanted = what === 'data' ? 'the data of the shard' : 'the next configuration';
   const deleted =
     what === 'data'
-      ? ` ${heard?.from} may have deleted the data on the confirmation of another shard or move.`
+      ? ` A group hands a shard out also while it waits for another one. If yours does, ${heard?.from} may have deleted the data on the confirmation of another shard or move.`
       : '';
   const withheld = `find the condition under which ${heard?.from} sends nothing else, or has nothing to send.${deleted}`;
   const entry = entries(cluster, servers).at(-1);

@@ -110,10 +110,14 @@ export const manyChanges = labTest<ShardedStore>({
       }
     }
     const last = await ask(cluster, query());
+    const missing = staying.filter((group) => !last.groups.includes(group));
     cluster.expect(
       last.groups.length === SHARDS && staying.every((group) => last.shards.includes(group)),
-      `g1 to g10 have joined and stayed, so each has one shard. The latest configuration is ${toldConfiguration(last)}`,
+      `g1 to g10 have joined and stayed, so each should have one shard. The latest configuration is ${toldConfiguration(last)}`,
       cluster.operations.at(-1),
+      missing.length === 0
+        ? undefined
+        : `Its groups lack ${missing.join(', ')}, which no leave has named. Compare whole names: g1 is a part of g11. Keep a group that has no shard, and compute each configuration in onEntry, from the one before.`,
     );
   },
 });
