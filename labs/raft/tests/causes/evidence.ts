@@ -55,7 +55,8 @@ export function stateLosses(
     if (act === received) return [`received a snapshot (#${act.event})`];
     return act === snapshot ? [`took a snapshot (#${act.event})`] : [];
   });
-  const words = clauses.length === 0 ? '' : `. Before #${to}, ${server} ${clauses.join(' and ')}`;
+  const when = snapshot?.event === to || crash?.event === to ? 'By the end of' : 'Before';
+  const words = clauses.length === 0 ? '' : `. ${when} #${to}, ${server} ${clauses.join(' and ')}`;
   return { snapshot, crash, words };
 }
 

@@ -33,7 +33,7 @@ const passedOnStoresAreWhole = invariant<Raft>(
       const sender = senders.get(act.node);
       if (sender === undefined || result === first) return;
       report(
-        `${sender.from} installed a snapshot, and later sent one to ${act.node} (#${sender.event}). Now ${act.node} applies index ${index} with the result '${result}', where the others had '${first}'`,
+        `${sender.from} installed a snapshot, and later sent one to ${act.node}, which got it at #${sender.event}. Now ${act.node} applies index ${index} with the result '${result}', where the others had '${first}'`,
       );
     };
   },

@@ -121,7 +121,7 @@ const theRemovedStayQuiet = labTest<Raft>({
     await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
     cluster.expect(
       removal.response?.kind === 'reconfigured',
-      `${gone} was to remove itself, and answered ${removal.answered ? JSON.stringify(removal.response) : 'nothing'}: it leads until that is committed, and says so`,
+      `${gone} was to remove itself, and answered ${removal.answered ? JSON.stringify(removal.response) : 'nothing'} instead of 'reconfigured'`,
       removal,
       "A leader that removes itself leads until that very entry is committed. Then it answers { kind: 'reconfigured' } and steps down.",
     );
