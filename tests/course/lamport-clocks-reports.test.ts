@@ -188,3 +188,16 @@ test('C6 says how long a request had waited when a process passed it over', asyn
     /No\s+request\s+may\s+expire/,
   );
 });
+
+test.each([
+  ['A2', 'uses-physical-time', /That time is too great/],
+  ['B1', 'one-count-for-all-links', /text no\. 1 on the link from p1/],
+  ['G4', 'waits-for-all-markers', /p1 recorded itself at #\d+, and p2 at #/],
+  ['G5', 'stops-at-a-closed-channel', /received 10 on that channel at #/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('lamport-clocks')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});

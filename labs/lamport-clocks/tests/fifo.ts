@@ -110,7 +110,7 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     }
     const heard = cluster.delivered((act) => act.node === from).at(-1);
     const arrived = cluster.delivered((act) => act.node === to && act.from === from).at(-1);
-    const missing = `${to} has not delivered '${due}', text no. ${delivered.length + 1} of ${from}`;
+    const missing = `${to} has not delivered '${due}', text no. ${delivered.length + 1} on the link from ${from}`;
     const sentence = `${missing}. ${from} sent its last message to ${to} at ${Math.round(last.atMs)} ms (#${last.event})`;
     if (due === '') {
       const advice =

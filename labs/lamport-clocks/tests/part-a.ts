@@ -55,7 +55,16 @@ const aReceiptIsLaterThanTheSending = labTest<LamportClocks>({
     cluster.request('p1', tell('p2', 'hello'));
     await cluster.runFor(100);
     expectTimes(cluster, 'p1', [1, 2, 3, 4, 5], 'it acted four times and sent');
-    expectTimes(cluster, 'p2', [6], 'it received what p1 had sent at time 5');
+    const receipt = cluster.outputs('stamped').find(({ node }) => node === 'p2');
+    expectTimes(
+      cluster,
+      'p2',
+      [6],
+      'it received what p1 had sent at time 5',
+      (receipt?.data.time ?? 0) > 6
+        ? 'That time is too great. The message carries exactly the time of its sending. The receiver takes the greater of that time and its own, and adds 1, once. A logical clock never reads this.now().'
+        : undefined,
+    );
     expectEveryEventStamped(cluster);
     const far = subject.cluster({ nodes: TWO });
     for (let count = 1; count < FAR_AHEAD; count++) far.request('p1', act('something'));

@@ -114,6 +114,26 @@ function onChannel({ acts }: Cluster<Bank>, from: Recorded, to: Recorded): reado
   return paid.slice(received.length);
 }
 
+/** Names the first money that came in while a channel was open, so that the report lists that event. */
+function unrecordedReceipt(
+  cluster: Cluster<Bank>,
+  to: Recorded,
+  channel: OutputAct<Bank, 'channel'> | undefined,
+): string {
+  if (channel === undefined) return '';
+  const receipt = cluster
+    .outputs('received')
+    .find(
+      ({ node, data, event }) =>
+        node === to.node &&
+        data.from === channel.data.from &&
+        event > to.event &&
+        event < channel.event,
+    );
+  if (receipt === undefined) return '';
+  return `. ${to.node} recorded itself at #${to.event}, and received ${receipt.data.amount} on that channel at #${receipt.event}`;
+}
+
 /** Expects that a complete snapshot is a consistent cut, with the true balances and channels, and with all the money. */
 export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): void {
   const recorded = cluster.outputs('recorded').filter(({ data }) => data.snapshot === snapshot);
@@ -129,8 +149,8 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       if (from === to) continue;
       cluster.expect(
         last === undefined || !order.happenedBefore(from, last),
-        `the snapshot '${snapshot}' is no consistent cut: ${to.node} recorded itself at #${to.event}, and had heard ` +
-          `before of what ${from.node} did after it was recorded, at #${from.event}`,
+        `the snapshot '${snapshot}' is no consistent cut: ${from.node} recorded itself at #${from.event}, and ${to.node} at #${to.event}. ` +
+          `By then ${to.node} had heard of something that ${from.node} did after its own recording`,
         to,
       );
       const channels = cluster
@@ -145,7 +165,8 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       cluster.expect(
         channels.length === 1 && told.join() === was.join(),
         `the snapshot '${snapshot}' has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
-          `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}`,
+          `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}` +
+          (told.length === 0 ? unrecordedReceipt(cluster, to, channel) : ''),
         channels.at(-1) ?? to,
         "The state of a channel is the money that came in on it after this branch was recorded and before that channel's marker, in the order of arrival. Money that this branch pays is no part of it. Give each channel of each snapshot a list of its own, not one shared array. Add an amount to its sender's list in every snapshot for which that channel is still open, and output each channel once.",
       );
