@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
@@ -331,3 +333,16 @@ it.for([
     );
   },
 );
+
+it.each([
+  ['B5', 'only-recent-changes', /both sent the checksum 0/],
+  ['A10', 'never-tells-the-last-peer', /^s1's timer.*s1 has 3 peers/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/gossip');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('gossip')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(
+    `${failure?.events.at(-1)?.sentence}. ${failure?.violation.sentence}. ${failure?.advice}`,
+  ).toMatch(said);
+});

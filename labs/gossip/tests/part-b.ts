@@ -8,6 +8,7 @@ import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/w
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
 import { RULES_OF_REPLICAS } from './replica-rules.ts';
+import { equalChecksums } from './causes/equal-checksums.ts';
 
 // Part B: anti-entropy, by example.
 
@@ -247,6 +248,7 @@ const deletionSpreads = labTest<AntiEntropy>({
     await cluster.runUntil(() => allAgree(cluster), {
       withinMs: cycles(30),
       what: 's4, which was cut off and has a copy of "tea", takes the deletion',
+      cause: () => equalChecksums(cluster, 'tea', ['s4', 's2']),
     });
     cluster.request('s3', write('tea', 'black'));
     await cluster.runUntil(() => allAgree(cluster), {

@@ -1,7 +1,12 @@
 // Parts A and B: a site draws its partners from all of its peers.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
+import {
+  type Cluster,
+  labTest,
+  type LabTest,
+  type Protocol,
+  type SentAct,
+} from '@netsplit/harness';
 import type { AntiEntropy, Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { replicas } from '../replicas.ts';
@@ -14,20 +19,21 @@ const CONTACTS = 60;
 const guide =
   'Draw each partner anew from all peers: sample(this.random, this.peers, 1). If you draw an index yourself, check both ends of its range: this.random.integer(min, max) includes both.';
 
-interface Contact {
-  readonly node: NodeId;
-  readonly to: NodeId;
-}
-
-/** Names the first peer that a site never chose. Undefined if there is none. */
-function neverChosen(nodes: readonly NodeId[], contacts: readonly Contact[]): string | undefined {
+/** Fails at the last contact of the first site that never chose one of its peers. */
+function expectAllChosen<P extends Protocol>(
+  cluster: Cluster<P>,
+  contacts: readonly SentAct<P>[],
+): void {
+  const { nodes } = cluster;
   for (const node of nodes) {
-    const partners = contacts.filter((contact) => contact.node === node).map(({ to }) => to);
-    const peer = nodes.find((other) => other !== node && !partners.includes(other));
-    if (peer === undefined) continue;
-    return `${node} has ${nodes.length - 1} peers and began ${partners.length} contacts, none of them with ${peer}`;
+    const own = contacts.filter((contact) => contact.node === node);
+    const peer = nodes.find((other) => other !== node && !own.some(({ to }) => to === other));
+    cluster.expect(
+      peer === undefined,
+      `${node} has ${nodes.length - 1} peers and began ${own.length} contacts, none of them with ${peer}`,
+      own.at(-1),
+    );
   }
-  return undefined;
 }
 
 export const partnersOfRumours: LabTest = labTest<Gossip>({
@@ -48,8 +54,7 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
       contacts.at(-1) ?? cluster.operations[0],
       'First make A1 and A3 pass.',
     );
-    const sentence = neverChosen(cluster.nodes, contacts);
-    cluster.expect(sentence === undefined, sentence ?? '', contacts.at(-1));
+    expectAllChosen(cluster, contacts);
   },
 });
 
@@ -68,7 +73,6 @@ export const partnersOfReplicas: LabTest = labTest<AntiEntropy>({
       contacts.at(-1),
       'Each site sends one compare in each cycle, also if its database is empty.',
     );
-    const sentence = neverChosen(cluster.nodes, contacts);
-    cluster.expect(sentence === undefined, sentence ?? '', contacts.at(-1));
+    expectAllChosen(cluster, contacts);
   },
 });
