@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
@@ -138,4 +140,16 @@ it('gives no advice on equal places to a ring that lacks points', async () => {
   const onePoint: Edit = ['ring.ts', 'pointName(member, index)', 'pointName(member, 0 * index)'];
   const [failure] = await failuresWith('consistent-hashing', [onePoint], 'A3');
   expect(failure?.advice).toMatch(/^Here each member has several points/);
+});
+
+it.each([
+  ['B3', 'zone-is-the-name', /meets b \(zone a\), a, c/],
+  ['C3', 'truncates-too-early', /only then drop the fraction/],
+  ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/consistent-hashing');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('consistent-hashing')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });

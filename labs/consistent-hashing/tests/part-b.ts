@@ -252,8 +252,10 @@ function expectPreferences(
   for (const [key, list] of listsFor(functions, membership, count, asked)) {
     const expected = preferencesByDefinition(membership, count, key);
     if (String(list) === String(expected)) continue;
-    const zones = zonesOf(membership);
-    const walk = walkFrom(membership, key).map((name) => `${name} (${zones.get(name)})`);
+    const zones = new Map(membership.members.map(({ name, zone }) => [name, zone]));
+    const walk = walkFrom(membership, key).map((name) =>
+      zones.get(name) === undefined ? name : `${name} (zone ${zones.get(name)})`,
+    );
     failForKey(functions, {
       key,
       expected,

@@ -4,7 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { deed } from '../causes/unanswered.ts';
-import { answered, found, get, keepersOf, listed, namesUpTo, oneRing } from '../store.ts';
+import { answered, found, get, keepersOf, namesUpTo, oneRing } from '../store.ts';
 import { put, type Store, stored, storeOf } from '../store.ts';
 
 const KEYS = Array.from({ length: 100 }, (_, index) => `k${index + 1}`);
@@ -81,7 +81,7 @@ async function readAtAFormerKeeper(subject: Subject<ConsistentHashing>): Promise
   const values = read.response?.kind === 'found' ? read.response.values : [];
   store.expect(
     values.includes('two'),
-    `n3 joined, and all members knew that it keeps ${key} instead of n2. n3 stored two under ${key}. After that n2 read ${key} (r = 1), and found ${listed(values)}`,
+    `n3 joined, and all members knew that it keeps ${key} instead of n2. n3 stored "two" under ${key}. After that n2 read ${key} (r = 1), and found ${JSON.stringify(values)}`,
     read,
     'A copy that waits for its handover gets no new writes: your own copy counts only while the ring names you as a keeper. And the new keeper has to reconcile a handover with the versions that it has.',
   );

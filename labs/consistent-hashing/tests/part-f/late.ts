@@ -40,8 +40,8 @@ export const aContextCoversWhatWasRead = labTest<ConsistentHashing>({
     const { values } = await found(store, 'n1', key, 2);
     store.expect(
       seen.includes('two') || values.includes('two'),
-      `n1 stored two under ${key} while a read waited. That read returned ${listed(seen)}, and three was written with its context. ` +
-        `No writer has seen two, but a read of both keepers now finds ${listed(values)}`,
+      `n1 stored "two" under ${key} while a read waited. That read returned ${JSON.stringify(seen)}, and "three" was written with its context. ` +
+        `No writer has seen "two", but a read of both keepers now finds ${JSON.stringify(values)}`,
       read,
     );
   },

@@ -22,7 +22,7 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
       const { values } = await kept(store, node, 'k1');
       store.expect(
         values.length === 0,
-        `${node} is no keeper of k1, and after a sloppy read it has ${listed(values)} as its own copy`,
+        `${node} is no keeper of k1, and after a sloppy read its own copy holds ${JSON.stringify(values)}`,
         store.operations.at(-1),
         'A read repairs the copies of keepers. A stand-in that answered with less is not stale: it has no copy.',
       );
