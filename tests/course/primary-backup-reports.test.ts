@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failuresWith } from './edited-reference.ts';
+import { failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of an example that fails.
 
@@ -317,3 +319,17 @@ test(
     );
   },
 );
+
+test.each([
+  ['B10', 'forwards-without-an-order', /word \d+ of that value/],
+  ['B20', 'waits-for-a-backup-that-is-gone', /finishes the commands that waited/],
+  ['B54', 'knows-three-servers', /how c1 chooses a server/],
+  ['C22', 'a-busy-head-does-not-ping', /s1 was up, and had sent it nothing/],
+  ['C26', 'a-timer-ends-the-lease', /between two ticks/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/primary-backup');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('primary-backup')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});

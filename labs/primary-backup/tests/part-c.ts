@@ -1,6 +1,6 @@
 // Part C: a chain of servers. Writes go in at its head, and reads come out at its tail.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../given.ts';
 import { chainRules } from './chain-rules.ts';
@@ -9,6 +9,7 @@ import { answerTo, append, done, expectValue, get, put } from './clients.ts';
 import { expectLinearizable } from './history.ts';
 import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.ts';
 import type { Asked } from './service.ts';
+import { wrongServer } from './causes/wrong-server.ts';
 
 const invariants = chainRules;
 const work = 'vanrenesse-schneider-2004';
@@ -456,7 +457,7 @@ function answeredAtMs({ answeredAtMs: atMs = Infinity }: Asked): number {
 
 export const partC: readonly LabTest[] = [
   aChainServes,
-  oneWayThrough,
+  ...explained([oneWayThrough], wrongServer),
   theTailDecides,
   theHeadFails,
   theMiddleFails,

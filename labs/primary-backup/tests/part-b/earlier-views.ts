@@ -18,6 +18,8 @@ import {
   service,
   type Service,
 } from '../service.ts';
+import { explained } from '../causes/explained.ts';
+import { stuckCommand } from '../causes/stall-advice.ts';
 
 const reading = { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' };
 
@@ -244,7 +246,7 @@ const earlierLife = labTest<PrimaryBackup>({
 
 export const earlierViews: readonly LabTest[] = [
   eachBackupCopies,
-  lateConfirmation,
+  ...explained([lateConfirmation], stuckCommand),
   lateState,
   earlierLife,
 ];

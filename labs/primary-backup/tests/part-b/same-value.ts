@@ -29,5 +29,9 @@ export async function expectSameValue(
       'The backup has missed a command. The primary sends each command until the backup confirms that very one, and the backup confirms only what it has performed.';
     cluster.expect(false, `${wrong}: the append '${lost}' is missing`, asked, advice);
   }
-  cluster.expect(false, `${wrong}: c1 reads '${now}' where it read '${old}' before`, asked);
+  cluster.expect(
+    false,
+    `${wrong}: word ${at + 1} of that value is '${now}', and was '${old}' before`,
+    asked,
+  );
 }

@@ -8,6 +8,8 @@ import { chainOf, latestChain, reachChain } from '../chain.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { cutOff } from '../service.ts';
+import { explained } from '../causes/explained.ts';
+import { stoppedPings } from '../causes/stopped-pings.ts';
 
 const work = 'vanrenesse-schneider-2004';
 
@@ -130,6 +132,6 @@ const retriesEnd = labTest<PrimaryBackup>({
 export const chainTimes: readonly LabTest[] = [
   clocksDiffer,
   noWaitForATimer,
-  retriesDelayNobody,
+  ...explained([retriesDelayNobody], stoppedPings),
   retriesEnd,
 ];

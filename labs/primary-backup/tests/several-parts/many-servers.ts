@@ -1,6 +1,6 @@
 // Parts B to D: no node may count on a certain number of servers.
 
-import { labTest } from '@netsplit/harness';
+import { explained, labTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { chainRules } from '../chain-rules.ts';
@@ -11,6 +11,7 @@ import { invariants } from '../part-b.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import { service, settleAs } from '../service.ts';
 import { storeOfB, storeOfC, storeOfD } from '../stores.ts';
+import { wrongServer } from '../causes/wrong-server.ts';
 
 /** Some of the names have two digits. */
 const SERVERS = 11;
@@ -80,4 +81,8 @@ const largeMajorities = labTest<PrimaryBackup>({
   },
 });
 
-export const manyServers = { B: lastServers, C: longChain, D: largeMajorities };
+export const manyServers = {
+  B: explained([lastServers], wrongServer),
+  C: explained([longChain], wrongServer),
+  D: largeMajorities,
+};
