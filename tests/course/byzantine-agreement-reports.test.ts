@@ -1,7 +1,9 @@
 // The first failure of a mistake in lab byzantine-agreement leads to its cause.
 
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import { type Edit, failuresWith, sentencesOf, testsOf } from './edited-reference.ts';
 
 const LAB = 'byzantine-agreement';
 const NORMAL = 'normal-case.ts';
@@ -198,4 +200,15 @@ it.each([
     'E1',
   );
   expect(failures.map(({ violation }) => violation.sentence)).toEqual(sentences);
+});
+
+it.each([
+  ['D32', 'early-pre-prepare-not-checked', /each of its pre-prepares.*one is signed by s4/],
+  ['E12', 'own-name-is-known', /names m1 as its miner/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('byzantine-agreement')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });

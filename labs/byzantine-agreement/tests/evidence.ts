@@ -70,6 +70,10 @@ export class Evidence {
       .filter((one) => voteFlaw(this.group, one, wanted) === undefined)
       .map((one) => prePrepareFlaw(this.group, one));
     if (flaws.includes(undefined)) return undefined;
+    // The run does not show which of them the node has accepted.
+    const kinds = [...new Set(flaws)];
+    if (kinds.length > 1)
+      return `each of its pre-prepares with that digest is invalid: one ${kinds.join('; one ')}`;
     return flaws.length === 0 ? NO_PRE_PREPARE : `the pre-prepare ${flaws.at(-1)}`;
   }
 

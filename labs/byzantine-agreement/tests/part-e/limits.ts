@@ -1,6 +1,6 @@
 // Long chains, long waits and unusual names. m1 is the miner under test.
 
-import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
+import { explained, type Cluster, type LabTest, labTest } from '@netsplit/harness';
 import type { Mining } from '../../contract.ts';
 import {
   ANNOUNCE_MS,
@@ -14,6 +14,7 @@ import {
 import { settle } from './chain-rules.ts';
 import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
 import { NETWORK } from '../readings.ts';
+import { blockInOwnName } from '../causes/own-name.ts';
 
 const blockOn = (parent: string, payment: Payment | null = null, miner = 'm2'): Block =>
   solve({ parent, miner, work: 1, payment });
@@ -131,4 +132,8 @@ const unusualNames = labTest<Mining>({
   },
 });
 
-export const partELimits: readonly LabTest[] = [longChains, longCut, unusualNames];
+export const partELimits: readonly LabTest[] = [
+  longChains,
+  longCut,
+  ...explained([unusualNames], blockInOwnName),
+];
