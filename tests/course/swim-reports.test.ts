@@ -1,5 +1,7 @@
+import { loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { type Edit, failuresWith } from './edited-reference.ts';
+import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 const REFUTE = 'this.spread(this.myself());';
 
@@ -311,4 +313,19 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {
   const [failure] = await failuresWith('swim', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+it.each([
+  ['A5', 'tells-everyone-at-once', /m1 sent 9 pings at once/],
+  ['A11', 'errands-put-off-the-proxies', /^m1 got ping-req/],
+  ['C4', 'an-old-suspicion-strikes-the-next-life', /instead of 15000.*ends the old wait/],
+  ['E1', 'no-nacks', /m3 got that request at 2305 ms/],
+])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
+  const labDir = join(import.meta.dirname, '../../labs/swim');
+  const subject = await loadSubject({ labDir, source: { mutant } });
+  const tests = (await testsOf('swim')).filter((one) => one.id === id);
+  const failure = (await runTests({ tests, subject }))[0]?.failure;
+  expect(
+    `${failure?.events.at(-1)?.sentence}. ${failure?.violation.sentence}. ${failure?.advice}`,
+  ).toMatch(said);
 });

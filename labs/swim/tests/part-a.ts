@@ -1,4 +1,4 @@
-import { clusterProperty, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, clusterProperty, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { ACK_WITHIN_MS, PERIOD_MS, PROXIES } from '../given.ts';
 import { badWeather } from './bad-weather.ts';
@@ -10,6 +10,7 @@ import { aMemberCrashed, aPartitionCutAProbeOff, aProbeFailedAtALiveMember } fro
 import { E_OVER_E_MINUS_1, firstDetections, mean, meanFirstDetection } from './statistics.ts';
 import { ackDuring, indirectProbe } from './causes/evidence.ts';
 import { expectWholeRounds } from './rounds.ts';
+import { extraPings } from './causes/extra-pings.ts';
 
 // Part A: the probe.
 
@@ -451,7 +452,7 @@ export const partA: readonly LabTest[] = [
   aCrashIsReported,
   othersAreAskedToTry,
   aLateAckIsNotAnother,
-  everyoneHasATurnInEachRound,
+  ...explained([everyoneHasATurnInEachRound], extraPings),
   firstDetectionIsSoon,
   everyCrashIsFound,
 ];

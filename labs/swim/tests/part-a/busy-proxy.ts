@@ -28,7 +28,7 @@ export const busyProxy = labTest<Swim>({
     cluster.expect(
       sentSince(cluster, probe, 'ping-req').length > 0,
       `m1 probed ${probe.to} (#${probe.event}), got no ack of it for ${periods(0.9)} ms, and asked no proxy. Meanwhile ${askers.length} members asked it to ping ${target}`,
-      probe,
+      cluster.delivered(({ node, message }) => node === 'm1' && message.kind === 'ping-req').at(-1),
     );
   },
 });
