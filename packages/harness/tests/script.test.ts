@@ -59,13 +59,18 @@ test('a fault that comes again and again takes one line', async () => {
   ]);
 });
 
-async function scriptOf(play: (cluster: Cluster) => Promise<void>): Promise<unknown> {
+async function scriptOf(
+  play: (cluster: Cluster) => Promise<void>,
+  names = ['n1', 'n2', 'n3'],
+): Promise<unknown> {
   const failing = labTest({
     id: 'A1',
     title: 'the scene ends well',
     reading: { work: '', section: '' },
     run: async (subject) => {
-      const cluster = subject.cluster({ nodes: { n1: 'idle', n2: 'idle', n3: 'idle' } });
+      const cluster = subject.cluster({
+        nodes: Object.fromEntries(names.map((name) => [name, 'idle'])),
+      });
       await play(cluster);
       await cluster.runUntil(() => false, { withinMs: 100, what: 'it ends' });
     },
@@ -139,5 +144,32 @@ test('a script folds similar rules, and senders with the same cut link', async (
   expect(script).toEqual([
     'at 0 ms nothing gets from n1 and n2 to n3',
     'at 0 ms 12 similar rules begin. The first: the 1st message to n1 takes 10 ms longer, until it heals. The last: the 12th message to n1 takes 120 ms longer, until it heals',
+  ]);
+});
+
+test('a new cut stands after the healing of its moment, and has one clause for both directions', async () => {
+  const script = await scriptOf(
+    async (cluster) => {
+      cluster.inject({ kind: 'hold', atMs: 0, links: [['n1', 'n2']], forMs: 20.1 + 0.1 });
+      await cluster.runFor(10);
+      cluster.heal();
+      cluster.inject({
+        kind: 'cut',
+        atMs: 10,
+        links: ['n2', 'n3'].flatMap(
+          (node) =>
+            [
+              ['n1', node],
+              [node, 'n1'],
+            ] as const,
+        ),
+      });
+    },
+    ['n1', 'n2', 'n3', 'n4'],
+  );
+  expect(script).toEqual([
+    'at 0 ms messages from n1 to n2 have to wait, for 20.2 ms',
+    'at 10 ms the network heals, which ends its faults above',
+    'at 10 ms n1 is cut off from n2 and n3',
   ]);
 });

@@ -21,8 +21,6 @@ export async function withAddedStates(
     cluster: (spec, place) => subject.cluster({ wallMs: MOST_WALL_MS, ...spec }, place),
   };
   const again = await replay(trace, limited, { tests, withState: true });
-  const findings = violationIn(trace)?.violation;
-  const isSame =
-    again.kind === 'same' && violationIn(again.text)?.violation.rule === findings?.rule;
-  return isSame ? withFindings(again.text, findings ?? {}) : undefined;
+  if (again.kind !== 'same' || again.violation === undefined) return undefined;
+  return withFindings(again.text, violationIn(trace)?.violation ?? {});
 }

@@ -1,4 +1,4 @@
-import { type NodeId, requestWords, type Trace } from '@netsplit/simulator';
+import { type NodeId, requestWords, type Trace, type TraceEvent } from '@netsplit/simulator';
 
 /** The nodes that a sentence names, in its order. `request r1` names no node. */
 export function nodesIn(sentence: string, trace: Trace): readonly NodeId[] {
@@ -9,4 +9,9 @@ export function nodesIn(sentence: string, trace: Trace): readonly NodeId[] {
 /** A request in a sentence, so that nobody takes it for a node. */
 export function requestIn({ id }: { readonly id: string }, trace: Trace): string {
   return requestWords(id, trace.header.nodes);
+}
+
+/** The events that a sentence names as `#12`. */
+export function numberedIn(sentence: string, trace: Trace): readonly TraceEvent[] {
+  return [...new Set(sentence.match(/(?<=#)\d+/g))].flatMap((n) => trace.eventAt(Number(n)) ?? []);
 }

@@ -13,16 +13,16 @@ import { conclusionOf } from './conclusion.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
-import { nodesIn } from './named.ts';
+import { nodesIn, numberedIn } from './named.ts';
 import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from './question.ts';
 import { didNothing } from './did-nothing.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
-import { networkOf, scriptOf } from './script.ts';
+import { networkOf, scriptBeyond, scriptOf } from './script.ts';
 import { lastChangesOf, lossesOf } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from './stall.ts';
-import { type Story, told, type ToldEvent } from './story.ts';
+import { type Story, told, type ToldEvent, withTimers } from './story.ts';
 import { withSurroundings } from './surroundings.ts';
 import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
@@ -33,6 +33,8 @@ interface StoryOptions {
   readonly steering?: ReadonlySet<RequestId>;
   /** The events that a random walk took out of order. */
   readonly disturbed?: readonly number[] | undefined;
+  /** The test's advice. If it speaks of `setTimer`, each event tells which timers it set. */
+  readonly advice?: string;
   /** Chooses the fields that a crowded sentence shows. */
   readonly isOwn?: IsOwnField;
   /** Role → class. The story may name a handler of these classes that never acts. */
@@ -43,7 +45,7 @@ interface StoryOptions {
 const CHAIN = 6;
 /** How many earlier events are added as context to an event that its causes do not explain. */
 const OWN_PAST = 2;
-/** Of the nodes that a sentence names, this many get an event of their own. */
+/** Of the nodes or events that a sentence names, this many are shown. */
 const MOST_NAMED = 4;
 /** How many of the last changes of an entry are shown. */
 const ENTRY_CHANGES = 5;
@@ -56,7 +58,13 @@ const ENTRY_CHANGES = 5;
 export function storyOf(
   text: string,
   violation: Violation,
-  { steering = new Set(), disturbed = [], isOwn = () => true, ownRoles = {} }: StoryOptions = {},
+  {
+    steering = new Set(),
+    disturbed = [],
+    advice = '',
+    isOwn = () => true,
+    ownRoles = {},
+  }: StoryOptions = {},
 ): Story {
   const { trace } = readTrace(text);
   if (trace === undefined) return { events: [], printed: [], script: [] };
@@ -71,10 +79,12 @@ export function storyOf(
   const copy = steps
     .flatMap((step) => lateCopyAt(step, trace) ?? [])
     .find(({ events }) => events.every(({ n }) => n <= end));
-  const added = [...new Set([...effectsOf(steps, trace), ...(copy?.events ?? [])])]
+  const named = numberedIn(violation.sentence, trace).slice(0, MOST_NAMED);
+  const added = [...new Set([...named, ...effectsOf(steps, trace), ...(copy?.events ?? [])])]
     .toSorted((one, other) => one.n - other.n)
     .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
-  const events = [...story.events.filter(isTold), ...told(added, trace).events].map((one) => ({
+  const all = [...story.events, ...told(added, trace).events].filter(isTold);
+  const events = (advice.includes('setTimer') ? withTimers(all, trace) : all).map((one) => ({
     ...one,
     sentence: withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn),
   }));
@@ -104,6 +114,13 @@ function storyIn(trace: Trace, violation: Violation): Story {
   if (violation.kind === 'runaway' && violation.limit === 'events')
     return storyOfRunaway(trace, violation);
   if (violation.kind === 'code') return storyOfError(trace, violation);
+  if (violation.kind === 'expectation') {
+    const story = storyOfEvent(trace, violation);
+    return {
+      ...story,
+      script: [...networkOf(trace), ...scriptBeyond(trace, story.until ?? Infinity)],
+    };
+  }
   if (violation.kind !== 'stalled') return storyOfEvent(trace, violation);
   // A stall has `noticedAt` if its test has found the event that caused it.
   const story =
@@ -147,7 +164,9 @@ function storyOfEvent(trace: Trace, violation: Violation): Story {
   const noticed = violation.event === undefined ? undefined : trace.eventAt(violation.event);
   if (noticed === undefined) return told(trace.events.slice(-CHAIN), trace);
   const said = findingOf(violation);
-  const end = lastOfNamed(said, noticed, trace) ?? noticed;
+  // With `noticedAt`, the test has chosen the event.
+  const idle = violation.noticedAt === undefined ? lastOfNamed(said, noticed, trace) : undefined;
+  const end = idle ?? noticed;
   if (end !== noticed) return storyOfIdle(end, said, trace);
   const changes = isQuestion(end) ? changesOfAsked(end, trace).slice(0, ENTRY_CHANGES) : [];
   if (changes.length > 0) {

@@ -25,7 +25,7 @@ export function faultWords(fault: Fault): string {
     case 'link':
       return `the link from ${fault.from} to ${fault.to} ${conditionWords(fault)}${lasting(fault)}`;
     case 'crash':
-      return `${fault.node} crashes${within(fault)}${disk(fault)}${fault.forMs === undefined ? '' : `, and restarts after ${fault.forMs} ms`}`;
+      return `${fault.node} crashes${within(fault)}${disk(fault)}${fault.forMs === undefined ? '' : `, and restarts after ${rounded(fault.forMs)} ms`}`;
     case 'restart':
       return `${fault.node} restarts`;
     case 'hold':
@@ -55,12 +55,17 @@ export function faultWords(fault: Fault): string {
   }
 }
 
+/** The simulator counts microseconds. Further digits come from a subtraction. */
+function rounded(ms: number): number {
+  return Math.round(ms * 1000) / 1000;
+}
+
 function group(nodes: readonly string[]): string {
   return `{${nodes.join(', ')}}`;
 }
 
 function lasting({ forMs }: { readonly forMs?: number }, until = 'it heals'): string {
-  return forMs === undefined ? `, until ${until}` : `, for ${forMs} ms`;
+  return forMs === undefined ? `, until ${until}` : `, for ${rounded(forMs)} ms`;
 }
 
 /** Whether a clock fault lasts for a time. A drifting or frozen clock does; a jump happens at one moment. */

@@ -59,6 +59,7 @@ export async function reportFailure(
       : storyOf(recorded.text, violation, {
           steering: recorded.steering,
           disturbed: walk?.events,
+          advice: violation.advice ?? (typeof test.guide === 'string' ? test.guide : ''),
           isOwn: ownFieldsOf(subject),
           // A shrunk or searched run is too short to show that a handler never acts.
           ownRoles: test.kind === 'example' ? ownRolesOf(subject) : {},
@@ -90,7 +91,9 @@ export async function reportFailure(
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {
-    n: story.at,
+    // An explainer may have found another event or rule after the recording ended.
+    n: worded.violation.event,
+    ...(worded.rule !== undefined && { rule: worded.rule }),
     message: worded.violation.sentence,
     conclusion: worded.conclusion,
     advice: worded.advice,

@@ -27,6 +27,17 @@ export function scriptOf(
   return foldedLines(stepsOf(trace, end, isTold));
 }
 
+const MOST_LATER = 5;
+
+/** The script up to an event, and the first steps after it. A cut that healed later may be the reason why a node should have acted. */
+export function scriptBeyond(trace: Trace, event: number): readonly string[] {
+  const steps = stepsOf(trace, Infinity);
+  const lines = foldedLines(steps);
+  const shown = foldedLines(steps.filter(({ n }) => n <= event)).length + MOST_LATER;
+  const hidden = lines.length - shown;
+  return hidden < 2 ? lines : [...lines.slice(0, shown), `… ${hidden} later steps`];
+}
+
 /** The steps of {@link scriptOf}, before a series of them becomes one line. */
 export function stepsOf(
   trace: Trace,
@@ -50,7 +61,10 @@ export function stepsOf(
       ...stepOf(event, { separation, clocks }, trace),
       ...(ending.has(event) ? [RULES_END] : []),
     ]);
-    for (const words of [separation.change(), ...together(steps), clocks.change()]) {
+    const deeds: (string | undefined)[] = [...together(steps), clocks.change()];
+    // A healing ends the faults above it, and not the cuts that last after this moment.
+    deeds.splice(deeds.indexOf(RULES_END.deed) + 1, 0, separation.change());
+    for (const words of deeds) {
       if (words !== undefined) lines.push({ n, atMs: Math.round(atUs / 100) / 10, words });
     }
   }
@@ -126,8 +140,9 @@ function together(steps: readonly Step[]): readonly string[] {
     const links = steps.flatMap((step) => (step.deed === deed && step.link ? [step.link] : []));
     if (links.length > 0) return `${linksWords(links)} ${deed}`;
     const different = [...new Set(names)].filter((name) => name !== '');
+    const inAll = different.length > 1 ? 'in all ' : '';
     const times =
-      names.length > different.length && names.length > 1 ? `, ${names.length} times` : '';
+      names.length > different.length && names.length > 1 ? `, ${inAll}${names.length} times` : '';
     if (different.length === 0) return deed + times;
     return `${listed(different)} ${different.length === 1 ? deed : plural(deed)}${times}`;
   });

@@ -100,17 +100,38 @@ function cutWords(
     return set;
   });
   const [apart = []] = sets
-    .filter((set) => set.length > 1)
+    .filter((set) => set.length > 2)
     .toSorted((one, other) => other.length - one.length);
-  const senders = new Map<string, NodeId[]>();
-  for (const from of nodes) {
-    const deaf = nodes.filter(
-      (to) => isCut(from, to) && !(apart.includes(from) && apart.includes(to)),
-    );
-    if (deaf.length > 0) senders.set(listed(deaf), [...(senders.get(listed(deaf)) ?? []), from]);
+  const isLeft = (from: NodeId, to: NodeId): boolean =>
+    isCut(from, to) && !(apart.includes(from) && apart.includes(to));
+  const bothWays = sidesOf(
+    nodes,
+    (from, to) => isLeft(from, to) && isCut(to, from) && nodes.indexOf(from) < nodes.indexOf(to),
+  );
+  const oneWay = sidesOf(nodes, (from, to) => isLeft(from, to) && !isCut(to, from));
+  return [
+    ...(apart.length === 0 ? [] : [`all links between ${listed(apart)} are cut`]),
+    ...bothWays.map(({ from, to }) =>
+      from.length + to.length === 2
+        ? `all links between ${listed([...from, ...to])} are cut`
+        : `${listed(from)} ${from.length === 1 ? 'is' : 'are'} cut off from ${listed(to)}`,
+    ),
+    ...oneWay.map(({ from, to }) => `nothing gets from ${listed(from)} to ${listed(to)}`),
+  ];
+}
+
+/** Groups the senders whose links to the same nodes are cut. */
+function sidesOf(
+  nodes: readonly NodeId[],
+  isCut: (from: NodeId, to: NodeId) => boolean,
+): readonly { readonly from: NodeId[]; readonly to: NodeId[] }[] {
+  const sides = new Map<string, { from: NodeId[]; to: NodeId[] }>();
+  for (const sender of nodes) {
+    const to = nodes.filter((node) => isCut(sender, node));
+    if (to.length > 0)
+      sides.set(to.join(), { from: [...(sides.get(to.join())?.from ?? []), sender], to });
   }
-  const others = [...senders].map(([to, from]) => `nothing gets from ${listed(from)} to ${to}`);
-  return apart.length === 0 ? others : [`all links between ${listed(apart)} are cut`, ...others];
+  return [...sides.values()];
 }
 
 /** Describes the links that are not cut: `messages pass only between s1 and s2, and from s3 to s1`. */

@@ -17,9 +17,9 @@ export interface ToldEvent {
 /** The events that led to a violation, and what they mean. */
 export interface Story {
   readonly events: readonly ToldEvent[];
-  /** The test's requests and faults up to the last of these events, one line each. */
+  /** The test's requests and faults, one line each. */
   readonly script: readonly string[];
-  /** The last event that the script covers; absent if it covers the whole run. */
+  /** The last event that the script covers in full; absent if it covers the whole run. */
   readonly until?: number;
   /** The lines that the nodes printed up to the last of these events. */
   readonly printed: readonly PrintedLine[];
@@ -47,6 +47,15 @@ export function told(events: readonly TraceEvent[], trace: Trace, said = ''): St
       sentence: sentence(event, trace) + timers(event) + lostWriteWords(event, trace),
     })),
   };
+}
+
+/** The same events, each with the timers that it set. */
+export function withTimers(events: readonly ToldEvent[], trace: Trace): readonly ToldEvent[] {
+  return events.map((one) => {
+    const event = trace.eventAt(one.n);
+    const timers = event === undefined ? '' : timerWords(event);
+    return one.sentence.includes(timers) ? one : { ...one, sentence: one.sentence + timers };
+  });
 }
 
 /** The timers that an event set or cancelled: `; set its timer election for 560 ms`. */

@@ -1,0 +1,87 @@
+// A test may mark an event long before its end. The report and the trace must both keep to it.
+import { Node, readTrace } from '@netsplit/simulator';
+import { expect, test } from 'vitest';
+import {
+  type Cluster,
+  explained,
+  type Explainer,
+  labTest,
+  reportFailure,
+  subjectOf,
+} from '../src/index.ts';
+
+class Ticking extends Node<never> {
+  override onStart(): void {
+    this.setTimer('tick', 10);
+  }
+
+  override onTimer(): void {
+    this.setTimer('tick', 10);
+  }
+}
+
+async function reportOf(
+  play: (cluster: Cluster) => Promise<void>,
+  explain: Explainer = () => undefined,
+) {
+  const scene = labTest({
+    id: 'A1',
+    title: 'the scene ends well',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'ticking', n2: 'ticking' } });
+      await cluster.runFor(205);
+      await play(cluster);
+    },
+  });
+  const [failing = scene] = explained([scene], explain);
+  const subject = subjectOf({ ticking: Ticking });
+  const failure = await failing.run(subject, { seed: 1, runs: 1 }).catch((thrown) => thrown);
+  let text = '';
+  const report = await reportFailure(failing, subject, failure, {
+    seed: 1,
+    onTrace: (trace) => (text = trace),
+  });
+  return { ...report, recorded: readTrace(text).trace?.violations[0] };
+}
+
+test('the trace opens at the event that an explainer has found', async () => {
+  const { violation, recorded } = await reportOf(
+    (cluster) => cluster.runUntil(() => false, { withinMs: 100, what: 'it ends' }),
+    ({ acts }) => ({ at: acts.find(({ event }) => event === 2), advice: 'Begin.' }),
+  );
+  expect([violation.event, recorded?.n]).toEqual([2, 2]);
+});
+
+test('the report ends at the marked request, also if its sentence names another node', async () => {
+  const { events } = await reportOf(async (cluster) => {
+    const asked = cluster.request('n2', 'write');
+    await cluster.runFor(100);
+    cluster.expect(false, 'n1 is out of reach, and a write was not answered', asked);
+  });
+  expect(events.at(-1)?.sentence).toMatch(/^n2 was asked write/);
+});
+
+test('the script tells that a cut healed after the marked event', async () => {
+  const { script } = await reportOf(async (cluster) => {
+    cluster.partition(['n1'], ['n2']);
+    const asked = cluster.request('n2', 'write');
+    await cluster.runFor(50);
+    cluster.heal();
+    await cluster.runFor(50);
+    cluster.expect(false, 'n2 has not answered', asked);
+  });
+  expect(script?.at(-1)).toBe('at 255 ms all reach each other again');
+});
+
+test('the report lists a named event, and its timer if the advice is about setTimer', async () => {
+  const { text } = await reportOf(async (cluster) => {
+    cluster.expect(
+      false,
+      'n2 has done the same since #4',
+      cluster.eventCount,
+      'Call setTimer once.',
+    );
+  });
+  expect(text).toMatch(/#4 +10 ms +n2's timer tick fired; set its timer tick for 10 ms\n/);
+});
