@@ -176,7 +176,7 @@ describe('the text of a failure', () => {
       subject,
       cite: ({ section }) => `Waldo and others, 1994, ${section}`,
     });
-    expect(result?.failure?.text).toContain('(Waldo and others, 1994, §4.3)');
+    expect(result?.failure?.text).toContain('Waldo and others, 1994, §4.3');
   });
 
   test('comes with a trace that marks the violating event', async () => {

@@ -38,6 +38,8 @@ test.each([
         faults: [
           { kind: 'disk-full', atMs: 5, forMs: 4, node: 's1' },
           { kind: 'crash', node: 's1', ...crash },
+          // The node is down already, so this crash loses nothing.
+          { kind: 'crash', atMs: 15, node: 's1' },
           { kind: 'restart', atMs: 20, node: 's1' },
         ],
       });
@@ -47,5 +49,6 @@ test.each([
   });
   const [result] = await runTests({ tests: [scene], subject: subjectOf({ server: Careless }) });
   expect(result?.failure?.events.map(({ sentence }) => sentence)).toContainEqual(said);
+  expect(result?.failure?.text).not.toMatch(/15 ms +s1 crashed/);
   expect(result?.failure?.text).toContain('wrote term and vote to disk, and deleted old');
 });

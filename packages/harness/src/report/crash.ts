@@ -22,6 +22,19 @@ export function crashIn(event: TraceEvent, trace: Trace): Crash | undefined {
     .findLast((fault) => fault?.node === event.node && strikesLater(fault));
 }
 
+/** Whether an event crashes a node that is down already, and leaves its disk as it is. */
+export function isIdleCrash(event: TraceEvent, trace: Trace): boolean {
+  const fault = crashBegunBy(event, trace);
+  if (fault === undefined || fault.disk === 'wiped' || strikesLater(fault)) return false;
+  const last = trace.events.findLast(
+    (earlier) =>
+      earlier.n < event.n &&
+      ((earlier.kind === 'start' && earlier.node === fault.node) ||
+        crashIn(earlier, trace)?.node === fault.node),
+  );
+  return last !== undefined && crashIn(last, trace) !== undefined;
+}
+
 function strikesLater({ afterEffects, afterWrite }: Crash): boolean {
   return (afterEffects ?? afterWrite) !== undefined;
 }

@@ -67,6 +67,9 @@ function rule({ rule, test, violation }: Omit<FailureReport, 'text'>, cite: Cita
   // The rule of a stall is its goal, which its sentence has named.
   const isSaid = rule === test.title || violation.kind === 'stalled';
   if (rule === undefined || isSaid) return cited.map((text) => label('To read', text));
+  // A test also checks invariants that its reading does not state.
+  if (violation.kind === 'invariant')
+    return [label('The rule', rule), ...cited.map((text) => label('To read', text))];
   return [label('The rule', rule), ...cited.map((text) => label('', `(${text})`))];
 }
 

@@ -68,7 +68,7 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       at: passedOn,
       events: [asked, last],
       conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and wrote to other nodes. ${since}`,
-      advice: `${last.node} has waited since #${passedOn.n}. Find the message that it lacks, or the reason why it does not see that it has all it needs.`,
+      advice: `${last.node} has waited since #${passedOn.n}. Find the message that it lacks, or the reason why it does not see that it has all it needs. If it has given that work up, it must begin again with a copy.`,
       needsGuide: true,
     };
   }

@@ -1,5 +1,5 @@
 import type { Trace, TraceEvent } from '@netsplit/simulator';
-import { crashIn } from './crash.ts';
+import { crashIn, isIdleCrash } from './crash.ts';
 import { listed } from './listed.ts';
 
 const MOST_KEYS = 4;
@@ -11,7 +11,8 @@ const MOST_KEYS = 4;
 export function lostWriteWords(crash: TraceEvent, trace: Trace): string {
   const fault = crashIn(crash, trace);
   if (fault === undefined || (fault.disk ?? 'synced') !== 'synced') return '';
-  const unsynced = new Set<string>();
+  if (isIdleCrash(crash, trace)) return '';
+  const unsynced = new Map<string, 'write' | 'deletion'>();
   for (const event of trace.events) {
     if (event.n > crash.n) break;
     if (event.node !== fault.node) continue;
@@ -20,13 +21,16 @@ export function lostWriteWords(crash: TraceEvent, trace: Trace): string {
       if (effect.do === 'sync') unsynced.clear();
       if (effect.do !== 'write') continue;
       // A refused or misdirected write never reached its key.
-      if (effect.refused === undefined && effect.landed === undefined) unsynced.add(effect.key);
+      if (effect.refused === undefined && effect.landed === undefined)
+        unsynced.set(effect.key, effect.value === undefined ? 'deletion' : 'write');
     }
   }
   const { size } = unsynced;
   if (size === 0) return '';
-  const keys = size > MOST_KEYS ? `${size} keys` : listed([...unsynced]);
+  const keys = size > MOST_KEYS ? `${size} keys` : listed([...unsynced.keys()]);
+  const [kind, other] = new Set(unsynced.values());
+  const change = other === undefined ? kind : 'change';
   return size === 1
-    ? `; the write of ${keys} was not synced, and is lost`
-    : `; the writes of ${keys} were not synced, and are lost`;
+    ? `; the ${change} of ${keys} was not synced, and is lost`
+    : `; the ${change}s of ${keys} were not synced, and are lost`;
 }

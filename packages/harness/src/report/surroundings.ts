@@ -1,5 +1,5 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
-import { crashBegunBy } from './crash.ts';
+import { crashBegunBy, isIdleCrash } from './crash.ts';
 import { isBeside } from './question.ts';
 import { isShown } from './shown.ts';
 
@@ -20,6 +20,7 @@ export function withSurroundings(
   for (const event of events) {
     if (event === undefined || chosen.size === MOST_EVENTS) continue;
     const isEnd = chosen.size === 0;
+    if (!isEnd && isIdleCrash(event, trace)) continue;
     if (isEnd || !(isBeside(event) || isFirstStart(event) || isRepeated(event, chosen))) {
       chosen.add(event);
     }
@@ -31,10 +32,12 @@ export function withSurroundings(
       event.n > first &&
       event.n < last &&
       (event.kind === 'fault'
-        ? !isHealedAtOnce(event, trace)
+        ? !isHealedAtOnce(event, trace) && !isIdleCrash(event, trace)
         : event.kind === 'drop' && numbers.has(event.cause[0])),
   );
-  const faultBefore = trace.events.findLast(({ n, kind }) => kind === 'fault' && n < first);
+  const faultBefore = trace.events.findLast(
+    (event) => event.kind === 'fault' && event.n < first && !isIdleCrash(event, trace),
+  );
   const [end] = chosen;
   // A crash of the node itself explains what it no longer knows, so less important events make room for it.
   const showsRestart = [...chosen].some(
@@ -71,7 +74,7 @@ function isHealedAtOnce(event: Extract<TraceEvent, { kind: 'fault' }>, trace: Tr
 function isCrashOf(node: NodeId, event: TraceEvent, trace: Trace): boolean {
   if (event.kind === 'drop') return false;
   if (event.kind !== 'fault') return event.node === node && event.crashedAfter !== undefined;
-  return crashBegunBy(event, trace)?.node === node;
+  return crashBegunBy(event, trace)?.node === node && !isIdleCrash(event, trace);
 }
 
 function isFirstStart(event: TraceEvent): boolean {
