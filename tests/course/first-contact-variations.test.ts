@@ -1,5 +1,12 @@
+import { runTests } from '@netsplit/harness';
 import { expect, test } from 'vitest';
-import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import {
+  type Edit,
+  editedReference,
+  failuresWith,
+  sentencesOf,
+  testsOf,
+} from './edited-reference.ts';
 
 /** The request and its reply each wait for a timer of 2 ms. The search of B10 fires only one timer. */
 const SENDS_ON_A_TIMER: readonly Edit[] = [
@@ -20,3 +27,14 @@ const SENDS_ON_A_TIMER: readonly Edit[] = [
 test('B10 accepts nodes that send on a timer', async () => {
   expect(sentencesOf(await failuresWith('first-contact', SENDS_ON_A_TIMER, 'B10'))).toEqual([]);
 }, 120_000);
+
+test('C5 accepts a client that waits a second and a server that drops early requests', async () => {
+  const subject = await editedReference('first-contact', [
+    ['index.ts', '2.5 * ROUND_TRIP_MS', '1000'],
+    ['index.ts', 'ask.number >= session.next', 'ask.number === session.next'],
+  ]);
+  const tests = (await testsOf('first-contact')).filter(({ id }) => id === 'C5');
+  // With this seed, the twenty additions together take more than twenty seconds.
+  const results = await runTests({ tests, subject, seed: 10, twice: false });
+  expect(sentencesOf(results.flatMap(({ failure }) => failure ?? []))).toEqual([]);
+});

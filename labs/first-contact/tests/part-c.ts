@@ -139,6 +139,7 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
     await expectManyToWait(subject);
     await expectLongWait(subject);
     await expectOwnAnswers(subject);
+    await expectStopAtSecondGap(subject);
   },
 });
 
@@ -185,6 +186,20 @@ async function expectLongWait(subject: Subject<FirstContact>): Promise<void> {
   await expectEffectsInOrder(
     cluster,
     'The server never skips a missing number, however long it waits: the client may be cut off, and sends it again.',
+  );
+}
+
+/** Fails a server that performs all waiting requests when the first of two missing ones arrives. */
+async function expectStopAtSecondGap(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { faults: [silence('c1', SERVER, 3)] });
+  for (const amount of [1, 2, 3]) {
+    cluster.request('c1', add('apples', amount));
+    await cluster.runFor(2);
+  }
+  await cluster.runFor(2000);
+  await expectEffectsInOrder(
+    cluster,
+    'Two requests were missing here. When one arrives, perform waiting requests only while the next number is there. Stop at the next gap.',
   );
 }
 
@@ -237,7 +252,7 @@ const readingsNeverGoBack = labTest<FirstContact>({
       readings.push(cluster.request('c1', read('apples')));
       await cluster.runFor(10);
     }
-    await answered(cluster, 'all 15 readings and additions are answered', ...cluster.operations);
+    await answeredInTurn(cluster, 'each reading and each addition is answered');
     for (const [index, reading] of readings.slice(1).entries()) {
       const earlier = readings[index];
       if (earlier === undefined) continue;
@@ -315,7 +330,7 @@ const manyOpenRequestsAddUp = labTest<FirstContact>({
     const additions = Array.from({ length: 20 }, (_, index) =>
       cluster.request('c1', add(COUNTERS[index % 2] ?? 'apples', 1)),
     );
-    await answered(cluster, 'all twenty additions are answered', ...additions);
+    await answeredInTurn(cluster, 'each of twenty additions is answered');
     const added = cluster.outputs('added');
     cluster.expect(
       added.length <= additions.length,
