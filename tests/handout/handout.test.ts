@@ -108,7 +108,7 @@ describe('a handout', () => {
   it('is worked on, handed in, and graded in the course that it was made from', async () => {
     student.solve('first-contact');
     const tested = await student.netsplit('test', 'first-contact', '--runs', '20');
-    expect(tested.stdout).toContain('23 of 23 tests pass');
+    expect(tested.stdout).toContain('26 of 26 tests pass');
     expect(tested.stdout).toContain('Solved on seed 1.');
     expect(tested.stdout).not.toContain('netsplit hunt');
     expect(student.gitStatus()).toBe(' M labs/first-contact/src/index.ts\n');

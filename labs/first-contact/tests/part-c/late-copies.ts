@@ -1,0 +1,42 @@
+// Part C: copies that arrive after the server has forgotten their answers.
+
+import { labTest } from '@netsplit/harness';
+import type { FirstContact } from '../../contract.ts';
+import { SERVER } from '../../given.ts';
+import { ask, exchange, slowness } from '../exchange.ts';
+import { MOST_REMEMBERED, sizeOf } from '../memory.ts';
+
+const ROUNDS = 3;
+/** Twice the longest pause between two attempts, so a retry overtakes the first message. */
+const LATE_MS = 3000;
+/** The name is long, so that a server may keep the numbers of requests. */
+const NAME_LENGTH = 200;
+
+export const aLateCopyIsDropped = labTest<FirstContact>({
+  id: 'C7',
+  title: 'an old copy does not wait for a turn that has passed',
+  reading: { work: 'lee-2015', section: 'Garbage collection' },
+  guide: 'First make B6 and C1 pass: this test sends old copies of additions.',
+  run: async (subject) => {
+    const cluster = exchange(subject);
+    const counter = 'apples'.padEnd(NAME_LENGTH, '.');
+    const sizes: number[] = [];
+    for (let round = 0; round <= ROUNDS; round++) {
+      cluster.inject({ ...slowness('c1', SERVER, LATE_MS, 3), atMs: cluster.nowMs });
+      await ask(cluster, 'c1', { kind: 'add', counter, amount: 1 });
+      // These requests make the server forget the answer.
+      for (let made = 0; made < MOST_REMEMBERED; made++) {
+        await ask(cluster, 'c1', { kind: 'read', counter: 'pears' });
+      }
+      await cluster.runFor(LATE_MS);
+      sizes.push(sizeOf(cluster.inspect(SERVER)));
+    }
+    const grownBy = (sizes.at(-1) ?? 0) - (sizes[0] ?? 0);
+    cluster.expect(
+      grownBy < ROUNDS * NAME_LENGTH,
+      `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} old copies of answered additions arrived: something in them is never deleted`,
+      cluster.delivered(({ node }) => node === SERVER).at(-1),
+      'If B7 and C5 pass, look at the field in which early requests wait. A request without a remembered answer may be early or old. Drop it if its number is below the one that is due: that turn never comes again.',
+    );
+  },
+});
