@@ -81,6 +81,40 @@ test.each([
   expect(await reportOn(PLAIN.replace(was, now), id)).toMatch(words);
 });
 
+test.each([
+  ['A2', 'if (!open) return;', "if (!open || typeof n !== 'number') return;", "'1' is not 1"],
+  ['B1', 'return Math.min(', 'return 1 + Math.min(', 'with n 1, low 2'],
+  [
+    'B5',
+    'user.low = Math',
+    'if (low > user.low) user.done = {}; user.low = Math',
+    'and keeps the others',
+  ],
+  [
+    'B6',
+    'if (n < user.low) return;',
+    'delete user.done[low - 1]; if (n < low) return;',
+    'not with the one in the message',
+  ],
+  [
+    'B7',
+    'Math.max(user.low, low);',
+    "NaN; this.output('remembers', { answers: this.pages });",
+    's1 holds NaN',
+  ],
+])('%s names the wrong number after a change of %s', async (id, was, now, words) => {
+  const report = await reportOn(PLAIN.replace(was, now), id);
+  expect(report?.replaceAll(/\s+/g, ' ')).toContain(words);
+});
+
+test('A2 blames a client that ignores the reply to an older request', async () => {
+  const code = PLAIN.replace('n: name', 'n: Number(name)').replace(
+    'if (!open) return;',
+    'if (!open || n < this.last) return; this.last = n;',
+  );
+  expect(await reportOn(code, 'A2')).toContain('through Client.onMessage');
+});
+
 test('A4 accepts a client that keeps the numbers of answered requests', async () => {
   expect(
     await reportOn(PLAIN.replace('delete this.todo[n];', 'this.todo[n] = null;'), 'A4'),

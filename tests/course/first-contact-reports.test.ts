@@ -3,6 +3,7 @@ import { failuresWith } from './edited-reference.ts';
 
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
 const REPLY = "{ kind: 'reply', number, response }";
+const RETRY = 'this.ask(Number(timer));';
 const SERVE = 'this.serve(client, session);';
 const PERFORMED = 'this.perform(client, request)';
 /** Begins a block that runs for a request that has waited, after its reply. */
@@ -116,9 +117,27 @@ test.each([
     '',
     /sent nothing back[^]*below the one that is due/,
   ],
+  ['A1', 'respond(waiting.id,', "respond('r2',", /text of r1[^]*takes the id/],
+  ['A1', SERVE, `session.next = ask.answeredBelow; ${SERVE}`, /nothing else changes it/],
+  ['A2', 'setTimer(String(number)', 'setTimer(String(number + 1)', /timer '2' fired/],
+  ['A2', 'setTimer(String(number)', 'setTimer(waiting.id', /timer 'r1' fired/],
+  ['A2', RETRY, `${RETRY} this.waiting.delete(Number(timer));`, /must not delete the request/],
+  ['A2', RETRY, '', /did nothing when its timer fired/],
+  ['A3', "'reply', number,", "'reply', number: ++this.pages,", /copy that field/],
+  [
+    'A4',
+    RETRY,
+    'const { id, request } = this.waiting.get(Number(timer)); this.onRequest(id, request);',
+    /and then with number 2/,
+  ],
+  ['A5', ', RETRY_AFTER_MS)', ', this.now() + RETRY_AFTER_MS)', /do not add this.now/],
+  ['A5', ', RETRY_AFTER_MS)', ', this.now() > 0 ? 10 : 50)', /the pause that onTimer gives/],
+  ['B1', CONFIRMED, 'const answeredBelow = number > 1 ? Math.min() : 1;', /Take the next number/],
+  ['B1', PERFORMED, `(${PERFORMED}, request)`, /what it stores for a copy/],
+  ['C2', 'session.next += 1;', "if (request.kind !== 'echo') session.next += 1;", /filled the gap/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
-  expect(failure?.text).toMatch(words);
+  expect(failure?.text.replaceAll(/\s+/g, ' ')).toMatch(words);
 });
 
 test.each([

@@ -32,9 +32,16 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       `'${request.line}' of ${node} is on page ${JSON.stringify(page)} and was answered ${shown(operation)}`,
       operation,
       adviceOnOtherLine(cluster, operation) ??
+        adviceOnKind(operation) ??
         "The answer to a line names its page: the same number as in output('printed', { client, line, page }), and a number in both, not a text. Remember it with the request, and give a copy the same answer.",
     );
   }
+}
+
+/** Advice for an answer that is no `Printed`. */
+function adviceOnKind({ response }: Asked): string | undefined {
+  if (response?.kind === 'printed') return undefined;
+  return "The answer to a line is { kind: 'printed', page }. Check what the server sends at first, and what it stores for a copy: that response, not the request, the page alone, or the message around it. The client responds with it unchanged.";
 }
 
 /** Advice for a server that replies to a copy from memory, and then performs it too. */

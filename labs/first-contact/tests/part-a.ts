@@ -1,6 +1,7 @@
 import { clusterProperty, invariant, labTest, oneWayCuts, partitions } from '@netsplit/harness';
 import {
   explained,
+  explainedStops,
   linkFaults,
   requests,
   scene,
@@ -15,6 +16,8 @@ import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './
 import type { Asked, Exchange } from './exchange.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
+import { smallestOfNone } from './causes/confirmations.ts';
+import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
 import { sizeOf } from './memory.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
@@ -27,6 +30,18 @@ const MOST_COPIES = PARTITION_MS / ROUND_TRIP_MS;
 /** The longest pause between two attempts. When the network heals, the user has to wait for the next attempt. */
 const LONGEST_PAUSE_MS = 1500;
 
+/** Ends a run at the first mix-up. The next reply may cause an error that hides it. */
+const noEchoIsMixedUp = invariant<FirstContact>(
+  'no request gets the answer to another one',
+  (report, cluster) => (act) => {
+    if (act.kind !== 'responded') return;
+    const operation = cluster.operations.find(({ id }) => id === act.id);
+    if (operation === undefined || isEcho(operation)) return;
+    const advice = adviceOnWrongEcho(cluster, operation);
+    if (advice !== undefined) report(told(operation), act, advice);
+  },
+);
+
 const aRequestIsAnswered = labTest<FirstContact>({
   id: 'A1',
   title: 'a request is answered with what the server said',
@@ -38,7 +53,7 @@ const aRequestIsAnswered = labTest<FirstContact>({
     'In Client.onRequest, send the request to the server. In Server.onMessage, send the answer back. ' +
     'In Client.onMessage, respond to the request that it answers.',
   run: async (subject) => {
-    const cluster = exchange(subject);
+    const cluster = exchange(subject, { invariants: [noEchoIsMixedUp] });
     const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
     const world = cluster.request('c1', { kind: 'echo', text: 'world' });
     await cluster.runFor(1000);
@@ -244,12 +259,15 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
       copies.some(({ atMs }) => atMs >= PARTITION_MS - LONGEST_PAUSE_MS),
       `c1 tried ${copies.length} times, and not once in the last ${LONGEST_PAUSE_MS} ms of the partition: it gave up, or ` +
         'pauses too long to notice soon that the network has healed',
+      copies.at(-1),
+      'Only an answer ends the retries. If you wait longer after each attempt, stop growing at one second. setTimer takes the length of the pause, so do not add this.now() to it.',
     );
     cluster.expect(
       copies.length <= MOST_COPIES,
       `c1 sent the same request ${copies.length} times in ${PARTITION_MS} ms: more than one for each ` +
         `round trip of ${ROUND_TRIP_MS} ms`,
       copies[MOST_COPIES],
+      'Look at the pause that onTimer gives to setTimer: it has to be longer than ROUND_TRIP_MS, like the first one. Keep one timer for a request, and send one message when it fires.',
     );
     cluster.heal();
     await answered(cluster, 'the request is answered once the network has healed', hello);
@@ -310,7 +328,7 @@ function adviceOnWrongEcho(cluster: Exchange, { node, response }: Asked): string
     return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
   return owner.answered
     ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
-    : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number.`;
+    : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number. If your code does that, check that onRequest stores the id under the number that it sends, and that onMessage takes the id from that entry.`;
 }
 
 const retriesArePatient = invariant<FirstContact>(
@@ -407,9 +425,9 @@ function expectEcho(cluster: Exchange, operation: Asked): void {
 
 export const partA: readonly LabTest[] = [
   ...explained([aRequestIsAnswered], bareResponse),
-  aLostRequestIsSentAgain,
-  ...explained([aLostReplyIsAskedForAgain], bareResponse),
-  anAnswerEndsTheRetries,
+  ...explained([aLostRequestIsSentAgain], timerFindsNothing, replyHasAnotherNumber),
+  ...explained([aLostReplyIsAskedForAgain], bareResponse, replyHasAnotherNumber),
+  ...explainedStops([anAnswerEndsTheRetries], retryIsANewRequest, smallestOfNone),
   aPartitionOnlyDelays,
   everyRequestIsAnswered,
 ];

@@ -12,6 +12,8 @@ import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
+import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
+import { adviceOnOddField } from './causes/odd-fields.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import { neverDeletes, whyPrintedAgain } from './causes/remembered-answers.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
@@ -162,7 +164,7 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
   guide:
     'A later request does not mean that the earlier ones are answered: a client may have several ' +
     'open. Only the client knows which answers arrived, so let it say so: all below its first open ' +
-    'request, and no more.',
+    'request, and no more. If the client does that, look at the server: it deletes only the answers below that number, and keeps the others.',
   run: async (subject) => {
     // Only the first reply is lost. The client makes many more requests before it can repeat the first.
     const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 12)] });
@@ -246,7 +248,7 @@ const anOldCopyIsNotANewRequest = labTest<FirstContact>({
   guide:
     'If the server forgets a number altogether, an old copy of that request looks new. What can it ' +
     'keep, one number for each client, that tells the old from the new? If you keep it already, never lower it: ' +
-    'an old copy carries an old number.',
+    'an old copy carries an old number. So compare the request with the number that the server keeps, not with the one in the message.',
   run: async (subject) => {
     // The first message takes three seconds. By then a retry was answered, and the server has forgotten the answer.
     const cluster = exchange(subject, { faults: [slowness('c1', SERVER, 3000, 12)] });
@@ -296,10 +298,11 @@ const memoryStaysBounded = labTest<FirstContact>({
       `${SERVER} remembers ${over?.data.answers} answers, and c1 has only one request open at a time: ` +
         'it keeps answers that c1 has had long ago',
       over,
-      'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
-        "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
-        'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
-        'confirms only one answer may be lost: then that answer stays for ever.',
+      (over && adviceOnOddField(cluster)) ??
+        'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
+          "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
+          'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
+          'confirms only one answer may be lost: then that answer stays for ever.',
     );
     expectNoGrowth(cluster, grownBy);
     await expectOneCountForAll(subject);
@@ -544,9 +547,10 @@ function times(count: number): string {
 
 export const partB: readonly LabTest[] = [
   ...explained(
-    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho, kindHasNoResponse),
+    explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho, kindHasNoResponse, smallestOfNone),
     bareResponse,
     whyPrintedAgain,
+    firstRequestIsDropped,
   ),
   aDuplicateDoesNotPrintTwice,
   clientsAreNotConfused,

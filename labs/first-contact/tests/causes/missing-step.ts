@@ -76,7 +76,7 @@ export function whyLate(cluster: Exchange, operation: Asked): Cause {
       sentence: `${late}: ${SERVER} got a message of c1 at #${request.event}, and sent nothing back in that event`,
       at: request,
       advice:
-        'Let the server perform a request and reply in the event in which the request arrives, not only when a copy or another request comes.',
+        'Let the server perform a request and reply in the event in which the request arrives, not only when a copy or another request comes. If it takes requests in turn (part C), look at the number that is due: it rises by 1 with each performed request, and nothing else changes it.',
     };
   }
   return {
@@ -100,6 +100,15 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
     };
   }
   const [retry] = cluster.delivered(({ sentBy }) => timers.has(sentBy));
+  const [reply] = cluster.delivered(({ node, sentBy }) => node === 'c1' && sentBy === retry?.event);
+  const isSame = JSON.stringify(retry?.message) === JSON.stringify(cluster.sent()[0]?.message);
+  if (reply !== undefined && isSame) {
+    return {
+      sentence: `. c1 sent it again, and ${SERVER} replied at #${reply.sentBy}`,
+      at: reply,
+      advice: `Follow #${reply.event} through Client.onMessage. Replies come in any order: accept each whose request is open, also after one with a greater number. If the reply has the wrong number, look at the server.`,
+    };
+  }
   return {
     sentence: retry === undefined ? '' : `. The first retry came to ${SERVER} at #${retry.event}`,
     at: retry ?? first,

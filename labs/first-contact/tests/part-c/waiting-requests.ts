@@ -32,6 +32,15 @@ export async function expectEchoInTurn(subject: Subject<FirstContact>): Promise<
     cause: () => {
       const [early] = cluster.delivered(({ node }) => node === SERVER);
       if (early === undefined || early.atMs >= ROUND_TRIP_MS) return undefined;
+      const [made] = cluster.outputs('added');
+      const echo = cluster.operations[1];
+      if (made !== undefined && (echo?.answeredAtMs ?? Infinity) > made.atMs) {
+        return {
+          sentence: `The later requests came to ${SERVER} first, and the addition filled the gap at #${made.event}`,
+          at: made,
+          advice: `Look at the number that is due after #${made.event}. Perform waiting requests in a loop, until that number is missing. Add 1 to it for each of them, for an echo too: do not compute it from the message that has just arrived. Store and send each answer under its own number.`,
+        };
+      }
       return {
         sentence: `The echo came to ${SERVER} at #${early.event}, before the addition`,
         at: early,
