@@ -163,6 +163,27 @@ const oneCommitOrder = logRule(
     },
 );
 
+/**
+ * A device may send a write and crash before it outputs it. The writes that it gets after that crash are no causes of this one.
+ * Undefined if the device has not crashed since the request.
+ */
+function logBeforeCrash(cluster: Replicas, id: RequestId): readonly RequestId[] | undefined {
+  const request = cluster.acts.find((act) => act.kind === 'requested' && act.id === id);
+  if (request === undefined) return undefined;
+  const crash = cluster.acts.find(
+    ({ kind, node, event }) =>
+      kind === 'crashed' && node === request.node && event >= request.event,
+  );
+  if (crash === undefined) return undefined;
+  const logs = cluster
+    .outputs('lists')
+    .filter(
+      ({ node, event, data }) => node === crash.node && event <= crash.event && isListing(data),
+    )
+    .map(({ data }) => logOf(data));
+  return logs.findLast((log) => !log.includes(id)) ?? [];
+}
+
 const causalOrder = logRule(
   'a write comes after all writes that its device had when it accepted it',
   'Give a write a timestamp above all that the device has, also above received ones, whatever its clock says. Compare timestamps as numbers: as text, 10 sorts before 9. Send a peer all writes that it lacks in one message, and commit them in the order of their timestamps.',
@@ -172,7 +193,10 @@ const causalOrder = logRule(
       const log = logOf(listing);
       for (const [index, id] of log.entries()) {
         if (!causes.has(id))
-          causes.set(id, logOf(before.get(writeOf(cluster, id)?.device ?? node)));
+          causes.set(
+            id,
+            logBeforeCrash(cluster, id) ?? logOf(before.get(writeOf(cluster, id)?.device ?? node)),
+          );
         const missing = causes.get(id)?.find((cause) => log.lastIndexOf(cause, index) < 0);
         if (missing !== undefined)
           return `the log of ${node} has ${nameOf(cluster, id)} without the earlier ${nameOf(cluster, missing)} before it`;
@@ -263,5 +287,5 @@ export function uncommitted(cluster: Replicas): Objection | undefined {
 function adviceOnRestart(cluster: Replicas, write: string): string {
   const writer = cluster.operations.find(({ id }) => id === write)?.node;
   if (!cluster.acts.some(({ kind, node }) => kind === 'crashed' && node === writer)) return '';
-  return ` ${writer} has restarted in this run. If it numbers its writes or messages from the beginning again, its peers take them for old ones.`;
+  return ` ${writer} has restarted in this run. If it numbers its writes or messages from the beginning again, its peers take them for old ones. So save a write before you send it.`;
 }
