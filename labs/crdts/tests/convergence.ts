@@ -66,6 +66,17 @@ export function convergence({ nodes, to, request, judge, ...description }: Conve
         operations.every(({ answered, abandoned }) => answered || abandoned),
       withinMs: SETTLE_MS,
       what: 'every update is answered, unless its replica crashed',
+      cause: ({ operations }) => {
+        const open = operations.find(({ answered, abandoned }) => !answered && !abandoned);
+        return (
+          open && {
+            sentence: `${open.node} has not answered ${open.id}`,
+            at: open,
+            advice:
+              'Call this.respond on every path through onRequest, also for an update that changes nothing.',
+          }
+        );
+      },
     },
     // The network itself stays slow and lossy after the healing.
     check: (cluster) => settle(cluster, judge, 5 * SETTLE_MS),

@@ -150,7 +150,7 @@ export const partC: readonly LabTest[] = [
     title: 'an acknowledgement stays true when its sender or its receiver restarts',
     reading: INTERVALS,
     guide:
-      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state, also after a received delta.',
+      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: repeat every message until it is acknowledged, also one with the whole state. And an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state, also after a received delta.',
     run: async (subject) => {
       for (const [restarted, writer] of [
         ['d2', 'd1'],

@@ -45,7 +45,7 @@ export const manyCounters = labTest<Crdts>({
   title: 'the counts of eight replicas reach all of them',
   reading: CONVERGENCE,
   guide:
-    'First make A8 and A21 pass. Send the state to every peer in every round. If all replicas choose the same few peers, the others hear nothing.',
+    'First make A8 and A21 pass. Send the state to every peer in every round, even to one with the same value: its state may differ. If all replicas choose the same few peers, the others hear nothing.',
   run: async (subject) => {
     const cluster = replicas(subject, { counter: 8 }, [updatesAreLocal]);
     for (const node of cluster.nodes) await ask(cluster, node, count(1));
