@@ -2,6 +2,12 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { type Edit, failuresWith } from './edited-reference.ts';
 
+const SENDS_FIRST: Edit = [
+  'todo-device.ts',
+  'time, update });',
+  "$& if (this.id !== PRIMARY) this.broadcast({ kind: 'Writes', commits: 0, ...this.log });",
+];
+
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
     'a remove of another replica that is not applied',
@@ -252,6 +258,42 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'this.type().value(this.state).length !==',
     ],
   ],
+  [
+    'an update without an effect that gets no answer',
+    'C7',
+    /on every path through onRequest/,
+    [
+      'deltas.ts',
+      'this.take(setDelta',
+      "if (update.kind === 'remove' && !itemsOf(this.store).includes(update.element)) return; $&",
+    ],
+  ],
+  [
+    'a whole state that is sent once',
+    'C5',
+    /also one with the whole state/,
+    [
+      'deltas.ts',
+      'this.send(peer,',
+      'if (!isBuffered) this.acknowledged[peer] = this.sequence; $&',
+    ],
+  ],
+  [
+    'a state that is skipped for its equal value',
+    'A22',
+    /same value: its state may differ/,
+    [
+      'state-replica.ts',
+      'const before =',
+      'if (this.type().value(state) === this.type().value(this.state)) return; $&',
+    ],
+  ],
+  [
+    'a timestamp that is sent before it is saved',
+    'F8',
+    /t2 sent write r1, restarted without it.*before you send it/,
+    SENDS_FIRST,
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {
@@ -299,4 +341,13 @@ it('F4 names the restart of a device whose messages are ignored since', async ()
     'F4',
   );
   expect(failure?.advice).toContain('t2 has restarted');
+});
+
+it('accepts a write that only a peer has after a crash, if writes are told apart by their ids', async () => {
+  const byIds: Edit[] = [
+    ['todo-device.ts', '{ device, time } of writes', '{ id: device, time } of writes'],
+    ['todo-device.ts', '({ device, time }) =>', '({ id: device, time }) =>'],
+    ['todo-device.ts', 'a.device < b.device', 'a.id < b.id'],
+  ];
+  expect(await failuresWith('crdts', [SENDS_FIRST, ...byIds], 'F6 F8 F19')).toEqual([]);
 });

@@ -1,5 +1,6 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { forgetsWhileRunning, lateAnswer } from './causes/explained.ts';
+import { sentBeforeSaved } from './causes/unsaved-write.ts';
 import {
   clocksOfCounters,
   clocksOfDeltaReplicas,
@@ -22,23 +23,30 @@ import { oldContext, repeatedAdds } from './several-parts/old-dots.ts';
 import { manyAdders, manyCounters, manyWriters } from './several-parts/many-replicas.ts';
 import { oldTombstones } from './part-b/old-tombstones.ts';
 import { partA } from './part-a.ts';
+import { interruptedMerge } from './part-a/interrupted-merge.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { acknowledgements } from './part-c/acknowledgements.ts';
 import { limitsOfDeltas } from './part-c/limits.ts';
+import { relayedNumbers } from './part-c/relayed-numbers.ts';
+import { smallRemoves } from './part-c/small-removes.ts';
 import { unseenDelta } from './part-c/unseen.ts';
 import { partD } from './part-d.ts';
 import { manyHandoffs } from './part-d/clocks.ts';
 import { leftoversAtHubs } from './part-d/leftovers.ts';
 import { oldStates } from './part-d/old-states.ts';
+import { openTokens } from './part-d/open-tokens.ts';
 import { outagesOfHandoffs } from './part-d/outages.ts';
 import { partE } from './part-e.ts';
 import { longIds, longWait, sharedWait } from './part-e/many.ts';
 import { editsEverywhere } from './part-e/positions.ts';
 import { besideTombstones } from './part-e/tombstones.ts';
+import { wordsAtTombstones } from './part-e/words-at-tombstones.ts';
 import { partF } from './part-f.ts';
+import { exactLabels } from './part-f/exact-labels.ts';
 import { longLists } from './part-f/long-lists.ts';
 import { outagesOfDevices } from './part-f/outages.ts';
+import { overtakenWrite } from './part-f/overtaken-write.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
 import {
@@ -53,6 +61,7 @@ import {
   steadyPhone,
   steadyWrites,
 } from './several-parts/steady-updates.ts';
+import { removesOfDeltaSets, removesOfSets } from './several-parts/rare-removes.ts';
 import { deltaTwice, deviceTwice } from './several-parts/two-restarts.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './several-parts/unusual-values.ts';
 
@@ -69,6 +78,7 @@ const plain: readonly LabTest[] = [
   clocksOfCounters,
   manyWriters,
   manyCounters,
+  interruptedMerge,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -77,6 +87,7 @@ const plain: readonly LabTest[] = [
   oldContext,
   manyAdders,
   oldTombstones,
+  removesOfSets,
   ...partC,
   ...limitsOfDeltas,
   lateDelta,
@@ -89,6 +100,9 @@ const plain: readonly LabTest[] = [
   deltaTwice,
   startOfADeltaReplica,
   clocksOfDeltaReplicas,
+  removesOfDeltaSets,
+  smallRemoves,
+  relayedNumbers,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -100,12 +114,14 @@ const plain: readonly LabTest[] = [
   steadyPhone,
   startOfAPhone,
   clocksOfHandoffs,
+  ...openTokens,
   ...partE,
   editsEverywhere,
   longWait,
   longIds,
   besideTombstones,
   sharedWait,
+  wordsAtTombstones,
   ...partF,
   ...outagesOfDevices,
   waitingRequests,
@@ -116,6 +132,8 @@ const plain: readonly LabTest[] = [
   startOfADevice,
   clocksOfDevices,
   longLists,
+  exactLabels,
+  overtakenWrite,
 ];
 
-export const tests = explained(plain, lateAnswer, forgetsWhileRunning);
+export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);

@@ -46,13 +46,22 @@ function expectPairsToStayApart(functions: CalledFunctions<Crdts>): void {
   for (const mark of SEPARATORS) {
     const one = { ...add('shop'), key: `home${mark}work` };
     const other = { ...add(`work${mark}shop`), key: 'home' };
-    const { value, result } = history.update([history.update([], at('a', one))], at('a', other));
+    const both = history.update([history.update([], at('a', one))], at('a', other));
+    const { value, result } = both;
     const expected = told({ [one.key]: [one.element], [other.key]: [other.element] });
     functions.expect(
       told(value) === expected,
       `in setMap, a adds "${one.element}" under "${one.key}", and "${other.element}" under "${other.key}". Its state has the value ${told(value)} instead of ${expected}`,
       result,
       'First make B5 pass. A key and an element may contain any separator. Keep the two apart, or join them with JSON.stringify([key, element]).',
+    );
+    const cleared = history.update([both], at('a', { kind: 'clear', key: other.key }));
+    const rest = told({ [one.key]: [one.element] });
+    functions.expect(
+      told(cleared.value) === rest,
+      `in setMap, a has the keys "${one.key}" and "${other.key}", and clears "${other.key}". Its state has the value ${told(cleared.value)} instead of ${rest}`,
+      cleared.result,
+      'First make B5 pass. A clear compares whole keys. One key may begin with another one and a separator.',
     );
   }
 }

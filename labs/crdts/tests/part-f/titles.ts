@@ -10,6 +10,10 @@ const RENAMINGS: readonly (readonly [titles: Record<string, string>, advice: str
     { shop: '2030', cook: 'constructor' },
     'In todo-list.ts, keep the tasks in an array or a Map. A plain object puts keys such as 2030 first, and inherits `constructor`.',
   ],
+  [
+    { shop: '', cook: 'call ' },
+    'In todo-list.ts, take a title as it is. It may be empty, or end with a space.',
+  ],
 ];
 
 export function expectAnyTitleToWork(

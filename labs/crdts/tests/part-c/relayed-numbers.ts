@@ -1,0 +1,38 @@
+// Part C: a replica numbers a delta of its own and then received ones, and restarts before their acknowledgements arrive.
+
+import { labTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { INTERVALS } from '../readings.ts';
+import { ask, cut, expectSettled, reboot, replicas } from '../replicas.ts';
+import { add } from '../specifications.ts';
+
+const LATE_MS = 1500;
+
+export const relayedNumbers = labTest<Crdts>({
+  id: 'C24',
+  title: 'the number of a received delta is not used again after a restart',
+  reading: INTERVALS,
+  guide:
+    'First make C5 pass. Save your number with the state after every delta, also after a received one. Otherwise a new delta gets an old number, and a late acknowledgement covers it.',
+  run: async (subject) => {
+    const cluster = replicas(subject, { delta: 3 }, []);
+    cut(cluster, ['d2', 'd3']);
+    cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: LATE_MS });
+    await ask(cluster, 'd1', add('milk'));
+    for (const element of ['tea', 'salt']) {
+      await ask(cluster, 'd3', add(element));
+      await cluster.runFor(LATE_MS / 3);
+    }
+    cluster.cutOneWay('d1', 'd2');
+    await reboot(cluster, 'd1');
+    await ask(cluster, 'd1', add('jam'));
+    await cluster.runFor(LATE_MS);
+    cluster.heal();
+    cut(cluster, ['d2', 'd3']);
+    await expectSettled(
+      cluster,
+      ['milk', 'tea', 'salt', 'jam'],
+      'd1 passed two adds of d3 on, restarted, added jam, and then got messages of d2 from before the restart',
+    );
+  },
+});

@@ -1,0 +1,94 @@
+// Part D: a phone has tokens that it cannot bring to their destinations.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { SETTLE_MS } from '../../given.ts';
+import {
+  CHAIN,
+  expectHandedOff,
+  expectRetired,
+  invariants,
+  runToMessage,
+} from '../handoff-rules.ts';
+import { HANDOFF } from '../readings.ts';
+import { ask, cut, replicas, type Replicas } from '../replicas.ts';
+import { count } from '../specifications.ts';
+import { expectCountToStay } from './retirement.ts';
+
+const LATE_MS = 1500;
+
+/** The phone may answer at any time, but it is off before its messages get through again. */
+async function expectSafeAnswer(cluster: Replicas, forMs: number, advice: string): Promise<void> {
+  for (const gateway of cluster.nodesOf('gateway')) cluster.cutOneWay('p1', gateway);
+  const retirement = cluster.request('p1', { kind: 'retire' });
+  await cluster.runFor(forMs);
+  const isEarly = retirement.answered;
+  if (isEarly) cluster.crash('p1');
+  cluster.heal();
+  await expectRetired(cluster, [retirement]);
+  await expectCountToStay(cluster, retirement, isEarly ? advice : undefined);
+}
+
+async function stayOffline(cluster: Replicas): Promise<void> {
+  await ask(cluster, 'p1', count(1));
+  await runToMessage(cluster, 'p1', 2);
+  await expectSafeAnswer(
+    cluster,
+    4 * SETTLE_MS,
+    'p1 answered while its messages were lost. The time limit holds only when all its links work. Wait until the phone holds no count and no token, however long that takes.',
+  );
+}
+
+/** The reply that ends the token for g1 arrives when the phone has one for g2. */
+async function endOneOfTwoTokens(cluster: Replicas): Promise<void> {
+  cut(cluster, ['p1', 'g2']);
+  await ask(cluster, 'p1', count(1));
+  await runToMessage(cluster, 'p1', 2);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'g1', to: 'p1', delayMs: LATE_MS });
+  await cluster.runFor(250);
+  cluster.heal();
+  cluster.cutOneWay('p1', 'g1');
+  await ask(cluster, 'p1', count(10));
+  await runToMessage(cluster, 'p1', 2);
+  await expectSafeAnswer(
+    cluster,
+    LATE_MS,
+    'p1 began a handoff with each gateway, and only the one with g1 could end. Answer when the phone holds no count and no token for any gateway.',
+  );
+}
+
+export const openTokens: readonly LabTest[] = [
+  labTest<Crdts>({
+    id: 'D23',
+    title: 'a phone waits for its last token before it retires, however long that takes',
+    reading: HANDOFF,
+    guide: 'First make D4 pass. Answer retire when the phone holds no count and no token.',
+    run: async (subject) => {
+      await stayOffline(replicas(subject, CHAIN, invariants));
+      await endOneOfTwoTokens(replicas(subject, { ...CHAIN, gateway: 2 }, invariants));
+    },
+  }),
+  labTest<Crdts>({
+    id: 'D24',
+    title: 'a gateway carries several tokens of one phone',
+    reading: HANDOFF,
+    guide:
+      'First make D10 pass. Cache a token for each source and destination. A newer token of a phone does not replace its token for another gateway.',
+    run: async (subject) => {
+      const cluster = replicas(subject, { ...CHAIN, gateway: 3 }, invariants);
+      const gateways = cluster.nodesOf('gateway');
+      // The gateways are apart, so none can pass a token on before the next one arrives.
+      for (const [index, near] of [...gateways, 'g2'].entries()) {
+        cluster.partition(
+          ['p1', near],
+          ...gateways.filter((far) => far !== near).map((far) => [far]),
+        );
+        await ask(cluster, 'p1', count(10 ** index));
+        await runToMessage(cluster, 'p1', 2);
+        cluster.heal();
+      }
+      cluster.partition(['p1'], ['g1', 'g3']);
+      await expectHandedOff(cluster);
+    },
+  }),
+];

@@ -1,0 +1,48 @@
+// Part F: a device accepts further updates while one waits for its label.
+
+import { labTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
+import { labelOf } from '../labels.ts';
+import { LABELS } from '../readings.ts';
+import { replicas } from '../replicas.ts';
+import { listedBy, plan } from '../todo-rules.ts';
+
+export const overtakenWrite = labTest<Crdts>({
+  id: 'F20',
+  title: 'later updates pass an update that waits, and stand before it in the log',
+  reading: LABELS,
+  guide: 'First make F10 pass. An update becomes a write when its wait ends.',
+  run: async (subject) => {
+    // The rule of causal order would fail first, with advice that does not mention the wait.
+    const cluster = replicas(subject, { todo: 3 }, []);
+    cluster.partition(['t1'], ['t2'], ['t3']);
+    const after = await labelOf(cluster, 't3', plan('shop', 9));
+    const waiting = cluster.request('t2', { ...plan('cook', 9, 10), after });
+    await cluster.runFor(GOSSIP_MS);
+    for (const title of ['call', 'swim', 'walk']) {
+      const later = cluster.request('t2', plan(title, 10));
+      await cluster.runFor(GOSSIP_MS);
+      cluster.expect(
+        later.answered,
+        `t2 has not answered the plan of ${title}, which has no label. Only the earlier plan of cook has to wait`,
+        later,
+        'Perform an update without a label at once, even while an earlier update waits.',
+      );
+    }
+    cluster.heal();
+    cluster.partition(['t1'], ['t2', 't3']);
+    await cluster.runUntil(() => waiting.answered, {
+      withinMs: SETTLE_MS,
+      what: 't2 gets the write of the label, and answers',
+    });
+    const listed = listedBy(cluster, 't2');
+    const log = listed?.data?.tentative;
+    cluster.expect(
+      Array.isArray(log) && log.at(-1) === waiting.id,
+      `t2 performed the plan of cook (${waiting.id}) last, but its tentative writes are ${JSON.stringify(log)}`,
+      listed,
+      'Give a waiting update its timestamp when you perform it. It must be above those of all writes in the log, and not only above those of its label.',
+    );
+  },
+});

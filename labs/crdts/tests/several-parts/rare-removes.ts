@@ -1,0 +1,98 @@
+// Parts B and C: removes that a random history rarely or never has.
+
+import { type CalledFunctions, labTest } from '@netsplit/harness';
+import type { Crdts } from '../../contract.ts';
+import { at, History, merges, type Step } from '../history.ts';
+import { DELTAS, SETS } from '../readings.ts';
+import {
+  add,
+  ADD_WINS_SET,
+  DELTA_SET,
+  remove,
+  SET_MAP,
+  type Specification,
+  told,
+  TOMBSTONE_SET,
+} from '../specifications.ts';
+
+interface Removal {
+  /** The last step is the remove. It is merged with the state of the step before it. */
+  readonly steps: readonly Step[];
+  readonly story: string;
+  readonly advice: string;
+}
+
+const REMOVALS: readonly Removal[] = [
+  {
+    steps: [at('a', add('milk')), merges('b'), at('a', add('tea')), at('b', remove('milk'))],
+    story: 'a adds milk, and b merges that state. Then a adds tea, and b removes milk',
+    advice:
+      'A remove needs no new tag or dot. So a state that has seen fewer adds can still have a new remove: never skip its merge.',
+  },
+  {
+    steps: [
+      ...['a', 'b', 'c', 'd', 'e'].flatMap((name) => [at(name, add('milk')), merges('f')]),
+      at('f', remove('milk')),
+    ],
+    story: 'five replicas each add milk. Replica f merges their states, and removes milk',
+    advice: 'A remove cancels every tag or dot that its element has, whichever replica made it.',
+  },
+  {
+    steps: [
+      at('r11', add('milk')),
+      ...Array.from({ length: 11 }, (_, index) => at('r1', add(`item${index + 1}`))),
+      merges('r11'),
+      at('r11', remove('milk')),
+    ],
+    story: 'r11 adds milk, and r1 adds 11 items. Then r11 merges the state of r1, and removes milk',
+    advice:
+      'Keep the name and the number of a tag or dot apart: r1 with 11 is not r11 with 1. Compare whole names.',
+  },
+];
+
+function underAKey(step: Step): Step {
+  if (!('update' in step) || !('element' in step.update)) return step;
+  return { ...step, update: { ...step.update, key: 'home' } };
+}
+
+function expectExactRemoves(functions: CalledFunctions<Crdts>, type: Specification): void {
+  for (const { steps, story, advice } of REMOVALS) {
+    const history = new History(functions, type, type === SET_MAP ? steps.map(underAKey) : steps);
+    const [before, after] = [history.after(-2), history.after(-1)];
+    for (const [name, { value, seen, result }] of [
+      ['The last state before the remove', before],
+      ['The state after the remove', after],
+      ['The merge of the last two states', history.merge(before, after)],
+      ['The merge of the last two states', history.merge(after, before)],
+    ] as const) {
+      const expected = told(type.allowed([...seen])[0]);
+      functions.expect(
+        told(value) === expected,
+        `in ${type.name}, ${story}. ${name} has the value ${told(value)} instead of ${expected}`,
+        result,
+        advice,
+      );
+    }
+  }
+}
+
+const title = 'a remove is exact at a replica that lags, after many adds, and with similar names';
+
+export const removesOfSets = labTest<Crdts>({
+  id: 'B18',
+  title,
+  reading: SETS,
+  guide: 'First make B1, B3 and B5 pass.',
+  run: async (subject) => {
+    for (const type of [TOMBSTONE_SET, ADD_WINS_SET, SET_MAP])
+      expectExactRemoves(subject.functions(), type);
+  },
+});
+
+export const removesOfDeltaSets = labTest<Crdts>({
+  id: 'C22',
+  title,
+  reading: DELTAS,
+  guide: 'First make C1 pass.',
+  run: async (subject) => expectExactRemoves(subject.functions(), DELTA_SET),
+});
