@@ -294,6 +294,33 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /t2 sent write r1, restarted without it.*before you send it/,
     SENDS_FIRST,
   ],
+  [
+    'an update that does not wait for its label',
+    'F20',
+    /answered the plan of cook without.*Every kind of request waits/,
+    ['todo-device.ts', 'if (!covers(', "if (request.kind === 'read' && !covers("],
+  ],
+  [
+    'a commit without the primary',
+    'F20',
+    /is not among the tentative writes.*Only the primary commits/,
+    ['todo-device.ts', 'this.id === PRIMARY', "this.id === PRIMARY || this.id === 't2'"],
+  ],
+  [
+    'a label with the number of a lost write',
+    'F19',
+    /stands for no write that a crash has lost/,
+    [
+      'todo-device.ts',
+      'const time = Math.max(0, ...Object.values(this.version())) + 1;',
+      "$& this.disk.write('made', Number(this.disk.read('made') ?? 0) + 1); this.disk.sync();",
+    ],
+    [
+      'todo-device.ts',
+      'label: this.version()',
+      "label: { ...this.version(), [this.id]: Number(this.disk.read('made') ?? 0) }",
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {

@@ -287,5 +287,5 @@ export function uncommitted(cluster: Replicas): Objection | undefined {
 function adviceOnRestart(cluster: Replicas, write: string): string {
   const writer = cluster.operations.find(({ id }) => id === write)?.node;
   if (!cluster.acts.some(({ kind, node }) => kind === 'crashed' && node === writer)) return '';
-  return ` ${writer} has restarted in this run. If it numbers its writes or messages from the beginning again, its peers take them for old ones. So save a write before you send it.`;
+  return ` ${writer} has restarted in this run. If it numbers its writes or messages from the beginning again, its peers take them for old ones. So save each number before you send it, and read it in onStart.`;
 }

@@ -16,7 +16,8 @@ export const sentBeforeSaved: Explainer<Crdts> = (cluster) => {
           [...data.committed, ...data.tentative].includes(id),
       );
   for (const [index, { id, node, abandoned }] of cluster.operations.entries()) {
-    if (!abandoned || firstWith(id) === undefined) continue;
+    const first = firstWith(id);
+    if (!abandoned || first === undefined || first.node === node) continue;
     const next = cluster.operations.slice(index + 1).find((later) => later.node === node);
     const accepted = next && firstWith(next.id, node);
     if (accepted === undefined || (firstWith(id, node)?.event ?? Infinity) <= accepted.event)
@@ -24,7 +25,7 @@ export const sentBeforeSaved: Explainer<Crdts> = (cluster) => {
     return {
       sentence: `${node} sent write ${id}, restarted without it, and accepted another write in #${accepted.event}`,
       advice:
-        'Write and sync the log before you send it. Otherwise the next write may get the same timestamp or number, and devices take the two for one.',
+        'Write and sync the log before you send it, and read it in onStart. Otherwise the next write may get the same timestamp or number, and devices take the two for one.',
     };
   }
   return undefined;

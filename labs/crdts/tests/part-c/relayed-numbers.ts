@@ -32,7 +32,7 @@ export const relayedNumbers = labTest<Crdts>({
     await expectSettled(
       cluster,
       ['milk', 'tea', 'salt', 'jam'],
-      'd1 passed two adds of d3 on, restarted, added jam, and then got messages of d2 from before the restart',
+      'd1 added milk, and d3 added tea and salt. Then d1 restarted and added jam, while the link from d2 to d1 was slow',
     );
   },
 });

@@ -53,7 +53,7 @@ async function endOneOfTwoTokens(cluster: Replicas): Promise<void> {
   await expectSafeAnswer(
     cluster,
     LATE_MS,
-    'p1 began a handoff with each gateway, and only the one with g1 could end. Answer when the phone holds no count and no token for any gateway.',
+    'p1 answered while its messages were lost. A late reply of g1 may end one token while another one is open. Answer when the phone holds no count and no token for any gateway.',
   );
 }
 

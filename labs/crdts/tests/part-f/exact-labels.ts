@@ -45,7 +45,7 @@ async function expectReadToWait(
             sentence: 't3 has output a log with that write',
             at: read,
             advice:
-              'Look at the waiting requests whenever the log gets a write, even if the tasks stay the same.',
+              'Look at the waiting requests whenever the log gets a write, even if the tasks stay the same. If you do, compare the label with the log of t3: a right label needs no commit, and stands for no write that a crash has lost.',
           }
         : undefined,
   });
@@ -80,7 +80,7 @@ export const exactLabels = labTest<Crdts>({
       await expectReadToWait(
         cluster,
         plan('cook', 10),
-        't2 crashed in its earlier write. Save a write and its number before you send it. Otherwise the next write gets the same number, and a label cannot tell the two apart.',
+        't2 crashed in its earlier write. Save a write and its number before you send it, and read both in onStart. Otherwise the next write may get the same number, and a label cannot tell the two apart.',
       );
     }
   },

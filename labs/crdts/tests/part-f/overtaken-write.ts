@@ -30,6 +30,12 @@ export const overtakenWrite = labTest<Crdts>({
         'Perform an update without a label at once, even while an earlier update waits.',
       );
     }
+    cluster.expect(
+      !waiting.answered,
+      't2 answered the plan of cook without the write that plans shop, although its label stands for that write',
+      waiting,
+      'First make F10 pass. Every kind of request waits for its label. The writes of t2 cannot stand in for one of t3.',
+    );
     cluster.heal();
     cluster.partition(['t1'], ['t2', 't3']);
     await cluster.runUntil(() => waiting.answered, {
@@ -39,10 +45,16 @@ export const overtakenWrite = labTest<Crdts>({
     const listed = listedBy(cluster, 't2');
     const log = listed?.data?.tentative;
     cluster.expect(
-      Array.isArray(log) && log.at(-1) === waiting.id,
-      `t2 performed the plan of cook (${waiting.id}) last, but its tentative writes are ${JSON.stringify(log)}`,
+      Array.isArray(log) && log.includes(waiting.id),
+      `t2 answered the plan of cook (${waiting.id}), but it is not among the tentative writes that t2 has output`,
       listed,
-      'Give a waiting update its timestamp when you perform it. It must be above those of all writes in the log, and not only above those of its label.',
+      'Output `lists` before you answer, also after a wait. Only the primary commits, and it is away.',
+    );
+    cluster.expect(
+      log?.at(-1) === waiting.id,
+      `t2 answered the plan of cook (${waiting.id}) last, but its tentative writes are ${JSON.stringify(log)}`,
+      listed,
+      'First make F10 pass. Give a waiting update its timestamp when you perform it. It must be above those of all writes in the log, and not only above those of its label.',
     );
   },
 });

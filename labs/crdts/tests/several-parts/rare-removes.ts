@@ -35,7 +35,8 @@ const REMOVALS: readonly Removal[] = [
       at('f', remove('milk')),
     ],
     story: 'five replicas each add milk. Replica f merges their states, and removes milk',
-    advice: 'A remove cancels every tag or dot that its element has, whichever replica made it.',
+    advice:
+      'A merge keeps the tags or dots of all concurrent adds. A remove cancels every tag or dot that its element has, whichever replica made it.',
   },
   {
     steps: [
@@ -46,7 +47,7 @@ const REMOVALS: readonly Removal[] = [
     ],
     story: 'r11 adds milk, and r1 adds 11 items. Then r11 merges the state of r1, and removes milk',
     advice:
-      'Keep the name and the number of a tag or dot apart: r1 with 11 is not r11 with 1. Compare whole names.',
+      'Keep the name and the number of a tag or dot apart: r1 with 11 is not r11 with 1. Compare whole names, and compare numbers as numbers: as text, 10 sorts before 9.',
   },
 ];
 

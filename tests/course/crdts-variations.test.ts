@@ -1,0 +1,72 @@
+// Designs that the handout allows, in the scenes that depend most on timing and buffers.
+
+import { expect, it } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+const slowRounds = (file: string): Edit[] => {
+  const timer: Edit = [file, "'gossip', GOSSIP_MS", "'gossip', 5 * GOSSIP_MS"];
+  // One for onStart, and one for onTimer.
+  return [timer, timer];
+};
+
+const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])[] = [
+  [
+    'rounds of half a second',
+    'A23 C23 C24 D23 D24 F19 F20',
+    ...['state-replica.ts', 'deltas.ts', 'handoff-counter.ts', 'todo-device.ts'].flatMap(
+      slowRounds,
+    ),
+  ],
+  [
+    'news that is sent at once',
+    'A23 C23 C24 D23 D24 F19 F20',
+    ['state-replica.ts', "this.respond(id, { kind: 'done' });", '$& this.onTimer();'],
+    ['deltas.ts', 'this.disk.sync();', '$& this.onTimer();'],
+    ['handoff-counter.ts', 'this.disk.sync();', '$& this.onTimer();'],
+    [
+      'todo-device.ts',
+      'time, update });\n    this.reorder();',
+      "$& this.broadcast({ kind: 'Writes', commits: 0, ...this.log });",
+    ],
+  ],
+  [
+    'a buffer of one delta',
+    'C23 C24',
+    ['deltas.ts', 'this.buffer.push(delta);', 'this.buffer = [delta];'],
+  ],
+  [
+    'a phone that stays with one gateway until it is silent',
+    'D23 D24',
+    ['handoff-counter.ts', 'override onStart', 'gateway = 0; silence = 0; $&'],
+    ['handoff-counter.ts', 'mergeInto(this.state, state);', '$& this.silence = 0;'],
+    [
+      'handoff-counter.ts',
+      'for (const peer of this.peers) {',
+      `if (++this.silence % 5 === 0) this.gateway += 1;
+      const gateways = this.peers.filter((peer) => tierOf(peer) === 1);
+      $&
+      const isChosen = peer === gateways[this.gateway % gateways.length];
+      const hasToken = this.state.tokens.some(({ destination }) => destination === peer);
+      if (tier === PHONE_TIER && !isChosen && !hasToken) continue;`,
+    ],
+  ],
+  [
+    'a phone that retires when a gateway has saved copies of its tokens',
+    'D23',
+    [
+      'handoff-counter.ts',
+      'this.sendState(from);',
+      `$&
+      const copies = JSON.stringify(state.tokens);
+      const isCached = this.state.tokens.every((token) => copies.includes(JSON.stringify(token)));
+      if (this.retiring !== undefined && this.state.held === 0 && isCached) {
+        this.respond(this.retiring, { kind: 'done' });
+        this.retiring = undefined;
+      }`,
+    ],
+  ],
+];
+
+it.for(DESIGNS)('crdts accepts %s in %s', { timeout: 120_000 }, async ([, ids, ...edits]) => {
+  expect(sentencesOf(await failuresWith('crdts', edits, ids))).toEqual([]);
+});
