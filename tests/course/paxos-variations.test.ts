@@ -43,3 +43,33 @@ test('a client may miss many leaders that replace each other', { timeout: 60_000
   const results = await runTests({ tests, subject, seed: 57, runs: 1, twice: false });
   expect(results.map(({ failure }) => failure?.violation.sentence)).toEqual([undefined]);
 });
+
+test('a replica that hears its leader may ignore a candidate', async () => {
+  const edits: Edit[] = [
+    ['replica.ts', 'next: Slot = 1;', '$& heardMs = -1000;'],
+    ['replica.ts', 'this.collect(', 'this.heardMs = this.now(); $&'],
+    ['replica.ts', "case 'prepare':", '$& if (this.now() - this.heardMs < 100) return;'],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B15'))).toEqual([]);
+});
+
+test('a replica may catch up from a whole store', async () => {
+  const edits: Edit[] = [
+    ['replica.ts', '  majority,', '$& save,'],
+    [
+      'replica.ts',
+      'for (let slot = applied + 1;',
+      "if (applied < asked) return this.tell(from, { kind: 'store', state: this.state() }); $&",
+    ],
+    [
+      'replica.ts',
+      "case 'chosen':",
+      `case 'store':
+        if (message.state.applied <= this.applied) return;
+        save(this.disk, 'state', message.state);
+        return this.readState();
+      $&`,
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B17 B69 B72'))).toEqual([]);
+});

@@ -19,6 +19,7 @@ import {
 } from '../log-cluster.ts';
 import { expectLinearizable, logLaws } from '../log-laws.ts';
 import { expectLatePromiseIgnored, expectLowerBallotsRefused } from './lower-ballots.ts';
+import { holdersOf } from './sent-stores.ts';
 import { ALONE_MS, runAtMost } from '../steering.ts';
 
 const invariants = logLaws;
@@ -187,7 +188,7 @@ const aGap = labTest<ReplicatedLog>({
       cluster.heal();
       const last = append('x', `after ${away} `);
       await getDone(cluster, 'c1', last);
-      await cluster.runUntil(() => appliersOf(cluster, last).has(behind), {
+      await cluster.runUntil(() => holdersOf(cluster, last).has(behind), {
         withinMs: 3000,
         what: `${behind} was cut off for a while, and applies the command that follows those it has missed`,
       });
@@ -198,7 +199,7 @@ const aGap = labTest<ReplicatedLog>({
     await restart(cluster, back);
     const last = append('x', 'after a restart');
     await getDone(cluster, 'c1', last);
-    await cluster.runUntil(() => appliersOf(cluster, last).has(back), {
+    await cluster.runUntil(() => holdersOf(cluster, last).has(back), {
       withinMs: 3000,
       what: `${back} restarted, and applies the command that follows those in its store`,
     });

@@ -18,6 +18,7 @@ import {
   restart,
 } from '../log-cluster.ts';
 import { expectLinearizable, logLaws } from '../log-laws.ts';
+import { runAtMost } from '../steering.ts';
 
 /**
  * An old leader has proposed two commands that only one follower has accepted. Then that follower accepts another command for the
@@ -88,10 +89,8 @@ export async function expectLatePromiseIgnored(subject: Subject<ReplicatedLog>):
       .sent()
       .slice(before)
       .some(({ node, to }) => node === third && to === lonely);
-  await cluster.runUntil(answers, {
-    withinMs: LATE_MS,
-    what: `${lonely} hears no leader, and asks ${third} for a promise`,
-  });
+  // A replica that still hears its leader may ignore a candidate. Then no promise is late.
+  await runAtMost(cluster, LATE_MS, answers);
   const promisedMs = cluster.nowMs;
   separate(cluster, side, [[third, lonely]]);
   // Later messages would tell the lonely replica of the chosen command.

@@ -2,10 +2,9 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS, majority } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
-  appliersOf,
   cutOff,
   except,
   getDone,
@@ -25,7 +24,8 @@ const busyLeader = labTest<ReplicatedLog>({
     'First make B25 pass. setTimer replaces a running timer of the same name. If each command sets the timer of the heartbeat or of the catching up anew, it never fires in a busy cluster.',
   run: async (subject) => {
     const cluster = logCluster(subject, { invariants: logLaws });
-    await getDone(cluster, 'c1', put('x', 'a'));
+    const first = put('x', 'a');
+    await getDone(cluster, 'c1', first);
     const [behind = 'r3'] = except(cluster, lastHeardBy(cluster, 'c1'));
     cutOff(cluster, behind);
     const missed = put('x', 'b');
@@ -33,7 +33,11 @@ const busyLeader = labTest<ReplicatedLog>({
     const asked = cluster.operations.at(-1);
     cluster.heal();
     const untilMs = cluster.nowMs + ANSWER_WITHIN_MS;
-    const hasCaughtUp = (): boolean => appliersOf(cluster, missed).has(behind);
+    // A replica that is sent a whole store applies only later commands.
+    const hasCaughtUp = (): boolean =>
+      cluster
+        .outputs('applied')
+        .some(({ node, data }) => node === behind && told(data.command) !== told(first));
     let count = 0;
     while (!hasCaughtUp() && cluster.nowMs < untilMs) {
       count += 1;
@@ -52,15 +56,19 @@ const absentReplica = labTest<ReplicatedLog>({
   title: 'a lost request is repeated to the replica that is up, whichever one is down',
   reading: { work: 'lamport-2001', section: '§2.4' },
   guide:
-    'First make B24 pass. Repeat an accept request to every replica that has not answered. If you ask only as many as the majority lacks, you may ask one that is down each time.',
+    'First make B24 pass. Repeat an accept request to every replica that has not answered, until the slot is chosen. If you ask only as many as the majority lacks, you may ask one that is down each time.',
   run: async (subject) => {
-    for (const place of [0, 1]) {
-      const cluster = logCluster(subject, { invariants: logLaws });
+    for (const [replicas, place] of [
+      [3, 0],
+      [3, 1],
+      [5, 0],
+    ] as const) {
+      const cluster = logCluster(subject, { replicas, invariants: logLaws });
       await getDone(cluster, 'c1', put('x', 'a'));
       const leader = lastHeardBy(cluster, 'c1');
-      const down = except(cluster, leader)[place] ?? 'r3';
-      const [up = 'r2'] = except(cluster, leader, down);
-      cluster.crash(down);
+      const down = except(cluster, leader).slice(place, place + replicas - majority(replicas));
+      const [up = 'r2'] = except(cluster, leader, ...down);
+      for (const replica of down) cluster.crash(replica);
       cluster.cutOneWay(leader, up);
       const asked = cluster.request('c1', put('x', 'b'));
       await cluster.runFor(HEARTBEAT_MS / 2);
@@ -68,7 +76,7 @@ const absentReplica = labTest<ReplicatedLog>({
       await runAtMost(cluster, ANSWER_WITHIN_MS, () => asked.answered);
       cluster.expect(
         asked.answered,
-        `${down} is down, and the messages from ${leader} to ${up} were lost for ${HEARTBEAT_MS / 2} ms. These two are a majority, but ${ANSWER_WITHIN_MS} ms later c1 has not answered ${told(asked.request)}`,
+        `${down.join(' and ')} ${down.length === 1 ? 'is' : 'are'} down, and the messages from ${leader} to ${up} were lost for ${HEARTBEAT_MS / 2} ms. The running replicas are a majority, but ${ANSWER_WITHIN_MS} ms later c1 has not answered ${told(asked.request)}`,
         asked,
       );
     }
