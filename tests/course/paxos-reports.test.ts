@@ -342,3 +342,33 @@ test.each(['D25', 'D26'])('%s sends the starter to D1', async (id) => {
   });
   expect(result?.failure?.advice).toMatch(/^First make D1 pass/);
 });
+
+test.each([
+  ['A1', 'proposer.ts', 'this.learn(this.chosen)', 'this.learn(value)', /^A chosen value stays/],
+  ['A8', 'acceptor.ts', 'ballot, promised }', 'ballot, promised: ballot }', /^In Refused/],
+  [
+    'B8',
+    'replica.ts',
+    'if (this.leader !== this.id) {',
+    '$& this.waitForLeader();',
+    /a request of a client must not set that timer/,
+  ],
+  [
+    'B15',
+    'replica.ts',
+    'if (message.ballot === this.ballot) this.onPromise',
+    'this.onPromise',
+    /only the promises for its present ballot|without the promises of a majority/,
+  ],
+  [
+    'B49',
+    'replica.ts',
+    'Math.max(this.applied, ...highest.keys())',
+    'this.applied + highest.size',
+    /behind the highest slot/,
+  ],
+  ['B70', 'replica.ts', '!by.has(replica)', '$& && by.size < 2', /until the slot is chosen/],
+])('the advice of %s fits a mistake in %s', async (id, file, was, now, advice) => {
+  const [failure] = await failuresWith('paxos', [[file, was, now]], id);
+  expect(failure?.advice).toMatch(advice);
+});

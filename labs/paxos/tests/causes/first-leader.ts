@@ -37,3 +37,16 @@ export const answersOnlyCopies: Explainer<ReplicatedLog> = (cluster, violation) 
       'Let the leader answer the client as soon as it applies the command. Keep the client and its number in the entry for that.',
   };
 };
+
+/** A single replica gets no messages from other replicas, so only its timer and its own votes can move it. */
+export const aloneAndIdle: Explainer<ReplicatedLog> = (cluster, { kind }) => {
+  const [replica, ...others] = replicasOf(cluster.nodes);
+  if (kind !== 'stalled' || others.length > 0 || cluster.outputs().length > 0) return undefined;
+  const requests = cluster.delivered(({ node, from }) => node === replica && from !== replica);
+  if (requests.length < 2 || cluster.faults.length > 0) return undefined;
+  return {
+    sentence: `${replica} is the only replica, and has had no output`,
+    advice:
+      'It has to lead by itself. Check that its wait for a leader ends: a request of a client must not set that timer anew. Its own promise and its own vote are a majority, so count them without waiting for a message.',
+  };
+};

@@ -14,7 +14,7 @@ type Said = OutputAct<ReplicatedLog>;
 const RULE = 'only a single value is chosen for a slot';
 
 const TAKE_THE_HIGHEST =
-  'A new leader proposes for each slot the value of the highest ballot that a promise names, its own promise too. So a promise names each vote and each chosen value, and a slot is deleted only when all replicas have applied it. A replica refuses a ballot below its promise.';
+  'A new leader proposes for each slot the value of the highest ballot that a promise names, its own promise too. So a promise names each vote and each chosen value, and a slot is deleted only when all replicas have applied it. A replica refuses a ballot below its promise. A leader counts only the promises for its present ballot, and puts new commands behind the highest slot that they name.';
 
 const COUNT =
   'If all that holds, check that the leader counts only the acceptances of this slot and ballot.';

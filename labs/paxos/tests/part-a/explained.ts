@@ -12,9 +12,10 @@ import { partA } from '../part-a.ts';
 import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
 import { proposerTwice } from '../several-parts/two-restarts.ts';
 import { startOfASynod } from '../several-parts/interrupted-starts.ts';
+import { answersItsWish, refusalHidesPromise } from '../causes/wrong-fields.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
-const causes = [firstMisstep, tooLow];
+const causes = [firstMisstep, answersItsWish, refusalHidesPromise, tooLow];
 
 const specialCases = [
   ...ownBallots,

@@ -26,7 +26,7 @@ import { savedSlots } from './saved-slots.ts';
 import { sharedBallots } from './shared-ballots.ts';
 import { minorityRedirect, staleRedirect } from './stale-redirect.ts';
 import { statedVotes } from './stated-votes.ts';
-import { answersOnlyCopies, nobodyStands } from '../causes/first-leader.ts';
+import { aloneAndIdle, answersOnlyCopies, nobodyStands } from '../causes/first-leader.ts';
 import { firstCommand } from '../causes/first-command.ts';
 import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
 import { appliedNotSaved, proposedAgainstChosen } from '../causes/known-values.ts';
@@ -71,7 +71,7 @@ const specialCases = [
 ];
 
 export const explainedB: readonly LabTest[] = [
-  ...explained(partB, ...causes, nobodyStands, firstCommand, answersOnlyCopies),
+  ...explained(partB, ...causes, nobodyStands, aloneAndIdle, firstCommand, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
   busyClient,
   ...explained([startOfAFollower], ...causes.map(withGuide)),

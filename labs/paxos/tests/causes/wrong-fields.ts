@@ -1,0 +1,45 @@
+// Part A: a node answers at the right moment, and copies a field of the question into its answer.
+
+import type { Explainer } from '@netsplit/harness';
+import type { Synod } from '../../contract.ts';
+
+export const answersItsWish: Explainer<Synod> = (cluster, { kind, event }) => {
+  const answers = cluster.responses();
+  const wrong = answers.find((act) => act.event === event);
+  if (kind !== 'invariant' || wrong === undefined) return undefined;
+  const { value } = wrong.response;
+  const asked = cluster.operations.find(({ id }) => id === wrong.id);
+  const first = answers.find(({ node }) => node === wrong.node);
+  const proposals = cluster.sent(
+    ({ message }) => message.kind === 'Accept' && message.value === value,
+  );
+  if (asked?.request.value !== value || proposals.length > 0) return undefined;
+  if (first === undefined || first.response.value === value) return undefined;
+  return {
+    sentence: `That is the value of the request, and ${first.node} had answered '${first.response.value}' at #${first.event}`,
+    at: wrong,
+    advice:
+      'A chosen value stays. Answer each later request with it, whichever value that request brings.',
+  };
+};
+
+export const refusalHidesPromise: Explainer<Synod> = (cluster, { kind }) => {
+  if (kind !== 'stalled') return undefined;
+  const promises = new Map<string, number>();
+  for (const act of cluster.acts) {
+    if (act.kind === 'crashed') promises.delete(act.node);
+    if (act.kind !== 'sent') continue;
+    const { node, message, event } = act;
+    if (message.kind === 'Promised') promises.set(node, message.ballot);
+    const promised = promises.get(node) ?? 0;
+    if (message.kind === 'Refused' && message.promised < promised) {
+      return {
+        sentence: `${node} had promised ballot ${promised}, and its refusal at #${event} names ${message.promised} as its promise`,
+        at: act,
+        advice:
+          'In Refused, the field promised is the highest ballot that the acceptor has promised. The proposer needs it to get above that ballot.',
+      };
+    }
+  }
+  return undefined;
+};
