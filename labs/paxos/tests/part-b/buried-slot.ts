@@ -1,0 +1,47 @@
+// Part B: the requests for one slot are lost, while newer slots are open at every moment.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
+import { doneWith, except, getDone, lastHeardBy, logCluster, put, told } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
+import { runAtMost } from '../steering.ts';
+
+/** The next command arrives before the last one is chosen. */
+const APART_MS = ROUND_TRIP_MS - 3;
+
+/** By the turn of the last client, the first ones ask again. Their copies may take new slots, too. */
+const CLIENTS = 18;
+
+/** The two seconds of step 8. */
+const WITHIN_MS = 2000;
+
+export const buriedSlot: LabTest = labTest<ReplicatedLog>({
+  id: 'B75',
+  title: 'a lost request is repeated while newer slots are open',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide:
+    'First make B24 pass. Repeat the accept requests of all open slots, and do not let a new command postpone that. A busy leader always has a newer slot, and nobody can apply it before the old one.',
+  run: async (subject) => {
+    const network = { delayMs: ROUND_TRIP_MS / 2 };
+    const cluster = logCluster(subject, { clients: CLIENTS, network, invariants: logLaws });
+    const others = cluster.nodesOf('client').filter((client) => client !== 'c1');
+    await getDone(cluster, 'c1', put('x', 'a'));
+    const greetings = others.map((client) => cluster.request(client, put(client, 'a')));
+    for (const greeting of greetings) await doneWith(cluster, greeting);
+    const leader = lastHeardBy(cluster, 'c1');
+    for (const follower of except(cluster, leader)) cluster.cutOneWay(leader, follower);
+    const asked = cluster.request('c1', put('x', 'b'));
+    for (const [at, client] of others.entries()) {
+      cluster.request(client, put(client, 'b'), { atMs: cluster.nowMs + (at + 1) * APART_MS });
+    }
+    await cluster.runFor(ROUND_TRIP_MS + 1);
+    cluster.heal();
+    await runAtMost(cluster, WITHIN_MS, () => asked.answered);
+    cluster.expect(
+      asked.answered,
+      `the first messages of ${leader} about ${told(asked.request)} were lost, and ${others.length} other clients sent commands after it. Nothing has failed for ${WITHIN_MS} ms since, and c1 has not answered`,
+      asked,
+    );
+  },
+});

@@ -1,0 +1,46 @@
+// Part B: a replica promises a higher ballot while it waits for the promises of its own.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { ReplicatedLog } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
+import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { append, logCluster } from '../log-cluster.ts';
+import { lawsWith } from '../steering.ts';
+
+const guide =
+  'A replica may promise a higher ballot while it waits for the promises of its own. Then its own ballot is over: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
+
+/** Either of the two may have the higher ballot. */
+const ORDERS = [
+  ['r1', 'r3'],
+  ['r3', 'r1'],
+] as const;
+
+function proposeToR2(hand: ByHand, client: NodeId, leader: NodeId): void {
+  hand.askThrough(client, leader, append('x', client));
+  // A leader may collect commands before it sends them.
+  hand.wake(leader, ROUND_TRIP_MS);
+  hand.roundTrip(leader, 'r2');
+}
+
+export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
+  id: 'B71',
+  title: 'a replica that has promised a higher ballot gets nothing chosen in its own',
+  reading: { work: 'lamport-2001', section: '§2.2' },
+  guide,
+  run: async (subject) => {
+    await expectAnAnswer(logCluster(subject));
+    for (const [candidate, rival] of ORDERS) {
+      const hand = new ByHand(
+        logCluster(subject, { clients: 2, invariants: lawsWith(guide), isByHand: true }),
+      );
+      hand.wakeUntilSent(candidate);
+      hand.wakeUntilSent(rival);
+      hand.roundTrip(rival, candidate);
+      hand.roundTrip(candidate, 'r2');
+      proposeToR2(hand, 'c1', candidate);
+      proposeToR2(hand, 'c2', rival);
+    }
+  },
+});
