@@ -987,7 +987,6 @@ test('F2.7 does not blame the lease if an unwritten key reads null', async () =>
 test.each([
   ['B22', 'leader-gives-up-on-a-follower', /has sent none to s3 since #/],
   ['B35', 'entries-commit-the-whole-log', /AppendEntries that ends at index 64/],
-  ['D9', 'a-snapshot-sets-the-term-back', /By the end of (#\d+), s3 received a snapshot \(\1\)/],
   ['E2.12', 'restarts-with-the-members-of-its-snapshot', /applied its own removal/],
   ['E2.23', 'a-snapshot-overrides-later-members', /entry \((#\d+)\)[^]*\1 .*snapshot-installed/],
   ['E2.27', 'votes-only-for-known-members', /s1 refused n1/],

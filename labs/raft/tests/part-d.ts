@@ -58,7 +58,7 @@ const theLogStaysSmall = labTest<Raft>({
         taken.length === 0 && cluster.outputs('snapshot-taken').some(({ node }) => node === leader);
       cluster.expect(
         first > 0 && second < 1.25 * first,
-        `in the first ${half} commands ${server} had at most ${first} characters on its disk at once, and in the next ${half} up to ` +
+        `in the first ${half} commands ${server} had at most ${first} characters on its disk at once, in the next ${half} ` +
           `${second}: the store holds no more than before, and the log should not either` +
           (onlyLeader ? `. The leader ${leader} has taken snapshots, and ${server} none` : ''),
         cluster.acts.findLast(({ kind, node }) => kind === 'wrote' && node === server),

@@ -209,7 +209,7 @@ const nobodyIsPromisedInVain = labTest<Raft>({
       );
     cluster.expect(
       promise === undefined,
-      `${other} promised its vote to ${old}, which lacks x ← 2. In an election, ${other} would have to refuse it`,
+      `${other} promised its vote to ${old}, which lacks x ← 2: it would not get it`,
       promise,
     );
     const term = Chronicle.of(cluster).latestReign?.term ?? 0;

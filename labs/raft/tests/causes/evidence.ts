@@ -55,8 +55,7 @@ export function stateLosses(
     if (act === received) return [`received a snapshot (#${act.event})`];
     return act === snapshot ? [`took a snapshot (#${act.event})`] : [];
   });
-  const when = snapshot?.event === to || crash?.event === to ? 'By the end of' : 'Before';
-  const words = clauses.length === 0 ? '' : `. ${when} #${to}, ${server} ${clauses.join(' and ')}`;
+  const words = clauses.length === 0 ? '' : `. Before #${to}, ${server} ${clauses.join(' and ')}`;
   return { snapshot, crash, words };
 }
 

@@ -85,7 +85,7 @@ function expectFewCopies(
   );
   cluster.expect(
     copies.length <= MOST_COPIES,
-    `${leader} sent ${told(command)} to ${follower} in ${copies.length} messages, and nothing was lost: this lab allows ${MOST_COPIES}`,
+    `${leader} sent ${told(command)} ${copies.length} times to ${follower}, and nothing was lost: this lab allows ${MOST_COPIES} times`,
     copies[1],
   );
 }
