@@ -185,3 +185,13 @@ test('an equal heartbeat is not blamed if the node has changed since', async () 
   expect(result?.failure?.violation.sentence).toContain('the entry is gone');
   expect(result?.failure?.conclusion).toBeUndefined();
 });
+
+test('a first reply is not called late after a response to the wrong request', async () => {
+  class Latest extends Client {
+    override onMessage(): void {
+      this.respond(this.waiting.get(this.next - 1) ?? '', 'pong');
+    }
+  }
+  const report = await reportOf(Latest, { requests: 2 });
+  expect(report?.conclusion).toMatch(/^c1 had answered r2 at #\d+, when it got the reply to r1$/);
+});

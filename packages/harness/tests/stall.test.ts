@@ -201,6 +201,25 @@ describe('a stall', () => {
     expect(advice).toContain("the string 'r1'");
   });
 
+  test('does not doubt the name of onTimer after a retry', async () => {
+    class RetriesOnce extends Client {
+      hasRetried = false;
+      override onTimer(name: string): void {
+        if (!this.hasRetried) super.onTimer(name);
+        this.hasRetried = true;
+      }
+    }
+    const { advice } = await stallOf(
+      subjectOf({ client: RetriesOnce, server: Server }),
+      async (counter) => {
+        const cluster = counter.cluster({ ...lossy, faults: [], network: { lossProbability: 1 } });
+        const add = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
+      },
+    );
+    expect(advice).toMatch(/did send at #\d+/);
+  });
+
   test('says when a server sends its reply to itself', async () => {
     class Soliloquist extends Server {
       override onMessage(from: string, message: Counter['message']): void {

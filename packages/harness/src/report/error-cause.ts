@@ -1,6 +1,7 @@
 // Explains an error in a handler by an earlier event, where the run shows one.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import type { Asked } from './heartbeats.ts';
 import { requestIn } from './named.ts';
 import { earlierCopyOf, firstAttemptOf, forgottenBetween } from './provenance.ts';
 import { isOfOneKind } from './sent.ts';
@@ -56,6 +57,14 @@ function secondReply(end: TraceEvent, trace: Trace): ErrorCause | undefined {
       n < end.n && effects.some((effect) => effect.do === 'respond' && effect.id === asked.id),
   );
   if (answer === undefined) return undefined;
+  const other = requestRepliedToIn(answer, trace);
+  if (other !== undefined && other !== asked) {
+    return {
+      events: [answer],
+      conclusion: `${end.node} had answered ${requestIn(asked, trace)} at #${answer.n}, when it got the reply to ${requestIn(other, trace)}`,
+      advice: `Look at how #${answer.n} finds the id for respond. Each open request needs an entry of its own, and a reply has to name that entry.`,
+    };
+  }
   return {
     events: [answer],
     conclusion: `${end.node} had answered ${requestIn(asked, trace)} at #${answer.n}. #${end.n} is a late reply to the same request`,
@@ -64,6 +73,22 @@ function secondReply(end: TraceEvent, trace: Trace): ErrorCause | undefined {
         ? `${end.node} changed no field when it responded at #${answer.n}. Let it forget the request and cancel its timer there, and ignore replies to forgotten requests.`
         : `A request that was sent twice may get two replies. If the line needs something that #${answer.n} has removed, let onMessage return when it is gone.`,
   };
+}
+
+/** The request whose first message this event is the direct reply to, if the event responds only once. */
+function requestRepliedToIn(reply: TraceEvent, trace: Trace): Asked | undefined {
+  if (reply.effects.filter((effect) => effect.do === 'respond').length > 1) return undefined;
+  const served = reply.kind === 'message' ? trace.eventAt(reply.cause[0]) : undefined;
+  // A server may reply to waiting requests in the same event.
+  if (served?.kind !== 'message' || !sendsOnce(served)) return undefined;
+  const asked = trace.eventAt(served.cause[0]);
+  return asked?.kind === 'request' && asked.node === reply.node && sendsOnce(asked)
+    ? asked
+    : undefined;
+}
+
+function sendsOnce({ effects }: TraceEvent): boolean {
+  return effects.filter((effect) => effect.do === 'send').length === 1;
 }
 
 /** A timer is named for an entry of the node's state, and fires after the node has removed that entry. */

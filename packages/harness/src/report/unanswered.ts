@@ -101,10 +101,19 @@ function retryTimerOf(
     };
   }
   if (end.kind === 'timer' && didNothing(end, trace)) {
+    const retry = own.findLast(
+      (event) =>
+        event.kind === 'timer' &&
+        event.timer === end.timer &&
+        event.effects.some((effect) => effect.do === 'send'),
+    );
     return {
       end,
       said: `did nothing when its timer fired at #${end.n}`,
-      advice: `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: the method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
+      advice:
+        retry !== undefined
+          ? `onTimer did send at #${retry.n}. Find the condition that skips this in #${end.n}: a retry may be lost too, so only an answer ends the retries.`
+          : `Let ${node} send again in onTimer, and set the timer again. If your code has these lines, they were not reached: the method has to be called onTimer, and it gets the name as the string '${end.timer}'.`,
     };
   }
   const [instead] = timersSetIn(end);
