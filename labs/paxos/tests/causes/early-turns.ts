@@ -29,7 +29,7 @@ export function appliedTooEarly(
     const voters = new Set([asked, ...between].map(({ node }) => node));
     if (voters.size >= needed) continue;
     return {
-      sentence: `${applied.node} applied ${name} at #${applied.event}. That needs the votes of ${needed} replicas, and it can have had only that of ${[...voters].join(' and ')}`,
+      sentence: `${applied.node} applied ${name} at #${applied.event}. That needs the votes of ${needed} replicas, and it can have had only ${voters.size === 1 ? 'that' : 'those'} of ${[...voters].join(' and ')}`,
       at: applied,
       advice:
         'A command is chosen when a majority of all replicas has accepted it, also in your own slot. Count the replicas that have answered for this slot and ballot. Only a skip needs no majority.',

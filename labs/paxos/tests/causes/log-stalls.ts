@@ -59,7 +59,10 @@ export function whereItStops(cluster: LogCluster, violation: Violation): Cause |
       'The command needs another slot. A replaced leader has to find out and stop: refuse its messages, name your promise, and do not take them for a sign of your leader. The next leader proposes the command when the client asks again, unless it has been applied.';
     const behind = lacking(cluster, [...voters], slot);
     if (behind === undefined) return { sentence, advice };
-    return { sentence: `${sentence}. ${behind}`, advice: `${KEEP_SLOTS} ${advice}` };
+    return {
+      sentence: `${sentence}. ${behind}`,
+      advice: `${advice} If no majority has the log: ${KEEP_SLOTS}`,
+    };
   }
   const orphaned = withoutSuccessor(cluster, [...voters], slot);
   if (orphaned !== undefined) return orphaned;

@@ -78,7 +78,7 @@ function tooEarly(
 ): Finding<ReplicatedLog> {
   const members = membersOf(cluster, claim.data.slot);
   return {
-    sentence: `${claim.node} took ${valueOf(claim)} for chosen at #${claim.event}. That needs ${majority(members.length)} of ${members.join(' ')}, and ${holders.length === 0 ? 'none of them' : `only ${holders.join(' and ')}`} accepted it`,
+    sentence: `${claim.node} took ${valueOf(claim)} for chosen at #${claim.event}. That needs ${majority(members.length)} of ${members.join(' ')}, and ${holders.length === 0 ? "none of them has output 'accepted' for it" : `only ${holders.join(' and ')} accepted it`}`,
     at: claim,
     advice:
       'A value is chosen when a majority has accepted it for this slot in one ballot. Count each member once, and only for that slot and ballot. A replica that hears that a slot is chosen may hold an older value in it: its own vote tells the value only if it is of the ballot that chose it.',

@@ -16,6 +16,9 @@ export function wrongStore(
   if (kind === 'stalled' || mayLackEffects(cluster)) return undefined;
   const applied = cluster.outputs('applied').filter((act) => act.event <= event);
   const log = new Map(applied.map((act) => [act.data.slot, act.data.command]));
+  // A replica is right to skip a slot that it takes for a no-op: the mistake is in the choice.
+  if (cluster.outputs('chosen').some(({ data }) => data.command === null && log.has(data.slot)))
+    return undefined;
   const isOneLog = applied.every(
     ({ data }) => told(log.get(data.slot) ?? data.command) === told(data.command),
   );

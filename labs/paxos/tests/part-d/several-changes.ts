@@ -199,7 +199,7 @@ const halfOfTheMembers = sceneTest(
       await runAtMost(cluster, ALONE_MS, () => appliersOf(cluster, command).size > 0);
       cluster.expect(
         appliersOf(cluster, command).size === 0,
-        `${told(command)} was applied without ${down.join(' and ')}, half of the members ${all.toSorted().join(' ')}`,
+        `${told(command)} was applied without ${down.join(' and ')}: only half of the members ${all.toSorted().join(' ')} were up`,
         cluster.outputs('applied').at(-1),
       );
     }
