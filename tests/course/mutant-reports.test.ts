@@ -45,7 +45,7 @@ describe('the report of a mutant', () => {
     ['raft', 'begins-its-term-with-nothing', 'E2.12', /the same AppendEntries/],
     ['raft', 'snapshot-of-what-is-not-applied', 'E2.4', /the same AppendEntries/],
     ['paxos', 'suspects-nobody', 'F3', /the same Alive/],
-    ['paxos', 'forgets-open-votes', 'E13', /the same progress|the others have/],
+    ['paxos', 'forgets-open-votes', 'E13', /the same progress|not done this/],
   ])('blames no heartbeats for a stall: %s %s', async (lab, mutant, id, heartbeats) => {
     const failure = (await resultOf(lab, mutant, id))?.failure;
     expect(failure?.violation.kind).toBe('stalled');

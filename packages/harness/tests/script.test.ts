@@ -173,3 +173,34 @@ test('a new cut stands after the healing of its moment, and has one clause for b
     'at 10 ms n1 is cut off from n2 and n3',
   ]);
 });
+
+test('a script keeps the order of the steps of one moment', async () => {
+  const script = await scriptOf(async (cluster) => {
+    cluster.partition(['n1'], ['n2', 'n3']);
+    for (const word of ['undo', 'plan', 'undo']) cluster.request('n1', word);
+    await cluster.runFor(0);
+    cluster.heal();
+    cluster.crash('n2');
+    cluster.crash('n2');
+  });
+  const steps = [
+    'n1 alone',
+    'n1 is asked undo',
+    'n1 is asked plan',
+    'n1 is asked undo',
+    'all reach each other again',
+    'n2 crashes',
+  ];
+  expect(script).toEqual(steps.map((step) => `at 0 ms ${step}`));
+});
+
+test('a script names a cut again that is renewed after a healing', async () => {
+  const script = await scriptOf(async (cluster) => {
+    cluster.inject({ kind: 'hold', atMs: 0, links: [['n2', 'n3']] });
+    cluster.partition(['n1'], ['n2', 'n3']);
+    await cluster.runFor(10);
+    cluster.heal();
+    cluster.partition(['n1'], ['n2', 'n3']);
+  });
+  expect(script).toContain('at 10 ms n1 alone');
+});

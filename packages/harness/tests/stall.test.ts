@@ -694,7 +694,7 @@ describe('a stall', () => {
       const what = 's1, s2, s3 store the word blue';
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
-    expect(conclusion).toMatch(/^s3 has not done this, the others have/);
+    expect(conclusion).toMatch(/^s3 has not done this, unlike s/);
   });
 
   test('names the node that lacks what the others have, and the exchange that changes nothing', async () => {
@@ -704,7 +704,7 @@ describe('a stall', () => {
       await cluster.runUntil(() => false, { withinMs: 200, what });
     });
     expect(conclusion).toMatch(
-      /^s3 has not done this, the others have\. Since #\d+, s1 has sent s3 store \d+ times, with only one number changed; s3 always replies refused\(lacks first\), and s1 then does the same again$/,
+      /^s3 has not done this, unlike (s1 and )?s2\. Since #\d+, s1 has sent s3 store \d+ times, with only one number changed; s3 always replies refused\(lacks first\), and s1 then does the same again$/,
     );
     expect(events.map(({ sentence }) => sentence)).toContainEqual(
       expect.stringMatching(/^s1 got refused/),

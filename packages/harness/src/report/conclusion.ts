@@ -45,8 +45,10 @@ function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
   const name = end.kind === 'message' ? nameOf(end.message) : 'message';
   const resent = `${retry.node} sent its ${name} again`;
   // A timer that has run since the start of its node sends whether a reply comes or not.
-  if (trace.eventAt(firstAttemptOf(end, trace) ?? 0)?.kind === 'start')
-    return `${again}: ${resent}`;
+  if (trace.eventAt(firstAttemptOf(end, trace) ?? 0)?.kind === 'start') {
+    const isOther = 'message' in first && 'message' in end && !isSame(first.message, end.message);
+    return `${again}: ${isOther ? `${retry.node} sent another ${name}` : resent}`;
+  }
   const lost = trace.events.find(
     ({ n, kind, cause, node }) =>
       kind === 'drop' && cause[0] === first.n && node === retry.node && n < retry.n,

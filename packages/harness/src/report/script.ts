@@ -1,10 +1,6 @@
-import {
-  type NetworkConditions,
-  type NodeId,
-  type Trace,
-  type TraceEvent,
-} from '@netsplit/simulator';
-import { listed } from './listed.ts';
+import { type NetworkConditions, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { isIdleCrash } from './crash.ts';
+import { linksWords, type Step, together } from './joined-steps.ts';
 import { foldedLines, type TimedStep } from './folded-lines.ts';
 import { faultWords, networkSentence } from './planned-fault.ts';
 import { isQuestion } from './question.ts';
@@ -29,9 +25,10 @@ export function scriptOf(
 
 const MOST_LATER = 5;
 
-/** The script up to an event, and the first steps after it. A cut that healed later may be the reason why a node should have acted. */
+/** The script up to an event, and the first steps after it if a fault follows. A cut that healed later may be the reason why a node should have acted. */
 export function scriptBeyond(trace: Trace, event: number): readonly string[] {
-  const steps = stepsOf(trace, Infinity);
+  const lastFault = trace.events.findLast(({ kind }) => kind === 'fault')?.n ?? 0;
+  const steps = stepsOf(trace, Math.max(event, lastFault));
   const lines = foldedLines(steps);
   const shown = foldedLines(steps.filter(({ n }) => n <= event)).length + MOST_LATER;
   const hidden = lines.length - shown;
@@ -54,8 +51,7 @@ export function stepsOf(
   const ending = healsThatEndRules(events, trace);
   for (let at = 0; at < events.length;) {
     const { n = 0, t: atUs = 0 } = events[at] ?? {};
-    const next = events.findIndex((event, index) => index > at && event.t !== atUs);
-    const moment = events.slice(at, next === -1 ? undefined : next);
+    const moment = momentAt(events, at, trace);
     at += moment.length;
     const steps = moment.flatMap((event) => [
       ...stepOf(event, { separation, clocks }, trace),
@@ -63,12 +59,32 @@ export function stepsOf(
     ]);
     const deeds: (string | undefined)[] = [...together(steps), clocks.change()];
     // A healing ends the faults above it, and not the cuts that last after this moment.
-    deeds.splice(deeds.indexOf(RULES_END.deed) + 1, 0, separation.change());
+    deeds.splice(
+      deeds.indexOf(RULES_END.deed) + 1,
+      0,
+      separation.change(steps.includes(RULES_END)),
+    );
     for (const words of deeds) {
       if (words !== undefined) lines.push({ n, atMs: Math.round(atUs / 100) / 10, words });
     }
   }
   return lines;
+}
+
+/** The events of one time from a position on. A healing after a request begins a new moment, because the request met the cut. */
+function momentAt(
+  events: readonly TraceEvent[],
+  first: number,
+  trace: Trace,
+): readonly TraceEvent[] {
+  const moment: TraceEvent[] = [];
+  for (let event = events[first]; event !== undefined; event = events[first + moment.length]) {
+    if (event.t !== events[first]?.t) break;
+    if (trace.faultOf(event)?.kind === 'heal' && moment.some(({ kind }) => kind === 'request'))
+      break;
+    moment.push(event);
+  }
+  return moment;
 }
 
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
@@ -81,17 +97,6 @@ export function networkOf({ header }: Trace): string[] {
   if (isPlain && delayMs === 0) return ['all the time each link keeps the order of its messages'];
   return [`all the time the network ${networkSentence(network)}`];
 }
-
-/** A request or a fault. `Separation` describes partitions and cuts, and `StoppedClocks` the clocks that stand still. */
-interface Step {
-  /** Empty if the step concerns no single node. */
-  readonly node: NodeId;
-  readonly deed: string;
-  /** The link that the step changes. */
-  readonly link?: Link;
-}
-
-type Link = readonly [from: NodeId, to: NodeId];
 
 const RULES_END: Step = { node: '', deed: 'the network heals, which ends its faults above' };
 
@@ -123,6 +128,8 @@ function stepOf(
   const fault = trace.faultOf(event);
   if (event.kind !== 'fault' || fault === undefined) return [];
   if (separation.sees(event, fault) || event.phase === 'end' || clocks.sees(fault)) return [];
+  // With `forMs`, the crash of a node that is down may still restart it.
+  if (isIdleCrash(event, trace) && !('forMs' in fault)) return [];
   const words = faultWords(fault);
   if (fault.kind === 'link') {
     const link = [fault.from, fault.to] as const;
@@ -130,40 +137,4 @@ function stepOf(
   }
   const node = 'node' in fault && words.startsWith(`${fault.node} `) ? fault.node : '';
   return [{ node, deed: node === '' ? words : words.slice(node.length + 1) }];
-}
-
-/** Describes steps, and joins those that do the same to several nodes: `s1 and s2 are paused`. */
-function together(steps: readonly Step[]): readonly string[] {
-  const nodes = new Map<string, NodeId[]>();
-  for (const { node, deed } of steps) nodes.set(deed, [...(nodes.get(deed) ?? []), node]);
-  return [...nodes].map(([deed, names]) => {
-    const links = steps.flatMap((step) => (step.deed === deed && step.link ? [step.link] : []));
-    if (links.length > 0) return `${linksWords(links)} ${deed}`;
-    const different = [...new Set(names)].filter((name) => name !== '');
-    const inAll = different.length > 1 ? 'in all ' : '';
-    const times =
-      names.length > different.length && names.length > 1 ? `, ${inAll}${names.length} times` : '';
-    if (different.length === 0) return deed + times;
-    return `${listed(different)} ${different.length === 1 ? deed : plural(deed)}${times}`;
-  });
-}
-
-/** The subject of a sentence about links: `each link among s1, s2 and c1`. */
-function linksWords(links: readonly Link[]): string {
-  const ways = [...new Set(links.map(([from, to]) => `from ${from} to ${to}`))];
-  if (ways.length === 1) return `the link ${ways[0]}`;
-  const nodes = [...new Set(links.flat())];
-  const areAll =
-    links.every(([from, to]) => from !== to) && ways.length === nodes.length * (nodes.length - 1);
-  if (!areAll) return `each of the links ${listed(ways)}`;
-  return `each link ${nodes.length === 2 ? 'between' : 'among'} ${listed(nodes)}`;
-}
-
-function plural(deed: string): string {
-  return deed
-    .replace(/^is /, 'are ')
-    .replace(/(^|\band )(crash|restart|resume|need|stay|lose|lie)(es|s)\b/g, '$1$2')
-    .replace(/\bits\b/g, 'their')
-    .replace(/\bit (resume|change|forge|replay|withhold)s\b/g, 'they $1')
-    .replace(/\bit wrote\b/, 'they wrote');
 }

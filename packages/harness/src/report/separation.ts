@@ -30,10 +30,14 @@ export class Separation {
     }
   }
 
-  /** The groups of connected nodes, if they changed since the last call: `s1 alone, s2 with s3`. */
-  change(): string | undefined {
+  /**
+   * The groups of connected nodes, if they changed since the last call: `s1 alone, s2 with s3`.
+   *
+   * @param isHealingTold the script has just said that the network heals, so it must name a cut again
+   */
+  change(isHealingTold: boolean): string | undefined {
     const words = this.#words();
-    if (words === this.#said) return undefined;
+    if (words === this.#said && !(isHealingTold && words !== '')) return undefined;
     this.#said = words;
     return words === '' ? 'all reach each other again' : words;
   }

@@ -41,10 +41,11 @@ export function standstillOf(
   if (exchange === undefined || (exchange.reply === undefined && done.size === 0)) return undefined;
   const { first, last, count, reply } = exchange;
   const { from, node } = last;
+  const ahead = named.filter((one) => done.has(one));
   const lacks =
     done.size === 0 || behind.length === named.length
       ? ''
-      : `${listed(behind)} ${behind.length === 1 ? 'has' : 'have'} not done this, the others have. `;
+      : `${listed(behind)} ${behind.length === 1 ? 'has' : 'have'} not done this, unlike ${listed(ahead)}. `;
   const name = nameOf(last.message);
   const sent = isSame(first.message, last.message)
     ? `the same ${name} ${count} times`
