@@ -73,3 +73,39 @@ test('a replica may catch up from a whole store', async () => {
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, 'B17 B69 B72'))).toEqual([]);
 });
+
+test('a leader that hears nobody may give up and prepare again', async () => {
+  const edits: Edit[] = [
+    ['replica.ts', 'next: Slot = 1;', '$& heardMs = 0;'],
+    ['replica.ts', 'switch (message.kind)', 'if (from !== this.id) this.heardMs = this.now(); $&'],
+    [
+      'replica.ts',
+      'private beat(): void {',
+      '$& if (this.replicas().length > 1 && this.now() - this.heardMs > 150) return this.giveUp(0);',
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B73'))).toEqual([]);
+});
+
+test('in part D, every answer may wait until a majority has applied its slot', async () => {
+  const edits: Edit[] = [
+    ['replica.ts', 'next: Slot = 1;', '$& owed = [];'],
+    [
+      'movable-replica.ts',
+      'super.onApplied(request, result);',
+      '{ if (this.leader === this.id) this.owed.push({ ...request, result, slot: this.applied }); }',
+    ],
+    [
+      'replica.ts',
+      'for (let slot = applied + 1;',
+      `for (const answer of this.owed.splice(0)) {
+        const { client, number, result, slot } = answer;
+        const holders = [...this.has.keys()].filter((replica) => this.has.get(replica) >= slot);
+        if (this.isMajority(holders)) this.tell(client, { kind: 'reply', number, result });
+        else this.owed.push(answer);
+      }
+      $&`,
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'D28'))).toEqual([]);
+});

@@ -13,6 +13,9 @@ const APART_MS = ROUND_TRIP_MS - 3;
 /** By the turn of the last client, the first ones ask again. Their copies may take new slots, too. */
 const CLIENTS = 18;
 
+/** The leader gets the first command and sends it on in this time. */
+const LOST_MS = ROUND_TRIP_MS + 1;
+
 /** The two seconds of step 8. */
 const WITHIN_MS = 2000;
 
@@ -35,12 +38,12 @@ export const buriedSlot: LabTest = labTest<ReplicatedLog>({
     for (const [at, client] of others.entries()) {
       cluster.request(client, put(client, 'b'), { atMs: cluster.nowMs + (at + 1) * APART_MS });
     }
-    await cluster.runFor(ROUND_TRIP_MS + 1);
+    await cluster.runFor(LOST_MS);
     cluster.heal();
     await runAtMost(cluster, WITHIN_MS, () => asked.answered);
     cluster.expect(
       asked.answered,
-      `the first messages of ${leader} about ${told(asked.request)} were lost, and ${others.length} other clients sent commands after it. Nothing has failed for ${WITHIN_MS} ms since, and c1 has not answered`,
+      `c1 was asked for ${told(asked.request)}, and the messages from ${leader} to the other replicas were lost for ${LOST_MS} ms. ${others.length} other clients got commands after c1. Nothing has failed for ${WITHIN_MS} ms, and c1 has not answered`,
       asked,
     );
   },

@@ -3,7 +3,9 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import {
+  ANSWER_WITHIN_MS,
   cutOff,
+  doneWith,
   except,
   getDone,
   lastHeardBy,
@@ -14,9 +16,6 @@ import {
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { runAtMost } from '../steering.ts';
-
-/** A leader that hears nobody may give up. Its new ballots then depose the leaders of the others again and again. */
-const WITHIN_MS = 30_000;
 
 export const deafLeader: LabTest = labTest<ReplicatedLog>({
   id: 'B73',
@@ -35,10 +34,20 @@ export const deafLeader: LabTest = labTest<ReplicatedLog>({
     for (const node of [...others, 'c1']) cluster.cutOneWay(node, old);
     await restart(cluster, ...others);
     const asked = cluster.request('c1', put('x', 'c'));
-    await runAtMost(cluster, WITHIN_MS, () => asked.answered);
+    const since = cluster.acts.length;
+    await runAtMost(cluster, ANSWER_WITHIN_MS, () => asked.answered);
+    // A leader that hears nobody may give up. Its new ballots may then hold the others up for ever (§2.4).
+    // They save a promise for such a ballot, and nothing for an old heartbeat.
+    const haveSaved = cluster.acts
+      .slice(since)
+      .some((act) => act.kind === 'wrote' && others.includes(act.node));
+    if (!asked.answered && haveSaved) {
+      cutOff(cluster, old);
+      await doneWith(cluster, asked);
+    }
     cluster.expect(
       asked.answered,
-      `${others.join(' and ')} have replaced the leader ${old}, and have restarted. They hear ${old}, which hears nobody. They are a majority, but ${WITHIN_MS} ms later c1 has not answered ${told(asked.request)}`,
+      `${others.join(' and ')} have replaced the leader ${old}, and have restarted. They hear ${old}, which hears nobody. They are a majority, but ${ANSWER_WITHIN_MS} ms later c1 has not answered ${told(asked.request)}`,
       asked,
     );
   },

@@ -4,7 +4,7 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
-import { doneWith, getDone, type LogCluster, put, told } from '../log-cluster.ts';
+import { doneWith, getDone, lastHeardBy, type LogCluster, put, told } from '../log-cluster.ts';
 import { logLaws as invariants } from '../log-laws.ts';
 import { FIVE, nodesWith, OLD } from './nodes.ts';
 
@@ -12,7 +12,7 @@ const NEW: readonly NodeId[] = ['r3', 'r4', 'r5'];
 const SETTLED_MS = 1000;
 const IDLE_MS = LEADER_TIMEOUT_MAX_MS + HEARTBEAT_MS;
 
-/** The limit of step 2 of part B. */
+/** The limit of step 2 of part B. A command that keeps it has not searched for a leader, whoever answers. */
 const COMMAND_MS = 28;
 
 async function expectSteadyLeader(cluster: LogCluster, members: readonly NodeId[]): Promise<void> {
@@ -22,13 +22,16 @@ async function expectSteadyLeader(cluster: LogCluster, members: readonly NodeId[
   // The client finds the leader.
   for (let count = 0; count < 2; count++) await getDone(cluster, 'c1', next());
   for (let count = 0; count < 3; count++) {
+    const before = lastHeardBy(cluster, 'c1');
     await cluster.runFor(IDLE_MS);
     const asked = cluster.request('c1', next());
     await doneWith(cluster, asked);
     const tookMs = cluster.nowMs - asked.invokedAtMs;
+    const after = lastHeardBy(cluster, 'c1');
+    // Part D sets no time limit: a leader may treat each command like a change of the members.
     cluster.expect(
-      tookMs < COMMAND_MS,
-      `nothing has failed, and ${outside.join(' and ')} are no members. After ${IDLE_MS} ms without a command, ${told(asked.request)} took ${Math.round(tookMs)} ms. With the same leader as before, it takes 20`,
+      after === before || tookMs < COMMAND_MS,
+      `nothing has failed, and ${outside.join(' and ')} are no members. After ${IDLE_MS} ms without a command, ${told(asked.request)} took ${Math.round(tookMs)} ms. Its answer came from ${after}, and the one before from ${before}`,
       asked,
     );
   }
