@@ -24,7 +24,7 @@ async function failedLab(): Promise<LoneLab> {
   return lab;
 }
 
-const violationOf = (lab: LoneLab) => JSON.parse(/^\{"violation".*/m.exec(lab.read(TRACE))![0]);
+const violationOf = (lab: LoneLab) => JSON.parse(String(/^\{"violation".*/m.exec(lab.read(TRACE))));
 const timeOf = (lab: LoneLab) => statSync(join(lab.dir, TRACE)).mtime;
 
 test('step adds the fields to a long failure once, and keeps its findings', async () => {
