@@ -19,6 +19,9 @@ const LOST_MS = ROUND_TRIP_MS + 1;
 /** The two seconds of step 8. */
 const WITHIN_MS = 2000;
 
+/** A heartbeat right after the loss finds no newer slot, so the tries begin at different times. */
+const TRIES_AFTER_MS = [1, 18, 35];
+
 export const buriedSlot: LabTest = labTest<ReplicatedLog>({
   id: 'B75',
   title: 'a lost request is repeated while newer slots are open',
@@ -26,25 +29,28 @@ export const buriedSlot: LabTest = labTest<ReplicatedLog>({
   guide:
     'First make B24 pass. Repeat the accept requests of all open slots, and do not let a new command postpone that. A busy leader always has a newer slot, and nobody can apply it before the old one.',
   run: async (subject) => {
-    const network = { delayMs: ROUND_TRIP_MS / 2 };
-    const cluster = logCluster(subject, { clients: CLIENTS, network, invariants: logLaws });
-    const others = cluster.nodesOf('client').filter((client) => client !== 'c1');
-    await getDone(cluster, 'c1', put('x', 'a'));
-    const greetings = others.map((client) => cluster.request(client, put(client, 'a')));
-    for (const greeting of greetings) await doneWith(cluster, greeting);
-    const leader = lastHeardBy(cluster, 'c1');
-    for (const follower of except(cluster, leader)) cluster.cutOneWay(leader, follower);
-    const asked = cluster.request('c1', put('x', 'b'));
-    for (const [at, client] of others.entries()) {
-      cluster.request(client, put(client, 'b'), { atMs: cluster.nowMs + (at + 1) * APART_MS });
+    for (const afterMs of TRIES_AFTER_MS) {
+      const network = { delayMs: ROUND_TRIP_MS / 2 };
+      const cluster = logCluster(subject, { clients: CLIENTS, network, invariants: logLaws });
+      const others = cluster.nodesOf('client').filter((client) => client !== 'c1');
+      await getDone(cluster, 'c1', put('x', 'a'));
+      const greetings = others.map((client) => cluster.request(client, put(client, 'a')));
+      for (const greeting of greetings) await doneWith(cluster, greeting);
+      await cluster.runFor(afterMs);
+      const leader = lastHeardBy(cluster, 'c1');
+      for (const follower of except(cluster, leader)) cluster.cutOneWay(leader, follower);
+      const asked = cluster.request('c1', put('x', 'b'));
+      for (const [at, client] of others.entries()) {
+        cluster.request(client, put(client, 'b'), { atMs: cluster.nowMs + (at + 1) * APART_MS });
+      }
+      await cluster.runFor(LOST_MS);
+      cluster.heal();
+      await runAtMost(cluster, WITHIN_MS, () => asked.answered);
+      cluster.expect(
+        asked.answered,
+        `c1 was asked for ${told(asked.request)}, and the messages from ${leader} to the other replicas were lost for ${LOST_MS} ms. ${others.length} other clients got commands after c1. Nothing has failed for ${WITHIN_MS} ms, and c1 has not answered`,
+        asked,
+      );
     }
-    await cluster.runFor(LOST_MS);
-    cluster.heal();
-    await runAtMost(cluster, WITHIN_MS, () => asked.answered);
-    cluster.expect(
-      asked.answered,
-      `c1 was asked for ${told(asked.request)}, and the messages from ${leader} to the other replicas were lost for ${LOST_MS} ms. ${others.length} other clients got commands after c1. Nothing has failed for ${WITHIN_MS} ms, and c1 has not answered`,
-      asked,
-    );
   },
 });

@@ -16,8 +16,11 @@ import {
 import { logLaws } from '../log-laws.ts';
 import { connectOnly, runAtMost } from '../steering.ts';
 import { valueText } from '../vote-count.ts';
-import { BEHIND, makeHole, TRIES_AFTER_MS } from './holes.ts';
+import { BEHIND, makeHole } from './holes.ts';
 import { holdersOf } from './sent-stores.ts';
+
+/** A request that is repeated with a heartbeat closes the hole, so the tries begin all over a heartbeat's period. */
+const TRIES_AFTER_MS = [1, 11, 21, 31, 41];
 
 export const missedNoOp: LabTest = labTest<ReplicatedLog>({
   id: 'B72',
