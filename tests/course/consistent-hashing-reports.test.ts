@@ -23,13 +23,13 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'an owner that does not keep a write',
     'E2',
-    /got a message with the value v-k\d+ in #\d+, and does not have it now/,
+    /got a message with the value "v-k\d+" in #\d+, and does not have it now/,
     ['member.ts', 'if (keeper === this.id) this.keep(key, versions);', 'if (keeper === this.id);'],
   ],
   [
     'a write that is never sent',
     'E2',
-    /^no node has sent the value v-k\d+ to n\d/,
+    /^no node has sent the value "v-k\d+" to n\d/,
     ['member.ts', "? { kind: 'store', key, versions,", "? { kind: 'store', key, versions: [],"],
   ],
   [
@@ -57,7 +57,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a keeper that ignores a hint of a key that it has',
     'G2',
-    /got a message with the value \w+ in #\d+.*reconcile/,
+    /got a message with the value "\w+" in #\d+.*reconcile/,
     [
       'member.ts',
       'const after = reconcile([...before, ...versions]);',
@@ -143,6 +143,7 @@ it('gives no advice on equal places to a ring that lacks points', async () => {
 });
 
 it.each([
+  ['G8', 'a-hint-replaces-the-copy', /no node has "direct" any more.*keeps "hinted"/],
   ['B3', 'zone-is-the-name', /meets b \(zone a\), a, c/],
   ['C3', 'truncates-too-early', /only then drop the fraction/],
   ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],

@@ -50,7 +50,7 @@ const aMemberKeepsWhatItIsGiven = labTest<ConsistentHashing>({
     const { values } = foundBy(store, await answeredAlone(store, get(store, 'n1', 'k1')));
     store.expect(
       String(values) === 'v1',
-      `v1 was written under k1, and a read found ${listed(values)}`,
+      `"v1" was written under k1, and a read found ${listed(values)}`,
     );
     const read = await answeredAlone(
       store,

@@ -32,8 +32,8 @@ export async function expectSameValueRepaired(
   const { values } = await found(store, 'n1', 'k1', 2);
   store.expect(
     String(values) === 'two',
-    `n2 missed a write that replaced the value one of k1 with the same value. ${told}. Then a client read n2 alone, and wrote two with that context. ` +
-      `That has to replace both writes of one, but a read of both keepers finds ${listed(values)}`,
+    `n2 missed a write that replaced the value "one" of k1 with the same value. ${told}. Then a client read n2 alone, and wrote "two" with that context. ` +
+      `That has to replace both writes of "one", but a read of both keepers finds ${listed(values)}`,
     readAlone,
     'First make F2 pass. Two writes may have the same value. To find a stale copy, compare the names of the versions (isSame), and not their values.',
   );

@@ -273,7 +273,11 @@ export async function misplaced(
       const lost = should.find((value) => !everywhere.includes(value));
       return lost === undefined
         ? { sentence, look: operation }
-        : { sentence: `no node has ${lost} any more: ${sentence}`, look: operation, advice: LOST };
+        : {
+            sentence: `no node has "${lost}" any more: ${sentence}`,
+            look: operation,
+            advice: LOST,
+          };
     }
     const [absent] = Object.keys(hints);
     if (absent !== undefined) {
@@ -296,7 +300,7 @@ export async function oneRing(store: Store): Promise<readonly NodeId[]> {
     members = views.flatMap(([node, view]) => (view.includes(node) ? [node] : []));
     for (const [node, view] of views) {
       if (!members.includes(node) || String(view) === String(members)) continue;
-      return `there are two rings: ${members.join(', ')} are members by their own word, and ${node} knows ${listed(view)}`;
+      return `there are two rings: ${members.join(', ')} are members by their own word, and ${node} knows ${view.join(' and ') || 'nothing'}`;
     }
     return undefined;
   });
@@ -325,7 +329,7 @@ export async function expectFound(
 }
 
 export function listed(values: readonly string[]): string {
-  return values.length === 0 ? 'nothing' : values.join(' and ');
+  return values.length === 0 ? 'nothing' : values.map((value) => `"${value}"`).join(' and ');
 }
 
 function shown(response: Response | undefined): string {

@@ -27,7 +27,7 @@ function arrivalOf(store: Store, value: string, nodes: readonly NodeId[]): Store
 
 function toldArrival({ kind, node, event }: StoreAct, value: string): string {
   const how = kind === 'delivered' ? 'got a message with' : 'was asked to write';
-  return `${node} ${how} the value ${value} in #${event}`;
+  return `${node} ${how} the value "${value}" in #${event}`;
 }
 
 /**
@@ -70,8 +70,8 @@ export async function expectArrived(
 function whyNotArrived(store: Store, value: string, keeper: NodeId): string {
   const last = store.sent(({ to, message }) => to === keeper && carries(message, value)).at(-1);
   return last === undefined
-    ? `no node has sent the value ${value} to ${keeper}`
-    : `no message with the value ${value} has reached ${keeper}, and ${last.node} sent the last one in #${last.event}`;
+    ? `no node has sent the value "${value}" to ${keeper}`
+    : `no message with the value "${value}" has reached ${keeper}, and ${last.node} sent the last one in #${last.event}`;
 }
 
 /** For a node that lacks nothing, and has too much. */
@@ -89,7 +89,7 @@ export function failWithoutHint(store: Store, absent: NodeId, value: string): vo
   const sentence = `${absent} was out of reach, a sloppy write was answered as stored by three, and neither ${STAND_INS.join(' nor ')} has it for ${absent}`;
   const arrival = store.need(
     arrivalOf(store, value, STAND_INS),
-    `${sentence}. No message with the value ${value} has reached either of them`,
+    `${sentence}. No message with the value "${value}" has reached either of them`,
     store.operations.findLast(({ request }) => request.kind === 'put'),
     'Answer a put only when w different members have the value. For a silent keeper, ask the next member of the walk that is no keeper, and wait for its answer.',
   );

@@ -17,7 +17,7 @@ export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
     const { values } = await kept(store, 'n2', 'k1');
     store.expect(
       String(values) === 'one',
-      `n2 owns k1 on the ring that it knows, and acknowledged the write of one, but its own copy has ${listed(values)}`,
+      `n2 owns k1 on the ring that it knows, and acknowledged the write of "one", but its own copy has ${listed(values)}`,
       store.operations.at(-1),
       'If you own the key yourself, put the value into your own copy before you answer.',
     );

@@ -71,7 +71,7 @@ export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
     await expectKept(store, STAYING, 1, oneUnderEach([key]), HAND_OVER);
     store.expect(
       !read.answered || foundBy(store, read).values.includes('one'),
-      `n3 answered that it found no value 'one' under ${key}, although none of its messages had reached an owner of that key`,
+      `n3 answered that it found no value "one" under ${key}, although none of its messages had reached an owner of that key`,
       read,
       'A read that is not sloppy counts only the answers of keepers. Until they come, ask again: do not give up, and do not answer from your own store.',
     );
@@ -99,7 +99,7 @@ async function writeWhileTheOwnerLeaves(
   await answered(store, store.request('n2', { kind: 'leave' }));
   await store.runUntil(() => write.answered, {
     withinMs: EVENTUALLY_MS,
-    what: `n3 is asked to write one under ${key}, and answers`,
+    what: `n3 is asked to write "one" under ${key}, and answers`,
     cause: () => ({
       sentence:
         'n3 does not reach n2, which owned the key. But n2 has left, and n3 reaches the new owner n1',

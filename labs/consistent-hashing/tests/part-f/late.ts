@@ -72,7 +72,7 @@ async function confirmLate(subject: Subject<ConsistentHashing>): Promise<void> {
   await store.runFor(2 * LATE_MS);
   store.expect(
     write.response?.kind !== 'stored',
-    `n1 said stored to the write of two under ${key} (w = 2), which reached no other keeper. Only n3's answer to the earlier write of one was still under way`,
+    `n1 said stored to the write of "two" under ${key} (w = 2), which reached no other keeper. Only n3's answer to the earlier write of "one" was still under way`,
     write,
   );
 }
@@ -92,7 +92,7 @@ async function answerLate(subject: Subject<ConsistentHashing>): Promise<void> {
   const { values } = foundBy(store, read);
   store.expect(
     values.includes('one'),
-    `n2 and n3 stored one under ${key} (w = 2). After that n1 read ${key} (r = 2), and found ${listed(values)}. n3's answer to an earlier read was still under way`,
+    `n2 and n3 stored "one" under ${key} (w = 2). After that n1 read ${key} (r = 2), and found ${listed(values)}. n3's answer to an earlier read was still under way`,
     read,
   );
 }

@@ -51,7 +51,7 @@ async function writeAfterComingBack(subject: Subject<ConsistentHashing>): Promis
   const { values } = await found(store, 'n1', 'k1', 2);
   store.expect(
     String(values) === 'one,two',
-    `n2 wrote one, left, joined again, and wrote two without a context. A read of both keepers found ${listed(values)}`,
+    `n2 wrote "one", left, joined again, and wrote "two" without a context. A read of both keepers found ${listed(values)}`,
     store.operations.at(-1),
     'Neither write replaces the other. If both got the same name, keep counting when you leave or join. If their names differ, find the event in which a keeper dropped a value.',
   );
@@ -93,7 +93,7 @@ async function writeOnThreeSides(subject: Subject<ConsistentHashing>): Promise<v
   const [lost, writer] = [...writers].find(([value]) => !values.includes(value)) ?? [];
   store.expect(
     lost === undefined,
-    `Each of three keepers took ${WRITES_OF_EACH} writes of k1 without a context (w = 1). A read of all three found ${values.length} values, and not ${lost} of ${writer}`,
+    `Each of three keepers took ${WRITES_OF_EACH} writes of k1 without a context (w = 1). A read of all three found ${values.length} values, and not "${lost}" of ${writer}`,
     store.operations.at(-1),
     'A read waits for r answers, and reconciles all of them. Any number of values may stand side by side: drop none of them.',
   );

@@ -34,7 +34,7 @@ export async function writeAfterAConfirmation(subject: Subject<ConsistentHashing
   await store.runFor(500);
   store.expect(
     !leave.answered,
-    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took the value two. It has not reached n2 since, and said ${leave.response?.kind}`,
+    `n3 was asked to leave, and had to hand ${KEY} to n2 and n4. Then it took the value "two". It has not reached n2 since, and said ${leave.response?.kind}`,
     leave,
     'A confirmation covers only the versions that were sent. When you take a write during a handover, all keepers have to confirm the key again.',
   );

@@ -96,7 +96,7 @@ export const allIsWellAfterHealing = clusterProperty<ConsistentHashing>({
       );
       store.expect(
         lost === undefined,
-        `${lost} was written under ${key} and acknowledged, and nobody has it any more: there is ${listed(values.get(key) ?? [])}`,
+        `"${lost}" was written under ${key} and acknowledged, and nobody has it any more: there is ${listed(values.get(key) ?? [])}`,
       );
     }
     // Some nodes may still have old values. Repair has to remove these, so they are not expected.

@@ -38,7 +38,7 @@ export async function expectDelivered(
       for (const { holder, keeper, value } of hints) {
         const { values } = await kept(store, keeper, 'k1');
         if (!values.includes(value)) {
-          return `${holder} held the value ${value} of k1 as a hint for ${keeper}. Its messages were lost for a while, and ${keeper} has ${listed(values)}`;
+          return `${holder} held the value "${value}" of k1 as a hint for ${keeper}. Its messages were lost for a while, and ${keeper} has ${listed(values)}`;
         }
       }
       return undefined;
@@ -86,7 +86,7 @@ async function expectStillHeld(store: Store, held: readonly Hint[]): Promise<voi
     const now = hints[keeper] ?? [];
     store.expect(
       now.includes(value),
-      `${STAND_IN} held the value ${value} of k1 as a hint for ${keeper}, and has not reached ${keeper} since. Now it has ${listed(now)} for ${keeper}`,
+      `${STAND_IN} held the value "${value}" of k1 as a hint for ${keeper}, and has not reached ${keeper} since. Now it has ${listed(now)} for ${keeper}`,
       store.operations.at(-1),
       'One key may have hints for several keepers. Keep each apart, and delete it only when its own keeper has confirmed it.',
     );

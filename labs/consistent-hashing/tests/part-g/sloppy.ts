@@ -53,13 +53,13 @@ export async function expectRead(
   }
   store.expect(
     holders.length > 0,
-    `${sentence}, and no member that it reaches has the value ${value}, as a copy or as a hint`,
+    `${sentence}, and no member that it reaches has the value "${value}", as a copy or as a hint`,
     read,
     'The write was acknowledged, and is gone. Keep a write before you confirm it, reconcile it with those that you have, and keep a hint until its keeper has confirmed it.',
   );
   store.expect(
     false,
-    `${sentence}, although the value ${value} is at ${listed(holders)}`,
+    `${sentence}, although the value "${value}" is at ${holders.join(' and ')}`,
     read,
     `A member answers a read with all that it has of the key: its copy, and its hints for every keeper. ${read.node} reconciles all answers, its own too.`,
   );

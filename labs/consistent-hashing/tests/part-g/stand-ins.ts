@@ -32,7 +32,7 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
     const { hints } = await kept(store, NEXT, 'k1');
     store.expect(
       hints[AWAY]?.includes('two') === true,
-      `${AWAY} was out of reach when two was written under k1. ${NEXT} is the next member of the walk and can be reached, but has ${listed(hints[AWAY] ?? [])} for ${AWAY}`,
+      `${AWAY} was out of reach when "two" was written under k1. ${NEXT} is the next member of the walk and can be reached, but has ${listed(hints[AWAY] ?? [])} for ${AWAY}`,
       store.operations.at(-1),
     );
     await expectNoEmptyHint(store, 'k2');
