@@ -318,6 +318,16 @@ INFO  jepsen.util - 1	:ok	:read	1
     expect((await typed(lab, ...args, '--failed-cas', 'mismatch')).exitCode).toBe(1);
   });
 
+  test('tells the order of two versions, which need not be the order of the writes', async () => {
+    const { lab, paths } = withFiles({
+      'cycle.edn': `{:process 0, :type :ok, :value [[:append :x 1] [:append :y 1]]}
+{:process 1, :type :ok, :value [[:append :x 2] [:append :y 2]]}
+{:process 2, :type :ok, :value [[:r :x [1 2]] [:r :y [2 1]]]}`,
+    });
+    const { stdout } = await typed(lab, 'check', ...paths, '--isolation');
+    expect(stdout).toContain('made an earlier version of x than transaction 2');
+  });
+
   test('tells the isolation of transactions, with the cycle that shows an anomaly', async () => {
     const { lab, paths } = withFiles({
       'skew.edn': `{:process 0, :type :ok, :value [[:r :x nil] [:append :y 1]]}

@@ -22,7 +22,7 @@ export function wordsFor(
     case RT:
       return 'was over before the beginning of';
     default:
-      return `wrote to ${name} before`;
+      return `made an earlier version of ${name} than`;
   }
 }
 
