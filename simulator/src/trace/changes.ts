@@ -84,11 +84,16 @@ function labelOf(path: readonly PathStep[]): string {
   let label = '';
   for (const step of path) {
     if (typeof step === 'number') label += `[${step}]`;
-    else if (typeof step === 'string') label += (label === '' ? '' : '.') + fieldName(step);
+    else if (typeof step === 'string') label = withField(label, fieldName(step));
     else if ('key' in step) label += `[${briefState(step.key, 0)}]`;
     else label += ` ∋ ${briefState(step.member, 1)}`;
   }
   return label;
+}
+
+function withField(label: string, name: string): string {
+  if (label === '') return name;
+  return /^\S+$/.test(name) ? `${label}.${name}` : `${label}[${JSON.stringify(name)}]`;
 }
 
 /** A short description: `count 4 → 5`. */

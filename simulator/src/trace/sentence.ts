@@ -168,13 +168,25 @@ function sendings(sends: readonly Send[], trace: Trace): string[] {
     if (alike.length > 1 && fates.every((fate) => fate === fates[0])) {
       return `sent ${name} ${alike.length} times to ${fates[0]}`;
     }
-    if (alike.length <= MOST_RECEIVERS) return `sent ${name} to ${enumerate(fates)}`;
+    if (alike.length <= MOST_RECEIVERS) {
+      return `sent ${name} to ${enumerate(nodes.map((node) => withFates(node, alike, trace)))}`;
+    }
     const lostCount = fates.filter((fate) => fate.includes(' (lost')).length;
     const aside = lostCount === 0 ? '' : ` (${lostCount} lost)`;
     const times = nodes.length === alike.length ? '' : ` ${alike.length} times`;
     const receivers = nodes.length <= MOST_RECEIVERS ? enumerate(nodes) : `${nodes.length} nodes`;
     return `sent ${name}${times} to ${receivers}${aside}`;
   });
+}
+
+/** A receiver with the fates of the sends to it: `n3 (2 times, 1 lost)`. */
+function withFates(receiver: string, sends: readonly Send[], trace: Trace): string {
+  const fates = sends.filter(({ to }) => to === receiver).map((send) => fateOf(send, trace));
+  if (fates.length === 1) return `${receiver}${fates[0]}`;
+  const counted = [...new Set(fates)]
+    .filter((fate) => fate !== '')
+    .map((fate) => `, ${fates.filter((other) => other === fate).length} ${fate.slice(2, -1)}`);
+  return `${receiver} (${fates.length} times${counted.join('')})`;
 }
 
 /** The fate of a send, if it was lost or corrupted: ` (lost: the queue was full)`. */

@@ -242,3 +242,26 @@ it.each(['""', 'null', '[1]', '{}'])(
     }
   },
 );
+
+it('a sentence names a receiver once, also if only some of its messages are lost', () => {
+  const send = { do: 'send', message: { kind: 'ping' } };
+  const effects = [
+    { ...send, to: 'n3', i: 0 },
+    { ...send, to: 'n2', i: 1 },
+    { ...send, to: 'n3', lost: true },
+  ];
+  const lines = new TraceLines(['n1', 'n2', 'n3']);
+  lines.event({ node: 'n1', kind: 'start', incarnation: 0, effects });
+  expect(say(lines, 1)).toBe('n1 started; sent ping to n3 (2 times, 1 lost) and n2');
+});
+
+it('a sentence quotes a key that is empty or has a space', () => {
+  const state = [
+    [['counts', ''], 2],
+    [['counts', 'a b'], 1],
+  ];
+  const lines = new TraceLines(['n1'])
+    .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['counts'], {}]] })
+    .event({ node: 'n1', kind: 'request', id: 'r1', request: 'add', state });
+  expect(say(lines, 2)).toContain('counts[""] = 2, counts["a b"] = 1');
+});
