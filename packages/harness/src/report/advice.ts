@@ -21,10 +21,14 @@ export function adviceFor(
   }
   if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
+  if (violation.kind === 'expectation' && violation.isNeverMet === true)
+    return guide === undefined ? NEVER_MET : `${NEVER_MET} ${GENERAL}${guide}`;
   return story.advice ?? adviceByKind(failure, kind, subject, how);
 }
 
 const GENERAL = 'General advice for this test: ';
+const NEVER_MET =
+  'Find the code that should make this happen: it may be missing, or a condition may skip it.';
 const ERROR_FIRST =
   'Mend this error first: it stopped the test before the test could judge the rest.';
 

@@ -8,7 +8,7 @@ import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
 import { type Delivery, hasReplied, hasSent, isOfOneKind } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
-import { afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
+import { afterLostMessage, afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
 import { listed } from './listed.ts';
 import { fieldsOf, isSame } from './values.ts';
 
@@ -72,12 +72,14 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
       needsGuide: true,
     };
   }
-  return {
-    at: last,
-    events: [asked, firstCopy],
-    conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them${changeSince(asked, last)}`,
-    ...adviceOnSilence(last, trace),
-  };
+  return (
+    afterLostMessage(asked, { firstCopy, last, since }, trace) ?? {
+      at: last,
+      events: [asked, firstCopy],
+      conclusion: `${last.node} has got the same ${name} from ${asked.node} ${copies.length} times, and sent nothing back at any of them${changeSince(asked, last)}`,
+      ...adviceOnSilence(last, trace),
+    }
+  );
 }
 
 /** A single server has no reason to keep a client waiting. A server of a group may have one. */

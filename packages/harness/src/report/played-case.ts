@@ -1,10 +1,11 @@
 // A property may do more than its case says: it may pass a request on to other nodes, add faults, or use the case only to steer a
 // scene of its own. The report tells what happened.
 
-import { readTrace, type TraceEvent } from '@netsplit/simulator';
+import { readTrace, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Operation } from '../contract/operation.ts';
 import type { PlannedOperation, SceneCase } from '../property/arbitrary/scene.ts';
 import type { FailureReport } from './failure-report.ts';
+import { isHealing } from './healing.ts';
 import { listed } from './listed.ts';
 import { requestText } from './request-text.ts';
 import type { Story } from './story.ts';
@@ -29,7 +30,8 @@ export function playedCase(
     !steering.has(event.id) &&
     (!isQuestion(event) || inStory.has(event.n));
   const before = trace.events.filter(({ n }) => n <= until);
-  if (steering.size > 0 || before.some(isAdded)) return { script: scriptOf(trace, until, isTold) };
+  if (steering.size > 0 || before.some((event) => isAdded(event, scene, trace)))
+    return { script: scriptOf(trace, until, isTold) };
   const told = new Set(before.filter(isTold).flatMap((event) => ('id' in event ? [event.id] : [])));
   const added = addedLines(
     scene.operations,
@@ -83,7 +85,8 @@ export function requestLines(
 }
 
 /** Whether an event begins a fault that the test added to those of its case. The healing at the end of each case is none. */
-function isAdded(event: TraceEvent): boolean {
-  if (event.kind !== 'fault' || event.record === undefined) return false;
-  return !['heal', 'restart', 'resume'].includes(event.record.kind);
+function isAdded(event: TraceEvent, { faults }: SceneCase, trace: Trace): boolean {
+  if (event.kind !== 'fault' || isHealing(event, trace)) return false;
+  // A fault that was added before the first event has no record of its own. It follows those of the case in the header.
+  return event.record !== undefined || event.fault >= faults.length;
 }

@@ -65,7 +65,7 @@ export async function reportFailure(
           ownRoles: test.kind === 'example' ? ownRolesOf(subject) : {},
         });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
-  const story = isSearched ? searchedStory(timed, recorded.text) : timed;
+  const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
   const { events, printed, conclusion } = story;
   const report = {
     test: failure.test,

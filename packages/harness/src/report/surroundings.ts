@@ -1,5 +1,6 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { crashBegunBy, isIdleCrash } from './crash.ts';
+import { healsNothing } from './healing.ts';
 import { isBeside } from './question.ts';
 import { isShown } from './shown.ts';
 
@@ -32,11 +33,11 @@ export function withSurroundings(
       event.n > first &&
       event.n < last &&
       (event.kind === 'fault'
-        ? !isHealedAtOnce(event, trace) && !isIdleCrash(event, trace)
+        ? !isHealedAtOnce(event, trace) && !isIdle(event, trace)
         : event.kind === 'drop' && numbers.has(event.cause[0])),
   );
   const faultBefore = trace.events.findLast(
-    (event) => event.kind === 'fault' && event.n < first && !isIdleCrash(event, trace),
+    (event) => event.kind === 'fault' && event.n < first && !isIdle(event, trace),
   );
   const [end] = chosen;
   // A crash of the node itself explains what it no longer knows, so less important events make room for it.
@@ -57,6 +58,10 @@ export function withSurroundings(
     if (chosen.size < MOST_EVENTS) chosen.add(event);
   }
   return [...chosen].toSorted((one, other) => one.n - other.n);
+}
+
+function isIdle(fault: TraceEvent, trace: Trace): boolean {
+  return isIdleCrash(fault, trace) || healsNothing(fault, trace);
 }
 
 /** Whether a split or cut was healed in the same instant, before it cost a message. */

@@ -1,8 +1,10 @@
 // Stalls in which a reply was lost, and its sender does not reply to the copies of the message.
 
 import { nameOf, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { followersOf } from './followers.ts';
 import type { Asked } from './heartbeats.ts';
 import { listed } from './listed.ts';
+import { lossOf } from './loss.ts';
 import { forgottenBetween } from './provenance.ts';
 import { type Delivery, hasReplied, replyOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -80,6 +82,31 @@ export function afterLostReply(
     events: [asked, answered, ...shown],
     conclusion,
     advice: `${look} at what has changed ${when}. If ${node} holds the ${name} back since then, find out what it waits for, and whether it has to.`,
+  };
+}
+
+/** A server of a group may reply when it hears from other servers. Explains its silence if its last message to the asker was lost. */
+export function afterLostMessage(
+  asked: Asked,
+  { firstCopy, last, since }: Pick<Copies, 'firstCopy' | 'last' | 'since'>,
+  trace: Trace,
+): Stall | undefined {
+  const { node } = last;
+  const sent = trace.events.findLast(
+    (event) =>
+      event.node === node &&
+      event.effects.some((effect) => effect.do === 'send' && effect.to === asked.node),
+  );
+  if (sent?.kind !== 'message' || sent.from === asked.node || sent.n > firstCopy.n)
+    return undefined;
+  const loss = lossOf(sent, trace);
+  if (loss?.to !== asked.node || !followersOf(asked, trace).has(sent.n)) return undefined;
+  return {
+    at: firstCopy,
+    events: [asked, sent, loss.event],
+    conclusion: `${node} sent ${nameOf(loss.message)} to ${asked.node} at #${sent.n}, and that message was lost. ${since}`,
+    advice: `If the lost message answers the ${nameOf(last.message)}, let ${node} send it again for each copy.`,
+    needsGuide: true,
   };
 }
 

@@ -1,0 +1,47 @@
+import { type FailureReport, type LabTest, loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+
+const checks = new Map();
+const AS_DRAWN = { shrink: false };
+
+/** @param shrink false where the report of the drawn case shows enough, and shrinking takes seconds */
+async function reportOf(
+  lab: string,
+  mutant: string,
+  id: string,
+  { shrink = true } = {},
+): Promise<FailureReport> {
+  const labDir = join(import.meta.dirname, '../../labs', lab);
+  const { tests } = (await import(join(labDir, 'tests/index.ts'))) as { tests: readonly LabTest[] };
+  const subject = await loadSubject({ labDir, source: { mutant }, checks });
+  const chosen = tests
+    .filter((test) => test.id === id)
+    .map((test): LabTest => ({ ...test, run: (on, how) => test.run(on, { ...how, shrink }) }));
+  const [result] = await runTests({ tests: chosen, subject });
+  if (result?.failure === undefined) throw new Error(`${mutant} does not fail ${id}`);
+  return result.failure;
+}
+
+it('blames no event if a search found no run', async () => {
+  const { text, advice } = await reportOf('swim', 'own-suspicion-not-refuted', 'C7');
+  expect(text).not.toMatch(/What led there|chose the order/);
+  expect(advice).toMatch(/^Find the code that should make this happen.* General advice/);
+});
+
+it('lists the faults that a test adds before the run begins', async () => {
+  const { text } = await reportOf('transactions', 'spanner-shared-snapshot', 'F6', AS_DRAWN);
+  expect(text).toMatch(/· at 0 ms .*clock.* 49 ms/);
+});
+
+it('tells of no end of faults in a run without faults', async () => {
+  const { text } = await reportOf('byzantine-agreement', 'abandoned-payment-stays', 'E6');
+  expect(text).toContain('faults: none');
+  expect(text).not.toMatch(/network healed|faults ended/);
+});
+
+it('names a lost message that a server sent before it ignored the retries', async () => {
+  const { conclusion, text } = await reportOf('byzantine-agreement', 'reply-not-repeated', 'D13');
+  expect(conclusion).toMatch(/^s4 sent reply to c1 at #\d+, and that message was lost/);
+  expect(text).toMatch(/s4's reply.* to c1 was lost/);
+});
