@@ -45,3 +45,29 @@ it('names a lost message that a server sent before it ignored the retries', asyn
   expect(conclusion).toMatch(/^s4 sent reply to c1 at #\d+, and that message was lost/);
   expect(text).toMatch(/s4's reply.* to c1 was lost/);
 });
+
+it.each([
+  ['byzantine-agreement', 'votes-counted-twice', 'C9'],
+  ['crdts', 'no-destination-clock', 'D8'],
+])('shows both deliveries of a doubled message: %s %s', async (lab, mutant, id) => {
+  const { events } = await reportOf(lab, mutant, id);
+  const first = events
+    .at(-1)
+    ?.sentence.match(/^the network repeated the delivery of #(\d+): /)?.[1];
+  expect(events.map(({ n }) => n)).toContain(Number(first));
+});
+
+it('concludes that a search doubled a message', async () => {
+  const { conclusion } = await reportOf('crdts', 'commits-appended-twice', 'F7');
+  expect(conclusion).toMatch(/the network delivered the message twice$/);
+});
+
+it('shows all of a short searched run, also a message that had no effect', async () => {
+  const { text } = await reportOf('byzantine-agreement', 'early-votes-dropped', 'C8');
+  expect(text).toMatch(/s2 got commit.* from s3$/m);
+});
+
+it('shows the last change of the entry that went wrong', async () => {
+  const { text } = await reportOf('primary-backup', 'a-late-state-undoes', 'B18');
+  expect(text).toMatch(/s2 got state.*store\[x\] removed/);
+});

@@ -1,4 +1,5 @@
 import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { earlierDeliveryOf } from './doubled-message.ts';
 import { isSame } from './values.ts';
 import { firstAttemptOf, type Forgotten, type Step } from './provenance.ts';
 
@@ -36,7 +37,8 @@ export function conclusionOf(
 /** Explains why a node did something again: the network duplicated or delayed a message, or the sender retried. */
 function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
   const again = `At #${end.n} ${end.node} did again what it had done at #${first.n}`;
-  if (first.cause[0] === end.cause[0]) return `${again}: the network delivered the message twice`;
+  if (first.cause[0] === end.cause[0] || earlierDeliveryOf(end, trace) === first)
+    return `${again}: the network delivered the message twice`;
   if (end.cause[0] < first.cause[0]) {
     return `${again}: an older message (sent at #${end.cause[0]}) arrived late`;
   }

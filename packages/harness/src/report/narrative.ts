@@ -8,8 +8,10 @@ import {
 } from '@netsplit/simulator';
 import type { Contract } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
+import type { TestKind } from '../testing/test-description.ts';
 import { changesOfAsked } from './asked-entry.ts';
 import { conclusionOf } from './conclusion.ts';
+import { doubledWords } from './doubled-message.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
@@ -20,15 +22,18 @@ import { didNothing } from './did-nothing.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
 import { networkOf, scriptBeyond, scriptOf } from './script.ts';
+import { sideStepsOf } from './side-steps.ts';
 import { lastChangesOf, lossesOf } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from './stall.ts';
-import { type Story, told, type ToldEvent, withTimers } from './story.ts';
+import { type Story, told, toldEvent, type ToldEvent, withTimers } from './story.ts';
 import { withSurroundings } from './surroundings.ts';
 import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
 import { withUnhandled } from './unhandled-story.ts';
 
 interface StoryOptions {
+  /** The story of a random or searched run gets more events, and points out doubled messages. */
+  readonly kind?: TestKind;
   /** The requests to leave out, because they only steer the test. */
   readonly steering?: ReadonlySet<RequestId>;
   /** The events that a random walk took out of order. */
@@ -59,6 +64,7 @@ export function storyOf(
   text: string,
   violation: Violation,
   {
+    kind = 'example',
     steering = new Set(),
     disturbed = [],
     advice = '',
@@ -80,13 +86,22 @@ export function storyOf(
     .flatMap((step) => lateCopyAt(step, trace) ?? [])
     .find(({ events }) => events.every(({ n }) => n <= end));
   const named = numberedIn(violation.sentence, trace).slice(0, MOST_NAMED);
-  const added = [...new Set([...named, ...effectsOf(steps, trace), ...(copy?.events ?? [])])]
+  const shown = story.events.flatMap(({ n }) => trace.eventAt(n) ?? []);
+  // The last event of a stall or an endless loop shows no wrong value.
+  const beside = ['stalled', 'runaway'].includes(violation.kind)
+    ? []
+    : sideStepsOf(shown, trace, kind);
+  const added = [
+    ...new Set([...named, ...beside, ...effectsOf(steps, trace), ...(copy?.events ?? [])]),
+  ]
     .toSorted((one, other) => one.n - other.n)
     .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
-  const all = [...story.events, ...told(added, trace).events].filter(isTold);
+  const all = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
   const events = (advice.includes('setTimer') ? withTimers(all, trace) : all).map((one) => ({
     ...one,
-    sentence: withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn),
+    sentence:
+      (kind === 'example' ? '' : doubledWords(trace.eventAt(one.n), trace)) +
+      withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn),
   }));
   return {
     ...story,

@@ -57,6 +57,7 @@ export async function reportFailure(
     recorded === undefined
       ? NO_STORY
       : storyOf(recorded.text, violation, {
+          kind: test.kind,
           steering: recorded.steering,
           disturbed: walk?.events,
           advice: violation.advice ?? (typeof test.guide === 'string' ? test.guide : ''),

@@ -35,17 +35,22 @@ export interface Story {
 
 /** @param said the sentence that the events explain. If it mentions timers, each event also tells which timers it set */
 export function told(events: readonly TraceEvent[], trace: Trace, said = ''): Story {
-  const timers = speaksOfTimers(said) ? timerWords : () => '';
   const end = events.at(-1)?.n ?? 0;
   return {
     script: [...networkOf(trace), ...scriptOf(trace, end)],
     until: end,
     printed: printedIn(trace, end),
-    events: events.slice(-MOST_EVENTS).map((event) => ({
-      n: event.n,
-      atMs: event.t / 1000,
-      sentence: sentence(event, trace) + timers(event) + lostWriteWords(event, trace),
-    })),
+    events: events.slice(-MOST_EVENTS).map((event) => toldEvent(event, trace, said)),
+  };
+}
+
+/** One event of {@link told}. */
+export function toldEvent(event: TraceEvent, trace: Trace, said = ''): ToldEvent {
+  const timers = speaksOfTimers(said) ? timerWords(event) : '';
+  return {
+    n: event.n,
+    atMs: event.t / 1000,
+    sentence: sentence(event, trace) + timers + lostWriteWords(event, trace),
   };
 }
 
