@@ -1,5 +1,12 @@
+import { runTests } from '@netsplit/harness';
 import { describe, expect, test } from 'vitest';
-import { failuresWith, sentencesOf, type Edit } from './edited-reference.ts';
+import {
+  editedReference,
+  failuresWith,
+  sentencesOf,
+  testsOf,
+  type Edit,
+} from './edited-reference.ts';
 
 // Each case edits the reference a little, and runs only a test that looks at the edited behaviour.
 
@@ -104,6 +111,27 @@ test(
       ],
     ];
     expect(sentencesOf(await failuresWith('lamport-clocks', edits, 'E9'))).toEqual([]);
+  },
+  TIMEOUT_MS,
+);
+
+test(
+  'an endpoint that doubles the pause of each text without a limit passes B7',
+  async () => {
+    const doubling: Edit = [
+      'endpoint.ts',
+      'this.setTimer(name, RESEND_AFTER_MS);',
+      'text.pauseMs = 2 * (text.pauseMs ?? 100); this.setTimer(name, text.pauseMs);',
+    ];
+    const subject = await editedReference(
+      'lamport-clocks',
+      [doubling],
+      'replace',
+      'another-solution',
+    );
+    const tests = (await testsOf('lamport-clocks')).filter(({ id }) => id === 'B7');
+    const results = await runTests({ tests, subject, twice: false });
+    expect(results.map(({ failure }) => failure?.violation.sentence)).toEqual([undefined]);
   },
   TIMEOUT_MS,
 );
