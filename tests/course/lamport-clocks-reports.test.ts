@@ -9,6 +9,27 @@ async function reportOf(id: string, file: string, was: string, now: string): Pro
 }
 
 test.each([
+  [
+    'A4',
+    'process',
+    'this.send(request.to, ',
+    'this.broadcast(',
+    /R was asked to tell Q something, and sent a message to P/,
+  ],
+  [
+    'C4',
+    'contender',
+    'this.queue.splice(at, 1);',
+    'this.queue.splice(at, 1); if (process === this.id) this.queue = this.queue.filter(({ time }) => time !== first.time);',
+    /leaving took both requests out/,
+  ],
+  [
+    'F2',
+    'hybrid-process',
+    'this.clock = { l, c };',
+    "if (event !== 'receive') this.clock = { l, c };",
+    /the event before stored its l/,
+  ],
   ['A1', 'process', "this.tick('act');", '', /p1 was asked to act, and that event has 0 outputs/],
   ['B1', 'endpoint', "this.output('delivered', { from, text });", '', /at #4 arrived at #10/],
   ['B2', 'endpoint', 'this.unconfirmed.set(to, waiting);', '', /fired at #9, and p1 sent nothing/],

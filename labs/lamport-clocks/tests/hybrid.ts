@@ -131,7 +131,7 @@ function adviceFor(told?: HybridStamped, right?: HybridTime): string | undefined
 function ruleOfL({ data }: HybridStamped): string {
   return data.event === 'receive'
     ? 'At a receipt, l is the greatest of three: l of the event before, l of the message, and Math.floor(this.now()).'
-    : 'At an act or a sending, l is the greater of two: l of the event before, and Math.floor(this.now()). It never ticks.';
+    : 'At an act or a sending, l is the greater of two: l of the event before, and Math.floor(this.now()). It never ticks. If your code does that, check that the event before stored its l in the clock, also if it was a receipt.';
 }
 
 function ruleOfC({ data }: HybridStamped): string {

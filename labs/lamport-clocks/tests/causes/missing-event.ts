@@ -13,6 +13,7 @@ const PLACES = {
 
 /**
  * Fails at the first event of a process that has not exactly one output, or at a message for it that was never sent.
+ * Also fails at a message that it was sent though the request named another process.
  * Code that stamps nothing at all is left to the guide of the test.
  */
 export function blameMissingEvent<P extends Clocks>(cluster: Cluster<P>, node: NodeId): void {
@@ -28,6 +29,14 @@ export function blameMissingEvent<P extends Clocks>(cluster: Cluster<P>, node: N
         `${act.node} was asked to tell ${node} something, and sent it ${count} messages`,
         event,
         "In onRequest, for 'tell': move the clock, and then send one message to request.to with this.send.",
+      );
+    }
+    if (act.kind === 'requested' && act.request.kind === 'tell' && act.request.to !== node) {
+      cluster.expect(
+        cluster.sent((sent) => sent.event === event && sent.to === node).length === 0,
+        `${act.node} was asked to tell ${act.request.to} something, and sent a message to ${node}`,
+        event,
+        "In onRequest, for 'tell': send one message, with this.send(request.to, …). this.broadcast sends to every peer, and each receipt is an event.",
       );
     }
     const kind = kindOfEvent(act);

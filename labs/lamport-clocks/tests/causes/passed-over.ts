@@ -30,6 +30,21 @@ export function passedOver(
     waiting.length > 1
       ? `${waiting.length} requests of ${other} were not released. The queue keeps each of them, however many they are. `
       : '';
+  const tie = acts.find(
+    (act) =>
+      act.kind === 'output' &&
+      act.output === 'left' &&
+      act.node === node &&
+      act.data.time === request.payload.time &&
+      act.event > request.act.event &&
+      act.event <= event,
+  );
+  if (release === undefined && tie !== undefined) {
+    return {
+      why: `${why}. At #${tie.event} it left for a request of its own that also had the time ${request.payload.time}`,
+      advice: `${longWait(acts, entry, other)}${several}See whether leaving took both requests out of the queue: find a request by its time and its process. ${ORDER_OF_THE_QUEUE}`,
+    };
+  }
   if (release === undefined) {
     return { why, advice: longWait(acts, entry, other) + several + ORDER_OF_THE_QUEUE };
   }
