@@ -191,7 +191,10 @@ async function expectATextUnchanged(subject: Subject<FifoLinks>): Promise<void> 
 }
 
 /** Waits for as long as texts are delivered. A sender may send only one text again each time its timer fires. */
-async function expectAllDelivered(cluster: Cluster<FifoLinks>, advice?: string): Promise<void> {
+export async function expectAllDelivered(
+  cluster: Cluster<FifoLinks>,
+  advice?: string,
+): Promise<void> {
   for (let before = Infinity; undelivered(cluster) < before;) {
     before = undelivered(cluster);
     await cluster.runFor(PATIENCE_MS);
