@@ -26,7 +26,7 @@ import {
   without,
 } from './memberships.ts';
 import { type Called, expectOneEach, moves, placed } from './placement.ts';
-import { counted, toldMembership } from './told.ts';
+import { counted } from './told.ts';
 
 // Part C: rendezvous hashing, jump hash and Maglev.
 
@@ -68,6 +68,7 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
   violates: 'the highest random weight wins',
   cases: fc.record({ membership: memberships(), keys }),
   told: (one) => [
+    `bits: ${one.membership.bits}`,
     `members: ${namesOf(one.membership).join(', ')}`,
     `scores of ${one.membership.bits} bits`,
     `keys: ${one.keys.join(', ')}`,
@@ -136,7 +137,7 @@ const rendezvousIsMonotone = functionProperty<ConsistentHashing, Leaving>({
   violates: 'monotonicity: no key moves from one old member to another',
   cases: leaving,
   told: (one) => [
-    ...toldMembership(one.membership),
+    `members: ${namesOf(one.membership).join(', ')}`,
     `leaving member: ${one.leaver}`,
     `keys: ${one.keys.join(', ')}`,
   ],

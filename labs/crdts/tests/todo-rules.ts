@@ -34,14 +34,19 @@ export function expectedTasks(writes: readonly TodoWrite[]): readonly Task[] {
 
 export function toldTasks(tasks: unknown): string {
   if (!Array.isArray(tasks)) return 'no list';
-  return `[${tasks.map((task: Task | null) => `${task?.title} at ${JSON.stringify(task?.hour)}`).join(', ')}]`;
+  return `[${tasks.map((task: Task | null) => `${toldTitle(task?.title)} at ${JSON.stringify(task?.hour)}`).join(', ')}]`;
 }
 
 export function toldWrite({ device, update }: TodoWrite): string {
   if (update.kind === 'undo') return `${device} undoes`;
   return update.kind === 'finish'
-    ? `${device} finishes ${update.title}`
-    : `${device} plans ${update.title} at ${update.hours.join(' or ')}`;
+    ? `${device} finishes ${toldTitle(update.title)}`
+    : `${device} plans ${toldTitle(update.title)} at ${update.hours.join(' or ')}`;
+}
+
+/** Quotes a title unless it is one word. */
+function toldTitle(title: string | undefined): string {
+  return /^\w+$/.test(String(title)) ? String(title) : JSON.stringify(title);
 }
 
 function writeOf(cluster: Replicas, id: RequestId | undefined): TodoWrite | undefined {

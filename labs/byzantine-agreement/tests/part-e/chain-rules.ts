@@ -132,8 +132,12 @@ class Ledger {
     const to = this.#chain[at]?.payment?.to ?? null;
     const count = at === -1 ? 0 : this.#chain.length - at;
     if (response.to === to && response.confirmations === count) return undefined;
+    const inChain =
+      at === -1
+        ? 'has no such payment, so the receipt is null with 0 confirmations'
+        : `says ${JSON.stringify(to)} (confirmations: ${count})`;
     return [
-      `answered that ${JSON.stringify(coin)} went to ${JSON.stringify(response.to)} with ${response.confirmations} confirmations; its chain says ${JSON.stringify(to)} with ${count}`,
+      `answered that ${JSON.stringify(coin)} went to ${JSON.stringify(response.to)} (confirmations: ${response.confirmations}), but its chain ${inChain}`,
       ADVICE.receipt,
     ];
   }

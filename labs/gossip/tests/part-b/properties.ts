@@ -194,12 +194,13 @@ const inEveryRun = clusterExploration<AntiEntropy>({
       },
       {
         kind: 'always',
-        name: 'two sites with the same stamp have the same',
+        name: 'two sites with the same stamp have the same value',
         holds: ({ histories }) => {
           const values = new Map<string, string | null>();
           for (const { stamp, value } of Object.values(histories).flatMap(changesOf)) {
             const it = `${stamp.time} ${stamp.site}`;
-            if ((values.get(it) ?? value) !== value) return `(${it}) stands for two values`;
+            if ((values.get(it) ?? value) !== value)
+              return `the stamp (${it}) stands for two values`;
             values.set(it, value);
           }
           return true;

@@ -74,7 +74,11 @@ export function whyWrong(
   const answered = others.filter(({ end }) => end < Infinity).toSorted((a, b) => a.end - b.end);
   const before = answered.filter(({ end }) => end < wrong.end).slice(-2);
   const later = answered.filter((one) => one.end > wrong.end && isWrite(one.operation.request));
-  const answers = [...before, ...later.slice(0, 2)].map(
+  // This write proves a read stale, and a slow read has many answers after it.
+  const overlooked = answered
+    .filter((one) => one.end < wrong.begin && isWrite(one.operation.request))
+    .slice(-1);
+  const answers = [...new Set([...overlooked, ...before, ...later.slice(0, 2)])].map(
     (one) =>
       `'${nearDifference(resultOf(one), result)}' for ${told(one.operation.request)} (${one.operation.node}, #${cluster.acts[one.end]?.event})`,
   );
