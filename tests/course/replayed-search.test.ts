@@ -26,3 +26,18 @@ test('the replay of a search says whether changed code fails in another run, or 
     why: expect.stringContaining('finds no failure now'),
   });
 });
+
+test('the run of a search waits for a timer of half a minute, and so does its replay', async () => {
+  const traceDir = mkdtempSync(join(tmpdir(), 'netsplit-search-'));
+  onTestFinished(() => rmSync(traceDir, { recursive: true }));
+  const tests = (await testsOf('lamport-clocks')).filter(({ id }) => id === 'C8');
+  const subject = await loadSubject({
+    labDir: join(labDir, '../lamport-clocks'),
+    source: { mutant: 'timeout-for-a-word' },
+  });
+  const [result] = await runTests({ tests, subject, traceDir });
+  expect(result?.failure?.text).not.toContain('a random number');
+  expect(result?.failure?.events.at(-1)?.sentence).toContain('output entered');
+  const trace = readFileSync(result?.failure?.traceFile ?? '', 'utf8');
+  expect(await replay(trace, subject, { tests })).toMatchObject({ kind: 'same' });
+});

@@ -6,7 +6,7 @@ import type { Protocol } from '../contract/contract.ts';
 type Pending = ReturnType<ManualScheduler['pending']>[number];
 type Steps = readonly { readonly action?: ClusterAction }[];
 
-/** Virtual time of each step, because an explored run has no times. Longer than any timer of a lab. */
+/** Virtual time of each step, because an explored run has no times. The step of a longer timer takes longer. */
 const STEP_MS = 10_000;
 
 /**
@@ -50,6 +50,18 @@ export async function playOut<P extends Protocol>(
   };
   const isAt = (event: Pending, node: NodeId): boolean => cluster.nodes[event.node] === node;
 
+  let timersPlayed = 0;
+  const waitForLongTimer = async (node: NodeId, name: string): Promise<void> => {
+    // A replay may have fired the timer at the very end of the last step.
+    const hasFired = cluster.acts.filter(({ kind }) => kind === 'timer').length > timersPlayed;
+    const timer = cluster
+      .pending()
+      .find((event) => event.kind === 'timer' && event.node === node && event.name === name);
+    if (hasFired || timer !== undefined) timersPlayed += 1;
+    const leftMs = (timer?.atMs ?? 0) - cluster.nowMs;
+    if (!hasFired && leftMs > STEP_MS) await cluster.runFor(leftMs - 1);
+  };
+
   const restartNode = async (node: NodeId): Promise<void> => {
     await injectFault({ kind: 'restart', atMs: cluster.nowMs, node });
     await choose((event) => event.kind === 'start' && isAt(event, node));
@@ -89,6 +101,7 @@ export async function playOut<P extends Protocol>(
         break;
       }
       case 'timer':
+        await waitForLongTimer(action.node, action.timer);
         await choose(
           (event) =>
             event.kind === 'timer' && isAt(event, action.node) && event.name === action.timer,
