@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -13,4 +14,46 @@ test('verify --record names a mutant that its own test does not catch', async ()
   expect(await asked(lab, ...RECORD)).toMatchObject({
     labs: [{ uncaught: [{ mutant: 'never-asks-again', test: 'A1' }] }],
   });
+});
+
+/** Adds a test B2 that fails each code if `fails` is true, and counts its runs in a file. */
+function addCountedTest(lab: LoneLab, fails: string, sentence: string): void {
+  lab.write('runs', '');
+  lab.write(
+    'tests/index.ts',
+    `import { appendFileSync } from 'node:fs';
+import { labTest } from '@netsplit/harness';
+import { tests as two } from './two.ts';
+export const tests = [...two, labTest({
+  id: 'B2', title: 'counted', reading: two[0].reading,
+  run: async (subject) => {
+    appendFileSync(${JSON.stringify(join(lab.dir, 'runs'))}, '.');
+    subject.cluster({ nodes: { s1: 'server' } }).expect(!(${fails}), '${sentence}');
+  },
+})];`,
+  );
+}
+
+test('verify --record runs a reworded test only on the code that failed it', async () => {
+  const lab = new LoneLab();
+  lab.write('tests/two.ts', lab.read('tests/index.ts'));
+  const manifest = JSON.parse(lab.read('lab.json'));
+  manifest.tests.push({ id: 'B2', part: 'B', kind: 'example', points: 1, property: 'It counts.' });
+  lab.write('lab.json', JSON.stringify(manifest));
+  const record = async (fails: string, sentence: string) => {
+    addCountedTest(lab, fails, sentence);
+    expect(await lab.document(RECORD)).toMatchObject({ exitCode: 0 });
+    const { mutants } = JSON.parse(lab.read('mutants/failures.json'));
+    return [lab.read('runs') !== '', mutants['never-asks-again'].fails.B2];
+  };
+  expect(await record('false', 'the server has said nothing')).toEqual([true, undefined]);
+  expect(await record('false', 'the server has not answered')).toEqual([false, undefined]);
+  expect(await record('true', 'the server has not answered')).toEqual([
+    true,
+    'expectation: the server has not answered',
+  ]);
+  expect(await record('true', 'the server has said nothing')).toEqual([
+    true,
+    'expectation: the server has said nothing',
+  ]);
 });

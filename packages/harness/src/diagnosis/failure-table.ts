@@ -4,7 +4,13 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Quarry } from '../hunt/par.ts';
 import type { CheckCache } from '../subject/files.ts';
-import { hashOfGiven, hashOfTests, type TestVersion, withoutComments } from './test-version.ts';
+import {
+  hashOfGiven,
+  hashOfTests,
+  type TestLogic,
+  type TestVersion,
+  withoutComments,
+} from './test-version.ts';
 import { listMutants, sourceOf, SubjectError, type SubjectSource } from '../subject/index.ts';
 
 /**
@@ -21,6 +27,8 @@ export interface FailureTable {
   readonly mutants: Readonly<Record<string, MutantFailures>>;
   /** Hash of all tests → the tests at that time, by the hash of their module. Has an entry for each hash that a record was made with. */
   readonly tests?: Readonly<Record<string, TestVersion>>;
+  /** Tells a reworded module of `tests` from one that checks something else. Older versions of Netsplit wrote none. */
+  readonly logic?: TestLogic;
 }
 
 /** The tests that some code fails. */

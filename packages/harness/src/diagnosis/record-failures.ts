@@ -24,7 +24,13 @@ import {
   writeFailureTable,
 } from './failure-table.ts';
 import { mannerOf } from './manner.ts';
-import { changedTests, hashOfTests, type TestVersion, versionOfTests } from './test-version.ts';
+import {
+  changedTests,
+  hashOfTests,
+  rewordedTests,
+  type TestVersion,
+  versionOfTests,
+} from './test-version.ts';
 
 /** Code whose record in the table is missing or out of date. Plain data, so that it can be sent to another thread. */
 export interface DueCode {
@@ -33,6 +39,8 @@ export interface DueCode {
   readonly source: SubjectSource;
   /** The ids of the tests to run. The record is up to date for all others. */
   readonly tests: readonly string[];
+  /** Those of the tests in which only sentences have changed. They cannot change the bug hunt. */
+  readonly reworded?: readonly string[];
   /** The code's record in the table; absent if the code has changed since. */
   readonly known?: MutantFailures;
 }
@@ -42,7 +50,7 @@ export type FoundFailures = Omit<MutantFailures, 'of'>;
 
 /**
  * Brings a lab's table up to date. Runs all tests on new and changed mutants, and on the others only the tests whose modules
- * have changed.
+ * have changed. If only the sentences of a test have changed, it runs only on the code that failed it.
  *
  * @param options.onMutant called before the tests of a mutant run or, with `share`, when its result arrives
  * @param options.share runs the due tests, for example in other threads, and yields the results in any order. By default the
@@ -66,7 +74,8 @@ export async function recordFailures(options: {
     hashOfTests(labDir),
   ]);
   if (stale.length === 0) return [];
-  const version = await versionOfTests(labDir, tests);
+  const { version, logic } = await versionOfTests(labDir, tests);
+  const allLogic = { ...table.logic, ...logic };
   const checks: CheckCache = new Map();
   const due: DueCode[] = [];
   const hashes: string[] = [];
@@ -77,11 +86,15 @@ export async function recordFailures(options: {
     const known = name === STARTER ? table.starter : table.mutants[name];
     const before = versionWith(table, known, code);
     const changed = before && changedTests(before, version);
+    const reworded = before === undefined ? [] : rewordedTests(before, version, allLogic);
+    const isDue = (id: string): boolean =>
+      reworded.includes(id) ? known?.fails[id] !== undefined : (changed?.has(id) ?? true);
     hashes.push(hashWith(hashed, code));
     due.push({
       name,
       source,
-      tests: tests.map(({ id }) => id).filter((id) => changed?.has(id) ?? true),
+      tests: tests.map(({ id }) => id).filter(isDue),
+      reworded: reworded.filter(isDue),
       ...(changed !== undefined && known !== undefined && { known }),
     });
   }
@@ -102,6 +115,7 @@ export async function recordFailures(options: {
       ),
       // Older versions are needed until all records are made with the new one.
       tests: { ...(left > 0 && table.tests), [hashed]: version },
+      logic: left > 0 ? allLogic : logic,
     });
   await keep();
   const inThisThread = async function* (): AsyncGenerator<readonly [number, FoundFailures]> {
@@ -159,7 +173,7 @@ interface RecordedLab {
 
 async function failuresIn(
   { labDir, tests, checks, runs }: RecordedLab,
-  { name, source, tests: due, known }: DueCode,
+  { name, source, tests: due, reworded = [], known }: DueCode,
 ): Promise<FoundFailures> {
   const dueTests = tests.filter(({ id }) => due.includes(id));
   const subject = await loadSubject({ labDir, source, checks });
@@ -181,7 +195,9 @@ async function failuresIn(
     isThere &&
     !dueTests.some(
       ({ id, property, input }) =>
-        (property ?? input) !== undefined && (id in fails || known?.fails[id] !== undefined),
+        (property ?? input) !== undefined &&
+        !reworded.includes(id) &&
+        (id in fails || known?.fails[id] !== undefined),
     );
   if (known !== undefined && isSameHunt) {
     return { fails, ...(known.quarry !== undefined && { quarry: known.quarry }) };

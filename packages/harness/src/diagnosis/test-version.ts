@@ -5,9 +5,13 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { allowSources } from '../subject/lab-file.ts';
 import type { LabTest } from '../testing/lab-test.ts';
+import { withoutSentences } from './sentences.ts';
 
 /** Hash of a module with all that it imports → the ids of the tests that it exports. */
 export type TestVersion = Readonly<Record<string, readonly string[]>>;
+
+/** Hash of a module → its hash without its sentences. */
+export type TestLogic = Readonly<Record<string, string>>;
 
 const INDEX = 'tests/index.ts';
 const GIVEN = 'given.ts';
@@ -30,7 +34,7 @@ export async function hashOfGiven(labDir: string): Promise<string> {
 export async function versionOfTests(
   labDir: string,
   tests: readonly LabTest[],
-): Promise<TestVersion> {
+): Promise<{ readonly version: TestVersion; readonly logic: TestLogic }> {
   const all = (await bundled(labDir, [INDEX])).modules.filter((path) => path.startsWith('tests/'));
   const { texts } = await bundled(labDir, all);
   const modules = all.map((path, index) => ({ path, text: texts[index] ?? '' }));
@@ -43,13 +47,17 @@ export async function versionOfTests(
   const { tests: defined } = (await load(INDEX)) as { tests: readonly LabTest[] };
   const left = new Set(tests.map((test) => defined.find(({ id }) => id === test.id) ?? test));
   const version: Record<string, readonly string[]> = {};
+  const logic: Record<string, string> = {};
   for (const { path, text } of modules) {
     const module = await load(path);
     const own = [...left].filter((test) => holds(module, test));
     for (const test of own) left.delete(test);
-    if (own.length > 0) version[hash([text])] = own.map(({ id }) => id);
+    if (own.length === 0) continue;
+    const hashed = hash([text]);
+    version[hashed] = own.map(({ id }) => id);
+    logic[hashed] = hash(withoutSentences(text));
   }
-  return version;
+  return { version, logic };
 }
 
 /** The tests of one version that are new or different in another. */
@@ -59,6 +67,20 @@ export function changedTests(before: TestVersion, now: TestVersion): ReadonlySet
       ids.filter((id) => before[module]?.includes(id) !== true),
     ),
   );
+}
+
+/** The changed tests that differ only in their sentences. They pass the same code as before. */
+export function rewordedTests(
+  before: TestVersion,
+  now: TestVersion,
+  logic: TestLogic,
+): readonly string[] {
+  const byLogic = (version: TestVersion): TestVersion =>
+    Object.fromEntries(
+      Object.entries(version).map(([module, ids]) => [logic[module] ?? module, ids]),
+    );
+  const different = changedTests(byLogic(before), byLogic(now));
+  return [...changedTests(before, now)].filter((id) => !different.has(id));
 }
 
 /** Whether a module's exports contain a test, directly or in lists and tables. */
