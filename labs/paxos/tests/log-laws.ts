@@ -126,7 +126,7 @@ export function expectLinearizable(cluster: LogCluster): void {
   cluster.expect(
     false,
     `${answer?.node} answered '${String(output)}' to ${told(command)}. No order of the commands gives that: ` +
-      `after what was answered before, ${command.key} holds ${result.state}`,
+      `after the longest order that fits, ${command.key} holds ${result.state}`,
     answer,
   );
 }

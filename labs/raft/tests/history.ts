@@ -114,7 +114,7 @@ export function expectLinearizable(cluster: RaftCluster): void {
   if (culprit === undefined)
     throw new Error('the checker names an operation that nobody asked for');
   const { command, askedAtMs, answer, output } = culprit;
-  const before = result.prefix.length === 0 ? 'at first' : 'after what was answered before';
+  const before = result.prefix.length === 0 ? 'at first' : 'after the longest order that fits';
   const isText = typeof output === 'string';
   const given = isText ? `'${output}'` : `${JSON.stringify(output)}, which is not a text`;
   cluster.expect(

@@ -209,7 +209,7 @@ const nobodyIsPromisedInVain = labTest<Raft>({
       );
     cluster.expect(
       promise === undefined,
-      `${other} promised its vote to ${old}, which lacks x ← 2: it would not get it`,
+      `${other} promised its vote to ${old}, which lacks x ← 2. In an election, it would have to refuse that vote`,
       promise,
     );
     const term = Chronicle.of(cluster).latestReign?.term ?? 0;

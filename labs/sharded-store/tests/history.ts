@@ -42,7 +42,7 @@ export function expectLinearizable(cluster: Store): void {
   if (unplaced === undefined) throw new Error('the checker names a command that nobody asked for');
   const culprit = firstWrongAnswer(cluster, unplaced);
   const { node, request, invokedAtMs, answeredAtMs = 0 } = culprit;
-  const before = result.prefix.length === 0 ? 'at first' : 'after all that was answered before';
+  const before = result.prefix.length === 0 ? 'at first' : 'after the longest order that fits';
   const reason =
     culprit === unplaced
       ? `: ${before}, ${request.key} holds ${result.state}`
