@@ -469,3 +469,23 @@ test.each([
   });
   expect(result?.failure?.text).toMatch(said);
 });
+
+test('G5 names an answer without the log while older messages reach the server', async () => {
+  const edits: Edit[] = [
+    [
+      'groups.ts',
+      "if (message.kind === 'pull') {",
+      `if (message.kind === 'echo') return this.now() < 1000 ? this.send(from, message) : undefined;
+       if (message.kind === 'begin' && message.transaction.steps.length === 1)
+         return this.send(from, { ...message, kind: 'answer', lists: this.shards.get(message.to).lists });
+       $&`,
+    ],
+    [
+      'groups.ts',
+      'override onTick(): void {',
+      "$& if (this.id === 's1' && this.now() === 0) for (let n = 0; n < 30; n++) this.send('s2', { kind: 'echo' });",
+    ],
+  ];
+  const [failure] = await failuresWith('transactions', edits, 'G5');
+  expect(failure?.violation.sentence).toMatch(/heard neither its log nor another server/);
+}, 120_000);

@@ -14,10 +14,14 @@ export const unloggedAnswer: Explainer<Transactions> = (cluster, { kind, event }
     (act) => act.node === reply.from && act.event > asked.event && act.event <= reply.sentBy,
   );
   const isAtOnce = heard.some((act) => act.event === reply.sentBy && act.from === asked.node);
-  if (!isAtOnce || heard.some(({ from }) => from !== asked.node && from !== MASTER))
-    return undefined;
+  // Messages about earlier transactions may still be under way.
+  const hasNews = heard.some(
+    ({ from, sentBy }) =>
+      from !== asked.node && from !== MASTER && cluster.happenedBefore(asked.event, sentBy),
+  );
+  if (!isAtOnce || hasNews) return undefined;
   return {
-    sentence: `${reply.from} answered in #${reply.sentBy}, and had heard neither its log nor another server since ${answer.id} began`,
+    sentence: `${reply.from} answered in #${reply.sentBy}, and had heard neither its log nor another server speak of ${answer.id}`,
     advice:
       'A server may be behind its log. Append every new transaction, also a single read, and answer it from onEntry.',
   };
