@@ -1,0 +1,48 @@
+// Part A. A participant restarts before it has voted yes, and is then asked for its vote.
+
+import { labTest } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { PATIENCE_MS } from '../../given.ts';
+import { TWO_PHASE } from '../../scenarios/clusters.ts';
+import {
+  ATOMIC_COMMITMENT as reading,
+  begin,
+  settle,
+  twoPhaseRules,
+  work,
+} from '../commit-rules.ts';
+import { ends } from '../run.ts';
+
+export const restartBeforeAYes = labTest<Transactions>({
+  id: 'A18',
+  title: 'a restart neither undoes an abort whose no was lost nor keeps work for ever',
+  reading,
+  guide: 'First make A2 and A6 pass.',
+  run: async (subject) => {
+    const withRestart = () =>
+      subject.cluster({
+        nodes: TWO_PHASE,
+        invariants: twoPhaseRules,
+        network: { delayMs: 5 },
+        faults: [{ kind: 'crash', atMs: 30, node: 'p3', forMs: 1 }],
+      });
+
+    const lostNo = withRestart();
+    lostNo.inject({ kind: 'cut', atMs: 0, links: [['p3', 'c1']], forMs: 40 });
+    begin(lostNo, 't1', 'p3');
+    work(lostNo, 'p3', 't1', 40);
+    await lostNo.runFor(PATIENCE_MS);
+    await settle(lostNo);
+
+    const oldWork = withRestart();
+    work(oldWork, 'p3', 't1');
+    await oldWork.runFor(4 * PATIENCE_MS);
+    await ends(
+      oldWork,
+      begin(oldWork, 't1', 'p3'),
+      'aborted',
+      'p3 had not been asked for its vote for more than three times PATIENCE_MS since its restart',
+      'A crash erases timers. If your journal holds work without a vote, abort that work in onStart, or set its timeout again.',
+    );
+  },
+});
