@@ -98,3 +98,44 @@ test('D26 accepts a client that leaves its locks to readers when its patience en
   ];
   expect(sentencesOf(await failuresWith('transactions', edits, 'D26'))).toEqual([]);
 }, 120_000);
+
+describe(
+  'E11, with a coordinator that compensates all steps after a restart',
+  { timeout: 120_000 },
+  () => {
+    const turnsBack: Edit = [
+      'saga.ts',
+      'this.disk.read(saga) as Progress',
+      "{ ...this.disk.read(saga), at: this.disk.read(saga).steps.length - 1, command: 'compensate' }",
+    ];
+
+    test('passes', async () => {
+      expect(sentencesOf(await failuresWith('transactions', [turnsBack], 'E11'))).toEqual([]);
+    });
+
+    test('does not blame the journal for a mistake of a service', async () => {
+      const edit: Edit = ['saga.ts', "before === 'in-effect'", "kind === 'compensate'"];
+      const [failure] = await failuresWith('transactions', [turnsBack, edit], 'E11');
+      expect(failure?.violation.advice).toContain('there is nothing to undo');
+    });
+  },
+);
+
+test('D27 and D28 point to D4 if a clean-up always rolls back', async () => {
+  const edit: Edit = ['percolator.ts', 'commit: commitOf(row, start)', 'commit: null'];
+  const failures = await failuresWith('transactions', [edit], 'D27 D28');
+  expect(failures.map(({ violation }) => violation.advice)).toEqual([
+    expect.stringContaining('D4'),
+    expect.stringContaining('D4'),
+  ]);
+}, 120_000);
+
+test('F20 does not claim that a writer used x if it aborted at y first', async () => {
+  const edits: Edit[] = [
+    ['spanner.ts', 'of own.missing)', 'of [...own.missing].slice(-1))'],
+    ['spanner.ts', 'cell.latest = Math.max(cell.latest, timestamp);', ''],
+  ];
+  expect(sentencesOf(await failuresWith('transactions', edits, 'F20'))).toEqual([
+    expect.stringContaining('may have held the lock'),
+  ]);
+}, 120_000);

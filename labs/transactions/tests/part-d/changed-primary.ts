@@ -29,7 +29,7 @@ export const changedPrimary: readonly LabTest[] = [
       for (const [primary, other] of ORDERS) {
         const cluster = scene(
           subject,
-          `c1 crashed after its commit, the reader at c2 began, and c3 wrote ${primary} before the clean-up of ${other}. In the primary row, find the write that has the start timestamp of the lock. Roll the lock forward to the commit timestamp of that write, which need not be the latest.`,
+          `c1 crashed after its commit. Then c3 was asked to append to ${primary}, while the reader at c2 could not reach ${other}. If D2, D4, D13 and D21 pass, check the timestamp of a clean-up. In the primary row, find the write that has the start timestamp of the lock. Roll the lock forward to the commit timestamp of that write, which need not be the latest.`,
         );
         await untilNextWrite(cluster, await untilLocked(cluster, 'c1', ['x', 'y']));
         cluster.crash('c1');
@@ -51,7 +51,7 @@ export const changedPrimary: readonly LabTest[] = [
       for (const [primary, other] of ORDERS) {
         const cluster = scene(
           subject,
-          `c2 asked for ${primary} before c1 locked it, and one reply took ${LATE_MS} ms. Meanwhile c1 committed and crashed. A clean-up reads the primary row anew after it has found the lock. Give that call a text of its own, and ignore replies to earlier calls.`,
+          `At first, replies from the store of ${primary} to c2 took ${LATE_MS} ms. Meanwhile c1 committed and crashed. If D2, D4, D13 and D15 pass, check whether c2 used an old copy of a row. A clean-up reads the primary row anew after it has found the lock. Give that call a text of its own, and ignore replies to earlier calls.`,
         );
         const store = storeOf(primary);
         // The writer has the earlier start, but reaches the rows after the reader.

@@ -8,9 +8,12 @@ import { isolate, WITHIN_MS } from '../run.ts';
 import { noneIsHalfDone, sagaOrder } from './saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from './sagas.ts';
 
-const skippedService: Explainer<Transactions> = (cluster, { kind }) => {
+/** Other mistakes, such as those of a service, may show before it is the turn of s2. */
+const LEFT_IN_EFFECT = /the later step of s2 was in effect|s2 has not output 'compensated'/;
+
+const skippedService: Explainer<Transactions> = (cluster, { sentence }) => {
   const restart = cluster.acts.find((act) => act.kind === 'started' && act.incarnation > 0);
-  if (kind !== 'invariant' || restart === undefined) return undefined;
+  if (!LEFT_IN_EFFECT.test(sentence) || restart === undefined) return undefined;
   if (cluster.sent(({ to, event }) => to === 's2' && event >= restart.event).length > 0)
     return undefined;
   return {

@@ -96,13 +96,13 @@ export const overtakenWriters: readonly LabTest[] = [
   ...withScene(
     readUnderALock,
     /^r2 .* read x without the append of r4/,
-    'The writer r3 used x at the time of that read',
+    'The writer r3 began just after r2, and may have held the lock on x during that read',
     'Every read raises the greatest timestamp that a key was used at, also while the key is locked. An abort does not lower it again. The next writer gets a proposal above it.',
   ),
   ...withScene(
     sharedKey,
     /^r1 .* read x without the append of r3/,
-    'r1 could not reach the store of y for a while, and r2 also asked to read x',
+    'c1 could not reach the store of y for a while, and r2 also asked to read x',
     'A writer locks the keys that it reads, until it ends. If writers share such a lock, keep all of its holders: a release removes only its own transaction.',
   ),
 ];
