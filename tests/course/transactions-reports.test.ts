@@ -489,3 +489,10 @@ test('G5 names an answer without the log while older messages reach the server',
   const [failure] = await failuresWith('transactions', edits, 'G5');
   expect(failure?.violation.sentence).toMatch(/heard neither its log nor another server/);
 }, 120_000);
+
+test('A8 reaches the deadline of a coordinator that reads its clock', async () => {
+  const timeout = 'voting.deadlineMs) return this.decide(transaction, ';
+  const edit = ['two-phase.ts', `${timeout}'aborted')`, `${timeout}'committed')`] as const;
+  const [failure] = await failuresWith('transactions', [edit], 'A8');
+  expect(failure?.violation.sentence).toMatch(/committed t1/);
+});

@@ -251,8 +251,10 @@ export const partA: readonly LabTest[] = [
         ],
         faults: { crashes: 1, insideHandlers: true, restarts: 'at once' },
         timers: 1,
-        // The search has no ticks. With this, its run is repeated in few milliseconds, so that no deadline passes in it.
-        tickMs: 1,
+        // A timeout may compare the clock with a deadline.
+        ticks: 1,
+        tickMs: 3 * PATIENCE_MS,
+        states: 25_000,
         outputs: ['decided'],
       },
       wrong: (state) => {
