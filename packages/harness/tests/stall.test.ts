@@ -539,7 +539,9 @@ describe('a stall', () => {
         await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
       },
     );
-    expect(conclusion).toMatch(/set its timer r1 for 2000 ms: until then it asks nobody$/);
+    expect(conclusion).toMatch(
+      /set its timer r1 for 2000 ms: until then it does not repeat that attempt$/,
+    );
   });
 
   describe('of a node that only notes a request, and sends on a timer of its own', () => {
@@ -1113,3 +1115,17 @@ async function stallOf(
   if (result?.failure === undefined) throw new Error('the test passed');
   return result.failure;
 }
+
+test('a stall without a cause names a first timer that outlasts the test', async () => {
+  class Sleeper extends Server {
+    override onStart(): void {
+      this.setTimer('wake', 5000);
+    }
+  }
+  const { conclusion } = await stallOf(subjectOf({ client: Client, server: Sleeper }), (counters) =>
+    counters
+      .cluster({ nodes: { s1: 'server' } })
+      .runUntil(() => false, { withinMs: 1000, what: 'a leader is elected' }),
+  );
+  expect(conclusion).toMatch(/no timer has fired.* s1 set its timer wake for 5000 ms/);
+});

@@ -225,7 +225,12 @@ function patient(
 ): Stall | undefined {
   // Without a first attempt, later messages may have nothing to do with the request.
   if (!hasSent(asked)) return undefined;
-  const last = own.findLast(hasSent);
+  // The node may have a timer for each request, or one for all that another request has set.
+  const followers = followersOf(asked, trace);
+  const attempts = own.filter(hasSent);
+  const ofRequest = attempts.findLast(({ n }) => followers.has(n));
+  const last =
+    ofRequest !== undefined && keepsTimerOf(ofRequest, own) ? ofRequest : attempts.at(-1);
   const timer = last?.effects.findLast((effect) => effect.do === 'timer');
   // In other events, the node sends something else than another attempt.
   if (last === undefined || (last !== asked && last.kind !== 'timer')) return undefined;
@@ -236,9 +241,18 @@ function patient(
   return {
     at: last,
     events: [asked],
-    conclusion: `at #${last.n}, ${asked.node} sent its last attempt and set its timer ${timer.name} for ${waitMs} ms: until then it asks nobody`,
-    advice: `Let ${asked.node} wait longer after each attempt only up to a limit: the network may be whole again at any moment.`,
+    conclusion: `at #${last.n}, ${asked.node} sent its last attempt and set its timer ${timer.name} for ${waitMs} ms: until then it does not repeat that attempt`,
+    advice: `Let ${asked.node} try again sooner: the network may be whole again at any moment. If it waits longer after each attempt, do so only up to a limit.`,
   };
+}
+
+/** Whether the last timer that an event set was neither set again nor cancelled. */
+function keepsTimerOf(event: TraceEvent, own: readonly TraceEvent[]): boolean {
+  const timer = event.effects.findLast((effect) => effect.do === 'timer');
+  const later = own.filter(({ n }) => n > event.n).flatMap(({ effects }) => effects);
+  return (
+    timer !== undefined && !later.some((effect) => 'name' in effect && effect.name === timer.name)
+  );
 }
 
 /** Explains a stall in which the node that has to answer has no timer and gets no more messages: it should have acted before. */

@@ -1,6 +1,7 @@
 import { causality, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import { requestIn } from './named.ts';
+import { openTimers } from './open-timers.ts';
 import { isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -33,10 +34,35 @@ export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall 
     const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${requestIn(asked, trace)} (#${asked.n}). ${said}`;
     return { at: asked, events: event === undefined ? events : [event, ...events], conclusion };
   }
+  const asleep = stillAsleep(own, trace);
+  if (asleep !== undefined) return asleep;
   const at = own.findLast(isNews) ?? own[0];
   if (at === undefined) return undefined;
   const conclusion = `${NO_CAUSE}. No node has made an output or answered a request since #${at.n}`;
   return { at, events, conclusion };
+}
+
+/** Explains a run in which the nodes only started, because their first timers outlast the test. */
+function stillAsleep(own: readonly TraceEvent[], trace: Trace): Stall | undefined {
+  if (own.length < trace.events.length || own.some(({ kind }) => kind !== 'start'))
+    return undefined;
+  const open = openTimers(trace);
+  const [first] = own
+    .flatMap((at) =>
+      at.effects.flatMap((effect) => (effect.do === 'timer' ? [{ ...effect, at }] : [])),
+    )
+    .filter(({ at, name }) => open.get(at.node)?.names.has(name))
+    .toSorted((one, other) => (one.dueMs ?? 0) - (other.dueMs ?? 0));
+  if (first?.dueMs === undefined || first.dueMs * 1000 <= (trace.end?.t ?? 0)) return undefined;
+  const { at, name, dueMs } = first;
+  return {
+    at,
+    events: [],
+    conclusion: `no timer has fired yet. ${at.node} set its timer ${name} for ${Math.round(dueMs - at.t / 1000)} ms, and no timer is shorter`,
+    advice:
+      'If the work begins with that timer, make it shorter. setTimer takes a length in milliseconds.',
+    needsGuide: true,
+  };
 }
 
 /** Whether an event is progress, or gives a node new work. */
