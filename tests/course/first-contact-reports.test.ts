@@ -4,6 +4,10 @@ import { failuresWith } from './edited-reference.ts';
 const CONFIRMED = 'const answeredBelow = this.answeredBelow();';
 const REPLY = "{ kind: 'reply', number, response }";
 const RETRY = 'this.ask(Number(timer));';
+const PAUSE = '2.5 * ROUND_TRIP_MS';
+const AS_A_NEW_REQUEST = `const { id, request } = this.waiting.get(Number(timer));
+  this.waiting.delete(Number(timer)); this.onRequest(id, request);`;
+const KEEPS_THE_LAST = 'if (ask.number !== session.next - 1) { session.next = ask.number;';
 const SERVE = 'this.serve(client, session);';
 const PERFORMED = 'this.perform(client, request)';
 /** Begins a block that runs for a request that has waited, after its reply. */
@@ -135,6 +139,18 @@ test.each([
   ['B1', CONFIRMED, 'const answeredBelow = number > 1 ? Math.min() : 1;', /Take the next number/],
   ['B1', PERFORMED, `(${PERFORMED}, request)`, /what it stores for a copy/],
   ['C2', 'session.next += 1;', "if (request.kind !== 'echo') session.next += 1;", /filled the gap/],
+  ['A2', PAUSE, '5000', /timer '1' for 5000 ms.*at most one second/],
+  ['A5', PAUSE, '2000', /c1 waited 2000 ms between two attempts/],
+  ['A7', PAUSE, '5000', /timer '1' for 5000 ms.*at most one second/],
+  [
+    'A6',
+    PAUSE,
+    '15_000',
+    /· r(\d+) [^·]*has no answer.*last attempt and set its timer \1 for 15000 ms/,
+  ],
+  ['A5', RETRY, `${RETRY} this.cancelTimer(timer);`, /c1 has no timer now/],
+  ['B1', RETRY, AS_A_NEW_REQUEST, /number 1 → 2.*A retry keeps the number/],
+  ['B3', 'if (ask.number >= session.next) {', KEEPS_THE_LAST, /not only the last one/],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toMatch(words);

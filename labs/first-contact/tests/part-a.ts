@@ -15,6 +15,7 @@ import { answered, ask, EVENTUALLY_MS, exchange, silence, slowness, told } from 
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { bareResponse } from './causes/bare-response.ts';
+import { longFirstTimer, WAIT_LESS } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
@@ -127,7 +128,7 @@ async function expectProgressUnderLoad(subject: Subject<FirstContact>): Promise<
     await cluster.runFor(everyMs);
     cluster.request('c1', { kind: 'echo', text: `text ${count}` });
   }
-  const { sentence, at, advice } = whyStarved(cluster, first);
+  const { sentence, at, advice } = longFirstTimer(cluster) ?? whyStarved(cluster, first);
   cluster.expect(
     first.answered,
     `the first request of c1 was lost, and is not answered after ${cluster.nowMs} ms, in which c1 was asked ` +
@@ -260,8 +261,19 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
       `c1 tried ${copies.length} times, and not once in the last ${LONGEST_PAUSE_MS} ms of the partition: it gave up, or ` +
         'pauses too long to notice soon that the network has healed',
       copies.at(-1),
-      'Only an answer ends the retries. If you wait longer after each attempt, stop growing at one second. setTimer takes the length of the pause, so do not add this.now() to it.',
+      cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1')
+        ? `Only an answer ends the retries. ${WAIT_LESS}`
+        : 'Only an answer ends the retries, but c1 has no timer now. A timer fires once: set it again with each attempt, however many there were.',
     );
+    for (const [at, copy] of copies.entries()) {
+      const pauseMs = Math.round((copies[at + 1] ?? copy).atMs - copy.atMs);
+      cluster.expect(
+        pauseMs <= LONGEST_PAUSE_MS,
+        `c1 waited ${pauseMs} ms between two attempts: too long to notice soon that the network has healed`,
+        copy,
+        WAIT_LESS,
+      );
+    }
     cluster.expect(
       copies.length <= MOST_COPIES,
       `c1 sent the same request ${copies.length} times in ${PARTITION_MS} ms: more than one for each ` +

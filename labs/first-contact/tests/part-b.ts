@@ -15,7 +15,11 @@ import { bareResponse } from './causes/bare-response.ts';
 import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
 import { adviceOnOddField } from './causes/odd-fields.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
-import { neverDeletes, whyPrintedAgain } from './causes/remembered-answers.ts';
+import {
+  neverDeletes,
+  printedAgainAfterAnother,
+  whyPrintedAgain,
+} from './causes/remembered-answers.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
@@ -496,7 +500,7 @@ const inEveryRun = clusterExploration<FirstContact>({
     section: 'Packet-Level Transport Protocol: Simple Calls',
   },
   guide:
-    'Let the server note that it has performed a request, by client and number, in the same event as the effect. Then it ' +
+    'First make B1 pass: a retry keeps its number. Let the server note that it has performed a request, by client and number, in the same event as the effect. Then it ' +
     'does not matter in which order the retry, the copy and the cut come: this test tries every order.',
   violates: 'a request takes effect at most once',
   explore: everyRun(['c1']),
@@ -553,7 +557,7 @@ export const partB: readonly LabTest[] = [
     firstRequestIsDropped,
   ),
   aDuplicateDoesNotPrintTwice,
-  clientsAreNotConfused,
+  ...explained([clientsAreNotConfused], printedAgainAfterAnother),
   aLateReplyAnswersNothingElse,
   anAnswerIsKeptWhileItMayBeNeeded,
   anOldCopyIsNotANewRequest,

@@ -12,8 +12,14 @@ export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, even
   if (advice !== undefined || first === undefined || second === undefined) return undefined;
   if (second.event !== event || first.data.line !== second.data.line) return undefined;
   if (first.event === second.event) return undefined;
-  // A retry with another number is the client's mistake.
-  if (risingFields(cluster, first.event, second.event).length > 0) return undefined;
+  const rising = risingFields(cluster, first.event, second.event);
+  if (rising.length > 0) {
+    return {
+      sentence: `The retry of c1 differs from its first attempt: ${rising.join(', ')}`,
+      advice:
+        'A retry keeps the number of its request, or the server takes it for a new one. Let onTimer send the stored request again, without a new number. If that number is the same, let the server remember its answer under it.',
+    };
+  }
   const [page] = cluster.operations.map(pageOf);
   if (page === first.data.page && page !== second.data.page) {
     return {
@@ -41,6 +47,23 @@ export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, even
   return {
     sentence: `${said} an answer`,
     advice: `Follow #${second.event} through the server. It has to look for the answer before it prints, under the same key as at #${first.event}. If it deletes answers first, it must keep this one: "all below 1" does not include 1.`,
+  };
+};
+
+/** Finds a line that was printed again after another line of the same client. For a run without equal lines. */
+export const printedAgainAfterAnother: Explainer<FirstContact> = (cluster, { advice, event }) => {
+  const again = cluster.outputs('printed').find((act) => act.event === event);
+  if (advice !== undefined || again === undefined) return undefined;
+  const { client, line } = again.data;
+  const before = cluster
+    .outputs('printed')
+    .filter((act) => act.event < again.event && act.data.client === client);
+  const other = before.at(-1)?.data.line;
+  if (other === line || !before.some(({ data }) => data.line === line)) return undefined;
+  return {
+    sentence: `In between, ${SERVER} printed '${other}'`,
+    advice:
+      'First make B1 pass. A client may wait for several answers at once. Keep each answer under its client and its number, not only the last one, until the client has it.',
   };
 };
 

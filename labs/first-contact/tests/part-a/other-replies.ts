@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
+import { longFirstTimer } from '../causes/long-timer.ts';
 import { answered, exchange, silence } from '../exchange.ts';
 
 /** Shorter than any timer, so a timer that each reply sets anew never fires. */
@@ -24,6 +25,13 @@ export const otherRepliesDelayNoRetry = labTest<FirstContact>({
       if (first.answered) return;
       cluster.request('c1', { kind: 'echo', text: `text ${count}` });
     }
+    const long = longFirstTimer(cluster);
+    cluster.expect(
+      long === undefined,
+      `the reply to ${first.id} was lost, and c1 has not answered after ${BUSY_MS} ms${long?.sentence}`,
+      long?.at,
+      long?.advice,
+    );
     const replies = cluster.delivered(({ node }) => node === 'c1');
     // A client that never asks again fails here, with other advice.
     await answered(cluster, 'the first request is answered, though its reply was lost', first);
