@@ -82,7 +82,7 @@ test('loops show their variables, callbacks their conditions, and calls their ar
     'for (const [key, size] of sizes.entries()) // an iterator',
     "for (const [key, size] of sizes.entries()) // key = 'a', size = 1",
     "word = key.repeat(size + 1); // called with 2 → 'aa'",
-    expect.stringMatching(/^const most .* called with undefined → NaN$/),
+    expect.stringMatching(/^const most .* called with \.\.\.\[\], undefined → NaN$/),
     ">(n) => n < (sizes.get('a') ?? 0) // 3 < 1 → false",
   ]);
 });

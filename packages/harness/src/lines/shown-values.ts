@@ -60,12 +60,19 @@ function inputsOf(node: SyntaxNode, watch: Watch): ShownValues {
 function argumentsOf(call: SyntaxNode, watch: Watch): ShownValues {
   const shown = children(call, 'arguments')
     .filter((argument) => !isEvident(argument))
-    .map((argument) => valueOf(argument, watch));
+    .map((argument) => argumentOf(argument, watch));
   return (values) =>
     joined(
       shown.map((argument) => argument(values)),
       ', ',
     );
+}
+
+function argumentOf(argument: SyntaxNode, watch: Watch): ShownValues {
+  const spread = argument.type === 'SpreadElement' ? child(argument, 'argument') : undefined;
+  if (spread === undefined) return valueOf(argument, watch);
+  const shown = valueOf(spread, watch);
+  return (values) => shown(values)?.replace(/^/, '...');
 }
 
 function hasOperands(node: SyntaxNode): boolean {
@@ -109,7 +116,7 @@ function labelled(label: string, shown: ShownValues): ShownValues {
 /** Whether the source text says all about a value. */
 function isEvident(expression: SyntaxNode): boolean {
   const { type } = untyped(expression);
-  return type === 'Literal' || type === 'SpreadElement' || FUNCTION.test(type);
+  return type === 'Literal' || FUNCTION.test(type);
 }
 
 function joined(texts: readonly (string | undefined)[], between: string): string | undefined {
