@@ -129,12 +129,12 @@ describe('a run with a cut', () => {
     expect(model.faultLine[0]?.label).toMatch(/^n1 alone · /);
   });
 
-  it('says that a cut is one way', () => {
+  it('names the direction of a one-way cut', () => {
     const lines = new TraceLines(['n1', 'n2'], {
       faults: [{ kind: 'cut', atMs: 2, links: [['n1', 'n2']] }],
     });
     const { faultLine } = modelOf(lines.event({ node: '', effects: [], ...fault(0, 2000) }).text);
-    expect(faultLine[0]?.label).toBe('n1 | n2, one way');
+    expect(faultLine[0]?.label).toBe('cut from n1 to n2');
   });
 
   it('shows who can talk, and the message that was sent and received', () => {

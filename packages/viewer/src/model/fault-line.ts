@@ -75,7 +75,16 @@ function splitWords(faults: readonly Fault[], nodes: readonly string[]): string 
   const isOneWay = groups.some((group) =>
     nodes.some((to) => !group.includes(to) && group.some((from) => passes(from, to))),
   );
-  return isOneWay ? `${groupWords(groups)}, one way` : groupWords(groups);
+  if (!isOneWay) return groupWords(groups);
+  const links = cuts.flatMap((cut) => (cut.kind === 'cut' ? cut.links : []));
+  const senders = [...new Set(links.map(([from]) => from))];
+  const receivers = [...new Set(links.map(([, to]) => to))];
+  const isAll =
+    cuts.every(({ kind }) => kind === 'cut') &&
+    senders.every((from) => receivers.every((to) => !passes(from, to)));
+  return isAll
+    ? `cut from ${senders.join(' ')} to ${receivers.join(' ')}`
+    : `${groupWords(groups)}, one way`;
 }
 
 function isCut({ kind }: Fault): boolean {
