@@ -74,6 +74,7 @@ describe('netsplit explore of a lab', () => {
 
     const again = await typed(lab, 'replay', `${lab.dir}/${trace}`);
     expect(again.stdout).toContain('It failed again: 3 are under way');
+    expect(again.stdout).toContain('these times are made up');
     expect(again.exitCode).toBe(0);
 
     lab.write(
@@ -196,4 +197,19 @@ describe('netsplit explore of a lab', () => {
     const endless = await typed(lab, 'explore');
     expect(endless.trouble?.message).toBe('src: in one of the runs a handler did not return.');
   });
+});
+
+test('a failed search offers the lines of its last steps, and blames no event once it is mended', async () => {
+  const lab = solved();
+  lab.write(
+    'tests/index.ts',
+    TESTS.replace('drops: 1', 'drops: 0').replace('timers: 1', 'timers: 0'),
+  );
+  const works = lab.read('src/index.ts');
+  lab.write('src/index.ts', works.replace('this.send(from, word);', '$&$&$&'));
+  expect((await typed(lab, 'test', '.', 'A1')).stdout).toContain('--lines 3,4');
+  lab.write('src/index.ts', works);
+  const { stdout } = await typed(lab, 'replay', 'A1');
+  expect(stdout).toContain('it finds no failure now');
+  expect(stdout).not.toContain('at event #1');
 });

@@ -18,6 +18,12 @@ import type { Patch } from '../state/patch.ts';
 /** The version of traces that this netsplit writes and reads. */
 export const TRACE_VERSION = 1;
 
+/**
+ * Stands for the seed of a run whose nodes read the time and the random numbers of a search. With a real seed they read those of the
+ * cluster, and may go another way; traces of earlier versions have one.
+ */
+export const AS_SEARCHED = 'as-searched';
+
 const count = z.number().int().min(0);
 const eventNumber = z.number().int().min(1);
 /** Virtual microseconds since the cluster's start. */

@@ -2,7 +2,13 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { type Lab, labHolding } from '@netsplit/course';
 import type { LabTest, Recheck, Replay, Subject } from '@netsplit/harness';
-import { readTrace, sentence, type Trace, type TraceProblem } from '@netsplit/simulator';
+import {
+  AS_SEARCHED,
+  readTrace,
+  sentence,
+  type Trace,
+  type TraceProblem,
+} from '@netsplit/simulator';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { failureOfLab, failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
@@ -191,11 +197,19 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
       ),
     );
   }
+  if (outcome.kind === 'different' && outcome.text === '' && recorded.header.seed === AS_SEARCHED) {
+    // The search played no run, so no event can differ.
+    return terminal.say(yellow(bold(outcome.why)));
+  }
+  if (recorded.header.seed === AS_SEARCHED) {
+    terminal.say(dim('A search chose the order of the events: these times are made up.'));
+  }
   // A stalled run goes on long after its cause.
   const failedAt = recorded.violations[0]?.n ?? recorded.events.length;
   const lastTold = outcome.kind === 'same' ? failedAt : outcome.event - 1;
+  const width = Math.max(10, timeOf(recorded.events[lastTold - 1]?.t ?? 0).length);
   for (const event of recorded.events.slice(Math.max(0, lastTold - MOST_TOLD), lastTold)) {
-    const place = `#${event.n} `.padEnd(6) + `${(event.t / 1000).toFixed(1)} ms`.padStart(10);
+    const place = `#${event.n} `.padEnd(6) + timeOf(event.t).padStart(width);
     // Today's code may have other fields in the same run, and a student may have added output to find the mistake.
     const today = now?.eventAt(event.n);
     const told = today && now ? sentence(today, now) : sentence(event, recorded);
@@ -231,6 +245,8 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
     );
   }
 }
+
+const timeOf = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
 
 /** Says what a run that went another way means for its test. */
 function sayTestDecides(runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {

@@ -1,5 +1,11 @@
 import { type ClusterState, valueText } from '@netsplit/explorer';
-import { copyState, ManualScheduler, TraceText, TraceWriter } from '@netsplit/simulator';
+import {
+  AS_SEARCHED,
+  copyState,
+  ManualScheduler,
+  TraceText,
+  TraceWriter,
+} from '@netsplit/simulator';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.ts';
@@ -13,12 +19,6 @@ import type { Origin } from '../report/record.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { UNMET_WORDS } from '../contract/unmet-words.ts';
 import { Violated } from '../contract/violation.ts';
-
-/**
- * Stands for the seed of a run whose nodes read the time and the random numbers of the search. With a real seed they read those of the
- * cluster, and may go another way; traces of earlier versions have one.
- */
-export const AS_SEARCHED = 'as-searched';
 
 /**
  * Plays the run that breaks a property in a cluster, so that it can be reported, recorded and viewed, and ends it with the violation.

@@ -1,4 +1,5 @@
 import { SpaceFailure } from '@netsplit/explorer';
+import { AS_SEARCHED } from '@netsplit/simulator';
 import type { Protocol } from '../contract/contract.ts';
 import { LOOK_FOR_A_LOOP } from '../contract/code-violation.ts';
 import { HandlerTimeout } from '../contract/hosting.ts';
@@ -7,7 +8,7 @@ import { partOf, type TestDescription } from '../testing/test-description.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { Subject } from '../subject/subject.ts';
-import { AS_SEARCHED, playBroken } from './broken-property.ts';
+import { playBroken } from './broken-property.ts';
 import { checkedSearch } from './checked-search.ts';
 import type { BrokenProperty, Exploration } from './exploration.ts';
 import { LabFailure } from '../testing/lab-failure.ts';

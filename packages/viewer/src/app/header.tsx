@@ -1,5 +1,5 @@
 import { LOGO } from '../model/logo.ts';
-import { runName } from '../model/run-name.ts';
+import { runName, seedWords } from '../model/run-name.ts';
 import { violationWords } from '../model/violation-words.ts';
 import { openFiles } from './open-file.ts';
 import type { Session } from './session.ts';
@@ -31,7 +31,7 @@ export function Header({ session }: { readonly session: Session }) {
               {header.subject}
             </span>
           )}
-          <span>seed {header.seed}</span>
+          <span>{seedWords(header.seed)}</span>
         </h1>
       )}
       {violation !== undefined && (

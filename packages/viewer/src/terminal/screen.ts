@@ -6,7 +6,7 @@ import { statePane } from './state-pane.ts';
 import type { Stepper } from './stepper.ts';
 import { chapterAt, type StorySentence } from '../model/story.ts';
 import { formatMs } from '../model/ticks.ts';
-import { runName } from '../model/run-name.ts';
+import { runName, seedWords } from '../model/run-name.ts';
 import { violationWords } from '../model/violation-words.ts';
 
 /** The size of a terminal, in characters. */
@@ -52,7 +52,7 @@ function header({ model, at }: Stepper, columns: number): readonly Line[] {
   const last = model.eventAt(model.count - 1);
   const place =
     event === undefined ? 'no event' : `#${event.n} of ${last?.n ?? 0} · ${formatMs(event.t)}`;
-  const parts = [run.lab, runName(run.origin), run.subject, `seed ${run.seed}`].filter(
+  const parts = [run.lab, runName(run.origin), run.subject, seedWords(run.seed)].filter(
     (word) => word !== undefined,
   );
   const title = parts.join(' · ');

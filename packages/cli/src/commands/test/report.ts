@@ -139,6 +139,8 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
 }
 
 const MOST_EVENTS_WITH_LINES = 3;
+/** A search marks the event that breaks a rule. The wrong step is often one of those before it. */
+const SEARCHED_EVENTS_WITH_LINES = 5;
 
 /** The command that prints the statements of the events that a report marks, names or ends with. A program in another language has none. */
 function linesCommand(report: FailureReport): string | undefined {
@@ -150,6 +152,7 @@ function linesCommand(report: FailureReport): string | undefined {
     .filter((n) => n !== undefined && told.includes(n))
     .slice(0, MOST_EVENTS_WITH_LINES);
   if (chosen.length === 0 || violation.kind === 'nondeterminism') return undefined;
+  if (report.test.kind === 'exhaustive') chosen.push(...told.slice(-SEARCHED_EVENTS_WITH_LINES));
   return `${replay} --lines ${told.filter((n) => chosen.includes(n)).join(',')}`;
 }
 
