@@ -8,6 +8,7 @@ import {
   type TestDescription,
 } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
+import { PATIENCE_MS } from '../given.ts';
 import type { Answer } from '../given.ts';
 import { objection, type Observed } from './history.ts';
 import { allAnswered, WITHIN_MS } from './run.ts';
@@ -105,3 +106,6 @@ export function anomalyUnder(level: IsolationLevel): EveryRun['wrong'] {
     return verdicts.get(key);
   };
 }
+
+/** For a search with a timeout: code may compare its clock with a deadline. One tick about doubles the states. */
+export const A_DEADLINE_PASSES = { ticks: 1, tickMs: 3 * PATIENCE_MS, states: 25_000 } as const;

@@ -24,7 +24,7 @@ import {
   validity,
   work,
 } from './commit-rules.ts';
-import { answersOf, eventsOf, everyRun } from './every-run.ts';
+import { A_DEADLINE_PASSES, answersOf, eventsOf, everyRun } from './every-run.ts';
 import { decisionsNameTransactions, whyUndecided } from './causes/missing-decision.ts';
 import { commitWithMany } from './part-a/many-participants.ts';
 import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
@@ -251,10 +251,7 @@ export const partA: readonly LabTest[] = [
         ],
         faults: { crashes: 1, insideHandlers: true, restarts: 'at once' },
         timers: 1,
-        // A timeout may compare the clock with a deadline.
-        ticks: 1,
-        tickMs: 3 * PATIENCE_MS,
-        states: 25_000,
+        ...A_DEADLINE_PASSES,
         outputs: ['decided'],
       },
       wrong: (state) => {

@@ -10,7 +10,7 @@ import {
 import type { Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { PERCOLATOR, transact } from '../scenarios/clusters.ts';
-import { anomalyUnder, everyRun } from './every-run.ts';
+import { A_DEADLINE_PASSES, anomalyUnder, everyRun } from './every-run.ts';
 import { isolation } from './history.ts';
 import { withRowHistory } from './causes/missed-append.ts';
 import { changesBy } from './causes/row-traffic.ts';
@@ -217,6 +217,7 @@ export const partD: readonly LabTest[] = [
         { node: 'c2', request: transact('read x, read y') },
       ],
       timers: 1,
+      ...A_DEADLINE_PASSES,
       network: 'fifo',
       // Only the order in which calls reach the stores and the oracle matters, so replies arrive at once.
       allows: (step, { messages }) => {

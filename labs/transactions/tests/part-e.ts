@@ -11,7 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { SAGA } from '../scenarios/clusters.ts';
 import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
-import { answersOf, everyRun } from './every-run.ts';
+import { A_DEADLINE_PASSES, answersOf, everyRun } from './every-run.ts';
 import { answered, crashPoints, ends, type Run, spread, WITHIN_MS } from './run.ts';
 import { noneIsHalfDone, sagaOrder } from './part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga, SERVICES } from './part-e/sagas.ts';
@@ -209,6 +209,7 @@ export const partE: readonly LabTest[] = [
       requests: [{ node: 'c1', request: saga(undefined, ['s1', 's2']) }],
       faults: { crashes: 1, restarts: 'at once' },
       timers: 2,
+      ...A_DEADLINE_PASSES,
       outputs: EFFECTS,
     },
     wrong: (state) => {
