@@ -29,7 +29,7 @@ import {
   hashOfTests,
   rewordedTests,
   type TestVersion,
-  versionOfTests,
+  versionWithLogic,
 } from './test-version.ts';
 
 /** Code whose record in the table is missing or out of date. Plain data, so that it can be sent to another thread. */
@@ -74,7 +74,7 @@ export async function recordFailures(options: {
     hashOfTests(labDir),
   ]);
   if (stale.length === 0) return [];
-  const { version, logic } = await versionOfTests(labDir, tests);
+  const { version, logic } = await versionWithLogic(labDir, tests);
   const allLogic = { ...table.logic, ...logic };
   const checks: CheckCache = new Map();
   const due: DueCode[] = [];

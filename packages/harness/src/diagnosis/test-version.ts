@@ -34,7 +34,36 @@ export async function hashOfGiven(labDir: string): Promise<string> {
 export async function versionOfTests(
   labDir: string,
   tests: readonly LabTest[],
+): Promise<TestVersion> {
+  return versionOf(await definingModules(labDir, tests));
+}
+
+/** The version of a lab's tests, and the hashes that tell a rewording from another change. */
+export async function versionWithLogic(
+  labDir: string,
+  tests: readonly LabTest[],
 ): Promise<{ readonly version: TestVersion; readonly logic: TestLogic }> {
+  const modules = await definingModules(labDir, tests);
+  const logic = Object.fromEntries(
+    modules.map(({ text }) => [hash([text]), hash(withoutSentences(text))]),
+  );
+  return { version: versionOf(modules), logic };
+}
+
+interface DefiningModule {
+  /** The module, bundled with all that it imports. */
+  readonly text: string;
+  readonly ids: readonly string[];
+}
+
+function versionOf(modules: readonly DefiningModule[]): TestVersion {
+  return Object.fromEntries(modules.map(({ text, ids }) => [hash([text]), ids]));
+}
+
+async function definingModules(
+  labDir: string,
+  tests: readonly LabTest[],
+): Promise<readonly DefiningModule[]> {
   const all = (await bundled(labDir, [INDEX])).modules.filter((path) => path.startsWith('tests/'));
   const { texts } = await bundled(labDir, all);
   const modules = all.map((path, index) => ({ path, text: texts[index] ?? '' }));
@@ -46,18 +75,14 @@ export async function versionOfTests(
   // The given tests may come from a bundle, and are then other objects than those of the modules.
   const { tests: defined } = (await load(INDEX)) as { tests: readonly LabTest[] };
   const left = new Set(tests.map((test) => defined.find(({ id }) => id === test.id) ?? test));
-  const version: Record<string, readonly string[]> = {};
-  const logic: Record<string, string> = {};
+  const defining: DefiningModule[] = [];
   for (const { path, text } of modules) {
     const module = await load(path);
     const own = [...left].filter((test) => holds(module, test));
     for (const test of own) left.delete(test);
-    if (own.length === 0) continue;
-    const hashed = hash([text]);
-    version[hashed] = own.map(({ id }) => id);
-    logic[hashed] = hash(withoutSentences(text));
+    if (own.length > 0) defining.push({ text, ids: own.map(({ id }) => id) });
   }
-  return { version, logic };
+  return defining;
 }
 
 /** The tests of one version that are new or different in another. */

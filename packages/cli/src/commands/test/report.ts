@@ -133,7 +133,7 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
     const text = fitted(line, terminal.columns);
     terminal.say(text.replace(/npx netsplit .*$/, (command) => cyan(command)));
   }
-  const lines = result.failure.lines ?? linesCommand(result.failure);
+  const lines = result.failure.lines ?? linesCommand(result.failure, result.kind);
   if (lines !== undefined && result.failure.replay === undefined) terminal.say();
   if (lines !== undefined) terminal.say(`  Your lines    ${cyan(lines)}`);
 }
@@ -143,7 +143,7 @@ const MOST_EVENTS_WITH_LINES = 3;
 const SEARCHED_EVENTS_WITH_LINES = 5;
 
 /** The command that prints the statements of the events that a report marks, names or ends with. A program in another language has none. */
-function linesCommand(report: FailureReport): string | undefined {
+function linesCommand(report: FailureReport, kind: TestResult['kind']): string | undefined {
   const { replay, violation, conclusion, traceFile, events } = report;
   if (traceFile === undefined || replay === undefined || replay.includes(' --bin ')) return;
   const told = events.map(({ n }) => n);
@@ -152,7 +152,7 @@ function linesCommand(report: FailureReport): string | undefined {
     .filter((n) => n !== undefined && told.includes(n))
     .slice(0, MOST_EVENTS_WITH_LINES);
   if (chosen.length === 0 || violation.kind === 'nondeterminism') return undefined;
-  if (report.test.kind === 'exhaustive') chosen.push(...told.slice(-SEARCHED_EVENTS_WITH_LINES));
+  if (kind === 'exhaustive') chosen.push(...told.slice(-SEARCHED_EVENTS_WITH_LINES));
   return `${replay} --lines ${told.filter((n) => chosen.includes(n)).join(',')}`;
 }
 
