@@ -1,5 +1,5 @@
 import type { NodeId, RequestId, TimerName } from '@netsplit/simulator/node';
-import type { Request } from '../contract.ts';
+import type { Request, Response } from '../contract.ts';
 import { GossipingNode } from '../given.ts';
 
 /** You design the messages between members. None may have the kind 'gossip', which is taken. */
@@ -13,7 +13,7 @@ type Message =
  *   this.isMember()         whether it is one
  *   this.setMember(isIn)    become one, or stop being one
  */
-export class Member extends GossipingNode<Message, Request, unknown, object> {
+export class Member extends GossipingNode<Message, Request, Response, object> {
   // Key → the value that this node keeps. In part F a key has several versions:
   // kept = new Map<string, …>();
 
