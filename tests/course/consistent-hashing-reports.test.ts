@@ -27,6 +27,28 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['member.ts', 'if (keeper === this.id) this.keep(key, versions);', 'if (keeper === this.id);'],
   ],
   [
+    'a store on another ring',
+    'E2',
+    /does not have it now.*check your ring/,
+    ['preference.ts', 'placeOf(key, bits)', 'placeOf(key, 32)'],
+  ],
+  [
+    'a handover that waits for more keepers than there are',
+    'F8',
+    /fewer than `copies`/,
+    [
+      'member.ts',
+      '!keepers.every((one) => handover.confirmed.has(one))',
+      'handover.confirmed.size < this.copies',
+    ],
+  ],
+  [
+    'a join whose number of copies is forgotten',
+    'F1',
+    /comes with the join/,
+    ['member.ts', 'this.copies = request.copies;', ''],
+  ],
+  [
     'a write that is never sent',
     'E2',
     /^no node has sent the value "v-k\d+" to n\d/,

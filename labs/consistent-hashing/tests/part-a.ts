@@ -31,7 +31,7 @@ const theNextPointOwns = labTest<ConsistentHashing>({
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
     'Make a list of all points with their places, sort it, and for each key look for the first point ' +
-    'that is not before it.',
+    'that is not before it. The points of a member are numbered from 0.',
   run: async (subject) => {
     const functions = subject.functions();
     const last = lastPlaceOf(SMALL);

@@ -172,7 +172,7 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
   title: 'jump hash gives the published buckets, to the bit',
   reading: { work: 'lamping-veach-2014', section: 'the code' },
   guide:
-    'Compare two steps with the published loop. The jump: multiply (b + 1) by the quotient, and only then drop the fraction. ' +
+    'Compare your loop with the published one. It runs while j < buckets, and returns b. The jump: multiply (b + 1) by the quotient, and only then drop the fraction. ' +
     'The generator is 64 bits wide: key = key · 2862933555777941757 + 1, of which the last 64 bits are kept. A ' +
     'number keeps 53. Use BigInt.asUintN(64, …), or two halves. Neither half of a hash has a sign: on numbers, | and << give one from 2³¹ on.',
   run: async (subject) => {

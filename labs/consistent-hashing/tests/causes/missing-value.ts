@@ -62,7 +62,7 @@ export async function expectArrived(
     return {
       ...seen,
       sentence: `${toldArrival(arrival, value)}, and does not have it now. ${lack}`,
-      advice: `Look whether ${node} kept the value in #${arrival.event}. A keeper adds all that arrives to what it has (from part F on, with reconcile), and confirms only then. If ${node} did keep it, find the later event that removed it: an overwrite, a write with the same name, or a handover to a wrong keeper.`,
+      advice: `Look whether ${node} kept the value in #${arrival.event}. If it only passed the value on, check your ring: membersNow(), STORE_POINTS points for each member, and 53 bits for points and keys alike. A keeper adds all that arrives to what it has (from part F on, with reconcile), and confirms only then. If ${node} did keep it, find the later event that removed it: an overwrite, a write with the same name, or a handover to a wrong keeper.`,
     };
   });
 }

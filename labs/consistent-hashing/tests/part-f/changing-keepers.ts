@@ -9,7 +9,7 @@ export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
     'a handover ends when the keeper that it waits for leaves, and counts no outdated confirmation',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'When the members change, a key may have other keepers. Begin its handover anew in onMembers: if all keepers that are left have confirmed already, no further answer comes to end it.',
+    'When the members change, a key may have other keepers. Begin its handover anew in onMembers: if all keepers that are left have confirmed already, no further answer comes to end it. Wait only for the keepers that there are: a small ring has fewer than `copies`.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 3, copies: 3 });
     await stored(store, 'n1', 'k1', 'one', { w: 3 });
