@@ -105,7 +105,7 @@ describe('a value that is not JSON', () => {
     ['a function', { f: () => 1 }, /^message\.f is a function/],
     ['a symbol', Symbol('s'), /^message is a symbol/],
     ['a hole in an array', [1, , 3], /^message\[1\] is undefined/], // oxlint-disable-line no-sparse-arrays
-    ['a Map', { seen: new Map() }, /^message\.seen is a Map.*spread it/],
+    ['a Map', { seen: new Map() }, /^message\.seen is a Map.*spread it.*fromEntries/],
     ['a class instance', { e: new (class Entry {})() }, /^message\.e is a Entry, not plain data/],
     ['a Date', new Date(0), /^message is a Date/],
     ['a cycle', cycle, /^message\.self\.inner is part of a cycle/],

@@ -94,7 +94,7 @@ function oddObject(value: object, path: string): ValueError {
   const kind = kindOf(value);
   const cure =
     kind === 'Map' || kind === 'Set'
-      ? 'spread it into a list: [...it]'
+      ? `spread it into a list: [...it]${kind === 'Map' ? ', or make an object of it: Object.fromEntries(it)' : ''}`
       : 'send a plain object with the fields that the other side needs';
   return new ValueError(path, `is a ${kind}, not plain data: ${cure}`);
 }
