@@ -1,15 +1,24 @@
 import type { FaultStretch } from '../../model/fault-line.ts';
 import type { FaultSpan } from '../../model/fault-spans.ts';
+import { fitted } from './fitted.ts';
 import { faded, FONT, type Surface } from './surface.ts';
+
+/** In fewer pixels, no word could be read. */
+const LEAST_ROOM = 14;
 
 /** Paints each lasting fault as a named bar above the lanes and a shade over the lanes. */
 export function paintBands(surface: Surface): void {
   if (surface.geometry.frame.areFaultsFolded === true) {
-    for (const stretch of surface.model.faultLine) paintStretch(surface, stretch);
+    const { faultLine } = surface.model;
+    faultLine.forEach((stretch, at) => paintStretch(surface, stretch, faultLine[at + 1]));
     return;
   }
   for (const span of surface.model.faults) paintShade(surface, span);
-  for (const span of surface.model.faults) paintBar(surface, span);
+  const nextInRow = new Map<number, FaultSpan>();
+  for (const span of surface.model.faults.toReversed()) {
+    paintBar(surface, span, nextInRow.get(span.row));
+    nextInRow.set(span.row, span);
+  }
 }
 
 /** Paints the lines of the nodes, with a gap while a node is down. */
@@ -44,12 +53,12 @@ function paintOutage(surface: Surface, span: FaultSpan): void {
   }
 }
 
-function paintStretch(surface: Surface, stretch: FaultStretch): void {
+function paintStretch(surface: Surface, stretch: FaultStretch, next?: FaultStretch): void {
   const { geometry, palette } = surface;
   const [from, to] = ends(surface, stretch);
   if (to <= from) return;
   fillBox(surface, from, to, geometry.lanesFrom - 4, geometry.lanesTo, faded(palette.fault, 0.09));
-  paintBar(surface, { ...stretch, row: 0 });
+  paintBar(surface, { ...stretch, row: 0 }, next);
 }
 
 function paintShade(surface: Surface, span: FaultSpan): void {
@@ -72,7 +81,12 @@ function paintShade(surface: Surface, span: FaultSpan): void {
   }
 }
 
-function paintBar(surface: Surface, span: Pick<FaultSpan, 'label' | 'from' | 'to' | 'row'>): void {
+/** The label of a short fault may reach beyond its bar, up to the next bar of its row. */
+function paintBar(
+  surface: Surface,
+  span: Pick<FaultSpan, 'label' | 'from' | 'to' | 'row'>,
+  next?: FaultStretch,
+): void {
   const { context, geometry, palette } = surface;
   const [from, to] = ends(surface, span);
   if (to <= from || span.row >= geometry.frame.faultRows) return;
@@ -82,15 +96,10 @@ function paintBar(surface: Surface, span: Pick<FaultSpan, 'label' | 'from' | 'to
   context.lineWidth = 1;
   context.strokeStyle = faded(palette.fault, 0.6);
   strokeBox(surface, from, to, top, bottom);
+  const end = Math.min(geometry.alongLength, next ? ends(surface, next)[0] : Infinity);
+  const room = end - from - 9;
+  if (room < LEAST_ROOM) return;
   context.save();
-  context.beginPath();
-  context.rect(
-    geometry.x(from, top),
-    geometry.y(from, top),
-    geometry.x(to - from, bottom - top),
-    geometry.y(to - from, bottom - top),
-  );
-  context.clip();
   context.font = `600 11px ${FONT}`;
   context.fillStyle = palette.ink;
   context.textBaseline = 'middle';
@@ -98,7 +107,7 @@ function paintBar(surface: Surface, span: Pick<FaultSpan, 'label' | 'from' | 'to
   const middle = (top + bottom) / 2;
   context.translate(geometry.x(from + 7, middle), geometry.y(from + 7, middle));
   if (geometry.frame.isVertical) context.rotate(Math.PI / 2);
-  context.fillText(span.label, 0, 0.5);
+  context.fillText(fitted(span.label, room, context), 0, 0.5);
   context.restore();
 }
 

@@ -1,7 +1,7 @@
 import { operationStretch } from '../../model/operation-places.ts';
 import { operationAfter, type Operation } from '../../model/operations.ts';
 import { starOf } from '../../model/scene.ts';
-import { shorten } from '../../model/shorten.ts';
+import { fitted } from './fitted.ts';
 import { faded, FONT, type Surface } from './surface.ts';
 
 /** Least height of a bar with a label, in pixels. */
@@ -117,15 +117,4 @@ function paintWords(
   context.fillStyle = palette.ink;
   context.fillText(words, start, middle + 0.5);
   context.restore();
-}
-
-/** Shortens words to a width in pixels. The cut is marked, or the answer 123 would read as 12. */
-function fitted(words: string, room: number, context: Surface['context']): string {
-  const { width } = context.measureText(words);
-  if (width <= room) return words;
-  return fitted(
-    shorten(words, Math.max(1, Math.floor((words.length * room) / width))),
-    room,
-    context,
-  );
 }
