@@ -1,8 +1,8 @@
-import { readTrace, type Trace } from '@netsplit/simulator/trace';
+import { AS_SEARCHED, readTrace, type Trace } from '@netsplit/simulator/trace';
 import { describe, expect, it } from 'vitest';
 import { keyTable } from '../src/model/keys.ts';
 import { printed, printOf, screenOf, Stepper, type Style } from '../src/terminal/index.ts';
-import { asking } from './trace-lines.ts';
+import { asking, TraceLines } from './trace-lines.ts';
 
 const plain = (text: string): string => text;
 
@@ -139,4 +139,29 @@ describe('stepping in a terminal', () => {
     }
     expect(styles.size).toBeGreaterThan(4);
   });
+});
+
+it.each([
+  ['between two handlers', { kind: 'fault', fault: 0, phase: 'begin' }],
+  ['within a handler', { kind: 'timer', timer: 'tick', crashedAfter: 0, state: [[['term'], 8]] }],
+])('marks the fields that a node has lost in a crash %s', (_, crash) => {
+  const fields = [
+    [['term'], 0],
+    [['name'], 'one'],
+  ];
+  const trace = new TraceLines(['n1'], { faults: [{ kind: 'crash', node: 'n1', atMs: 3 }] })
+    .event({ node: 'n1', kind: 'start', incarnation: 0, state: fields })
+    .event({ node: 'n1', kind: 'timer', timer: 'tick', state: [[['term'], 7]] })
+    .event({ node: 'n1', ...crash })
+    .event({ node: 'n1', kind: 'start', incarnation: 1, state: fields })
+    .read();
+  const changed = shown(new Stepper(trace, 4)).filter((line) => line.includes('±'));
+  expect(changed).toEqual([expect.stringContaining('term  7 → 0')]);
+});
+
+it('says that the times of a searched run are made up', () => {
+  const trace = new TraceLines(['n1'], { seed: AS_SEARCHED })
+    .event({ node: 'n1', kind: 'start', incarnation: 0 })
+    .read();
+  expect(shown(new Stepper(trace, 1))[0]).toContain('times are made up');
 });

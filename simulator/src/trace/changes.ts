@@ -1,6 +1,8 @@
-import type { PathStep } from '../state/patch.ts';
+import { diff } from '../state/diff.ts';
+import type { Patch, PathStep } from '../state/patch.ts';
 import type { Encoded } from '../state/encode.ts';
 import { fieldName, membersOf, tagOf, valueAt } from '../state/encoded.ts';
+import { stateBefore } from './state-before.ts';
 import type { Trace, TraceEvent } from './trace.ts';
 import { briefState } from './wording.ts';
 
@@ -26,8 +28,24 @@ export function changesOf(event: TraceEvent, trace: Trace): readonly StateChange
   const before = trace.stateAt(event.n - 1).get(event.node);
   const after = trace.stateAt(event.n).get(event.node);
   if (before === undefined || before === null || after === undefined || after === null) return [];
+  return changesIn(event.state, before, after);
+}
+
+/**
+ * The differences between a node's last recorded state before a crash and its state after the restart. Empty for other events
+ * than a restart, and if the states are unknown.
+ */
+export function changesAcrossCrash(restart: TraceEvent, trace: Trace): readonly StateChange[] {
+  if (restart.kind !== 'start' || restart.state === undefined) return [];
+  const before = stateBefore(restart, trace);
+  const after = trace.stateAt(restart.n).get(restart.node);
+  if (before === undefined || before === null || after === undefined || after === null) return [];
+  return changesIn(diff(before, after), before, after);
+}
+
+function changesIn(patch: Patch, before: Encoded, after: Encoded): readonly StateChange[] {
   const changes = new Map<string, StateChange>();
-  const paths = event.state.map(([path]) => arrayOf(path, before) ?? path);
+  const paths = patch.map(([path]) => arrayOf(path, before) ?? path);
   for (const path of paths) {
     const changed = isOneOfMany(path, paths) ? path.slice(0, -1) : path;
     const label = labelOf(changed);

@@ -1,4 +1,4 @@
-import type { EncodedFields } from '@netsplit/simulator/trace';
+import { type EncodedFields, stateBefore } from '@netsplit/simulator/trace';
 import { signal } from '@preact/signals';
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -26,7 +26,7 @@ export function StatePanel({ session }: { readonly session: Session }) {
   const event = session.event.value;
   const withDisks = useMemo(() => model && nodesWithDisks(model), [model]);
   if (model === undefined || event === undefined) return <section class="states" />;
-  const before = model.trace.stateAt(event.n - 1);
+  const before = stateBefore(event, model.trace);
   const after = model.trace.stateAt(event.n);
   const other = event.kind === 'message' || event.kind === 'drop' ? event.from : undefined;
   const isConcerned = ({ node }: Lane): boolean => node === event.node || node === other;
@@ -35,7 +35,11 @@ export function StatePanel({ session }: { readonly session: Session }) {
   return (
     <section class="states" aria-label="State of the nodes">
       <h2>
-        State <small>after #{event.n}</small>
+        State{' '}
+        <small>
+          after #{event.n}
+          {event.kind === 'start' && before && ', compared with before the crash'}
+        </small>
       </h2>
       <StateTools session={session} />
       <div class="cards">
@@ -46,7 +50,7 @@ export function StatePanel({ session }: { readonly session: Session }) {
             lane={lane}
             isCurrent={lane.node === event.node}
             isDown={model.isDown(lane.node, event.n)}
-            before={before.get(lane.node)}
+            before={before}
             after={after.get(lane.node)}
             timers={timersToFire(model, session.cursor.value, lane.node)}
             disk={

@@ -1,3 +1,4 @@
+import { stateBefore } from '@netsplit/simulator/trace';
 import { rowsWanted, stateRows, type StateRow } from '../model/state-rows.ts';
 import { timersToFire } from '../model/timers-to-fire.ts';
 import type { Stepper } from './stepper.ts';
@@ -27,7 +28,7 @@ export function statePane(stepper: Stepper, rows: number): readonly Line[] {
   ];
   if (after === undefined) return [title, [['The trace does not have this state.', 'faint']]];
   if (after === null) return [title, [['down', 'fault']]];
-  const before = node === event.node ? model.trace.stateAt(event.n - 1).get(node) : after;
+  const before = node === event.node ? stateBefore(event, model.trace) : after;
   // A state with few fields would show almost nothing if they were folded, so they are open.
   const isOpen = (path: string): boolean | undefined =>
     (Object.keys(after).length <= FEW_FIELDS && path.lastIndexOf('/') === 0) || undefined;
