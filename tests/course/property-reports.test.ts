@@ -71,3 +71,28 @@ it('shows the last change of the entry that went wrong', async () => {
   const { text } = await reportOf('primary-backup', 'a-late-state-undoes', 'B18');
   expect(text).toMatch(/s2 got state.*store\[x\] removed/);
 });
+
+it.each([
+  ['paxos', 'restarts-with-the-accepted-ballot', 'A23', /crash: memory.promised 14 → 6$/m],
+  ['raft', 'an-old-vote-comes-back', 'C19', /crash: state.votedFor null → s3/],
+])('compares a restarted node with its last life: %s %s', async (lab, mutant, id, change) => {
+  const { text } = await reportOf(lab, mutant, id);
+  expect(text).toMatch(change);
+  expect(text).not.toMatch(/ms {2}(\w+) restarts\n.* \1 restarted/);
+});
+
+it.each([
+  [
+    'the last change',
+    'primary-backup',
+    'any-ping-acknowledges',
+    'A5',
+    'isAcknowledged false → true',
+  ],
+  ['a lost value', 'gossip', 'dormant-time-from-activation', 'B16', 'dormant[tea] removed'],
+  ['a copy that counted', 'paxos', 'counts-messages', 'A12', 'repeated the delivery'],
+  ['a crash in a handler', 'paxos', 'promises-a-revoker-before-it-saves', 'E35', 'after 1 effect'],
+])('shows %s beside the chain of causes', async (_, lab, mutant, id, step) => {
+  const { events } = await reportOf(lab, mutant, id);
+  expect(events.map(({ sentence }) => sentence).join('\n')).toContain(step);
+});

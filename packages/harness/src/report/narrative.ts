@@ -21,12 +21,14 @@ import { isBeside, isQuestion } from './question.ts';
 import { didNothing } from './did-nothing.ts';
 import { isShown } from './shown.ts';
 import { forgottenBetween, sameBefore, wayBackFrom } from './provenance.ts';
+import { isToldByStart, restartWords } from './restart-changes.ts';
 import { networkOf, scriptBeyond, scriptOf } from './script.ts';
 import { sideStepsOf } from './side-steps.ts';
 import { lastChangesOf, lossesOf } from './spoken.ts';
 import { awaitedIn, idleSince, stallOf } from './stall.ts';
 import { type Story, told, toldEvent, type ToldEvent, withTimers } from './story.ts';
 import { withSurroundings } from './surroundings.ts';
+import { suspectsOf } from './suspects.ts';
 import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
 import { withUnhandled } from './unhandled-story.ts';
@@ -91,17 +93,27 @@ export function storyOf(
   const beside = ['stalled', 'runaway'].includes(violation.kind)
     ? []
     : sideStepsOf(shown, trace, kind);
+  const said = findingOf(violation);
+  const suspects = violation.kind === 'runaway' ? [] : suspectsOf(shown, trace, said);
   const added = [
-    ...new Set([...named, ...beside, ...effectsOf(steps, trace), ...(copy?.events ?? [])]),
+    ...new Set([
+      ...named,
+      ...beside,
+      ...suspects,
+      ...effectsOf(steps, trace),
+      ...(copy?.events ?? []),
+    ]),
   ]
     .toSorted((one, other) => one.n - other.n)
     .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
-  const all = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
+  const chosen = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
+  const all = chosen.filter(({ n }) => !isToldByStart(trace.eventAt(n), chosen, trace));
   const events = (advice.includes('setTimer') ? withTimers(all, trace) : all).map((one) => ({
     ...one,
     sentence:
       (kind === 'example' ? '' : doubledWords(trace.eventAt(one.n), trace)) +
-      withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn),
+      withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn) +
+      restartWords(trace.eventAt(one.n), trace, said),
   }));
   return {
     ...story,

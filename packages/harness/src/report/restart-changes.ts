@@ -1,0 +1,56 @@
+// A mistake in saving or loading shows when a node restarts: a field comes back with another value.
+
+import {
+  changesAcrossCrash,
+  changeSentence,
+  type StateChange,
+  type Trace,
+  type TraceEvent,
+} from '@netsplit/simulator';
+import { holds } from './values.ts';
+
+const MOST_CHANGES = 3;
+
+/**
+ * Compares a restarted node with its last life: `; before and after the crash: promised 14 → 6`. Empty for other events.
+ *
+ * @param said the violation's sentence. Fields whose names or lost values it mentions come first
+ */
+export function restartWords(event: TraceEvent | undefined, trace: Trace, said: string): string {
+  const changes = event === undefined ? [] : changesAcrossCrash(event, trace);
+  if (changes.length === 0) return '';
+  const words = [...new Set(said.match(/(?<![#\w])\w+/g))];
+  const shown = changes
+    .map((change) => ({ change, weight: weightOf(change, words) }))
+    .toSorted((one, other) => other.weight - one.weight)
+    .slice(0, MOST_CHANGES)
+    .map(({ change }) => changeSentence(change));
+  const more = changes.length - shown.length;
+  return `; before and after the crash: ${shown.join(', ')}${more > 0 ? `, ${more} more` : ''}`;
+}
+
+/** Shorter words occur in too many field names. */
+const SHORTEST_WORD = 4;
+
+function weightOf({ label, kind, before }: StateChange, words: readonly string[]): number {
+  const isNamed = words.some(
+    (word) => word.length >= SHORTEST_WORD && label.toLowerCase().includes(word.toLowerCase()),
+  );
+  const isQuoted =
+    kind !== 'resized' && words.some((word) => before === Number(word) || holds(before, word));
+  return 2 * Number(isNamed) + Number(isQuoted);
+}
+
+/** Whether an event is the order to restart a node, and the node's start is among the shown events, too. */
+export function isToldByStart(
+  event: TraceEvent | undefined,
+  shown: readonly { readonly n: number }[],
+  trace: Trace,
+): boolean {
+  const fault = event && trace.faultOf(event);
+  if (fault?.kind !== 'restart') return false;
+  return shown.some(({ n }) => {
+    const start = trace.eventAt(n);
+    return start?.kind === 'start' && start.node === fault.node && start.t === event?.t;
+  });
+}
