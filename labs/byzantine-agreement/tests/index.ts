@@ -5,6 +5,7 @@ import { longPaths } from './part-a/paths.ts';
 import { partB } from './part-b.ts';
 import { partC } from './part-c.ts';
 import { partCClient } from './part-c/client.ts';
+import { partCDisguises } from './part-c/disguises.ts';
 import { partCProperties } from './part-c/properties.ts';
 import { repliesAndRetries } from './part-c/replies.ts';
 import { partCRoutes } from './part-c/routes.ts';
@@ -12,7 +13,10 @@ import { unusualRequests } from './part-c/values.ts';
 import { carryOver } from './part-d/carry-over.ts';
 import { partDCheckpoints } from './part-d/checkpoints.ts';
 import { earlyRival } from './part-d/early.ts';
+import { partDEntering } from './part-d/entering.ts';
+import { partDFalseProofs } from './part-d/false-proofs.ts';
 import { discardedLog } from './part-d/garbage.ts';
+import { idleWork } from './part-d/idle-work.ts';
 import { partDLarge } from './part-d/large.ts';
 import { partDLaterViews } from './part-d/later-views.ts';
 import { partDOverlaps } from './part-d/overlaps.ts';
@@ -25,6 +29,7 @@ import { waitingRequests } from './part-d/waiting.ts';
 import { partE } from './part-e.ts';
 import { partELimits } from './part-e/limits.ts';
 import { relay } from './part-e/relay.ts';
+import { waitingSpends } from './part-e/waiting-spends.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -37,6 +42,7 @@ export const tests: readonly LabTest[] = [
   repliesAndRetries,
   ...partCClient,
   unusualRequests,
+  ...partCDisguises,
   ...partDCheckpoints,
   ...partDViews,
   ...partDProgress,
@@ -51,7 +57,11 @@ export const tests: readonly LabTest[] = [
   discardedLog,
   carryOver,
   postponedChecks,
+  ...partDFalseProofs,
+  ...partDEntering,
+  idleWork,
   ...partE,
   relay,
   ...partELimits,
+  waitingSpends,
 ];
