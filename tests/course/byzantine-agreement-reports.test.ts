@@ -11,6 +11,13 @@ const REPLY = 'this.reply(request.signer);';
 
 const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advice: string][] = [
   [
+    'a certificate is judged by the primary of view 0',
+    'D5',
+    ['proofs.ts', 'signer === prePrepare.signer', 'signer === primaryOf(0, group)'],
+    'has sent no new-view',
+    'the primary of its own view',
+  ],
+  [
     'a lieutenant passes on the commander’s order for every path',
     'A6',
     ['oral-general.ts', 'order: this.received(path)', 'order: this.received([COMMANDER])'],
@@ -204,6 +211,7 @@ it.each([
 
 it.each([
   ['D32', 'early-pre-prepare-not-checked', /each of its pre-prepares.*one is signed by s4/],
+  ['D36', 'new-view-turns-state-back', /only if you have not executed its number/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');

@@ -22,7 +22,7 @@ export const RULES = {
   ],
   inOrder: [
     'a replica executes requests in the order of their numbers, each once',
-    'Execute number n + 1 only after n. Skip a request whose timestamp is not above its client’s last one in the service’s state. In part D, take a checkpoint’s whole state, with its `last`.',
+    'Execute number n + 1 only after n. Skip a request whose timestamp is not above its client’s last one in the service’s state. In part D, take a checkpoint’s whole state, with its `last`, but only if you have not executed its number. That holds for min-s of a new view, too.',
   ],
   timestamps: [
     'a client gives each request one timestamp of its own',

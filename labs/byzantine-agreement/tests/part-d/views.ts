@@ -128,7 +128,7 @@ const newPrimary = labTest<Pbft>({
   title: 'a new primary carries over the latest prepared requests, and fills the gaps',
   reading: VIEW_CHANGES,
   guide:
-    'A replica joins when f + 1 others ask for later views. With 2f + 1 valid view-changes, its own included, the primary multicasts a new-view and takes requests again.',
+    'A replica joins when f + 1 others ask for later views. With 2f + 1 valid view-changes, its own included, the primary multicasts a new-view and takes requests again. Judge a certificate by the primary of its own view.',
   run: async (subject) => {
     const older = viewChange(
       's1',
