@@ -109,6 +109,12 @@ test.each([
   ['C5', 'gives-nothing-while-it-waits', /also while it waits for another one/],
   ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
   ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],
+  ['C9', 'a-late-get-lowers-the-number', /at (#\d+), came a different entry.*\n +\1 /s],
+  ['C9', 'checks-the-shard-on-arrival-only', /\n +(#\d+) .*stopped serving the shard at \1\./s],
+  ['C18', 'the-answers-stay-behind', /came out of the log at (#\d+) \(s1\).*\n +\1 /s],
+  ['C18', 'a-new-number-for-the-next-group', /with number 4 at #\d+, and with number 5/],
+  ['C18', 'gives-away-and-still-serves', /after it had stopped serving/],
+  ['C18', 'serves-before-the-data-came', /before any later message of g1/],
 ])('%s leads to the mistake of %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/sharded-store');
   const [result] = await runTests({

@@ -1,9 +1,17 @@
 // An exhaustive test of part C. There is one way to two written keys and a new configuration; after it, the test tries every order of the messages.
 
-import { clusterExploration, type Exploration, nameOf } from '@netsplit/harness';
+import {
+  clusterExploration,
+  explained,
+  type Exploration,
+  type LabTest,
+  nameOf,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Done, Outputs, ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
+import { earlyServes } from '../causes/early-serves.ts';
+import { writeTrail } from '../causes/write-trail.ts';
 import { append, ask, done, expectValue, get, join, move, store } from '../store.ts';
 import { told } from '../told.ts';
 
@@ -91,12 +99,14 @@ function hasRightResults({ histories }: State): true | string {
   return true;
 }
 
-export const everyMove = clusterExploration<ShardedStore>({
+const guide =
+  'This test knows no time, only order. First make C4 and C6 pass. Then look whether the old group performed the write before or after it gave the shard away.';
+
+const search = clusterExploration<ShardedStore>({
   id: 'C18',
   title: 'in every order of a move, a write and its retry, two clients find both keys right',
   reading: { work: 'herlihy-wing-1990', section: '2.2' },
-  guide:
-    'This test knows no time, only order. First make C4 and C6 pass. Then look whether the old group performed the write before or after it gave the shard away.',
+  guide,
   violates: 'each operation appears to take effect once',
   explore: {
     nodes: { [LOG]: 'log', m1: 'master', s1: 'server', s3: 'server', c1: 'client', c2: 'client' },
@@ -130,3 +140,12 @@ export const everyMove = clusterExploration<ShardedStore>({
     await expectValue(cluster, MOVES, '2', 'c1 appended it before the shard moved', 'c2');
   },
 });
+
+// `explained` takes only examples. A search fails like one: it plays the run that it has found in one cluster.
+const [withTrail = search] = explained<ShardedStore>(
+  [{ ...search, kind: 'example' }],
+  (cluster, violation, test) => earlyServes(cluster, { ...violation, kind: 'expectation' }, test),
+  (cluster, violation) => writeTrail(cluster, violation, guide),
+);
+
+export const everyMove: LabTest = { ...withTrail, kind: search.kind };

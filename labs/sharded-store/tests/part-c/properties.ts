@@ -1,13 +1,14 @@
 // Part C on random clusters: whatever fails while shards move, clients cannot tell the groups from one server.
 
-import { clusterProperty, type LabTest, type Need, scene } from '@netsplit/harness';
+import { clusterProperty, type LabTest, type Need, scene, type Violation } from '@netsplit/harness';
 import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { groupOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { theLeaderFailed } from '../part-a/properties.ts';
 import { invariants } from '../part-b.ts';
 import { firstUnanswered } from '../causes/stall.ts';
-import { LOSSY_WITHIN_MS, join, leave, move } from '../store.ts';
+import { writeTrail } from '../causes/write-trail.ts';
+import { LOSSY_WITHIN_MS, join, leave, move, type Store } from '../store.ts';
 import { commands, faultsOf } from '../weather.ts';
 
 /** Changes of the configuration. Each case takes one of these lists, by its seed. */
@@ -39,13 +40,28 @@ const aServedShardMoved: Need<ShardedStore> = {
       ),
 };
 
+const guide =
+  'The answer that is named has no place in any order. Find the message from which the client took it. If it answers an earlier command, make B11 pass. Otherwise look whether its sender had the data and the answers of the group before.';
+
+/** Like `expectLinearizable`. A failure also names the steps of the write that the answer has twice, or may lack. */
+function expectRightAnswers(cluster: Store): void {
+  try {
+    expectLinearizable(cluster);
+  } catch (thrown) {
+    const { violation } = thrown as { readonly violation?: Violation };
+    const found = violation && writeTrail(cluster, violation, guide);
+    if (violation === undefined || found === undefined) throw thrown;
+    const [answer] = cluster.responses(({ event }) => event === violation.event);
+    cluster.expect(false, `${violation.sentence}. ${found.sentence}`, answer, found.advice);
+  }
+}
+
 const alwaysLinearizable = clusterProperty<ShardedStore>({
   id: 'C9',
   title:
     'whatever is lost, cut and crashed while shards move: clients are answered as by one server',
   reading: { work: 'herlihy-wing-1990', section: '2.2' },
-  guide:
-    'The answer that is named has no place in any order. Find the message from which the client took it. If it answers an earlier command, make B11 pass. Otherwise look whether its sender had the data and the answers of the group before.',
+  guide,
   violates:
     'each operation appears to take effect once, at some moment between its invocation and its response',
   scene: scene<ShardedStore>({
@@ -70,7 +86,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
     what: 'every client has its answers',
     cause: firstUnanswered,
   },
-  check: expectLinearizable,
+  check: expectRightAnswers,
   needs: [theLeaderFailed, aServedShardMoved],
 });
 
