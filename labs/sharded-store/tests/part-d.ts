@@ -157,7 +157,7 @@ const movedIsDeleted = labTest<ShardedStore>({
   title: 'data that have moved are deleted where they were',
   reading: moving,
   guide:
-    'Look at what that field holds. All servers of the old group delete a shard when they know that the new group has it. No other field may keep the data, such as a list of old messages or entries.',
+    'Look at what that field holds. If it has only shards that its group serves, look at the other fields and groups. All servers of the old group delete a shard when they know that the new group has it. No other field may keep the data, such as a list of old messages or entries.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 3, clients: 1, invariants });
     const groups = ['g1', 'g2', 'g3'];

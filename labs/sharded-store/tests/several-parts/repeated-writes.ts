@@ -93,7 +93,8 @@ export const emptyAnswerMoves = labTest<ShardedStore>({
   id: 'C30',
   title: 'an empty answer moves with its shard',
   reading: { work: 'lee-2015', section: 'retry rendezvous' },
-  guide: 'First make C4 pass. Send a stored answer with the shard even if it is the empty text.',
+  guide:
+    'First make C4 pass. Send a stored answer with the shard even if it is the empty text. A command that has waited for its shard has to be compared with these answers, too.',
   run: async (subject) => {
     const cluster = await storeWithShard(subject, ['g1', 'g2'], 2);
     const write = { kind: 'put', key: KEY, value: '' } as const;
