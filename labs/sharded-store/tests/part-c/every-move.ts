@@ -1,12 +1,6 @@
 // An exhaustive test of part C. There is one way to two written keys and a new configuration; after it, the test tries every order of the messages.
 
-import {
-  clusterExploration,
-  explained,
-  type Exploration,
-  type LabTest,
-  nameOf,
-} from '@netsplit/harness';
+import { clusterExploration, explainedTest, type Exploration, nameOf } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Done, Outputs, ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
@@ -141,11 +135,8 @@ const search = clusterExploration<ShardedStore>({
   },
 });
 
-// `explained` takes only examples. A search fails like one: it plays the run that it has found in one cluster.
-const [withTrail = search] = explained<ShardedStore>(
-  [{ ...search, kind: 'example' }],
+export const everyMove = explainedTest<ShardedStore>(
+  search,
   (cluster, violation, test) => earlyServes(cluster, { ...violation, kind: 'expectation' }, test),
   (cluster, violation) => writeTrail(cluster, violation, guide),
 );
-
-export const everyMove: LabTest = { ...withTrail, kind: search.kind };

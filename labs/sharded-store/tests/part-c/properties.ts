@@ -1,6 +1,6 @@
 // Part C on random clusters: whatever fails while shards move, clients cannot tell the groups from one server.
 
-import { clusterProperty, type LabTest, type Need, scene, type Violation } from '@netsplit/harness';
+import { clusterProperty, explainedTest, type LabTest, type Need, scene } from '@netsplit/harness';
 import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { groupOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
@@ -8,7 +8,7 @@ import { theLeaderFailed } from '../part-a/properties.ts';
 import { invariants } from '../part-b.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { writeTrail } from '../causes/write-trail.ts';
-import { LOSSY_WITHIN_MS, join, leave, move, type Store } from '../store.ts';
+import { LOSSY_WITHIN_MS, join, leave, move } from '../store.ts';
 import { commands, faultsOf } from '../weather.ts';
 
 /** Changes of the configuration. Each case takes one of these lists, by its seed. */
@@ -43,19 +43,6 @@ const aServedShardMoved: Need<ShardedStore> = {
 const guide =
   'The answer that is named has no place in any order. Find the message from which the client took it. If it answers an earlier command, make B11 pass. Otherwise look whether its sender had the data and the answers of the group before.';
 
-/** Like `expectLinearizable`. A failure also names the steps of the write that the answer has twice, or may lack. */
-function expectRightAnswers(cluster: Store): void {
-  try {
-    expectLinearizable(cluster);
-  } catch (thrown) {
-    const { violation } = thrown as { readonly violation?: Violation };
-    const found = violation && writeTrail(cluster, violation, guide);
-    if (violation === undefined || found === undefined) throw thrown;
-    const [answer] = cluster.responses(({ event }) => event === violation.event);
-    cluster.expect(false, `${violation.sentence}. ${found.sentence}`, answer, found.advice);
-  }
-}
-
 const alwaysLinearizable = clusterProperty<ShardedStore>({
   id: 'C9',
   title:
@@ -86,8 +73,12 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
     what: 'every client has its answers',
     cause: firstUnanswered,
   },
-  check: expectRightAnswers,
+  check: expectLinearizable,
   needs: [theLeaderFailed, aServedShardMoved],
 });
 
-export const partCProperties: readonly LabTest[] = [alwaysLinearizable];
+export const partCProperties: readonly LabTest[] = [
+  explainedTest<ShardedStore>(alwaysLinearizable, (cluster, violation) =>
+    violation.kind === 'expectation' ? writeTrail(cluster, violation, guide) : undefined,
+  ),
+];

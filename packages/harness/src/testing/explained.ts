@@ -48,12 +48,24 @@ export function explained<P extends Protocol>(
   tests: readonly LabTest[],
   ...explainers: readonly Explainer<P>[]
 ): readonly LabTest[] {
-  const addCause: AddCause<P> = (cluster, violation, test) => {
+  return tests.map((test) => (test.kind === 'example' ? explainedTest(test, ...explainers) : test));
+}
+
+/**
+ * Like {@link explained}, for one test of any kind. The explainers get the smallest case of a property, or the run that a search
+ * has found. Such a run may have any faults, and the times of a search mean nothing.
+ */
+export function explainedTest<P extends Protocol>(
+  test: LabTest,
+  ...explainers: readonly Explainer<P>[]
+): LabTest {
+  const addCause: AddCause<P> = (cluster, violation) => {
     if (!KINDS.has(violation.kind)) return undefined;
     const found = firstFinding(explainers, [cluster, violation, test]);
     return found && withFinding(violation, found, cluster.eventCount);
   };
-  return tests.map((test) => withCause(test, addCause));
+  const single = withCause(test, addCause);
+  return test.kind === 'property' ? withSmallestCase(test, single) : single;
 }
 
 /**
@@ -77,11 +89,10 @@ export function explainedStops<P extends Protocol>(
     }
     return withFinding(violation, { ...found, sentence: `That ${cause}` }, cluster.eventCount);
   };
-  return tests.map((test) => withCause(test, addCause));
+  return tests.map((test) => (test.kind === 'example' ? withCause(test, addCause) : test));
 }
 
 function withCause<P extends Protocol>(test: LabTest, addCause: AddCause<P>): LabTest {
-  if (test.kind !== 'example') return test;
   const run: LabTest['run'] = async (subject, options) => {
     const clusters: Cluster[] = [];
     const cluster: Subject['cluster'] = (spec, place) => {
@@ -97,17 +108,35 @@ function withCause<P extends Protocol>(test: LabTest, addCause: AddCause<P>): La
       if (failed !== undefined) failed.inspect = refuseInspection;
       const violation = failed && addCause(failed, thrown.violation, test);
       if (violation === undefined) throw thrown;
-      const { violates, ran } = thrown;
-      throw new LabFailure({
-        test: thrown.test,
-        violates,
-        violation,
-        cluster: thrown.cluster,
-        ran,
-      });
+      throw withViolation(thrown, violation);
     }
   };
   return { ...test, run };
+}
+
+/** A property makes too many clusters to keep them. So `single` runs its smallest case once more, and explains that. */
+function withSmallestCase(property: LabTest, single: LabTest): LabTest {
+  const run: LabTest['run'] = async (subject, options) => {
+    if (options.case !== undefined) return single.run(subject, options);
+    try {
+      return await property.run(subject, options);
+    } catch (thrown) {
+      if (!(thrown instanceof LabFailure) || !KINDS.has(thrown.violation.kind)) throw thrown;
+      const smallest = thrown.counterexample?.scene ?? thrown.walk?.case;
+      if (smallest === undefined) throw thrown;
+      const { seed, maxEvents } = options;
+      const again = await single
+        .run(subject, { seed, maxEvents, runs: 1, case: smallest })
+        .catch((error: unknown) => error);
+      throw again instanceof LabFailure ? withViolation(thrown, again.violation) : thrown;
+    }
+  };
+  return { ...property, run };
+}
+
+function withViolation(failure: LabFailure, violation: Violation): LabFailure {
+  const { test, violates, cluster, counterexample, walk, ran } = failure;
+  return new LabFailure({ test, violates, violation, cluster, counterexample, walk, ran });
 }
 
 function refuseInspection(): never {
