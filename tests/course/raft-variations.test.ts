@@ -472,3 +472,10 @@ test('D45 passes a leader that repeats its snapshot in place of heartbeats', asy
   ];
   expect(await verdictsWith(edits, 'D45')).toEqual(PASSED);
 });
+
+test('F.6 accepts a leader whose entries are under way when it takes its snapshot', async () => {
+  const edits = [...ENTRIES_WITH_HEARTBEATS, NO_PIPELINE];
+  const sooner: Edit = ['replication.ts', 'step.state.times.heartbeatMs', '36'];
+  const allEntries: Edit = ['replication.ts', 'progress.isProbing ? 1 : Infinity', 'Infinity'];
+  expect(await verdictsWith([...edits, sooner, allEntries], 'F.6')).toEqual(PASSED);
+});

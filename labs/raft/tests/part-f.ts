@@ -244,6 +244,8 @@ const sessionsInSnapshots = labTest<Raft>({
     for (const server of except(cluster, gone)) {
       await ask(cluster, server, { kind: 'take-snapshot' });
     }
+    // A cut takes a message only when it arrives, and one that is under way may still have the discarded entries.
+    await cluster.runFor(10);
     cluster.heal();
     loseAnswersTo(cluster, 'c1');
     await cluster.runUntil(() => cluster.outputs('snapshot-installed').length > 0, {
