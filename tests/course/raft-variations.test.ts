@@ -479,3 +479,14 @@ test('F.6 accepts a leader whose entries are under way when it takes its snapsho
   const allEntries: Edit = ['replication.ts', 'progress.isProbing ? 1 : Infinity', 'Infinity'];
   expect(await verdictsWith([...edits, sooner, allEntries], 'F.6')).toEqual(PASSED);
 });
+
+test.each(['E2.31', 'E3.13', 'E3.14', 'F.18', 'F.19', 'F2.29', 'F2.30'])(
+  '%s accepts other timings of syncs, entries and elections',
+  async (id) => {
+    for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS])
+      expect(await verdictsWith(edits, id)).toEqual(PASSED);
+    // Part F does not need part E1.
+    const elections = id.startsWith('F.') ? NO_PRE_VOTE : [FAST_HEARTBEATS];
+    expect(await verdictsWith(elections, id)).toEqual(PASSED);
+  },
+);

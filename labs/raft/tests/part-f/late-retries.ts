@@ -17,7 +17,7 @@ const OTHER_SESSIONS = 101;
 const LATE_MS = 2000;
 
 /** Lets a command of c1 take effect. Then c1 is cut off, and has no answer. */
-async function applyWithoutAnswer(cluster: RaftCluster, command: Command): Promise<Asked> {
+export async function applyWithoutAnswer(cluster: RaftCluster, command: Command): Promise<Asked> {
   lose(cluster, { to: 'c1', message: 'ClientReply' });
   const asked = cluster.request('c1', command);
   await cluster.runUntil(() => Chronicle.of(cluster).appliersOf(command).size > 0, {
@@ -29,7 +29,7 @@ async function applyWithoutAnswer(cluster: RaftCluster, command: Command): Promi
 }
 
 /** Makes a server the leader while c1 stays cut off: of the two that stay up, only this one has the last entry. */
-async function succeed(cluster: RaftCluster, heir: NodeId): Promise<void> {
+export async function succeed(cluster: RaftCluster, heir: NodeId): Promise<void> {
   const leader = await agreeOn(cluster, put('y', 'all have this'));
   if (leader === heir) return;
   cutOff(cluster, ...except(cluster, leader, heir));
