@@ -48,8 +48,7 @@ export class Client extends Node<Message, Request, Response> {
     } else if (message.kind === 'ClientRedirect') {
       if (from !== this.leader) return;
       if (message.leader === null || message.leader === from) {
-        // Nobody leads as far as it knows: an election takes a while.
-        this.tryAnother();
+        // Nobody leads as far as it knows: an election takes a while. The timer goes on to the next server.
         this.setTimer('retry', HEARTBEAT_MS);
       } else {
         this.leader = message.leader;
