@@ -273,3 +273,22 @@ test.each([
   expect(cluster.acts.slice(-3).map(({ kind }) => kind)).toEqual(['started', ...kinds]);
   expect(cluster.isUp('s1')).toBe(!evenIfDown);
 });
+
+test.each([
+  [true, ['requested', 'wrote', 'crashed']],
+  [false, ['requested', 'crashed']],
+])('a crash counts no timers if ignoreTimers is set: %s', async (ignoreTimers, kinds) => {
+  class Timing extends Trusting {
+    override onRequest(): void {
+      this.cancelTimer('old');
+      this.setTimer('new', 100);
+      for (const key of ['first', 'second']) this.disk.write(key, 1);
+    }
+  }
+  const cluster = subjectOf({ server: Timing }).cluster({ nodes: { s1: 'server' } });
+  await cluster.runFor(1);
+  cluster.crash('s1', { afterEffects: 1, ignoreTimers });
+  cluster.request('s1', { add: 1 });
+  await cluster.runFor(1);
+  expect(cluster.acts.slice(-kinds.length).map(({ kind }) => kind)).toEqual(kinds);
+});

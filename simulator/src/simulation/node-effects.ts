@@ -126,7 +126,7 @@ export class NodeEffects implements NodeContext {
     const kernel = this.#kernel;
     const node = this.#node();
     expectTimer(name, delayMs);
-    if (!admits(node)) return;
+    if (!admits(node, true)) return;
     if (node.barrier !== undefined) return wait(node, { do: 'timer', name, delayMs });
     const replaced = node.timers.get(name);
     if (replaced !== undefined) kernel.kill(replaced);
@@ -157,7 +157,7 @@ export class NodeEffects implements NodeContext {
     const kernel = this.#kernel;
     const node = this.#node();
     const timer = node.timers.get(name);
-    if (!admits(node)) return;
+    if (!admits(node, true)) return;
     if (node.barrier !== undefined) return wait(node, { do: 'cancel', name });
     if (timer === undefined) return;
     node.timers.delete(name);
@@ -371,13 +371,13 @@ export class NodeEffects implements NodeContext {
 }
 
 /** Counts an effect. Returns false if a crash has struck before it. */
-function admits(node: ClusterNode): boolean {
+function admits(node: ClusterNode, isOnTimer = false): boolean {
   if (node.strike === undefined) return true;
   if (node.effectsDone === node.strike.afterEffects) {
     node.struck = true;
     return false;
   }
-  node.effectsDone += 1;
+  if (!isOnTimer || node.strike.fault.ignoreTimers !== true) node.effectsDone += 1;
   return true;
 }
 

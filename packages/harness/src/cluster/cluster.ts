@@ -108,12 +108,14 @@ export interface Cluster<P extends Protocol = Protocol> {
   /**
    * Crashes a node: now, inside its next handler with `afterEffects` effects, or just after it writes a key that begins with `afterWrite`.
    * With `evenIfDown`, these two also wait for a node that is down, and may strike in its `onStart`.
+   * With `ignoreTimers`, setting or cancelling a timer counts as no effect.
    */
   crash(
     node: NodeId,
     options?: {
       afterEffects?: number;
       afterWrite?: string;
+      ignoreTimers?: boolean;
       evenIfDown?: boolean;
       disk?: DiskAfterCrash;
     },

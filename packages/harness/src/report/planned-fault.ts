@@ -83,11 +83,16 @@ export function networkSentence(network: NetworkConditions): string {
   return `${conditionWords(network)}${order}${others.join('')}`;
 }
 
-function within({ afterEffects, afterWrite }: Extract<Fault, { kind: 'crash' }>): string {
+function within({
+  afterEffects,
+  afterWrite,
+  ignoreTimers,
+}: Extract<Fault, { kind: 'crash' }>): string {
   if (afterWrite !== undefined)
     return ` just after it writes a key that begins with '${afterWrite}'`;
   if (afterEffects === undefined) return '';
-  return ` inside its next handler, after ${afterEffects} effect${afterEffects === 1 ? '' : 's'}`;
+  const effects = afterEffects === 1 ? '1 effect' : `${afterEffects} effects`;
+  return ` inside its next handler, after ${effects}${ignoreTimers === true ? ' (timers do not count)' : ''}`;
 }
 
 function disk(fault: Extract<Fault, { kind: 'crash' }>): string {
