@@ -88,7 +88,7 @@ export function handlerCrashes({
         for (let afterEffects = 1; afterEffects < Math.min(effects, MOST_EFFECTS); afterEffects++) {
           const cluster = begin();
           await cluster.runFor(handler.atMs - 1);
-          cluster.crash(node, { afterEffects });
+          cluster.crash(node, { afterEffects, ignoreTimers: true });
           await cluster.runFor(2);
           const shown = shownBy(cluster, node);
           await expectOutputAtRestart(cluster, node);

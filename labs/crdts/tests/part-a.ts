@@ -189,7 +189,7 @@ export const partA: readonly LabTest[] = [
       for (const afterEffects of [undefined, 1, 2, 3, 4, 5]) {
         const cluster = replicas(subject, { counter: 2 }, invariants);
         await ask(cluster, 'c1', count(10));
-        if (afterEffects !== undefined) cluster.crash('c1', { afterEffects });
+        if (afterEffects !== undefined) cluster.crash('c1', { afterEffects, ignoreTimers: true });
         const second = cluster.request('c1', count(5));
         await cluster.runFor(10);
         cluster.partition(['c1'], ['c2']);

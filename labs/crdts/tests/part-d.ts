@@ -149,7 +149,14 @@ export const partD: readonly LabTest[] = [
             await runToMessage(cluster, node, moment);
             if (afterEffects === undefined) await reboot(cluster, node);
             else
-              cluster.inject({ kind: 'crash', atMs: cluster.nowMs, node, afterEffects, forMs: 1 });
+              cluster.inject({
+                kind: 'crash',
+                atMs: cluster.nowMs,
+                node,
+                afterEffects,
+                ignoreTimers: true,
+                forMs: 1,
+              });
             cluster.request('p1', count(10), { atMs: cluster.nowMs + 120 });
             await settle(cluster, wrongCount);
           }

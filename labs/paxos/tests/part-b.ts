@@ -241,7 +241,7 @@ const alone = labTest<ReplicatedLog>({
     for (let effects = 0; effects <= 8; effects++) {
       const cluster = logCluster(subject, { replicas: 1, clients: 2, invariants });
       await getDone(cluster, 'c1', put('x', 'a'));
-      cluster.crash('r1', { afterEffects: effects });
+      cluster.crash('r1', { afterEffects: effects, ignoreTimers: true });
       const asked = cluster.request('c1', append('x', 'b'));
       await cluster.runFor(20);
       cluster.resume('r1');

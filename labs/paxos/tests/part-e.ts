@@ -188,7 +188,7 @@ const ownerRestarts = labTest<ReplicatedLog>({
         const cluster = turnCluster(subject);
         await cluster.runFor(1);
         isolate(cluster, 'r3');
-        cluster.crash('r1', { afterEffects: effects });
+        cluster.crash('r1', { afterEffects: effects, ignoreTimers: true });
         cluster.request(first, append('x', 'a'));
         await cluster.runFor(4 * DELAY_MS);
         isolate(cluster, 'r2');

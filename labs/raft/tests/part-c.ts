@@ -146,7 +146,7 @@ const betweenAnswerAndSync = labTest<Raft>({
       connect(cluster, leader, [follower]);
       await replicate(cluster, leader, put('x', effects), []);
       // The follower crashes while it handles its next message: this entry or a heartbeat. The test works with either.
-      cluster.crash(follower, { afterEffects: effects });
+      cluster.crash(follower, { afterEffects: effects, ignoreTimers: true });
       await cluster.runFor(12);
       // If the handler had fewer effects, the planned crash has not happened. Then the follower crashes now.
       cluster.resume(follower);

@@ -21,7 +21,7 @@ import {
   untilPrepared,
   validity,
 } from './commit-rules.ts';
-import { crashPoints, ends, isolate, type Run, spread, WITHIN_MS } from './run.ts';
+import { crashAfter, crashPoints, ends, isolate, type Run, spread, WITHIN_MS } from './run.ts';
 import { aMessageWasCut, networkFaults, unreliable } from './weather.ts';
 
 const twoPhase = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 10 } };
@@ -158,15 +158,10 @@ export const partB: readonly LabTest[] = [
             .outputs('decided')
             .find(({ node }) => faults.every((one) => 'node' in one && one.node !== node));
           if (decided === undefined) break;
-          const { node, atMs, event } = decided;
-          const before = acts.filter((act) => act.event === event).indexOf(decided);
-          // Up to two effects on timers may come before the output.
-          for (const timers of [0, 2])
-            await survive(subject, [
-              ...faults,
-              { kind: 'crash', node, atMs, afterEffects: before + timers },
-            ]);
-          faults.push({ kind: 'crash', node, atMs, afterEffects: before + 1 });
+          const before = acts.filter((act) => act.event === decided.event).indexOf(decided);
+          // Its first message after the output may still leave.
+          await survive(subject, [...faults, crashAfter(before + 1, decided)]);
+          faults.push(crashAfter(before, decided));
         }
         await survive(subject, [
           first,

@@ -72,6 +72,14 @@ export function spread<Item>(items: readonly Item[], most: number): Item[] {
   return items.filter((_, at) => Math.floor(at * share) !== Math.floor((at - 1) * share));
 }
 
+/** A crash after some acts of the handler that a node runs at a time. Timers make no acts, so they do not count. */
+export function crashAfter(
+  afterEffects: number,
+  { node, atMs }: { readonly node: NodeId; readonly atMs: number },
+): FaultOf<'crash'> {
+  return { kind: 'crash', atMs, node, afterEffects, ignoreTimers: true };
+}
+
 /**
  * Crashes after each effect of each handler of a finished run. A new cluster with the same seed repeats that run up to the
  * crash, so a test reaches each step of a protocol without knowing its messages.
@@ -82,14 +90,8 @@ export function crashPoints({ acts }: Run, nodes: readonly NodeId[]): FaultOf<'c
     .filter(({ kind }) => kind === 'delivered' || kind === 'timer' || kind === 'requested')
     .flatMap(({ event, node, atMs }) => {
       const effects = own.filter((act) => act.event === event).length - 1;
-      // Setting a timer is an effect too, but no act shows it.
-      const length = effects === 0 ? 0 : effects + 2;
-      return Array.from({ length }, (_, afterEffects) => ({
-        kind: 'crash' as const,
-        atMs,
-        node,
-        afterEffects,
-      }));
+      const length = effects === 0 ? 0 : effects + 1;
+      return Array.from({ length }, (_, done) => crashAfter(done, { node, atMs }));
     });
 }
 

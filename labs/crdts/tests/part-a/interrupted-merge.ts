@@ -29,7 +29,7 @@ export const interruptedMerge = labTest<Crdts>({
     for (let afterEffects = 1; afterEffects < Math.min(effects, MOST_EFFECTS); afterEffects++) {
       const cluster = begin();
       await cluster.runFor(Math.max(0, merge.atMs - 1));
-      cluster.crash('c2', { afterEffects });
+      cluster.crash('c2', { afterEffects, ignoreTimers: true });
       await cluster.runFor(2);
       // The planned crash has not struck if the handler had fewer effects this time.
       if (cluster.isUp('c2')) cluster.resume('c2');

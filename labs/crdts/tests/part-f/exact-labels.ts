@@ -72,7 +72,7 @@ export const exactLabels = labTest<Crdts>({
     for (const afterEffects of [1, 2, 3]) {
       const cluster = begin();
       await cluster.runFor(30);
-      cluster.crash('t2', { afterEffects });
+      cluster.crash('t2', { afterEffects, ignoreTimers: true });
       cluster.request('t2', plan('shop', 9));
       await cluster.runFor(10);
       if (cluster.isUp('t2')) cluster.resume('t2');

@@ -14,7 +14,7 @@ async function expectCommitAfterCrash(subject: Subject<Crdts>): Promise<void> {
   for (let afterEffects = 1; afterEffects < MOST_EFFECTS; afterEffects++) {
     const cluster = replicas(subject, { todo: 2 }, todoRules);
     await cluster.runFor(30);
-    cluster.crash(PRIMARY, { afterEffects });
+    cluster.crash(PRIMARY, { afterEffects, ignoreTimers: true });
     cluster.request(PRIMARY, plan('shop', 9));
     await cluster.runFor(2);
     if (cluster.isUp(PRIMARY)) cluster.resume(PRIMARY);

@@ -162,7 +162,7 @@ const savedBeforeSaid = labTest<Synod>({
       const asked = propose(cluster, 'p1', 'red');
       // Both acceptors have promised. a1 crashes while it handles the Accept that follows.
       await cluster.runFor(9);
-      cluster.crash('a1', { afterEffects: effects });
+      cluster.crash('a1', { afterEffects: effects, ignoreTimers: true });
       await cluster.runFor(12);
       // If the handler had fewer effects, the planned crash has not happened, and a1 crashes below.
       cluster.resume('a1');

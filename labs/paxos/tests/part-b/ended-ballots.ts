@@ -109,7 +109,7 @@ const sameBallotAgain = labTest<ReplicatedLog>({
     cluster.inject({ kind: 'rule', atMs, from: 'r1', to: 'r3', verdict: 'delay', byMs });
     const first = cluster.request('c1', append('x', 'a'));
     await cluster.runFor(4.9);
-    cluster.crash('r3', { afterEffects: 1 });
+    cluster.crash('r3', { afterEffects: 1, ignoreTimers: true });
     await cluster.runFor(10);
     cluster.crash('r1');
     connectOnly(cluster, 'r1', 'r2', 'r3', 'c2');

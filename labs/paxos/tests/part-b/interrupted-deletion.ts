@@ -14,7 +14,7 @@ export async function crashWhileDeleting(subject: Subject<ReplicatedLog>): Promi
   for (let afterEffects = 1; afterEffects <= 12; afterEffects++) {
     const cluster = logCluster(subject, { replicas: 1, invariants });
     await getDone(cluster, 'c1', put('x', 'a'));
-    cluster.crash('r1', { afterEffects, disk: 'kept' });
+    cluster.crash('r1', { afterEffects, ignoreTimers: true, disk: 'kept' });
     await runAtMost(cluster, DELETED_WITHIN_MS, () => !cluster.isUp('r1'));
     // No handler has so many effects.
     if (cluster.isUp('r1')) return;

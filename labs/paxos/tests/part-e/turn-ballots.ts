@@ -210,7 +210,6 @@ const crashInAPromise = labTest<ReplicatedLog>({
   reading,
   guide: 'Save a promise before you send it. A crash may come between the two.',
   run: async (subject) => {
-    // The handler may set timers before it sends.
     for (const afterEffects of [1, 2, 3, 4, 5]) {
       const cluster = turnCluster(subject);
       isolate(cluster, 'r1');
@@ -220,7 +219,7 @@ const crashInAPromise = labTest<ReplicatedLog>({
       // r2 begins a ballot. r3 crashes in the handler that gets the request for a promise.
       await runUntilWritten(cluster, 'r2');
       await cluster.runFor(DELAY_MS - 1);
-      cluster.crash('r3', { afterEffects });
+      cluster.crash('r3', { afterEffects, ignoreTimers: true });
       await cluster.runFor(2 * DELAY_MS);
       isolate(cluster, 'r2');
       cluster.resume('r3');

@@ -92,7 +92,7 @@ const skipWithoutAVote = labTest<ReplicatedLog>({
       await cluster.runFor(1.5 * DELAY_MS);
       cluster.heal();
       for (const other of ['r1', 'r2']) cluster.cutOneWay(other, 'r3');
-      cluster.crash('r1', { afterEffects });
+      cluster.crash('r1', { afterEffects, ignoreTimers: true });
       await cluster.runFor(3 * DELAY_MS);
       connectOnly(cluster, 'r1', 'r3');
       cluster.resume('r1');

@@ -21,7 +21,7 @@ export const aloneAndCrashed = labTest<Raft>({
     for (let effects = 0; effects <= MOST_EFFECTS; effects++) {
       const cluster = raftCluster(subject, { servers: 1, invariants: safetyInvariants });
       await agreeOn(cluster, append('x', 'a'));
-      cluster.crash('s1', { afterEffects: effects });
+      cluster.crash('s1', { afterEffects: effects, ignoreTimers: true });
       const asked = propose(cluster, 's1', append('x', 'b'));
       await cluster.runFor(1);
       // If the handler had fewer effects, the planned crash has not happened. Then the server crashes now.

@@ -17,7 +17,7 @@ export const twoCrashes = labTest<Raft>({
       const cluster = raftCluster(subject, { servers: 2, invariants: contractInvariants });
       const leader = await agreeOn(cluster, put('x', 1));
       const [follower = ''] = except(cluster, leader);
-      cluster.crash(follower, { afterEffects, disk: 'kept' });
+      cluster.crash(follower, { afterEffects, ignoreTimers: true, disk: 'kept' });
       const asked = propose(cluster, leader, put('x', 2));
       const untilMs = cluster.nowMs + 4 * HEARTBEAT_MS;
       while (cluster.isUp(follower) && cluster.nowMs < untilMs) await cluster.runFor(1);

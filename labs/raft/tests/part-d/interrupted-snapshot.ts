@@ -47,7 +47,7 @@ async function crashInSnapshot(
   server: NodeId,
   afterEffects: number,
 ): Promise<void> {
-  cluster.crash(server, { afterEffects, disk: 'kept' });
+  cluster.crash(server, { afterEffects, ignoreTimers: true, disk: 'kept' });
   cluster.request(server, { kind: 'take-snapshot' });
   await cluster.runFor(1);
   // A server whose handler had fewer effects is still up.

@@ -22,7 +22,7 @@ export const crashesInASnapshot = labTest<Raft>({
       const cluster = raftCluster(subject, { invariants: snapshotInvariants });
       for (const value of ['a', 'b', 'c']) await agreeOn(cluster, append('x', value));
       for (const server of serversOf(cluster)) {
-        cluster.crash(server, { afterEffects: effects, disk: 'kept' });
+        cluster.crash(server, { afterEffects: effects, ignoreTimers: true, disk: 'kept' });
         cluster.request(server, { kind: 'take-snapshot' });
       }
       await cluster.runFor(1);

@@ -12,7 +12,7 @@ import {
   settle,
   validity,
 } from '../commit-rules.ts';
-import { afterEachSend, crashPoints, spread } from '../run.ts';
+import { afterEachSend, crashAfter, crashPoints, spread } from '../run.ts';
 
 type Crash = FaultOf<'crash'>;
 
@@ -51,15 +51,15 @@ export const lastSurvivor = labTest<Transactions>({
       const effects = acts.filter((act) => act.event === event).indexOf(decision);
       // The node may tell its decision before it shows it, and reach only some participants.
       for (let afterEffects = 1; afterEffects < Math.min(effects, MOST_EFFECTS); afterEffects++)
-        await runWith(first, { kind: 'crash', node, atMs, afterEffects });
+        await runWith(first, crashAfter(afterEffects, decision));
       const others = nodes.filter((other) => other !== node && other !== first.node);
       for (const survivor of participantsOf(others)) {
         const rest = others
           .filter((other) => other !== survivor)
           .map((other): Crash => ({ kind: 'crash', node: other, atMs: atMs + 0.5 }));
-        // An effect on a timer may come before the decision.
+        // Its first message after the decision may still leave.
         for (const afterEffects of [effects, effects + 1])
-          await runWith(first, { kind: 'crash', node, atMs, afterEffects }, ...rest);
+          await runWith(first, crashAfter(afterEffects, decision), ...rest);
       }
     }
   },
