@@ -20,7 +20,8 @@ export class Aggregator extends Node<
     // Step 1: your mass is measurement(this.id), with weight 1. Whenever it changes, and now:
     //   this.output('holds', { epoch, sum, weight });
     // The first round: this.setTimer('round', untilNextCycle(this.now()));
-    // Step 4: was there an epoch before? this.disk.read('epoch') survives a crash.
+    // Step 4: was there an epoch before? this.disk.read('epoch') tells you. An epoch survives a crash after
+    //   this.disk.write('epoch', epoch); this.disk.sync();
   }
 
   override onRequest(id: RequestId, request: Estimate): void {
