@@ -41,6 +41,21 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['thrifty-broadcaster.ts', "timer === 'batch'", 'timer.length > 0'],
   ],
   [
+    'a checksum without certificates',
+    'B17',
+    /checksum covers active certificates/,
+    [
+      'replica.ts',
+      'checksum(this.versions())',
+      'checksum(this.versions().filter((one) => one.activatedMs === null))',
+    ],
+    [
+      'replica.ts',
+      'checksum(versions)',
+      'checksum(versions.filter((one) => one.activatedMs === null))',
+    ],
+  ],
+  [
     'an ignored update',
     'B2',
     /s2 got that entry in an update/,

@@ -156,7 +156,7 @@ const laterDeletionWins = labTest<AntiEntropy>({
           sentence: `the last change that ${node} has output is the earlier deletion`,
           at: at.at(-1),
           advice:
-            'Compare the stamps first, also between two certificates: the activation timestamps decide only if the stamps are equal. A certificate with another stamp is another version, so output that change, although the value stays null.',
+            'Compare the stamps first, also between two certificates: the activation timestamps decide only if the stamps are equal. A certificate with another stamp is another version, so output that change, although the value stays null. If the later certificate never came, check that your checksum covers active certificates.',
         };
       },
     });
