@@ -15,12 +15,17 @@ import {
 } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 
-/** When s1 writes each key, and when s2 deletes it. Live items stand before, between and after the old ones. */
+/**
+ * When s1 writes each key, and when s2 deletes it. Live items stand before, between and after the old ones. There are more old
+ * items than contacts, so one awakening for each message is not enough.
+ */
 const KEYS = [
   { key: 'bread', writtenMs: 100, deletedMs: undefined },
   { key: 'cake', writtenMs: 200, deletedMs: 250 },
   { key: 'figs', writtenMs: 350, deletedMs: 300 },
   { key: 'milk', writtenMs: 400, deletedMs: 450 },
+  { key: 'oats', writtenMs: 460, deletedMs: 470 },
+  { key: 'rice', writtenMs: 480, deletedMs: 490 },
   { key: 'salt', writtenMs: 500, deletedMs: 500 },
   { key: 'tea', writtenMs: 600, deletedMs: undefined },
 ] as const;
