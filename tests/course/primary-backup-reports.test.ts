@@ -322,6 +322,7 @@ test(
 
 test.each([
   ['B10', 'forwards-without-an-order', /word \d+ of that value/],
+  ['B17', 'forwards-without-an-order', /second arrived at #\d+, and the first only at #\d+/],
   ['B20', 'waits-for-a-backup-that-is-gone', /finishes the commands that waited/],
   ['B54', 'knows-three-servers', /how c1 chooses a server/],
   ['C22', 'a-busy-head-does-not-ping', /s1 was up, and had sent it nothing/],
