@@ -1,0 +1,58 @@
+import { labTest } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  expectBelief,
+  inWords,
+  losePings,
+  news,
+  nextSent,
+  sentSince,
+  tell,
+} from '../puppets.ts';
+
+const NAME = 'm1#2';
+
+export const presentName = labTest<Swim>({
+  id: 'D17',
+  title: 'a later life uses its present name in every message, and knows it in an update',
+  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  guide:
+    "First make D8 pass. this.id names only your first life. Put your present name, identity(this.id, generation), into `from` of every message, and list yourself under it in a 'welcome'.",
+  run: async (subject) => {
+    const cluster = await amongPuppets(subject, 3);
+    cluster.crash('m1');
+    await cluster.runFor(100);
+    const restart = { event: cluster.eventCount + 1 };
+    cluster.restart('m1');
+    const { to } = await nextSent(cluster, 'hello');
+    const updates = [news('m2', 'alive'), news('m3', 'alive')];
+    await deliver(cluster, { kind: 'welcome', from: to, updates });
+    await deliver(cluster, { kind: 'ping-req', from: 'm2', number: 70, target: 'm3', updates: [] });
+    const hello = await deliver(cluster, { kind: 'hello', from: 'm3#2', updates: [] });
+    losePings(cluster);
+    await nextSent(cluster, 'ping-req');
+    const wrong = sentSince(cluster, restart).find(({ message }) => message.from !== NAME);
+    cluster.expect(
+      wrong === undefined,
+      `m1 restarted, so it is ${NAME}. Its ${wrong?.message.kind} to ${wrong?.to} has "${wrong?.message.from}" as \`from\``,
+      wrong,
+    );
+    const [answer] = sentSince(cluster, hello, 'welcome');
+    const itself = news(NAME, 'alive');
+    cluster.expect(
+      carries(answer, itself),
+      `m1 restarted, so it is ${NAME}. It got a 'hello', and sent no 'welcome' that lists ${inWords(itself)}`,
+      answer ?? hello,
+    );
+    expectBelief(
+      cluster,
+      news(NAME, 'alive', 1),
+      `m1 restarted, and heard that ${NAME} is suspected`,
+      await tell(cluster, [news(NAME, 'suspect')]),
+      'Each life refutes its suspicions as in part C. Compare the `member` of an update with your present name: this.id names only your first life.',
+    );
+  },
+});
