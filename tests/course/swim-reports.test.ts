@@ -308,6 +308,40 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /confirm at once/,
     ['lifeguard.ts', 'this.awaitRefutation(', 'if (endsAtMs > this.now()) this.awaitRefutation('],
   ],
+  ...['A4', 'D3'].map((id): (typeof MISTAKES)[number] => [
+    'a reply to the name of a member',
+    id,
+    /became the member m\d#2.*Messages go to nodes/,
+    ['member.ts', 'this.say(from,', 'this.say(message.from,'],
+  ]),
+  [
+    'a departure that is not output',
+    'D2',
+    /about yourself, too/,
+    ['believer.ts', "this.output('believes'", "if (member !== this.name()) this.output('believes'"],
+  ],
+  [
+    'a departure that is answered before it is told',
+    'D2',
+    /in 0 of its messages instead of 9/,
+    ['member.ts', '!this.rumours.has(this.id)', 'true'],
+  ],
+  [
+    'an output with the name of a node',
+    'D3',
+    /heard of m3#2 at #\d+, and output "m3"/,
+    ['believer.ts', "'believes', { member,", "'believes', { member: nodeOf(member),"],
+  ],
+  [
+    'a confirmation with the name of a node',
+    'D12',
+    /confirm the whole name/,
+    [
+      'believer.ts',
+      "...known, state: 'confirmed'",
+      "...known, member: nodeOf(known.member), state: 'confirmed'",
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

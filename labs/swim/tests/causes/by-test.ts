@@ -1,6 +1,7 @@
 // Says which causes each test looks for after a failure.
 
-import { explained, type LabTest } from '@netsplit/harness';
+import { explained, explainedStops, type LabTest } from '@netsplit/harness';
+import { unfinishedDeparture } from './departures.ts';
 import { missedIntroduction } from './introductions.ts';
 import {
   activeAfterLeaving,
@@ -9,6 +10,7 @@ import {
   silentAfterJoining,
 } from './lives.ts';
 import { missedNack } from './nacks.ts';
+import { nodeInAnOutput, sentToAMember } from './names.ts';
 import { stoppedPeriods, uncountedAck } from './probes.ts';
 import { ignoredRefutation, noRefutation, noSuspicion, untoldSuspect } from './refutations.ts';
 import { missedReunion } from './reunions.ts';
@@ -18,12 +20,20 @@ export function withCauses(test: LabTest): readonly LabTest[] {
   switch (test.id) {
     case 'A1':
       return explained([test], uncountedAck, stoppedPeriods);
+    case 'A4':
+      // With part D built, the members of this test take new names.
+      return explainedStops([test], sentToAMember);
     case 'C2':
       return explained([test], noSuspicion, untoldSuspect, noRefutation, ignoredRefutation);
     case 'D2':
-      return explained([test], activeAfterLeaving, contactAfterLeaving);
+      return explained([test], activeAfterLeaving, contactAfterLeaving, unfinishedDeparture);
     case 'D3':
-      return explained([test], firstNameInAMessage, silentAfterJoining);
+      return explained(
+        explainedStops([test], sentToAMember),
+        firstNameInAMessage,
+        silentAfterJoining,
+        nodeInAnOutput,
+      );
     case 'D4':
       return explained([test], firstNameInAMessage, missedIntroduction);
     case 'D5':

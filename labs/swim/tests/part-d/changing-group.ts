@@ -126,7 +126,7 @@ async function probeInEachPeriod(subject: Subject<Swim>): Promise<void> {
       sent.some(({ to }) => to === 'm2'),
       `m1 heard that m3 failed (#${heard.event}). In the period that began at ${periods(period)} ms it did not probe m2, the only other member`,
       sent[0] ?? heard,
-      'Probe one member in every period. A ping to a failed member comes in addition to that probe.',
+      'Probe one member in every period. If the next one in your round has failed meanwhile, skip it and take the one after it. A ping to a failed member comes in addition to that probe.',
     );
   }
 }

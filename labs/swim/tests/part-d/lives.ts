@@ -22,7 +22,7 @@ export const lives = labTest<Swim>({
   title: 'a member tells the lives of a node apart, its own and those of others',
   reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
   guide:
-    'When you hear that your present name is confirmed, take the next one, with the first incarnation. Sync it to the disk, output it and spread it. Ignore news about your earlier names.',
+    'When you hear that your present name is confirmed, whatever the incarnation in that update, take the next name, with the first incarnation. Sync it to the disk, output it and spread it. Ignore news about your earlier names.',
   run: async (subject) => {
     await takeTheNextName(subject);
     await crashAfterJoining(subject);
