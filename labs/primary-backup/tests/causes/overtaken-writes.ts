@@ -1,6 +1,6 @@
 // B17 fails at a read, long after the two writes have reached the backup. This names those deliveries, so that the report lists them.
 
-import { explained, type Explainer, type LabTest } from '@netsplit/harness';
+import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { everyRun } from '../several-parts/every-run.ts';
 
@@ -32,11 +32,5 @@ const overtakenWrite: Explainer<PrimaryBackup> = (cluster, violation, { guide })
 
 /** The searches of part B in `everyRun`, with the explanation in B17. */
 export const explainedSearches: readonly LabTest[] = everyRun.B.map((test) =>
-  test.id === 'B17' ? withCause(test) : test,
+  test.id === 'B17' ? explainedTest(test, overtakenWrite) : test,
 );
-
-/** `explained` wraps only examples. A search plays its failing run in one cluster, as an example does. */
-function withCause(search: LabTest): LabTest {
-  const [{ run } = search] = explained([{ ...search, kind: 'example' }], overtakenWrite);
-  return { ...search, run };
-}
