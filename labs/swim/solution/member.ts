@@ -111,6 +111,7 @@ export class Member extends Prober {
     this.cancelTimer('no ack');
     this.suspendSuspicions();
     this.probe = undefined;
+    this.errands.clear();
     if (this.leaveRequest !== undefined) this.respond(this.leaveRequest, { kind: 'left' });
     this.leaveRequest = undefined;
   }

@@ -11,6 +11,7 @@ import { E_OVER_E_MINUS_1, firstDetections, mean, meanFirstDetection } from './s
 import { ackDuring, indirectProbe } from './causes/evidence.ts';
 import { expectWholeRounds } from './rounds.ts';
 import { extraPings } from './causes/extra-pings.ts';
+import { howOften } from './how-often.ts';
 
 // Part A: the probe.
 
@@ -223,7 +224,7 @@ const othersAreAskedToTry = labTest<Swim>({
       .find((other) => helpers.every(({ to }) => to !== other));
     cluster.expect(
       spared === undefined,
-      `m1 asked others ${helpers.length} times to ping m2, and never ${spared}`,
+      `m1 asked others ${howOften(helpers.length)} to ping m2, and never ${spared}`,
       helpers.at(-1),
       DRAW_PROXIES,
     );

@@ -14,6 +14,7 @@ import {
   type Group,
   probesOf,
 } from './group.ts';
+import { howOften } from './how-often.ts';
 
 /**
  * The mean time from a crash to its first detection, in periods. In each period, each of `probers` live members probes
@@ -78,7 +79,7 @@ export function detections(
     if (!firstAtMs.has(victim) && probes.length === 0) expectDifferentTargets(cluster, victim);
     const atMs = cluster.need(
       firstAtMs.get(victim),
-      `nobody has reported ${victim}, which crashed ${periodAt(cluster.nowMs - crashedAtMs) - 1} periods ago and was probed ${probes.length} times since`,
+      `nobody has reported ${victim}, which crashed ${periodAt(cluster.nowMs - crashedAtMs) - 1} periods ago and was probed ${howOften(probes.length)} since`,
       probes[0] ?? cluster.sent().at(-1),
     );
     // A failed probe is reported when the next period begins: one period after the crash at the earliest.

@@ -14,6 +14,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
 
 const FAILURE = news('m6', 'confirmed');
 
@@ -37,7 +38,7 @@ export const passingOn = labTest<Swim>({
       const toOthers = carriers.filter(({ to }) => to !== 'm6');
       cluster.expect(
         carriers.length >= times && toOthers.length <= times,
-        `m1 heard that m6 failed, and passed that on ${toOthers.length} times: with ${size - 1} members left it should be ${times} times`,
+        `m1 heard that m6 failed, and passed that on ${howOften(toOthers.length)}: with ${size - 1} members left it should be ${times} times`,
         toOthers.at(-1) ?? heard,
         'The count of an update begins at 0 and grows by 1 with each message that carries it. Forget the update when the count reaches spreadRounds(n). You are one of the n.',
       );

@@ -19,6 +19,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { expectRefutationRetired } from '../retirement.ts';
+import { howOften } from '../how-often.ts';
 
 const SUSPICION = { work: 'das-2002', section: '§4.2, Suspicion Mechanism' };
 
@@ -155,7 +156,7 @@ async function expectPassedOn(
   const carriers = sentSince(cluster, heard).filter((act) => carries(act, update));
   cluster.expect(
     carriers.length === times,
-    `${story}. Then it heard ${inWords(update)} (#${heard.event}), and passed that on ${carriers.length} times: in a group of ${members} it should be ${times} times`,
+    `${story}. Then it heard ${inWords(update)} (#${heard.event}), and passed that on ${howOften(carriers.length)}: in a group of ${members} it should be ${times} times`,
     carriers[times] ?? carriers.at(-1) ?? heard,
     carriers.length === 0
       ? 'Pass on each update that overrides your belief, also one that says alive and only raises the incarnation.'

@@ -4,6 +4,7 @@ import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { MOST_UPDATES, nodeOf, spreadRounds, type Update } from '../../given.ts';
+import { howOften } from '../how-often.ts';
 
 /** A member that is cut off no longer than this has time to refute: a suspicion waits longer. */
 const HARDLY_CUT_OFF_MS = 1000;
@@ -35,7 +36,7 @@ function heldBack(node: NodeId, { update, event, carried, leftOut }: News): stri
     return `${node} heard at #${event} that it is suspected with incarnation ${incarnation - 1}, and none of its ${leftOut} messages since said that it is alive with a higher one`;
   }
   const what = state === 'suspect' ? 'the suspicion' : 'the refutation';
-  const times = carried === 0 ? 'never' : `only ${carried === 1 ? 'once' : `${carried} times`}`;
+  const times = carried === 0 ? 'never' : `only ${howOften(carried)}`;
   return `${node} has known of ${what} since #${event}, and ${times} passed it on, although ${leftOut} more of its messages had room`;
 }
 

@@ -3,6 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS, spreadRounds } from '../../given.ts';
 import { periodAt, periods, probesOf } from '../group.ts';
 import { amongPuppets, carries, deliver, news, nextSent, sentSince, tell } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
 
 export const suspects = labTest<Swim>({
   id: 'C10',
@@ -79,7 +80,7 @@ async function countSuspects(subject: Subject<Swim>): Promise<void> {
   const carriers = sentSince(cluster, heard).filter((act) => carries(act, update));
   cluster.expect(
     carriers.length >= times,
-    `m1 suspects one of eight members. It passed on news of m3 (#${heard.event}) ${carriers.length} times: in a group of 8 it should be ${times} times`,
+    `m1 suspects one of eight members. It passed on news of m3 (#${heard.event}) ${howOften(carriers.length)}: in a group of 8 it should be ${times} times`,
     carriers.at(-1) ?? heard,
     carriers.length === 0
       ? 'Pass on each update that overrides your belief, also one that says alive.'

@@ -14,6 +14,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
 
 export const hearsayOfLives = labTest<Swim>({
   id: 'D16',
@@ -144,7 +145,7 @@ async function countWithoutTheLeft(subject: Subject<Swim>): Promise<void> {
   const carriers = sentSince(cluster, heard).filter((act) => carries(act, update));
   cluster.expect(
     carriers.length <= times,
-    `m1 knew that two of nine members had left. It passed on news of m3 (#${heard.event}) ${carriers.length} times: in a group of 7 it should be ${times} times`,
+    `m1 knew that two of nine members had left. It passed on news of m3 (#${heard.event}) ${howOften(carriers.length)}: in a group of 7 it should be ${times} times`,
     carriers[times],
     'Forget an update after spreadRounds(n) messages. The n counts you, the living and the suspected, and not the members that failed or left.',
   );

@@ -24,6 +24,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { expectWholeRounds } from '../rounds.ts';
+import { howOften } from '../how-often.ts';
 
 type Return = 'restarted' | 'joined again';
 
@@ -78,7 +79,7 @@ async function askUntilWelcomed(
   const asked = new Set(hellos.map(({ to }) => to));
   cluster.expect(
     hellos.length >= UNWELCOME_PERIODS - 1 && asked.size > 1,
-    `m1 ${how} and got a ping, but no welcome. In the next ${UNWELCOME_PERIODS} periods it sent 'hello' ${hellos.length} times, to ${[...asked].join(', ') || 'nobody'}: any of these may be lost, and any peer may be down`,
+    `m1 ${how} and got a ping, but no welcome. In the next ${UNWELCOME_PERIODS} periods it sent 'hello' ${howOften(hellos.length)}, to ${[...asked].join(', ') || 'nobody'}: any of these may be lost, and any peer may be down`,
     hellos.at(-1) ?? pinged,
   );
   cluster.expect(

@@ -2,6 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { periods } from '../group.ts';
 import { amongPuppets, carries, deliver, expectBelief, news, sentSince, tell } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
 
 export const noTimeLimit = labTest<Swim>({
   id: 'D15',
@@ -63,7 +64,7 @@ async function keepAsking(subject: Subject<Swim>): Promise<void> {
   const last = hellos.at(-1);
   cluster.expect(
     last !== undefined && last.atMs >= cluster.nowMs - periods(2),
-    `m1 restarted and got no 'welcome' for ten minutes. It sent 'hello' ${hellos.length} times, and none in the last two periods`,
+    `m1 restarted and got no 'welcome' for ten minutes. It sent 'hello' ${howOften(hellos.length)}, and none in the last two periods`,
     last ?? cluster.acts.findLast(({ kind }) => kind === 'started'),
     "Send 'hello' in each period until a 'welcome' comes, and never give up. The others do not contact a life that they have not heard of.",
   );

@@ -3,6 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { RECONTACT_PERIODS } from '../../given.ts';
 import { names, periods } from '../group.ts';
 import { amongPuppets, news, sentSince, tell } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
 
 const FAILED = ['m3', 'm4'];
 
@@ -30,7 +31,7 @@ export const recontact = labTest<Swim>({
     const missed = FAILED.find((node) => contacts.every(({ to }) => to !== node));
     cluster.expect(
       missed === undefined,
-      `m1 heard that m3 and m4 failed (#${heard.event}). In ${LONG} periods it contacted a failed member ${contacts.length} times, and never ${missed}`,
+      `m1 heard that m3 and m4 failed (#${heard.event}). In ${LONG} periods it contacted a failed member ${howOften(contacts.length)}, and never ${missed}`,
       contacts.at(-1) ?? heard,
     );
     await keepTheRate(subject);
@@ -52,7 +53,7 @@ async function keepTheRate(subject: Subject<Swim>): Promise<void> {
   const contacts = sentSince(cluster, heard).filter(({ to }) => failed.includes(to));
   cluster.expect(
     contacts.length <= MOST_CONTACTS,
-    `m1 heard that ${failed.length} members failed (#${heard.event}), and contacted them ${contacts.length} times in ${LONG} periods: once in ${RECONTACT_PERIODS} periods is ${LONG / RECONTACT_PERIODS} times`,
+    `m1 heard that ${failed.length} members failed (#${heard.event}), and contacted them ${howOften(contacts.length)} in ${LONG} periods: once in ${RECONTACT_PERIODS} periods is ${LONG / RECONTACT_PERIODS} times`,
     contacts[MOST_CONTACTS],
     'Draw the chance once in each period, and ping one of the failed. With a chance or a ping for each of them, your load grows with every failure.',
   );

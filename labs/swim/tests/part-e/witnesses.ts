@@ -5,6 +5,7 @@ import { names, periods } from '../group.ts';
 import { amongPuppets, carries, expectWait, inWords, news, sentSince, tell } from '../puppets.ts';
 import { expectRefutationRetired } from '../retirement.ts';
 import { waitAmidChanges, WAITS, waitWith } from './waits.ts';
+import { howOften } from '../how-often.ts';
 
 const SPREAD =
   'Each of the first three further witnesses is news. Spread the suspicion again, with that name in `by` and a count of 0. A later witness is no news.';
@@ -90,7 +91,7 @@ async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
   );
   cluster.expect(
     carriers.length === times,
-    `m1 heard that m3 suspects m7, too, and passed that on ${carriers.length} times instead of ${times}`,
+    `m1 heard that m3 suspects m7, too, and passed that on ${howOften(carriers.length)} instead of ${times}`,
     carriers.at(-1) ?? heard,
     SPREAD,
   );
