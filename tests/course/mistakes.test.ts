@@ -97,4 +97,22 @@ describe('a student is told of', () => {
     expect(said).not.toMatch(/\n\s+at .*(packages|simulator|node_modules)\//);
     expect(said).not.toContain('--debug');
   });
+
+  it.each([
+    ['test', 'first-contact', 'B10'],
+    ['explore', 'first-contact', '--test', 'B10'],
+  ])('a function in a field, when a search finds it: %s', async (...words) => {
+    const { newcomer } = student;
+    if (newcomer === undefined) return expect.fail('there is no clone');
+    const folder = join(newcomer.folder, 'labs/first-contact/src');
+    mkdirSync(folder, { recursive: true });
+    const mistake = { member: 'since: unknown;', statement: 'this.since = this.now;' };
+    writeFileSync(join(folder, 'index.ts'), code(mistake));
+
+    const { stdout, stderr } = await newcomer.netsplit(...words);
+    const said = (stdout + stderr).replaceAll(/\s+/g, ' ');
+    expect(said).toContain('this.since holds a function');
+    expect(said).toContain('parentheses');
+    expect(said).not.toMatch(/the test itself|report it|--debug/);
+  });
 });

@@ -49,7 +49,7 @@ export function encode(value: unknown, path: string, ancestors: readonly object[
       throw new StateError(
         path,
         'holds a function',
-        'make it a method of the class, or a function of the file',
+        'make it a method of the class, or a function of the file. If you meant to call it, add the parentheses',
       );
     case 'symbol':
       throw new StateError(path, 'holds a symbol', 'use a string');

@@ -314,7 +314,12 @@ function applied(before: NodeState, run: Run, effects: readonly EffectRecord[]):
   return {
     at: before.at,
     isUp: true,
-    fields: run.hosted === undefined ? {} : copyState({ ...run.hosted.fields }),
+    fields: Object.fromEntries(
+      Object.entries(run.hosted?.fields ?? {}).map(([name, value]) => [
+        name,
+        copyState(value, name),
+      ]),
+    ),
     // A node cannot see in which order it set its timers.
     timers: timers.size > 1 ? new Set([...timers].sort()) : timers,
     disk,

@@ -1,5 +1,5 @@
 import { SpaceFailure } from '@netsplit/explorer';
-import { AS_SEARCHED } from '@netsplit/simulator';
+import { AS_SEARCHED, StateError } from '@netsplit/simulator';
 import type { Protocol } from '../contract/contract.ts';
 import { LOOK_FOR_A_LOOP } from '../contract/code-violation.ts';
 import { HandlerTimeout } from '../contract/hosting.ts';
@@ -133,6 +133,10 @@ function explored<Result>(explore: () => Result): Result {
         cure: LOOK_FOR_A_LOOP,
         isHang: true,
       });
+    }
+    if (error instanceof StateError) {
+      const sentence = `in one of the runs of the search, ${error.message}`;
+      throw new Violated({ kind: 'code', sentence, handler: 'handler' });
     }
     if (!(error instanceof SpaceFailure)) throw error;
     const cure = error.hint === undefined ? '' : ` ${error.hint}`;

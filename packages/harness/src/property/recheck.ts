@@ -1,5 +1,5 @@
 import { type ClusterAction, SpaceFailure } from '@netsplit/explorer';
-import { nameOf } from '@netsplit/simulator';
+import { nameOf, StateError } from '@netsplit/simulator';
 import { HandlerTimeout } from '../contract/hosting.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { LabExploration } from '../testing/lab-test.ts';
@@ -49,7 +49,8 @@ export function recheck(
     if (found.name !== name) return unknown;
     return { ...unknown, verdict: 'violated', ...(found.why !== undefined && { why: found.why }) };
   } catch (thrown) {
-    if (thrown instanceof SpaceFailure || thrown instanceof HandlerTimeout) return unknown;
+    if ([SpaceFailure, HandlerTimeout, StateError].some((kind) => thrown instanceof kind))
+      return unknown;
     throw thrown;
   }
 }

@@ -69,6 +69,8 @@ function inWords(error: unknown, { name }: Subject): unknown {
       'Look for an endless loop in your handlers.',
     );
   }
+  if (error.name === 'StateError')
+    return new InputError(`${name}: in one of the runs ${error.message}.`);
   return explained(error, name);
 }
 

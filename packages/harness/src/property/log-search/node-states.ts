@@ -148,7 +148,9 @@ export class NodeStates {
   }
 
   #stateOf(node: RunningNode): NodeState {
-    const fields = copyState({ ...node.fields });
+    const fields = Object.fromEntries(
+      Object.entries(node.fields).map(([name, value]) => [name, copyState(value, name)]),
+    );
     const compared = this.#compared(node, fields);
     const key = this.#values.part([node.id, compared, node.belongings], `the state of ${node.id}`);
     const known = this.#states.get(key);
