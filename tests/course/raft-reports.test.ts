@@ -78,6 +78,32 @@ const MISTAKES: readonly (readonly [
     /^Write and sync every change/,
   ],
   [
+    'a result that is given before the sync',
+    'C10',
+    [
+      [
+        'server.ts',
+        'for (const record of step.records) this.write',
+        'for (const effect of step.effects.splice(0)) this.perform(effect); for (const record of step.records) this.write',
+      ],
+    ],
+    /before it had synced that entry/,
+    /^Write and sync an entry before you commit/,
+  ],
+  [
+    'a start without a sync',
+    'C16',
+    [
+      [
+        'server.ts',
+        'readJournal(this.disk)',
+        'readJournal({ read: (key) => this.disk.read(key), keys: () => this.disk.keys(), sync() {} })',
+      ],
+    ],
+    /did not sync it after its restart/,
+    /sync\(\) in onStart/,
+  ],
+  [
     'a deletion that onStart does not repeat',
     'C5',
     [

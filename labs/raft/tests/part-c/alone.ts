@@ -25,8 +25,10 @@ export const aloneAndCrashed = labTest<Raft>({
       const asked = propose(cluster, 's1', append('x', 'b'));
       await cluster.runFor(1);
       // If the handler had fewer effects, the planned crash has not happened. Then the server crashes now.
-      cluster.resume('s1');
-      cluster.crash('s1');
+      if (cluster.isUp('s1')) {
+        cluster.resume('s1');
+        cluster.crash('s1');
+      }
       cluster.restart('s1');
       await agreeOn(cluster, append('x', 'c'));
       const result = cluster.outputs('applied').at(-1)?.data.result;

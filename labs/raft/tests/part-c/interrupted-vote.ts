@@ -39,10 +39,15 @@ export const interruptedVote = explained<Raft>([anInterruptedVote], (_cluster, {
 function crashAfterTheVote(cluster: RaftCluster): Fault {
   const [first] = cluster.sent(
     ({ node, message }) =>
-      node === VOTER && message.kind === 'RequestVoteReply' && message.voteGranted && !message.preVote,
+      node === VOTER &&
+      message.kind === 'RequestVoteReply' &&
+      message.voteGranted &&
+      !message.preVote,
   );
   const vote = cluster.need(first, `${VOTER} has not voted`);
-  const effects = cluster.acts.filter(({ event, kind }) => event === vote.event && EFFECTS.includes(kind));
+  const effects = cluster.acts.filter(
+    ({ event, kind }) => event === vote.event && EFFECTS.includes(kind),
+  );
   const afterEffects = effects.indexOf(vote) + 1;
   return { kind: 'crash', atMs: vote.atMs, node: VOTER, afterEffects, ignoreTimers: true };
 }
