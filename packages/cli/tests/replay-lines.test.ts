@@ -135,3 +135,13 @@ test.each([
     message,
   );
 });
+
+test('the statements of a handler that crashes end with the effects that happened', async () => {
+  const { lab, trace } = await recorded(`this.disk.write('a', 1); ${ECHO}; this.disk.sync();`);
+  lab.write('faults.json', '[{ "kind": "crash", "atMs": 0, "node": "s1", "afterEffects": 2 }]');
+  await typed(lab, 'simulate', '.', '--faults', `${lab.dir}/faults.json`, '--trace', trace);
+  const { stdout } = await typed(lab, 'replay', trace, '--lines', '5');
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /sync\(\).*only these effects happened: write, send\./,
+  );
+});

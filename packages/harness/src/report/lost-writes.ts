@@ -13,10 +13,15 @@ export function lostWriteWords(crash: TraceEvent, trace: Trace): string {
   if (fault === undefined || (fault.disk ?? 'synced') !== 'synced') return '';
   if (isIdleCrash(crash, trace)) return '';
   const unsynced = new Map<string, 'write' | 'deletion'>();
+  let wereKept = false;
   for (const event of trace.events) {
     if (event.n > crash.n) break;
+    const earlier = crashIn(event, trace);
+    if (earlier?.node === fault.node && !isIdleCrash(event, trace))
+      wereKept = earlier.disk === 'kept';
     if (event.node !== fault.node) continue;
-    if (event.kind === 'start') unsynced.clear();
+    // Writes that a crash has kept are still not synced.
+    if (event.kind === 'start' && !wereKept) unsynced.clear();
     for (const effect of event.effects) {
       if (effect.do === 'sync') unsynced.clear();
       if (effect.do !== 'write') continue;

@@ -25,7 +25,7 @@ export function faultWords(fault: Fault): string {
     case 'link':
       return `the link from ${fault.from} to ${fault.to} ${conditionWords(fault)}${lasting(fault)}`;
     case 'crash':
-      return `${fault.node} crashes${within(fault)}${disk(fault)}${fault.forMs === undefined ? '' : `, and restarts after ${rounded(fault.forMs)} ms`}`;
+      return `${fault.node} crashes${within(fault)}${fault.disk === 'wiped' ? ' and loses its disk' : ''}${fault.forMs === undefined ? '' : `, and restarts after ${rounded(fault.forMs)} ms`}${unsyncedWrites(fault)}`;
     case 'restart':
       return `${fault.node} restarts`;
     case 'hold':
@@ -88,6 +88,7 @@ function within({
   afterWrite,
   ignoreTimers,
 }: Extract<Fault, { kind: 'crash' }>): string {
+  if (afterWrite === '') return ' at its next write';
   if (afterWrite !== undefined)
     return ` just after it writes a key that begins with '${afterWrite}'`;
   if (afterEffects === undefined) return '';
@@ -95,16 +96,14 @@ function within({
   return ` inside its next handler, after ${effects}${ignoreTimers === true ? ' (timers do not count)' : ''}`;
 }
 
-function disk(fault: Extract<Fault, { kind: 'crash' }>): string {
+function unsyncedWrites(fault: Extract<Fault, { kind: 'crash' }>): string {
   switch (fault.disk) {
-    case 'wiped':
-      return ' and loses its disk';
     case 'kept':
-      return ' with all it wrote on its disk';
+      return '; its disk keeps all writes';
     case 'torn':
-      return ' in the middle of a write to its disk';
+      return '; its disk may tear an unsynced write';
     case 'reordered':
-      return ' with some of its last writes on its disk';
+      return '; its disk keeps some of the unsynced writes';
     default:
       return '';
   }

@@ -1,7 +1,7 @@
 // `netsplit replay --lines`: the statements that a student's code ran in some events.
 
 import type { EventLines, LinesOptions } from '@netsplit/harness';
-import { readTrace, sentence, type Trace } from '@netsplit/simulator';
+import { readTrace, sentence, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { UsageError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { sayStatements } from '../../runs/statements.ts';
@@ -41,7 +41,7 @@ export async function sayEventLines(
 
 function sayEvent(ran: EventLines, trace: Trace, terminal: Terminal): void {
   const { n, lines } = ran;
-  const { bold, dim, red } = terminal.colours;
+  const { bold, dim, red, yellow } = terminal.colours;
   const event = trace.eventAt(n);
   terminal.say(
     bold(wrap(`#${n}  ${event === undefined ? '' : sentence(event, trace)}`, terminal.columns, '')),
@@ -52,5 +52,15 @@ function sayEvent(ran: EventLines, trace: Trace, terminal: Terminal): void {
     const why = isHandled ? ": the handler is empty, missing, or the lab's own" : '';
     terminal.say(dim(`  No statement of your files ran in this event${why}.`));
   } else if (event?.error !== undefined) terminal.say(red(`  Then it failed: ${event.error}`));
+  if (event?.crashedAfter !== undefined) {
+    const warning = `  ${event.node} crashed inside this handler. The statements are listed to its end, but ${doneBefore(event)}.`;
+    terminal.say(yellow(wrap(warning, terminal.columns, '  ')));
+  }
   terminal.say();
+}
+
+/** The effects of a handler that a crash has cut short. */
+function doneBefore({ effects }: TraceEvent): string {
+  if (effects.length === 0) return 'none of their effects happened';
+  return `only these effects happened: ${effects.map((effect) => effect.do).join(', ')}`;
 }

@@ -148,12 +148,21 @@ function linesCommand(report: FailureReport, kind: TestResult['kind']): string |
   if (traceFile === undefined || replay === undefined || replay.includes(' --bin ')) return;
   const told = events.map(({ n }) => n);
   const named = `${conclusion} ${violation.sentence}`.match(/(?<=#)\d+/g)?.map(Number) ?? [];
-  const chosen = [...new Set([violation.event, ...named, told.at(-1)])]
+  const chosen = [
+    ...new Set([violation.event, ...named.map((n) => restartFor(n, events) ?? n), told.at(-1)]),
+  ]
     .filter((n) => n !== undefined && told.includes(n))
     .slice(0, MOST_EVENTS_WITH_LINES);
   if (chosen.length === 0 || violation.kind === 'nondeterminism') return undefined;
   if (kind === 'exhaustive') chosen.push(...told.slice(-SEARCHED_EVENTS_WITH_LINES));
   return `${replay} --lines ${told.filter((n) => chosen.includes(n)).join(',')}`;
+}
+
+/** No code runs in a crash between two handlers. The restart after it shows what the node read from its disk. */
+function restartFor(crash: number, events: FailureReport['events']): number | undefined {
+  const node = /^(\S+) crashed/.exec(events.find(({ n }) => n === crash)?.sentence ?? '')?.[1];
+  if (node === undefined) return undefined;
+  return events.find(({ n, sentence }) => n > crash && sentence.startsWith(`${node} restarted`))?.n;
 }
 
 /** A result as `--json` prints it. */
