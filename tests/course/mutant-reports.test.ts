@@ -213,7 +213,7 @@ describe('a report says what the test really did', () => {
   });
 
   it('with the requests that a property adds to its case', async () => {
-    const text = (await resultOf('raft', 'a-snapshot-is-of-the-present-term', 'F.10', AS_DRAWN))
+    const text = (await resultOf('raft', 'a-snapshot-sets-the-term-back', 'F.10', AS_DRAWN))
       ?.failure?.text;
     expect(text).toMatch(/the test also asked:\n +· take-snapshot: s\d at \d+ ms, /);
   });

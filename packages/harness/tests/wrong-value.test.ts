@@ -250,7 +250,9 @@ describe('the events of a report', () => {
       await cluster.runFor(215);
       cluster.expect(false, 's1 has forgotten how often it hit the ball', cluster.outputs().at(-1));
     });
-    expect(events).toHaveLength(10);
+    // Ten events, and the restart that shows the lost field.
+    expect(events).toHaveLength(11);
+    expect(events).toContainEqual(expect.stringMatching(/^s1 restarted.*hits \d+ → 0/));
     expect(events).toContain('s1 crashed');
   });
 
