@@ -11,7 +11,7 @@ import { expectLogReaches } from '../log-end.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 
 /** A torn value may happen to be the old or the new one. */
-const ROUNDS = 4;
+const ROUNDS = 8;
 
 export const tornWrites = labTest<Raft>({
   id: 'C23',
