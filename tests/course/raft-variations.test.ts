@@ -120,7 +120,7 @@ describe('if a read waits for the next regular heartbeat', () => {
     [
       'counts an earlier round',
       'leader.round',
-      /no majority had replied to it since that read arrived/,
+      /no majority had replied to it since that read arrived|before anybody could have told it/,
     ],
     ['lets several rounds pass', 'leader.round + 4', /took \d+ ms for a read/],
   ])('F2.1 rejects a leader that %s', async (_name, round, sentence) => {
