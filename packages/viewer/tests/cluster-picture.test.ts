@@ -92,6 +92,19 @@ describe('an entry that is overwritten', () => {
   });
 });
 
+it('shows an entry as lost if a restart does not bring it back', () => {
+  const start = { node: 's1', kind: 'start', effects: [] };
+  const [a, b] = [{ term: 1 }, { term: 2 }];
+  const lines = new TraceLines(['s1'])
+    .event({ ...start, incarnation: 0, state: [[['log'], [a, b]]] })
+    .event({ node: 's1', kind: 'timer', timer: 'tick', effects: [], crashedAfter: 0 })
+    .event({ ...start, incarnation: 1, state: [[['log'], [a]]] });
+  const model = modelOf(lines.text);
+  expect(clusterAt(model, model.layout('even'), 2).nodes[0]?.lost).toMatchObject([
+    { index: 2, lostAt: 3 },
+  ]);
+});
+
 it('names the groups of a cut network', () => {
   expect(groupWords([['s1', 's2', 's3']])).toBeUndefined();
   expect(groupWords([['s1'], ['s2', 's3']])).toBe('s1 alone');

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '@netsplit/simulator/trace';
+import { stateBefore, type TraceEvent } from '@netsplit/simulator/trace';
 import type { RunModel } from '../run-model.ts';
 import { hasEntry, lostBetween, type LogEntry, type NodeLog } from './log.ts';
 
@@ -39,7 +39,7 @@ export function lostLately(
 function lostAt({ trace }: RunModel, event: TraceEvent): readonly LostEntry[] {
   let lost = known.get(event);
   if (lost === undefined) {
-    const before = trace.stateAt(event.n - 1).get(event.node) ?? undefined;
+    const before = stateBefore(event, trace) ?? undefined;
     const after = trace.stateAt(event.n).get(event.node) ?? undefined;
     lost =
       before === undefined || after === undefined
