@@ -137,11 +137,27 @@ test.each([
 });
 
 test('the statements of a handler that crashes end with the effects that happened', async () => {
-  const { lab, trace } = await recorded(`this.disk.write('a', 1); ${ECHO}; this.disk.sync();`);
+  const { lab, trace } = await recorded(
+    `console.log(1); this.disk.write('a', 1); ${ECHO}; this.disk.sync();`,
+  );
   lab.write('faults.json', '[{ "kind": "crash", "atMs": 0, "node": "s1", "afterEffects": 2 }]');
   await typed(lab, 'simulate', '.', '--faults', `${lab.dir}/faults.json`, '--trace', trace);
   const { stdout } = await typed(lab, 'replay', trace, '--lines', '5');
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
     /sync\(\).*only these effects happened: write, send\./,
   );
+});
+
+test('a failure that names a crash offers the lines of the restart', async () => {
+  const lab = new LoneLab();
+  const scene = `await cluster.runFor(1);
+    cluster.crash('s1');
+    cluster.restart('s1');
+    cluster.request('c1', 'hello', { atMs: 5 });
+    await cluster.runFor(100);
+    cluster.expect(false, 's1 crashed (#3), and forgot a word', cluster.delivered(() => true)[0]);`;
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace('const asked', `${scene} $&`));
+  lab.write('src/index.ts', lab.read('solution/index.ts'));
+  const { stdout } = await typed(lab, 'test', 'A1');
+  expect(stdout).toMatch(/#3 .*s1 crashed[^]*#(\d+) .*s1 restarted[^]*--lines \1,/);
 });

@@ -61,6 +61,9 @@ function sayEvent(ran: EventLines, trace: Trace, terminal: Terminal): void {
 
 /** The effects of a handler that a crash has cut short. */
 function doneBefore({ effects }: TraceEvent): string {
-  if (effects.length === 0) return 'none of their effects happened';
-  return `only these effects happened: ${effects.map((effect) => effect.do).join(', ')}`;
+  const done = effects
+    .map((effect) => effect.do)
+    .filter((kind) => kind !== 'log' && kind !== 'note');
+  if (done.length === 0) return 'none of their effects happened';
+  return `only these effects happened: ${done.join(', ')}`;
 }
