@@ -52,3 +52,25 @@ test.each([
   expect(result?.failure?.text).not.toMatch(/15 ms +s1 crashed/);
   expect(result?.failure?.text).toContain('wrote term and vote to disk, and deleted old');
 });
+
+test('a report names a write that one crash keeps and the next one loses', async () => {
+  class Trusting extends Node<never> {
+    override onStart(): void {
+      if (this.disk.read('vote') === undefined) this.disk.write('vote', 's2');
+    }
+  }
+  const scene = labTest({
+    id: 'A1',
+    title: 'a vote is kept',
+    reading: { work: 'waldo-1994', section: '§4.3' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { s1: 'server' } });
+      cluster.inject({ kind: 'crash', atMs: 5, node: 's1', forMs: 1, disk: 'kept' });
+      cluster.inject({ kind: 'crash', atMs: 10, node: 's1', forMs: 1 });
+      await cluster.runFor(12);
+      cluster.expect(false, 's1 has forgotten its vote');
+    },
+  });
+  const [result] = await runTests({ tests: [scene], subject: subjectOf({ server: Trusting }) });
+  expect(result?.failure?.text).toMatch(/10 ms +s1 crashed; the write of vote was not synced/);
+});
