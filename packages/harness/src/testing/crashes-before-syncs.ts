@@ -30,6 +30,8 @@ const ADVICE =
  *
  * Only a broken invariant fails these runs, because the crash may upset the example's own expectations. So all its invariants must
  * hold under crashes. Choose an example that fails code which does not save at all. Apply this function after `explained`.
+ *
+ * Mended code gets no further crash. So its replay of such a failure may differ from the first fault or request on.
  */
 export function withCrashesBeforeSyncs(example: LabTest): LabTest {
   const run: LabTest['run'] = async (subject, options) => {
