@@ -26,7 +26,7 @@ export function misplacedWrite(cluster: RaftCluster): WrongStep | undefined {
       if (number === undefined) continue;
       if (number <= written) {
         return {
-          sentence: `${node} wrote journal/${number}, but its journal had reached journal/${written} already`,
+          sentence: `${node} wrote journal/${number} a second time. Each record needs a new number, and it had used number ${written} already`,
           at: act,
           advice:
             'Keep the end that writeRecord(…), restartJournal(…) and readJournal(…) return, and pass it to the next call. Read the journal in onStart. After a snapshot, its end is more than the number of its records.',
