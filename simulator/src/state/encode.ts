@@ -80,14 +80,12 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
   if (hasMore(value, kind)) throw refusedExtra(value, path);
   switch (kind) {
     case 'array':
-      return Array.from(value as unknown[], (element, at) =>
-        encode(element, `${path}[${at}]`, within),
-      );
+      return encodeList(value as readonly unknown[], path, within);
     case 'map':
       return {
         $map: [...(value as Map<unknown, unknown>)].map(([key, element]) => [
-          encode(key, `a key of ${path}`, within),
-          encode(element, `${path}.get(${labelOf(key)})`, within),
+          isEncoded(key) ? key : encode(key, `a key of ${path}`, within),
+          isEncoded(element) ? element : encode(element, `${path}.get(${labelOf(key)})`, within),
         ]),
       };
     case 'set':
@@ -103,6 +101,21 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
   }
 }
 
+/** Whether a value is its own encoding. Most values are, and need no path for an error. */
+function isEncoded(value: unknown): value is string | boolean | number {
+  if (typeof value === 'number') return Number.isFinite(value) && !Object.is(value, -0);
+  return typeof value === 'string' || typeof value === 'boolean';
+}
+
+function encodeList(list: readonly unknown[], path: string, within: readonly object[]): Encoded {
+  const encoded: Encoded[] = [];
+  for (let at = 0; at < list.length; at++) {
+    const element = list[at];
+    encoded.push(isEncoded(element) ? element : encode(element, `${path}[${at}]`, within));
+  }
+  return encoded;
+}
+
 /** Encodes the own fields of an object. The path of the node itself is empty. */
 function encodeOwn(
   fields: Readonly<Record<string, unknown>>,
@@ -112,15 +125,23 @@ function encodeOwn(
   if (hasMore(fields, 'fields')) throw refusedExtra(fields, path);
   const encoded: Record<string, Encoded> = {};
   for (const name of Object.keys(fields)) {
-    const at = path === '' ? name : `${path}.${name}`;
     if (!('value' in (Object.getOwnPropertyDescriptor(fields, name) ?? {}))) {
-      throw new StateError(at, 'is a getter', 'keep the value, or write a function');
+      throw new StateError(
+        pathTo(name, path),
+        'is a getter',
+        'keep the value, or write a function',
+      );
     }
-    const value = encode(fields[name], at, within);
+    const field = fields[name];
+    const value = isEncoded(field) ? field : encode(field, pathTo(name, path), within);
     if (name !== '__proto__') encoded[escapeKey(name)] = value;
     else defineField(encoded, name, value);
   }
   return encoded;
+}
+
+function pathTo(name: string, path: string): string {
+  return path === '' ? name : `${path}.${name}`;
 }
 
 function refusedInstance(value: object, path: string): StateError {

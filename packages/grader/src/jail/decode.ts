@@ -15,6 +15,8 @@ const BYTES: Readonly<Record<string, (numbers: readonly unknown[]) => unknown>> 
   BigUint64Array: (numbers) => BigUint64Array.from(numbers as bigint[]),
 };
 
+const ORDINARY = { enumerable: true, configurable: true, writable: true };
+
 /**
  * Reverses `encodeFields`: makes a node's fields from the jail's data, with objects of this realm.
  *
@@ -28,8 +30,9 @@ function decode(value: Encoded): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return (value as readonly Encoded[]).map(decode);
   const own = value as Readonly<Record<string, Encoded>>;
-  const [key, ...others] = Object.keys(own);
-  if (key === undefined || others.length > 0 || !/^\$[a-z]/.test(key)) return decodeOwn(own);
+  const keys = Object.keys(own);
+  const key = keys.length === 1 ? keys[0] : undefined;
+  if (key === undefined || !/^\$[a-z]/.test(key)) return decodeOwn(own, keys);
   const content = own[key];
   switch (key) {
     case '$number':
@@ -53,17 +56,18 @@ function decode(value: Encoded): unknown {
   throw new TypeError(`nothing is encoded as ${key}`);
 }
 
-function decodeOwn(own: Readonly<Record<string, Encoded>>): Record<string, unknown> {
+function decodeOwn(
+  own: Readonly<Record<string, Encoded>>,
+  names = Object.keys(own),
+): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
-  for (const [name, value] of Object.entries(own)) {
+  for (const name of names) {
+    const value = decode(own[name] as Encoded);
     // The encoding doubles a leading `$`.
     const plain = name.startsWith('$$') ? name.slice(1) : name;
-    Object.defineProperty(fields, plain, {
-      value: decode(value),
-      enumerable: true,
-      configurable: true,
-      writable: true,
-    });
+    // Assigning is faster, but for this name it would change the prototype.
+    if (plain !== '__proto__') fields[plain] = value;
+    else Object.defineProperty(fields, plain, { value, ...ORDINARY });
   }
   return fields;
 }
