@@ -131,15 +131,20 @@ export class Transitions {
     const draws = this.#cluster.draws ?? [];
     let prefix: number[] | undefined = [];
     while (prefix !== undefined) {
+      const { bytes } = this.parts;
       const run = this.#run(part, event, tick, prefix);
       if (this.#cluster.isCheckedTwice === true) this.#expectSame(run, part, event, tick, prefix);
-      outcomes.push(this.#outcome(run, part, undefined));
+      const whole = this.#outcome(run, part, undefined);
+      outcomes.push(whole);
       if (this.#cluster.faults?.insideHandlers === true) {
         const { length } = run.context.effects.filter(isCounted);
         for (let after = 0; after < length; after++) {
           outcomes.push(this.#outcome(run, part, after));
         }
       }
+      // The jail counts the data of a copy until its release. So a copy stays if its run has made the search larger.
+      const hasGrown = this.parts.bytes !== bytes || run.context.effects.length > FEW_EFFECTS;
+      if (!hasGrown && this.#hosted.get(whole.part) !== run.hosted) run.hosted?.release?.();
       prefix = following(run.context.choices, draws.length);
     }
     // On a FIFO link, even a delivery without effect matters: it lets the next message through.
@@ -380,3 +385,5 @@ function upTo(effects: readonly EffectRecord[], count: number): EffectRecord[] {
 }
 
 const OUTCOME_BYTES = 300;
+/** The outcome of a handler with at most this many effects takes little memory. */
+const FEW_EFFECTS = 64;

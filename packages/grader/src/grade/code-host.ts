@@ -56,6 +56,7 @@ export async function jailHosts(
         return jailed.cpuMs;
       },
       begin: (areTogether) => {
+        jailed.releaseNodes();
         jailed.runTogether(areTogether);
         jailed.beginBudget();
       },

@@ -1,5 +1,5 @@
 import { setImmediate as nextEventLoopTurn } from 'node:timers/promises';
-import { LabFailure, type LabTest } from '@netsplit/harness';
+import { LabFailure, type LabTest, type RunReport } from '@netsplit/harness';
 import type { CodeHost, OpenHost } from './code-host.ts';
 import {
   CANNOT_COPY,
@@ -16,6 +16,8 @@ export interface SeedRun {
   readonly explanation?: Explanation;
   /** Why a pass says less than it seems to. */
   readonly reservation?: string | undefined;
+  /** Whether the test has used no seed, so that it would run the same with any other. */
+  readonly isSeedless?: boolean;
   readonly ms: number;
   readonly cpuMs: number;
 }
@@ -51,6 +53,10 @@ interface PlannedRun {
 /** Whether a test runs its code only in clusters, which can advance together with others. */
 const runsOnlyClusters = ({ kind, input }: LabTest): boolean =>
   kind !== 'exhaustive' && input === undefined;
+
+/** A search takes no seed. If it never met a goal, a scene in virtual time has run too, which takes one. */
+const hasOnlySearched = ({ explored, clusters }: RunReport): boolean =>
+  explored !== undefined && explored.neverMet === undefined && clusters === 0;
 
 /** Puts properties before other tests, so that tests that advance together take similar time. */
 const groupedByKind = (tests: readonly LabTest[]): readonly LabTest[] => [
@@ -95,17 +101,8 @@ export class TestRunner {
       for (const test of tests.filter(({ id }) => !byTest.has(id))) {
         // Tests block the event loop. Let signal handlers run between two tests.
         await nextEventLoopTurn();
-        const isStopped = resultsBySeed.some((results) =>
-          ['time', 'hang'].includes(results.byTest.get(test.id)?.explanation?.why ?? ''),
-        );
-        byTest.set(
-          test.id,
-          isStopped
-            ? notRunAgain(seed)
-            : this.#isOver
-              ? this.#notRun(seed)
-              : await this.#runAlone(test, seed),
-        );
+        const earlier = resultsBySeed.flatMap((results) => results.byTest.get(test.id) ?? []);
+        byTest.set(test.id, this.#withoutRun(seed, earlier) ?? (await this.#runAlone(test, seed)));
         const { yieldsAfterMs = Infinity } = this.#settings;
         if (this.#lostMs >= yieldsAfterMs) throw new GradingYielded();
       }
@@ -119,6 +116,16 @@ export class TestRunner {
 
   get #isOver(): boolean {
     return this.#settings.isCancelled() || this.#spentMs >= this.#settings.budgetMs;
+  }
+
+  /** The result of a test that need not or cannot run with this seed. */
+  #withoutRun(seed: number, earlier: readonly SeedRun[]): SeedRun | undefined {
+    const same = earlier.find(({ isSeedless }) => isSeedless === true);
+    if (same !== undefined) return { ...same, verdict: { ...same.verdict, seed }, ms: 0, cpuMs: 0 };
+    if (earlier.some(({ explanation }) => ['time', 'hang'].includes(explanation?.why ?? ''))) {
+      return notRunAgain(seed);
+    }
+    return this.#isOver ? this.#notRun(seed) : undefined;
   }
 
   /** Keeps the tests that ended before the code was stopped. */
@@ -183,6 +190,7 @@ export class TestRunner {
       return {
         verdict: { seed, status: 'passed', fingerprint, runs: report.runs, events },
         reservation: reservationOf(report),
+        isSeedless: hasOnlySearched(report),
         ...cost,
       };
     } catch (error) {

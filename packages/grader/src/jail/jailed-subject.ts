@@ -119,6 +119,11 @@ export class JailedSubject {
     this.#budgetFromMs = this.#jail.cpuMs;
   }
 
+  /** Frees the nodes that searches and failed clusters have left behind. Call it only between tests. */
+  releaseNodes(): void {
+    this.#jail.send(['release-all', 0, null], () => {});
+  }
+
   close(): void {
     this.#jail.close();
     for (const other of this.#nodeJails) other.close();

@@ -47,6 +47,7 @@ export type Command =
     ]
   | readonly [tag: number, op: 'copy', node: number, input: null, from: number]
   | readonly [tag: number, op: 'release', node: 0, input: null, nodes: readonly number[]]
+  | readonly [tag: number, op: 'release-all', node: 0, input: null]
   | readonly [tag: number, op: 'state', node: number, input: null, how: 1 | 2]
   | readonly [
       tag: number,

@@ -182,6 +182,9 @@ export function open(outside: Outside, stackTraceLimit: number): (line: string) 
       case 'release':
         for (const node of op[4]) nodes.delete(node);
         return [tag, 'value', null];
+      case 'release-all':
+        nodes.clear();
+        return [tag, 'value', null];
       case 'state': {
         const reply = stateOf(nodeNumbered(op[2]), op[4]);
         return [tag, 'value', reply];
