@@ -98,12 +98,42 @@ function lost(event: Extract<TraceEvent, { readonly kind: 'drop' }>): string {
     : `${event.from}'s ${brief(event.message, 1)} to ${event.node} was lost`;
 }
 
-/** The node's observable effects, in order. */
-function actsOf(event: TraceEvent, trace: Trace): string[] {
-  const sends = event.effects.filter((effect) => effect.do === 'send');
-  const written = event.effects.filter((effect) => effect.do === 'write').filter(isStored);
+/** The node's observable effects. If something left the node before a write or its sync, the words keep that order. */
+function actsOf({ effects }: TraceEvent, trace: Trace): string[] {
+  const late = lateSave(effects);
+  if (late === undefined) return groupedActs(effects, trace);
+  return [
+    ...groupedActs(effects.slice(0, late), trace),
+    ...(effects[late]?.do === 'sync' ? ['then synced the disk'] : []),
+    ...groupedActs(effects.slice(late), trace),
+  ];
+}
+
+/** The index of the first write after a send, or of the first sync that a message, an answer or an output has overtaken. */
+function lateSave(effects: readonly TraceEffect[]): number | undefined {
+  let hasSent = false;
+  let writes: 'synced' | 'unsynced' | 'overtaken' = 'synced';
+  for (const [at, { do: kind }] of effects.entries()) {
+    if (kind === 'write') {
+      if (hasSent) return at;
+      if (writes === 'synced') writes = 'unsynced';
+    } else if (kind === 'sync') {
+      if (writes === 'overtaken') return at;
+      writes = 'synced';
+    } else if (kind === 'send' || kind === 'respond' || kind === 'output') {
+      hasSent ||= kind === 'send';
+      if (writes === 'unsynced') writes = 'overtaken';
+    }
+  }
+  return undefined;
+}
+
+/** Effects in order, except that all writes stand together, and all sends at the end. */
+function groupedActs(effects: readonly TraceEffect[], trace: Trace): string[] {
+  const sends = effects.filter((effect) => effect.do === 'send');
+  const written = effects.filter((effect) => effect.do === 'write').filter(isStored);
   const acts: string[] = [];
-  for (const effect of event.effects) {
+  for (const effect of effects) {
     switch (effect.do) {
       case 'output':
         acts.push(`output ${effect.kind} ${brief(effect.data, 1)}`);
