@@ -31,7 +31,7 @@ export function Header({ session }: { readonly session: Session }) {
               {header.subject}
             </span>
           )}
-          <span>{seedWords(header.seed)}</span>
+          <span>{seedWords(header)}</span>
         </h1>
       )}
       {violation !== undefined && (

@@ -8,7 +8,15 @@ export function runName(origin: unknown): string | undefined {
   return typeof id === 'string' ? id : undefined;
 }
 
-/** The seed of a run in words. A search has none, and no clock. */
-export function seedWords(seed: string): string {
-  return seed === AS_SEARCHED ? 'times are made up' : `seed ${seed}`;
+/** The seed that repeats a run, in words. That is the seed of its test, from which a cluster may derive its own. A search has none, and no clock. */
+export function seedWords({
+  seed,
+  origin,
+}: {
+  readonly seed: string;
+  readonly origin?: unknown;
+}): string {
+  if (seed === AS_SEARCHED) return 'times are made up';
+  const test = (origin ?? {}) as { readonly kind?: unknown; readonly seed?: unknown };
+  return `seed ${test.kind === 'test' && typeof test.seed === 'number' ? test.seed : seed}`;
 }

@@ -52,7 +52,7 @@ function header({ model, at }: Stepper, columns: number): readonly Line[] {
   const last = model.eventAt(model.count - 1);
   const place =
     event === undefined ? 'no event' : `#${event.n} of ${last?.n ?? 0} · ${formatMs(event.t)}`;
-  const parts = [run.lab, runName(run.origin), run.subject, seedWords(run.seed)].filter(
+  const parts = [run.lab, runName(run.origin), run.subject, seedWords(run)].filter(
     (word) => word !== undefined,
   );
   const title = parts.join(' · ');
