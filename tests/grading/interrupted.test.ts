@@ -60,6 +60,15 @@ describe('a class', () => {
     expect(readFileSync(join(own, 'report.html'), 'utf8')).toContain('href="story-A1.html"');
   });
 
+  test('cites the reading of a story by its title', () => {
+    const page = readFileSync(
+      join(desk, 'undisturbed/reports/students/starter/report.html'),
+      'utf8',
+    );
+    expect(page).toMatch(/To read +[A-Z]/);
+    expect(page).not.toMatch(/To read +[a-z]/);
+  });
+
   test('keeps its verdicts when the command runs again', async () => {
     const { code, output, stdout, stderr } = await run(args('undisturbed', '--json'), desk);
     expect(code, output).toBe(0);

@@ -36,6 +36,8 @@ export interface CrewOptions {
   readonly isOver: () => Promise<boolean>;
   /** The folder of a round's lab on this machine. */
   readonly labDirOf: (round: KeptRound) => string;
+  /** The titles of readings by their ids. Without them, a story cites a reading by its id. */
+  readonly workTitles?: Readonly<Record<string, string>>;
   /** Number of grading processes; 0 waits for other workers to do the work. */
   readonly jobs: number;
   /** Stops the crew. Submissions under way go back to the queue. */
@@ -177,6 +179,7 @@ class Crew {
       host: settings.host,
       languages: settings.languages,
       stories: round.isExam ? 0 : (settings.stories ?? 0),
+      workTitles: this.#options.workTitles ?? {},
       hiddenIds: tests.filter(({ isHidden }) => isHidden).map(({ id }) => id),
       folder: this.#folder,
     });

@@ -32,6 +32,8 @@ export interface GradeClassOptions {
   readonly variant?: string | undefined;
   /** Submissions graded at once: each has a process of its own. */
   readonly jobs: number;
+  /** The titles of readings by their ids. Without them, a story cites a reading by its id. */
+  readonly workTitles?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
   readonly onEvent?: (event: ClassEvent) => void;
   readonly leaseMs?: number;
@@ -164,6 +166,8 @@ export interface ServeOptions {
   /** The folder of a round's lab on this machine; undefined if it has none of that name. */
   readonly findLab: (round: KeptRound) => string | undefined;
   readonly jobs: number;
+  /** The titles of readings by their ids. Without them, a story cites a reading by its id. */
+  readonly workTitles?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
   readonly onEvent?: (event: WorkerEvent) => void;
   /** Called once for each round that this machine cannot serve. */

@@ -12,7 +12,7 @@ export function scoreSteps({ lines, points, worth, isUnsafe }: StudentGrade): st
   const width = Math.max(6, ...lines.map((line) => signed(line.points).length));
   return [
     ...lines.map((line) => `${signed(line.points).padStart(width)}  ${line.text}`),
-    `${pointsText(points).padStart(width)}  of ${pointsText(worth)}`,
+    `${pointsText(points).padStart(width)}  of ${pointsText(worth)} points in all`,
     ...(isUnsafe ? ['Graded without the jail: this result proves nothing.'] : []),
   ].join('\n');
 }

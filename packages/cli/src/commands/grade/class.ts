@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { GradedClass, KeptRound, RoundOptions, StudentVerdict, Trial } from '@netsplit/grader';
-import type { Lab } from '@netsplit/course';
+import { type Lab, workTitles } from '@netsplit/course';
 import { writeWhole } from '@netsplit/course/durable';
 import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
@@ -107,6 +107,7 @@ export async function gradeTheClass(
       round,
       paths,
       labDir: lab.dir,
+      workTitles: workTitles(desk.catalogue()),
       variant: desk.handout?.variant,
       jobs: options.jobs ?? availableParallelism(),
       signal,

@@ -1,5 +1,6 @@
 import { availableParallelism, userInfo } from 'node:os';
 import { resolve } from 'node:path';
+import { workTitles } from '@netsplit/course';
 import type { ClassStore, KeptRound, Verdict } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -79,6 +80,7 @@ async function regrade(
       round,
       paths: [],
       labDir: lab.dir,
+      workTitles: workTitles(desk.catalogue()),
       jobs: options.jobs ?? availableParallelism(),
       signal,
       onEvent: (event) => progress.show(event),

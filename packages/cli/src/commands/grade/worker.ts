@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { workTitles } from '@netsplit/course';
 import type { WorkerEvent } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -64,6 +65,7 @@ async function work(options: WorkerOptions, { desk, terminal }: Context): Promis
     const { leaseSeconds } = options;
     await serveClasses({
       store,
+      workTitles: workTitles(desk.catalogue()),
       findLab: (round) => labOnThisMachine(round, named, desk)?.dir,
       jobs: options.jobs ?? availableParallelism(),
       signal,

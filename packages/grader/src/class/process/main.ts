@@ -26,7 +26,7 @@ async function begin(order: RoundOrder): Promise<Report> {
 
 async function grade({ submission, tests: asked, yieldsAfterMs }: GradingOrder): Promise<Report> {
   if (round === undefined) throw new Error('no round was begun');
-  const { lab, labDir, seeds, runs, host, stories: most, hiddenIds } = round;
+  const { lab, labDir, seeds, runs, host, stories: most, hiddenIds, workTitles } = round;
   const ids = round.tests.filter((id) => asked === undefined || asked.includes(id));
   const chosen = ids.map((id) => {
     const test = tests.get(id);
@@ -53,6 +53,7 @@ async function grade({ submission, tests: asked, yieldsAfterMs }: GradingOrder):
             cpuMs: STORY_CPU_MS,
             traceCharacters: STORY_CHARACTERS,
             isHidden: ({ id }) => hiddenIds.includes(id),
+            cite: ({ work, section }) => `${workTitles[work] ?? work}, ${section}`,
             onStory: (story) => stories.push(story),
           },
         }),

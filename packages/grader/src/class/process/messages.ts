@@ -18,6 +18,8 @@ export interface RoundOrder {
   readonly languages?: readonly Language[] | undefined;
   /** Stories that are made for a submission; 0 for none. */
   readonly stories: number;
+  /** The titles of readings by their ids. */
+  readonly workTitles: Readonly<Record<string, string>>;
   /** Ids of the hidden tests, which have no stories. */
   readonly hiddenIds: readonly string[];
   /** Folder for temporary files. */
