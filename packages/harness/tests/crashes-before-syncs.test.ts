@@ -1,6 +1,14 @@
 import { Node } from '@netsplit/simulator/node';
 import { expect, test } from 'vitest';
-import { invariant, labTest, runTests, subjectOf, withCrashesBeforeSyncs } from '../src/index.ts';
+import {
+  invariant,
+  labTest,
+  replay,
+  runTests,
+  subjectOf,
+  withCrashesBeforeSyncs,
+} from '../src/index.ts';
+import { reportFailure } from '../src/report/report-failure.ts';
 
 /** Gives out one ticket at each start, with its calls in this order. */
 function dispenser(order: string) {
@@ -69,4 +77,21 @@ test('a failure of the example itself keeps its report', async () => {
   const plain = await failureOf('write give', example);
   expect(plain?.text).toContain('a ticket came again');
   expect((await failureOf('write give'))?.text).toBe(plain?.text);
+});
+
+test('the replay of mended code first differs in the mended handler', async () => {
+  const scene = withCrashesBeforeSyncs(example);
+  const wrong = subjectOf({ server: dispenser('write give sync') });
+  const failure = await scene.run(wrong, { seed: 1, runs: 1 }).catch((thrown) => thrown);
+  let trace = '';
+  const { text } = await reportFailure(scene, wrong, failure, {
+    seed: 1,
+    onTrace: (recorded) => (trace = recorded),
+  });
+  expect(await replay(trace, wrong, { tests: [scene] })).toMatchObject({ kind: 'same' });
+  const mended = subjectOf({ server: dispenser('write sync give') });
+  expect(await replay(trace, mended, { tests: [scene] })).toMatchObject({
+    event: Number(/crash of s1 inside #(\d+)/.exec(text)?.[1]),
+    field: expect.stringMatching(/^effects/),
+  });
 });

@@ -24,7 +24,7 @@ export type Origin =
       readonly kind: 'test';
       readonly test: string;
       readonly seed: number;
-      /** The case of a property, or the course of a random walk. */
+      /** The case of a property, the course of a random walk, or the variation of an example. */
       readonly case?: unknown;
       readonly cluster: number;
       /** Event limit, if it overrides the test's own. */
@@ -82,7 +82,7 @@ export async function recordFailure(
   const { seed, maxEvents, states } = options;
   const { cluster: ordinal, counterexample } = failure;
   if (ordinal === undefined) return undefined;
-  const scene = counterexample?.scene ?? failure.walk?.case ?? options.case;
+  const scene = counterexample?.scene ?? failure.walk?.case ?? failure.variation ?? options.case;
   const origin: Origin = {
     kind: 'test',
     test: test.id,

@@ -30,23 +30,33 @@ const ADVICE =
  *
  * Only a broken invariant fails these runs, because the crash may upset the example's own expectations. So all its invariants must
  * hold under crashes. Choose an example that fails code which does not save at all. Apply this function after `explained`.
- *
- * Mended code gets no further crash. So its replay of such a failure may differ from the first fault or request on.
  */
 export function withCrashesBeforeSyncs(example: LabTest): LabTest {
   const run: LabTest['run'] = async (subject, options) => {
     const { recorder, scheduler, ...unwatched } = options;
+    // Mended code would get no further crash, and its replay would differ long before the mended handler.
+    if (scheduler !== undefined && options.case !== undefined) {
+      return interrupted(example, options.case as Interruption).run(subject, options);
+    }
     const isWatched = recorder !== undefined || scheduler !== undefined;
     const rehearsal = await rehearse(example, subject, unwatched).catch((thrown: unknown) => {
       if (!isWatched || !(thrown instanceof LabFailure)) throw thrown;
     });
     for (const interruption of rehearsal?.interruptions ?? []) {
       const scene = interrupted(example, interruption);
-      if (await breaksAnInvariant(scene, subject, unwatched)) return scene.run(subject, options);
+      if (!(await breaksAnInvariant(scene, subject, unwatched))) continue;
+      return scene.run(subject, options).catch((thrown: unknown) => {
+        throw thrown instanceof LabFailure ? withVariation(thrown, interruption) : thrown;
+      });
     }
     return isWatched || rehearsal === undefined ? example.run(subject, options) : rehearsal.report;
   };
   return { ...example, run };
+}
+
+function withVariation(failure: LabFailure, variation: Interruption): LabFailure {
+  const { test, violates, violation, cluster, ran } = failure;
+  return new LabFailure({ test, violates, violation, cluster, ran, variation });
 }
 
 async function rehearse(

@@ -54,6 +54,8 @@ export class LabFailure extends Error {
   readonly input: SmallestInput | undefined;
   /** For a test of random walks: the smallest walk. */
   readonly walk: SmallestInput | undefined;
+  /** For an example that has added faults to its scene: plain data that a replay gets back as its `case`. */
+  readonly variation: unknown;
   /** The calls of the lab's functions, if no cluster failed. */
   readonly calls: Calls | undefined;
   /** Totals of all runs, including those of shrinking. */
@@ -67,6 +69,7 @@ export class LabFailure extends Error {
     readonly counterexample?: Counterexample;
     readonly input?: SmallestInput;
     readonly walk?: SmallestInput;
+    readonly variation?: unknown;
     readonly calls?: Calls;
     readonly ran?: RunReport;
   }) {
@@ -78,6 +81,7 @@ export class LabFailure extends Error {
     this.counterexample = failure.counterexample;
     this.input = failure.input;
     this.walk = failure.walk;
+    this.variation = failure.variation;
     this.calls = failure.calls;
     this.ran = failure.ran ?? NOTHING_RAN;
   }
