@@ -207,7 +207,7 @@ export function toTheDead(asked: Asked, trace: Trace): Stall | undefined {
     at: first,
     events: [asked, last],
     conclusion: `${asked.node} has sent its ${nameOf(last.message)} to ${last.node} ${times} times since #${first.n}, and to no other node: ${last.node} is down`,
-    advice: `When no answer comes, ${asked.node} has to find out which node answers now, and ask that one.`,
+    advice: `If another node can answer in place of ${last.node}, let ${asked.node} ask that one when no answer comes. Otherwise find out why ${asked.node} still needs ${last.node}.`,
   };
 }
 
