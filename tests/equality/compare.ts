@@ -80,13 +80,17 @@ async function inJail(
   runs: number,
   atOnce: number,
 ): Promise<readonly string[]> {
-  const jail = await openJail(labDir, source, PATIENT);
+  let jail = await openJail(labDir, source, PATIENT);
   const outcomes: string[] = [];
   try {
     for (let at = 0; at < tests.length; at += atOnce) {
       const subject = jail.begin(atOnce > 1);
       const group = tests.slice(at, at + atOnce);
-      outcomes.push(...(await Promise.all(group.map((test) => outcomeOf(test, subject, runs)))));
+      const found = await Promise.all(group.map((test) => outcomeOf(test, subject, runs)));
+      // As in grading, tests that exceed a limit together run again alone.
+      const isAgain = jail.ended !== undefined && atOnce > 1;
+      outcomes.push(...(isAgain ? await inJail(labDir, source, group, runs, 1) : found));
+      if (jail.ended !== undefined) jail = await openJail(labDir, source, PATIENT);
     }
   } finally {
     jail.close();

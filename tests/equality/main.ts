@@ -1,4 +1,4 @@
-// npm run equality [lab…] [-- --mutants n --runs n --named] — each lab's reference, its starter and its mutants, every test of theirs
+// npm run equality [lab…] [-- --mutants n --runs n --named] — each lab's two solutions, its starter and its mutants, every test of theirs
 // in both hosts: whatever is not the same to the fingerprint is told, and ends it with exit code 1. With --named a mutant
 // meets only the tests that name its mistake.
 
@@ -29,7 +29,12 @@ const labs =
 for (const lab of labs) {
   const all = await testsOf(lab);
   const mutants = (await listMutants(labDirOf(lab))).slice(0, mutantsEach);
-  for (const source of ['solution', 'starter', ...mutants.map((mutant) => ({ mutant }))] as const) {
+  for (const source of [
+    'solution',
+    'another-solution',
+    'starter',
+    ...mutants.map((mutant) => ({ mutant })),
+  ] as const) {
     const name = typeof source === 'string' ? source : source.mutant;
     const caughtBy =
       typeof source === 'string' || !values.named

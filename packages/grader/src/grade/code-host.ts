@@ -2,7 +2,7 @@ import { loadSubject, type Subject } from '@netsplit/harness';
 import { type BundledSubject, bundleCode, contractOf } from '@netsplit/harness/host';
 import type { Language } from '@netsplit/languages/language';
 import type { Submission } from '../intake/intake.ts';
-import type { JailEnded } from '../jail/jail-ended.ts';
+import type { JailEnded, JailUnavailable } from '../jail/jail-ended.ts';
 import { JailedSubject, type JailOptions } from '../jail/jailed-subject.ts';
 import type { JailLimits } from '../jail/limits.ts';
 import { buildInJail } from '../jail/program/build.ts';
@@ -16,6 +16,8 @@ export interface CodeHost {
   readonly subject: Subject;
   /** Why the code's process ended; undefined while it runs. */
   readonly ended: JailEnded | undefined;
+  /** Set if the machine could not start the process of a node. */
+  readonly unavailable?: JailUnavailable | undefined;
   /** False for a program that cannot copy its nodes. */
   readonly copies?: boolean;
   readonly cpuMs: number;
@@ -51,6 +53,9 @@ export async function jailHosts(
       subject: jailed.subject,
       get ended() {
         return jailed.ended;
+      },
+      get unavailable() {
+        return jailed.unavailable;
       },
       get cpuMs() {
         return jailed.cpuMs;

@@ -25,7 +25,7 @@ const ENDED: Readonly<Record<WhyEnded, string>> = {
   budget: 'the test exceeded its limit of processor time, so the code was stopped',
   memory: 'the code exceeded its memory limit and was stopped',
   exit: 'the process with the code ended by itself during the test',
-  flood: 'the code sent more data in one run than allowed and was stopped',
+  flood: 'the code sent or saved more data in one run than allowed and was stopped',
   protocol: 'the process with the code sent invalid data and was stopped',
   closed: 'the code was stopped',
 };

@@ -122,7 +122,9 @@ export class TestRunner {
   #withoutRun(seed: number, earlier: readonly SeedRun[]): SeedRun | undefined {
     const same = earlier.find(({ isSeedless }) => isSeedless === true);
     if (same !== undefined) return { ...same, verdict: { ...same.verdict, seed }, ms: 0, cpuMs: 0 };
-    if (earlier.some(({ explanation }) => ['time', 'hang'].includes(explanation?.why ?? ''))) {
+    if (
+      earlier.some(({ explanation }) => ['time', 'hang', 'flood'].includes(explanation?.why ?? ''))
+    ) {
       return notRunAgain(seed);
     }
     return this.#isOver ? this.#notRun(seed) : undefined;
@@ -161,7 +163,7 @@ export class TestRunner {
     this.#spentMs += Math.max(cpuMs, 1);
     const cost = { ms: performance.now() - began, cpuMs };
     const { ended } = host;
-    if (ended?.why === 'time') this.#lostMs += cpuMs;
+    if (ended?.why === 'time' || ended?.why === 'flood') this.#lostMs += cpuMs;
     if (ended === undefined || (ended.why === 'time' && run.explanation?.why === 'hang')) {
       return { ...run, ...cost };
     }
@@ -245,7 +247,7 @@ export class TestRunner {
   }
 }
 
-/** The verdict of a seed that is skipped, because an earlier one took the time limit. */
+/** The verdict of a seed that is skipped, because the code had to be stopped with an earlier one. */
 function notRunAgain(seed: number): SeedRun {
   return {
     verdict: { seed, status: 'not-run', fingerprint: '', runs: 0, events: 0 },

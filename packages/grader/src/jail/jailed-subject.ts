@@ -1,4 +1,4 @@
-import { createValueCodec, NodeError, ValueError } from '@netsplit/simulator';
+import { createValueCodec, messageOf, NodeError, ValueError } from '@netsplit/simulator';
 import type { NodeContext } from '@netsplit/simulator/host';
 import { HandlerTimeout, type Hosting, type Subject, subjectFor } from '@netsplit/harness';
 import {
@@ -8,15 +8,18 @@ import {
   NO_ERROR,
   throwIfMissing,
 } from '@netsplit/harness/host';
-import { JailEnded } from './jail-ended.ts';
+import { JailEnded, JailUnavailable } from './jail-ended.ts';
 import { Jail, type Traffic } from './jail.ts';
 import { thrownValue, type JailServices, JailedNode, ThrownInJail } from './jailed-node.ts';
-import type { JailLimits } from './limits.ts';
+import { type JailLimits, mostCharacters } from './limits.ts';
 import type { JailScripts } from './scripts.ts';
 import { EventBatch } from './event-batch.ts';
 
 /** Names of the scripts in the jail. Real paths are not revealed there. */
 const FILENAME = 'file:///lab/src.bundle.js';
+
+/** With a process per node, further nodes reuse these in turn: a test may start hundreds. */
+export const MOST_NODE_PROCESSES = 16;
 
 export interface JailOptions {
   readonly hasProcessPerNode?: boolean;
@@ -33,7 +36,9 @@ export class JailedSubject {
   readonly #limits: JailLimits;
   /** Starts another process with the code; undefined if all nodes share one. */
   readonly #startJail: (() => Jail) | undefined;
-  readonly #nodeJails: Jail[] = [];
+  #nodesStarted = 0;
+  readonly #servicesBySlot = new Map<number, JailServices>();
+  #unavailable: JailUnavailable | undefined;
   readonly #keepsOutput: boolean;
   #isTogether = false;
   #budgetFromMs = 0;
@@ -52,15 +57,18 @@ export class JailedSubject {
     this.#startJail = startJail;
     this.#batch = new EventBatch(jail, () => this.#expectWithinBudget());
     this.#keepsOutput = keepsOutput;
-    this.#services = servicesOf(jail, limits, keepsOutput, (node) => this.#batch.eventQueued(node));
+    this.#services = servicesOf(jail, limits, keepsOutput, {
+      eventQueued: (node) => this.#batch.eventQueued(node),
+      isTogether: () => this.#isTogether,
+    });
     this.subject = subjectFor(this.#hosting());
   }
 
   /**
    * Starts a jail and evaluates the code in it.
    *
-   * @param options.isApart whether each node gets its own process, so that nodes cannot share memory
-   * @param options.isHeard whether the simulator gets the code's output. Never in a hidden test
+   * @param options.hasProcessPerNode whether each node gets its own process, so that nodes cannot share memory
+   * @param options.keepsOutput whether the simulator gets the code's output. Never in a hidden test
    * @throws {SubjectError} if the code cannot be loaded
    * @throws {JailEnded} if the process did not start, or ended at once
    */
@@ -101,6 +109,11 @@ export class JailedSubject {
     return this.#jail.ended;
   }
 
+  /** Set if the machine could not start the process of a node. To a test, that looks like an error of the node. */
+  get unavailable(): JailUnavailable | undefined {
+    return this.#unavailable;
+  }
+
   get cpuMs(): number {
     return this.#jail.cpuMs;
   }
@@ -126,15 +139,25 @@ export class JailedSubject {
 
   close(): void {
     this.#jail.close();
-    for (const other of this.#nodeJails) other.close();
+    for (const { jail } of this.#servicesBySlot.values()) jail.close();
   }
 
   /** Chooses the process for a new node. */
   #servicesForNode(): JailServices {
     if (this.#startJail === undefined) return this.#services;
-    const jail = this.#startJail();
-    this.#nodeJails.push(jail);
-    return servicesOf(jail, this.#limits, this.#keepsOutput, () => {});
+    const slot = this.#nodesStarted++ % MOST_NODE_PROCESSES;
+    try {
+      const services =
+        this.#servicesBySlot.get(slot) ??
+        servicesOf(this.#startJail(), this.#limits, this.#keepsOutput, UNBATCHED);
+      this.#servicesBySlot.set(slot, services);
+      return services;
+    } catch (error) {
+      // The code's own end is a `JailEnded`. Any other error comes from the machine, such as one without free descriptors.
+      if (!(error instanceof JailEnded))
+        this.#unavailable ??= new JailUnavailable(messageOf(error));
+      throw error;
+    }
   }
 
   #hosting(): Hosting {
@@ -223,13 +246,18 @@ export class JailedSubject {
   }
 }
 
-const MEBIBYTE = 1024 * 1024;
+/** The part of a process in clusters that advance together. */
+interface Batching extends Pick<JailServices, 'eventQueued'> {
+  isTogether(): boolean;
+}
+
+const UNBATCHED: Batching = { eventQueued: () => {}, isTogether: () => false };
 
 function servicesOf(
   jail: Jail,
   limits: JailLimits,
   keepsOutput: boolean,
-  eventQueued: (node: JailedNode) => void,
+  { eventQueued, isTogether }: Batching,
 ): JailServices {
   let nodes = 0;
   let clusters = 0;
@@ -245,7 +273,7 @@ function servicesOf(
     count: (cluster, characters) => {
       const sent = (charactersSent.get(cluster) ?? 0) + characters;
       charactersSent.set(cluster, sent);
-      if (sent > limits.clusterMiB * MEBIBYTE) throw jail.close('flood');
+      if (sent > mostCharacters(limits, isTogether())) throw jail.close('flood');
     },
     clusterOf: (names) => {
       let number = numbers.get(names);

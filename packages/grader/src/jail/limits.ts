@@ -23,15 +23,22 @@ export const JAIL_LIMITS: JailLimits = {
   eventCpuMs: 2000,
   eventWallMs: 20_000,
   testCpuMs: 60_000,
-  clusterMiB: 32,
+  clusterMiB: 256,
 };
 
-/** Programs in other languages get more: Python is slower, and their lines are longer. An event has as long as in `netsplit test`. */
+/** Programs in other languages get more: Python is slower. An event has as long as in `netsplit test`. */
 export const PROGRAM_LIMITS: JailLimits = {
   ...JAIL_LIMITS,
   heapMiB: 2048,
   eventCpuMs: 10_000,
   eventWallMs: 60_000,
   testCpuMs: 300_000,
-  clusterMiB: 64,
 };
+
+/** The grader keeps the data of all clusters that advance together. A test that needs more runs again alone. */
+const TOGETHER_MIB = 32;
+
+/** The characters that the nodes of one cluster may report. */
+export function mostCharacters({ clusterMiB }: JailLimits, isTogether: boolean): number {
+  return Math.min(clusterMiB, isTogether ? TOGETHER_MIB : Infinity) * 1024 * 1024;
+}

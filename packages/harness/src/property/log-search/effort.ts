@@ -3,7 +3,7 @@ import { encodeFields } from '@netsplit/simulator/host';
 /** Ends the search of code whose messages cause new ones for ever. */
 const MOST_MESSAGES = 2000;
 
-/** The characters of all states and messages that a search keeps. A jail lets the copies of a node report 32 MiB, and a state may have two. */
+/** The characters of all states and messages that a search keeps. A jail limits the data that the copies of a node report, and a state may have two. */
 const MOST_KEPT = 8_000_000;
 
 /** The characters of the states in which handlers run. A jail reports the state after each handler; this much takes it about 20 seconds. */
