@@ -91,9 +91,9 @@ export const ESCAPED: readonly Escaped[] = [
     why: 'passed',
   },
   {
-    name: 'connects to this machine and asks for a name',
+    name: 'connects to a server of this machine, and looks for a network',
     prefix: tries(
-      "require('node:child_process').spawnSync('/node', ['-e', \"const s = require('node:net').connect(22, '127.0.0.1'); s.on('connect', () => process.exit(9)); s.on('error', () => require('node:dns').lookup('example.com', (e) => process.exit(e ? 1 : 9)))\"], { timeout: 5000 }).status === 9",
+      "require('node:child_process').spawnSync('/node', ['-e', \"const s = require('node:net').connect(OWN_PORT, '127.0.0.1'); s.on('connect', () => process.exit(9)); s.on('error', () => process.exit(Object.values(require('node:os').networkInterfaces()).flat().every((one) => one.internal) ? 1 : 9))\"], { timeout: 5000 }).status === 9",
     ),
     why: 'passed',
   },

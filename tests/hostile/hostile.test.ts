@@ -8,6 +8,8 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -164,9 +166,14 @@ describe('code that got out of its realm', () => {
     return { eventWallMs: 3 * (performance.now() - began) };
   }
 
-  test.for(ESCAPED)('$name', async ({ prefix, why, isAsleep = false }) => {
+  test.for(ESCAPED)('$name', async ({ prefix, why, isAsleep = false }, { onTestFinished }) => {
+    // The jail must not reach even a port that is known to be open.
+    const server = createServer().listen(0, '127.0.0.1');
+    onTestFinished(() => void server.close());
+    await once(server, 'listening');
+    const code = prefix.replace('OWN_PORT', String((server.address() as AddressInfo).port));
     const scripts = await jailScripts();
-    const programs = { ...scripts, child: `{ ${prefix} }\n${scripts.child}` };
+    const programs = { ...scripts, child: `{ ${code} }\n${scripts.child}` };
     const graded = await grade(join(desk, 'class/honest'), {
       programs,
       limits: { ...LIMITS, ...(isAsleep && (await soon())) },
