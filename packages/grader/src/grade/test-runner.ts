@@ -157,10 +157,13 @@ export class TestRunner {
     const host = await this.#runningHost();
     const began = performance.now();
     const beganCpuMs = host.cpuMs;
+    const ownBefore = process.cpuUsage();
     host.begin(false);
     const run = await this.#run(test, seed, host);
     const cpuMs = host.cpuMs - beganCpuMs;
     this.#spentMs += Math.max(cpuMs, 1);
+    // A flood costs the grader more time than its sender.
+    if (host.ended?.why === 'flood') this.#spentMs += process.cpuUsage(ownBefore).user / 1000;
     const cost = { ms: performance.now() - began, cpuMs };
     const { ended } = host;
     if (ended?.why === 'time' || ended?.why === 'flood') this.#lostMs += cpuMs;
