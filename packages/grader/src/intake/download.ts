@@ -18,7 +18,7 @@ export interface Download {
   close(): void;
 }
 
-/** Most entries of a class's zip: 500 clones of a repository. */
+/** Most entries of a class's zip, whose list is kept in memory. */
 const MOST_ENTRIES = 500_000;
 /** Largest tar of a class. A tar has no list of its entries, so all of it is kept in memory. */
 const MOST_TAR_BYTES = 256 * 1024 * 1024;
@@ -54,7 +54,10 @@ async function openZip(path: string): Promise<Download> {
     for await (const entry of zip.eachEntry()) {
       entries += 1;
       if (entries > MOST_ENTRIES)
-        throw new IntakeRefused('too-many', 'The archive holds too many files.');
+        throw new IntakeRefused(
+          'too-many',
+          `The archive holds more than ${MOST_ENTRIES} files. Unpack it, and grade the folder.`,
+        );
       root.add({ ...entryInfo(entry), name: nameOf(entry) }, async () => {
         const chunks: Buffer[] = [];
         for await (const chunk of await zip.openReadStreamPromise(entry))

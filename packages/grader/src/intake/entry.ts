@@ -1,5 +1,5 @@
 import { LANGUAGES } from '@netsplit/languages/language';
-import type { IntakeLimits } from './limits.ts';
+import { HAND_IN_LESS, type IntakeLimits } from './limits.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 
 /** A file found in a submission. */
@@ -88,7 +88,10 @@ export class Gatekeeper {
     const { entries, fileBytes } = this.#limits;
     this.#entries += 1;
     if (this.#entries > entries) {
-      throw new IntakeRefused('too-many', `The submission holds more than ${entries} files.`);
+      throw new IntakeRefused(
+        'too-many',
+        `The submission holds more than ${entries} files. ${HAND_IN_LESS}`,
+      );
     }
     const path = this.#cleanPath(name);
     this.countUnpacked(bytes);
@@ -131,7 +134,10 @@ export class Gatekeeper {
     const { unpackedBytes } = this.#limits;
     if (this.#unpacked <= unpackedBytes) return;
     const most = Math.round(unpackedBytes / (1024 * 1024));
-    throw new IntakeRefused('bomb', `Unpacked, the submission would be larger than ${most} MiB.`);
+    throw new IntakeRefused(
+      'bomb',
+      `Unpacked, the submission would be larger than ${most} MiB. ${HAND_IN_LESS}`,
+    );
   }
 
   /** An unfit file is skipped and refuses nothing, because it may be a script beside a solution in TypeScript. */

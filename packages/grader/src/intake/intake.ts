@@ -5,7 +5,7 @@ import type { Found, FoundFile } from './entry.ts';
 import { readPieces } from './folder.ts';
 import { kindOf, numberedName } from './kinds.ts';
 import { findSolution, prefixOf, type SolutionFolder } from './layout.ts';
-import { INTAKE_LIMITS, type IntakeLimits } from './limits.ts';
+import { HAND_IN_LESS, INTAKE_LIMITS, type IntakeLimits } from './limits.ts';
 import { readManifest, type SubmissionManifest } from './manifest.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
@@ -63,7 +63,10 @@ export async function takeIn(
   if (other === undefined && piece.kind === 'file' && !piece.name.endsWith('.ts')) {
     if (piece.bytes > limits.archiveBytes) {
       const most = Math.round(limits.archiveBytes / (1024 * 1024));
-      throw new IntakeRefused('too-large', `The archive is larger than ${most} MiB.`);
+      throw new IntakeRefused(
+        'too-large',
+        `The archive is larger than ${most} MiB. ${HAND_IN_LESS}`,
+      );
     }
     return solutionIn(await unpack(piece.name, await piece.read(), limits), state, 0);
   }

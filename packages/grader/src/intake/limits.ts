@@ -18,12 +18,12 @@ export interface IntakeLimits {
 }
 
 /**
- * Far above any honest submission, even a clone of the whole course (1,200 files, 10 MB), and far
- * below any harm to the grader.
+ * Far above any honest submission, and far below any harm to the grader. `tests/grading/whole-course.test.ts` checks that the
+ * whole course stays well within them.
  */
 export const INTAKE_LIMITS: IntakeLimits = {
-  archiveBytes: 32 * 1024 * 1024,
-  entries: 5_000,
+  archiveBytes: 64 * 1024 * 1024,
+  entries: 50_000,
   unpackedBytes: 128 * 1024 * 1024,
   ratio: 200,
   files: 200,
@@ -32,3 +32,7 @@ export const INTAKE_LIMITS: IntakeLimits = {
   pathLength: 240,
   pathDepth: 16,
 };
+
+/** Follows the refusal of a submission that is too large. */
+export const HAND_IN_LESS =
+  "Leave out node_modules, or hand in the archive that 'npx netsplit submit' makes.";

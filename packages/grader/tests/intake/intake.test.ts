@@ -10,6 +10,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { INTAKE_LIMITS } from '../../src/intake/limits.ts';
 import { IntakeRefused, type RefusalCode, takeIn } from '../../src/index.ts';
 import { StudentsDesk } from './handing-in.ts';
 
@@ -34,9 +35,12 @@ async function pathsOf(handedIn: string): Promise<readonly string[]> {
   return (await takeIn(handedIn, 'raft')).files.map(({ path }) => path);
 }
 
-async function refusal(handedIn: string): Promise<{ code: RefusalCode; message: string }> {
+async function refusal(
+  handedIn: string,
+  limits = INTAKE_LIMITS,
+): Promise<{ code: RefusalCode; message: string }> {
   try {
-    await takeIn(handedIn, 'raft');
+    await takeIn(handedIn, 'raft', limits);
   } catch (error) {
     if (error instanceof IntakeRefused) return error;
     throw error;
@@ -190,13 +194,16 @@ describe('a hand-in is refused with a reason:', () => {
     }
   });
 
-  test('10,000 files', async () => {
+  test('too many files', async () => {
     const folder = desk.write(SOLUTION);
     mkdirSync(join(folder, 'many'));
-    for (let at = 0; at < 10_000; at++) writeFileSync(join(folder, 'many', `f${at}.txt`), '');
-    expect((await refusal(folder)).code).toBe('too-many');
-    expect((await refusal(desk.zip(folder))).code).toBe('too-many');
-    expect((await refusal(desk.tarGz(folder, '.'))).code).toBe('too-many');
+    for (let at = 0; at < 100; at++) writeFileSync(join(folder, 'many', `f${at}.txt`), '');
+    for (const handedIn of [folder, desk.zip(folder), desk.tarGz(folder, '.')]) {
+      expect(await refusal(handedIn, { ...INTAKE_LIMITS, entries: 50 })).toMatchObject({
+        code: 'too-many',
+        message: expect.stringContaining('npx netsplit submit'),
+      });
+    }
   });
 
   test.for([
