@@ -26,6 +26,7 @@ import {
   type Store,
 } from './store.ts';
 import { whyUnanswered } from './causes/unanswered.ts';
+import { responsesFitTheContract } from './response-shape.ts';
 
 // Part E: a store on the ring, with one copy of each key. A key is written once.
 
@@ -259,6 +260,7 @@ const noAcknowledgedWriteIsLost = clusterProperty<ConsistentHashing>({
     'Find the key in the trace: which node had it last? Two members may disagree about its owner. So each node, also one that has left, keeps ' +
     'the keys that it gets, and sends each misplaced key to the owner in its view, until that owner confirms.',
   violates: 'no acknowledged write is lost when members join and leave',
+  invariants: [responsesFitTheContract],
   scene: scene({
     nodes: { node: [2, 5] },
     network: { lossProbability: [0, 0.2], duplicateProbability: [0, 0.2], delayMs: [1, 15] },

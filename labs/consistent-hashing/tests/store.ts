@@ -6,6 +6,7 @@ import type { ConsistentHashing, Response } from '../contract.ts';
 import { STORE_POINTS } from '../given.ts';
 import { preferencesByDefinition } from './definition.ts';
 import { deed, whyUnanswered } from './causes/unanswered.ts';
+import { responsesFitTheContract } from './response-shape.ts';
 
 export type Store = Cluster<ConsistentHashing>;
 export type Asked = Operation<ConsistentHashing>;
@@ -32,6 +33,7 @@ export async function storeOf(
   const store = subject.cluster({
     nodes: Object.fromEntries(namesUpTo(nodes).map((name) => [name, 'node'])),
     network: { delayMs: 5, ...network },
+    invariants: [responsesFitTheContract],
     ...limits,
   });
   await joinAll(store, namesUpTo(members), copies);

@@ -2,6 +2,7 @@ import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { eventually, firstKeyOf, found, joinAll, keepersOf, kept } from '../store.ts';
 import { type Store, stored } from '../store.ts';
+import { responsesFitTheContract } from '../response-shape.ts';
 
 /** The first node that takes the empty key from the founder when it joins. */
 function takerOfTheEmptyKey(): string {
@@ -24,6 +25,7 @@ export const emptyTextsAreTexts = labTest<ConsistentHashing>({
       [firstKeyOf(owner, nodes), ''],
     ]);
     const store = subject.cluster({
+      invariants: [responsesFitTheContract],
       nodes: { n1: 'node', [owner]: 'node' },
       network: { delayMs: 5 },
     });

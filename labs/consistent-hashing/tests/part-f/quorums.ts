@@ -5,6 +5,7 @@ import type { ConsistentHashing, Request } from '../../contract.ts';
 import { COPIES } from '../five.ts';
 import { type Asked, EVENTUALLY_MS, joinAll, listed } from '../store.ts';
 import { whyUnanswered } from '../causes/unanswered.ts';
+import { responsesFitTheContract } from '../response-shape.ts';
 
 // Part F: quorums under faults.
 
@@ -80,7 +81,7 @@ export const quorumsMeet = clusterProperty<ConsistentHashing>({
     ],
   }),
   prepare: (store, { nodes }) => joinAll(store, Object.keys(nodes), COPIES),
-  invariants: [aReadSeesWhatWasAcknowledged],
+  invariants: [responsesFitTheContract, aReadSeesWhatWasAcknowledged],
   liveness: {
     goal: ({ operations }) => operations.every((operation) => operation.answered),
     withinMs: EVENTUALLY_MS,

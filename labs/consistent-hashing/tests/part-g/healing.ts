@@ -21,6 +21,7 @@ import {
   type Store,
 } from '../store.ts';
 import { whyUnanswered } from '../causes/unanswered.ts';
+import { responsesFitTheContract } from '../response-shape.ts';
 
 // Part G: the state of the store after all faults are over.
 
@@ -58,6 +59,7 @@ export const allIsWellAfterHealing = clusterProperty<ConsistentHashing>({
     'If a value is missing: find the member that deleted it too early, or that never sent it because it compares keys and not versions. If a replaced value is back: a message carried a version without its past.',
   violates:
     'after healing, copies are equal, hold every acknowledged write, and nothing that was replaced',
+  invariants: [responsesFitTheContract],
   scene: scene({
     nodes: { node: [3, 4] },
     network: { lossProbability: [0, 0.2], duplicateProbability: [0, 0.2], delayMs: [1, 15] },
