@@ -59,7 +59,7 @@ export function writeTrail(
   };
 }
 
-function ofDoubled(cluster: Store, write: Commanded, end: number): Trail | undefined {
+export function ofDoubled(cluster: Store, write: Commanded, end: number): Trail | undefined {
   const all = readingsOf(cluster, write, end);
   const readings = all.filter((one) => carries(one.entry, write) && isServed(cluster, write, one));
   const [first] = readings;
@@ -100,7 +100,7 @@ function ofEarlier(cluster: Store, write: Commanded, end: number): Trail | undef
   };
 }
 
-function valueOf({ request }: Commanded): string {
+export function valueOf({ request }: Commanded): string {
   return request.kind === 'get' ? '' : request.value;
 }
 
@@ -108,13 +108,13 @@ function answeredAt(cluster: Store, { id }: Commanded): number {
   return cluster.responses((act) => act.id === id)[0]?.event ?? Infinity;
 }
 
-function carries(message: unknown, { request }: Commanded): boolean {
+export function carries(message: unknown, { request }: Commanded): boolean {
   const values = valuesIn(message);
   return Object.values(request).every((part) => values.includes(part));
 }
 
 /** The entries that name the client of a write, up to an event. Counts entries as `Replica` does. */
-function readingsOf(cluster: Store, write: Commanded, end: number): readonly Reading[] {
+export function readingsOf(cluster: Store, write: Commanded, end: number): readonly Reading[] {
   /** Server or group → the number of entries that it has had. */
   const read = new Map<string, number>();
   const readings: Reading[] = [];
@@ -139,7 +139,11 @@ function changesIn({ acts }: Store): readonly Change[] {
   );
 }
 
-function isServed(cluster: Store, { request }: Commanded, { node, event }: Reading): boolean {
+export function isServed(
+  cluster: Store,
+  { request }: Commanded,
+  { node, event }: Reading,
+): boolean {
   const last = changesIn(cluster).findLast(
     (act) => act.node === node && act.event <= event && act.data.shard === shardOf(request.key),
   );
@@ -147,7 +151,12 @@ function isServed(cluster: Store, { request }: Commanded, { node, event }: Readi
 }
 
 /** The moves of a write's shard between two events. */
-function movesOf(cluster: Store, { request }: Commanded, from: number, to: number): string[] {
+export function movesOf(
+  cluster: Store,
+  { request }: Commanded,
+  from: number,
+  to: number,
+): string[] {
   const shard = shardOf(request.key);
   const changes = changesIn(cluster).filter((act) => act.data.shard === shard && act.event <= to);
   const firstOf = (output: Change['output'], number: number): Change | undefined =>
@@ -170,7 +179,7 @@ function otherChange(cluster: Store, first: Reading, last: Reading): string[] {
 }
 
 /** Finds a retry with another number than the first message. Two equal commands of a client cannot be told from that. */
-function changedRetry(cluster: Store, write: Commanded, end: number): string | undefined {
+export function changedRetry(cluster: Store, write: Commanded, end: number): string | undefined {
   const own = commandsOf(cluster).filter(({ node }) => node === write.node);
   if (own.some((one) => one !== write && carries(one.request, write))) return undefined;
   const [first, ...retries] = cluster.sent(

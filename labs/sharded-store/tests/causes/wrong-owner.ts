@@ -10,8 +10,10 @@ export const servedAfterStop: Explainer<ShardedStore> = (cluster, { kind, event,
   const [answer] = cluster.responses((act) => act.event === event);
   const command = commandsOf(cluster).find(({ id }) => id === answer?.id);
   if (kind !== 'expectation' || command === undefined) return undefined;
-  const advice = answeredAfterStop(cluster, command.request.key, atMs);
-  return advice === undefined ? undefined : { advice };
+  // A report lists the events that its sentence names, and not those of its advice.
+  const [sentence, advice] =
+    answeredAfterStop(cluster, command.request.key, atMs)?.split(/(?<=#\d+)\. /) ?? [];
+  return sentence === undefined || advice === undefined ? undefined : { sentence, advice };
 };
 
 /** Finds a group that has given a shard away without serving it since it last got it. */
