@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { Aggregation } from '../../contract.ts';
 import { aggregators, allIsHome } from '../aggregators.ts';
 import { cycles } from '../sites.ts';
+import { crashAfterFirstReceipt } from './interrupted-join.ts';
 
 const CRASHES = 3;
 
@@ -33,5 +34,6 @@ export const skippedEpochs = labTest<Aggregation>({
     cluster.restart('n1');
     await cluster.runFor(1);
     await settle('n1 has crashed, too');
+    await crashAfterFirstReceipt(subject, seed);
   },
 });
