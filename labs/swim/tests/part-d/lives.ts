@@ -1,4 +1,4 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import { labTest, type Subject, withCrashesBeforeSyncs } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { noNameIsUsedTwice } from '../agreement.ts';
@@ -16,8 +16,9 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { crashWhileStarting } from './interrupted-start.ts';
 
-export const lives = labTest<Swim>({
+const scenes = labTest<Swim>({
   id: 'D10',
   title: 'a member tells the lives of a node apart, its own and those of others',
   reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
@@ -30,8 +31,11 @@ export const lives = labTest<Swim>({
     await outliveASuspicion(subject);
     await ackOfTheNextLife(subject);
     await helpInAnotherRhythm(subject);
+    await crashWhileStarting(subject);
   },
 });
+
+export const lives = withCrashesBeforeSyncs(scenes);
 
 const SYNC_EACH_NAME =
   "Write the generation and sync it wherever you take a new name: in onStart, on a 'join', and when you hear that you are confirmed. Only then send a message. In onStart, read it and take the next.";
