@@ -25,7 +25,7 @@ import { oldTombstones } from './part-b/old-tombstones.ts';
 import { partA } from './part-a.ts';
 import { interruptedMerge } from './part-a/interrupted-merge.ts';
 import { partB } from './part-b.ts';
-import { partC } from './part-c.ts';
+import { explainedPartC } from './part-c/explained.ts';
 import { acknowledgements } from './part-c/acknowledgements.ts';
 import { limitsOfDeltas } from './part-c/limits.ts';
 import { relayedNumbers } from './part-c/relayed-numbers.ts';
@@ -64,6 +64,11 @@ import {
 import { removesOfDeltaSets, removesOfSets } from './several-parts/rare-removes.ts';
 import { deltaTwice, deviceTwice } from './several-parts/two-restarts.ts';
 import { tenthWrite, unusualDeltas, unusualElements } from './several-parts/unusual-values.ts';
+import {
+  interruptedRemove,
+  interruptedSetUpdates,
+  interruptedWrites,
+} from './several-parts/interrupted-updates.ts';
 
 const plain: readonly LabTest[] = [
   ...partA,
@@ -88,7 +93,8 @@ const plain: readonly LabTest[] = [
   manyAdders,
   oldTombstones,
   removesOfSets,
-  ...partC,
+  interruptedSetUpdates,
+  ...explainedPartC,
   ...limitsOfDeltas,
   lateDelta,
   unseenDelta,
@@ -103,6 +109,7 @@ const plain: readonly LabTest[] = [
   removesOfDeltaSets,
   smallRemoves,
   relayedNumbers,
+  interruptedRemove,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -134,6 +141,7 @@ const plain: readonly LabTest[] = [
   longLists,
   exactLabels,
   overtakenWrite,
+  interruptedWrites,
 ];
 
 export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);
