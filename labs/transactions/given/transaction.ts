@@ -49,11 +49,16 @@ export function isReadOnly(steps: readonly Step[]): boolean {
   return steps.every(({ kind }) => kind === 'read');
 }
 
+/** Like `lists[key]`, but also right for a key such as `constructor`, which every object inherits. */
+export function listIn(lists: Lists, key: string): List | undefined {
+  return Object.hasOwn(lists, key) ? lists[key] : undefined;
+}
+
 /** Computes the effect of a transaction from the lists that its keys had before it. It changes nothing. */
 export function effectOf(transaction: string, steps: readonly Step[], before: Lists): Effect {
   const reads: List[] = [];
   const writes: Record<string, List> = {};
-  const listOf = (key: string): List => writes[key] ?? before[key] ?? [];
+  const listOf = (key: string): List => listIn(writes, key) ?? listIn(before, key) ?? [];
   for (const { kind, key, lengthOf } of steps) {
     const value =
       lengthOf === undefined ? transaction : `${transaction} saw ${listOf(lengthOf).length}`;

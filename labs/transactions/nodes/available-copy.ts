@@ -4,6 +4,7 @@ import {
   type Answer,
   effectOf,
   type List,
+  listIn,
   type Lists,
   type Transact,
 } from '../given/transaction.ts';
@@ -34,7 +35,7 @@ export class AvailableCopy extends Node<Gossip, Transact, Answer> {
 
   override onMessage(_from: NodeId, { lists }: Gossip): void {
     for (const [key, list] of Object.entries(lists)) {
-      this.lists[key] = [...new Set([...(this.lists[key] ?? []), ...list])];
+      this.lists[key] = [...new Set([...(listIn(this.lists, key) ?? []), ...list])];
     }
   }
 }

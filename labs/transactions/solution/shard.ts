@@ -1,7 +1,7 @@
 // Two-phase commit between shards. A shard is a state machine in its group's log. Its locks and the transactions that it
 // coordinates are a part of its state, so they move with its data, and a move never has to wait for a transaction.
 
-import { effectOf, keysOf, type List, type Lists, shardOf, type Step } from '../given.ts';
+import { effectOf, keysOf, type List, listIn, type Lists, shardOf, type Step } from '../given.ts';
 
 export interface Transaction {
   readonly id: string;
@@ -118,6 +118,6 @@ function voteFor(shard: Shard, transaction: Transaction): Letter[] {
   const keys = keysOf(transaction.steps).filter((key) => shardOf(key) === shard.number);
   const holder = shard.queue.find(({ steps }) => steps.some(({ key }) => keys.includes(key)));
   if (holder?.id !== transaction.id) return [];
-  const lists = Object.fromEntries(keys.map((key) => [key, shard.lists[key] ?? []]));
+  const lists = Object.fromEntries(keys.map((key) => [key, listIn(shard.lists, key) ?? []]));
   return [toCoordinator('vote', transaction, shard.number, lists)];
 }

@@ -7,6 +7,7 @@ import {
   isReadOnly,
   keysOf,
   type List,
+  listIn,
   RETRY_MS,
   type Step,
   storeOf,
@@ -68,7 +69,7 @@ export class SpannerClient extends Node<Call | Reply, Transact, Answer> {
         transaction,
         key,
         timestamp,
-        list: writes[key] ?? null,
+        list: listIn(writes, key) ?? null,
       });
     }
     this.setTimer(transaction, RETRY_MS);
