@@ -17,7 +17,8 @@ import { owedDecisions } from '../owed-decisions.ts';
 import { sagaOrder } from '../part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
 import { allAnswered, isolate, type Run, WITHIN_MS } from '../run.ts';
-import type { Part } from './designs.ts';
+import { commits } from '../workloads.ts';
+import { IN_F, type Part } from './designs.ts';
 
 /** After this long, an interval that grows by half at each try is above `WITHIN_MS`. */
 const SILENCE_MS = 2.5 * WITHIN_MS;
@@ -89,6 +90,19 @@ export const silentService: LabTest = labTest<Transactions>({
     const cluster = subject.cluster({ nodes: SAGA, invariants: [sagaOrder] });
     cluster.request('c1', saga());
     await outlastsSilence(cluster, 's2', 'c1 answers r1', allAnswered);
+  },
+});
+
+export const silentRelease: LabTest = labTest<Transactions>({
+  id: 'F22',
+  title: 'the locks of a committed writer are released soon after a very long cut',
+  reading: IN_F.reading,
+  guide: `First make F13 pass. ${KEEP_TRYING}`,
+  run: async (subject) => {
+    const cluster = longCluster(subject, IN_F, 'First make F13 pass.');
+    await commits(cluster, 'c1', 'append x');
+    cluster.request('c2', transact('read x'));
+    await outlastsSilence(cluster, 'c1', 'c2 answers r2, which reads the key of r1', allAnswered);
   },
 });
 
