@@ -1,7 +1,6 @@
 // Code with type errors runs, too. This rule ends a run at a malformed response, before a test reads its fields.
 
-import { invariant } from '@netsplit/harness';
-import { brief } from '@netsplit/simulator';
+import { brief, invariant } from '@netsplit/harness';
 import type { ConsistentHashing, Response } from '../contract.ts';
 
 interface Field {
