@@ -1,18 +1,58 @@
 #!/usr/bin/env bash
-# packages/grader/containers/gradescope/pack.sh <lab> <autograder.zip> [folder of hidden tests]
+# packages/grader/containers/gradescope/pack.sh [--course <staff copy>] <lab> <autograder.zip> [folder of hidden tests]
 # Makes the zip that Gradescope takes for an autograder, of the course as it is committed.
+# For a term's variant, name its staff copy with --course. Without, this repository is packed.
 set -euo pipefail
 
-if [ $# -lt 2 ]; then
-  sed -n 2,3p "$0" >&2
+MARKER=netsplit-handout.json
+
+refuse() {
+  printf '%s\n' "$@" >&2
   exit 2
-fi
+}
+
+folder() {
+  [ -d "$1" ] || refuse "There is no folder $1."
+  (CDPATH='' cd -- "$1" && pwd)
+}
+
+HERE=$(folder "$(dirname "$0")")
+ROOT=$(folder "$HERE/../../../..")
+words=()
+while [ $# -gt 0 ]; do
+  case $1 in
+    --course)
+      [ -n "${2:-}" ] || refuse '--course needs a folder: the staff copy.'
+      ROOT=$(folder "$2")
+      shift
+      ;;
+    -h | --help) sed -n 2,4p "$0"; exit ;;
+    -*) refuse "There is no option $1." "$(sed -n 2,4p "$0")" ;;
+    *) words+=("$1") ;;
+  esac
+  shift
+done
+case ${#words[@]} in 2 | 3) set -- "${words[@]}" ;; *) refuse "$(sed -n 2,4p "$0")" ;; esac
 LAB=$1
 case $2 in /*) OUT=$2 ;; *) OUT=$PWD/$2 ;; esac
-HERE=$(cd "$(dirname "$0")" && pwd)
-HIDDEN=${3:+$(cd "$3" && pwd)}
-ROOT=$(git -C "$HERE" rev-parse --show-toplevel)
-[ -f "$ROOT/labs/$LAB/lab.json" ] || { echo "There is no lab $LAB in $ROOT/labs." >&2; exit 2; }
+HIDDEN=${3:+$(folder "$3")}
+if [ -n "$HIDDEN" ] && [ -f "$HIDDEN/$MARKER" ]; then
+  refuse "$HIDDEN is a copy of the course, not a folder of hidden tests. Name it with --course."
+fi
+
+VARIANT=
+if [ -f "$ROOT/$MARKER" ]; then
+  grep -q '"staff": *true' "$ROOT/$MARKER" || refuse \
+    "$ROOT is a handout for students: it has no grader." \
+    'Pack the staff copy. The same netsplit handout command makes it, with --with-solutions and another --out.'
+  VARIANT=$(sed -n 's/.*"variant": *"\([^"]*\)".*/variant \1/p' "$ROOT/$MARKER")
+fi
+[ -f "$ROOT/labs/$LAB/lab.json" ] || refuse "There is no lab $LAB in $ROOT/labs."
+git -C "$ROOT" cat-file -e "HEAD:./labs/$LAB/lab.json" ||
+  refuse "Lab $LAB is not committed in $ROOT. Commit the course with git first."
+if [ -n "$(git -C "$ROOT" --no-optional-locks status --porcelain -- labs)" ]; then
+  echo "Some changes in $ROOT/labs are not committed. They are left out." >&2
+fi
 
 PACK=$(mktemp -d)
 trap 'rm -rf "$PACK"' EXIT
@@ -27,4 +67,4 @@ done
 [ -n "$HIDDEN" ] && cp -R "$HIDDEN" "$PACK/hidden"
 rm -f "$OUT"
 (cd "$PACK" && zip -q -r "$OUT" .)
-echo "$OUT: the autograder of lab $LAB. Upload it on Gradescope's page Configure Autograder."
+echo "$OUT: the autograder of lab $LAB (${VARIANT:-no variant}). Upload it on Gradescope's page Configure Autograder."

@@ -1,0 +1,101 @@
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+
+const PACK = resolve(import.meta.dirname, '../../containers/gradescope/pack.sh');
+const CAN_PACK =
+  process.platform !== 'win32' &&
+  ['zip', 'unzip'].every((tool) => spawnSync(tool, ['-v']).status === 0);
+
+const COPY = 'the copy';
+const ZIP = 'autograder.zip';
+const LAB_FILE = 'labs/paxos/lab.json';
+const OF_COPY = ['--course', COPY, 'paxos', ZIP];
+
+let dir: string;
+
+/** As much of a handout as packing looks at. */
+function handOut({ staff }: { readonly staff: boolean }): void {
+  const cwd = join(dir, COPY);
+  mkdirSync(join(cwd, 'labs/paxos'), { recursive: true });
+  writeFileSync(join(cwd, LAB_FILE), 'of the term');
+  const marker = { netsplitHandout: 1, labs: ['paxos'], staff, variant: '2027-spring' };
+  writeFileSync(join(cwd, 'netsplit-handout.json'), JSON.stringify(marker, undefined, 2));
+  const author = ['-c', 'user.name=Ada', '-c', 'user.email=ada@uni.example'];
+  for (const command of ['init', 'add .', 'commit --no-gpg-sign -m Begin']) {
+    execFileSync('git', [...author, ...command.split(' ')], { cwd, stdio: 'pipe' });
+  }
+}
+
+function pack(args: readonly string[], settings: Readonly<Record<string, string>> = {}) {
+  const env = { ...process.env, ...settings };
+  return spawnSync('bash', [PACK, ...args], { cwd: dir, env, encoding: 'utf8' });
+}
+
+const inZip = (path: string): Buffer => execFileSync('unzip', ['-p', ZIP, path], { cwd: dir });
+
+const inCourse = (path: string): string =>
+  execFileSync('tar', ['-xzOf', '-', path], { input: inZip('course.tar.gz'), encoding: 'utf8' });
+
+/** What a call says that ends with exit code 2 and makes no zip. */
+function refusal(...call: Parameters<typeof pack>): string {
+  const { status, stderr } = pack(...call);
+  expect(status).toBe(2);
+  expect(existsSync(join(dir, ZIP))).toBe(false);
+  return stderr;
+}
+
+describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
+  beforeEach(() => {
+    dir = mkdtempSync(join(tmpdir(), 'netsplit-pack-'));
+  });
+  afterEach(() => rmSync(dir, { recursive: true, force: true }));
+
+  it('packs a staff copy, and names its variant', () => {
+    handOut({ staff: true });
+    const { status, stdout, stderr } = pack(OF_COPY);
+    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
+    expect(stdout).toContain('lab paxos (variant 2027-spring)');
+    expect(inCourse(LAB_FILE)).toBe('of the term');
+  });
+
+  it('takes --course after the hidden tests', () => {
+    handOut({ staff: true });
+    mkdirSync(join(dir, 'ours'));
+    writeFileSync(join(dir, 'ours/index.ts'), 'hidden');
+    expect(pack(['paxos', ZIP, 'ours', '--course', COPY]).status).toBe(0);
+    expect(inCourse(LAB_FILE)).toBe('of the term');
+    expect(String(inZip('hidden/index.ts'))).toBe('hidden');
+  });
+
+  it('says that it leaves out what is not committed', () => {
+    handOut({ staff: true });
+    writeFileSync(join(dir, COPY, LAB_FILE), 'changed');
+    expect(pack(OF_COPY).stderr).toContain('not committed');
+    expect(inCourse(LAB_FILE)).toBe('of the term');
+  });
+
+  it('refuses a handout for students', () => {
+    handOut({ staff: false });
+    expect(refusal(OF_COPY)).toMatch(/handout for students[^]*--with-solutions/);
+  });
+
+  it('refuses a copy without a history', () => {
+    handOut({ staff: true });
+    rmSync(join(dir, COPY, '.git'), { recursive: true });
+    expect(refusal(OF_COPY)).toContain('is not committed');
+  });
+
+  it.each([
+    [['--course', COPY, 'raft', ZIP], 'There is no lab raft'],
+    [['--course', 'nowhere', 'paxos', ZIP], 'There is no folder nowhere'],
+    [['paxos', ZIP, '--course'], '--course needs a folder'],
+    [['paxos', ZIP, '--variant'], 'There is no option --variant'],
+    [['paxos', ZIP, COPY], 'Name it with --course'],
+  ])('refuses %j', (args, reason) => {
+    handOut({ staff: true });
+    expect(refusal(args)).toContain(reason);
+  });
+});
