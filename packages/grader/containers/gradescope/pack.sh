@@ -54,13 +54,19 @@ if [ -n "$(git -C "$ROOT" --no-optional-locks status --porcelain -- labs)" ]; th
   echo "Some changes in $ROOT/labs are not committed. They are left out." >&2
 fi
 
+if [ -n "${NETSPLIT_LANGUAGES:-}" ]; then
+  [ "${NETSPLIT_UNSAFE_NO_JAIL:-}" != yes ] ||
+    refuse 'NETSPLIT_LANGUAGES and NETSPLIT_UNSAFE_NO_JAIL do not go together: programs are graded only in the jail.'
+  echo "setup.sh has to install $NETSPLIT_LANGUAGES: see \"Other languages\" in $HERE/README.md." >&2
+fi
+
 PACK=$(mktemp -d)
 trap 'rm -rf "$PACK"' EXIT
 git -C "$ROOT" archive --format=tar.gz -o "$PACK/course.tar.gz" HEAD
 cp "$HERE/setup.sh" "$HERE/run_autograder" "$PACK/"
 chmod +x "$PACK/setup.sh" "$PACK/run_autograder"
 printf 'NETSPLIT_LAB=%q\n' "$LAB" > "$PACK/netsplit.env"
-for name in NETSPLIT_SEEDS NETSPLIT_RUNS NETSPLIT_TESTS NETSPLIT_UNSAFE_NO_JAIL; do
+for name in NETSPLIT_SEEDS NETSPLIT_RUNS NETSPLIT_TESTS NETSPLIT_LANGUAGES NETSPLIT_UNSAFE_NO_JAIL; do
   if [ -n "${!name:-}" ]; then printf '%s=%q\n' "$name" "${!name}" >> "$PACK/netsplit.env"; fi
 done
 [ -n "${NETSPLIT_RUBRIC:-}" ] && cp "$NETSPLIT_RUBRIC" "$PACK/rubric.json"

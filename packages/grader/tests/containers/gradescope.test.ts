@@ -77,6 +77,20 @@ describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
     expect(inCourse(LAB_FILE)).toBe('of the term');
   });
 
+  it('passes the languages on, and says that they have to be installed', () => {
+    handOut({ staff: true });
+    const { stderr } = pack(OF_COPY, { NETSPLIT_LANGUAGES: 'python,go' });
+    const input = `${String(inZip('netsplit.env'))}echo "$NETSPLIT_LANGUAGES"`;
+    expect(execFileSync('bash', { input, encoding: 'utf8' })).toBe('python,go\n');
+    expect(stderr).toContain('setup.sh has to install python,go');
+  });
+
+  it('refuses other languages without the jail', () => {
+    handOut({ staff: true });
+    const settings = { NETSPLIT_LANGUAGES: 'python', NETSPLIT_UNSAFE_NO_JAIL: 'yes' };
+    expect(refusal(OF_COPY, settings)).toContain('only in the jail');
+  });
+
   it('refuses a handout for students', () => {
     handOut({ staff: false });
     expect(refusal(OF_COPY)).toMatch(/handout for students[^]*--with-solutions/);
