@@ -3,10 +3,12 @@
 import { loadSubject } from '@netsplit/harness';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PATIENCE_MS } from '../given.ts';
-import { groups, nodesOf, PERCOLATOR, SPANNER, transact } from '../scenarios/clusters.ts';
 
-const labDir = join(import.meta.dirname, '..');
+const labDir = join(import.meta.dirname, '../../labs/transactions');
+const { PATIENCE_MS } = await import(join(labDir, 'given.ts'));
+const { groups, nodesOf, PERCOLATOR, SPANNER, transact } = await import(
+  join(labDir, 'scenarios/clusters.ts')
+);
 
 test.each([
   ['Percolator', PERCOLATOR],
