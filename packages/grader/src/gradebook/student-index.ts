@@ -18,6 +18,8 @@ export class StudentIndex {
   /** By numbers without leading zeros, which spreadsheets remove. */
   readonly #numbers = new NameMap();
   readonly #groups = new NameMap();
+  /** By the names of groups as Moodle writes them: with a space for each `_`. */
+  readonly #moodleGroups = new NameMap();
   readonly #names = new NameMap();
   /** By spellings that platforms use in names of files: words in another order, no accents. */
   readonly #likeNames = new NameMap();
@@ -25,6 +27,7 @@ export class StudentIndex {
   constructor(parties: readonly Members[]) {
     for (const members of parties) {
       this.#groups.add(members[0]?.group, members);
+      this.#moodleGroups.add(members[0]?.group?.replaceAll('_', ' '), members);
       for (const student of members) {
         for (const identifier of identifiersOf(student)) {
           this.#identifiers.add(identifier, members);
@@ -45,6 +48,9 @@ export class StudentIndex {
       const owners = identifier === undefined ? [] : this.#byIdentifier(identifier);
       if (owners.length > 0) return owners;
     }
+    // Moodle's number of a group may equal that of a participant.
+    const group = moodleParticipant === undefined ? [] : this.#moodleGroups.get(name);
+    if (group.length > 0) return group;
     // A number of Canvas may equal another student's university number, so compare it with Canvas numbers only.
     const numbers = { canvasId, moodleParticipant };
     for (const column of ['canvasId', 'moodleParticipant'] as const) {
@@ -54,7 +60,7 @@ export class StudentIndex {
     }
     const owners = this.find(student, name ?? student);
     if (owners.length > 0 || name === undefined) return owners;
-    // For group hand-ins, Moodle puts the group first: `Team 3-Ada Lovelace`.
+    // For group hand-ins, older versions of Moodle put the group first: `Team 3-Ada Lovelace`.
     const parts = name.split('-');
     for (let at = 1; at < parts.length; at++) {
       const rest = this.find(parts.slice(at).join('-'), undefined);

@@ -11,7 +11,7 @@ import { book, handIn, verdicts } from './a-class.ts';
 const ROSTER: readonly Student[] = [
   { id: '12345', name: 'Müller, Chloé', email: 'chloe@uni.example', canvasId: '4713' },
   { id: '0077', name: 'Emmy Noether', canvasId: '4711', moodleParticipant: '880001' },
-  { id: 'max', name: 'Max Born', sisId: '4711' },
+  { id: 'max', name: 'Max Born', sisId: '4711', group: 'Team_3' },
   { id: 'kim1', name: 'Kim Lee' },
   { id: 'kim2', name: 'Lee Kim' },
 ];
@@ -25,6 +25,7 @@ describe('a hand-in is matched', () => {
   it.each<[string, PlatformStudent | undefined, string | undefined]>([
     ['x', { canvasId: '4711' }, '0077'],
     ['x', { moodleParticipant: '880001' }, '0077'],
+    ['Team 3_880001', { moodleParticipant: '880001', name: 'Team 3' }, 'max'],
     ['x', { email: 'Chloe@uni.example' }, '12345'],
     ['x', { sid: '0012345' }, '12345'],
     ['77', undefined, '0077'],

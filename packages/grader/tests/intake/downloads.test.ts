@@ -70,7 +70,8 @@ test('a download of Canvas: files by student, with lateness and original names',
 
 test('a download of Moodle, with folders and without', async () => {
   const folders = desk.write({
-    'Emmy Noether_88_assignsubmission_file_/raft.tar.gz': submitted('emmy'),
+    // Newer versions of Moodle end a folder's name without `_`.
+    'Emmy Noether_88_assignsubmission_file/raft.tar.gz': submitted('emmy'),
     'Max Born_89_assignsubmission_file_/sent/raft.zip': submitted('max'),
     'Max Born_89_assignsubmission_onlinetext_/onlinetext.html': 'See the file.',
   });

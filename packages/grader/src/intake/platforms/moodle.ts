@@ -3,10 +3,13 @@ import type { Handed, ClassFiles } from '../class-files.ts';
 import type { Piece } from '../piece.ts';
 
 /**
- * `Ada Lovelace_657755_assignsubmission_file_`: the name of a folder, or the beginning of each file's name. The number identifies
- * the student in this assignment, as in the grading worksheet. For group hand-ins, the group's name and a hyphen come first.
+ * `Ada Lovelace_657755_assignsubmission_file`: the name of a folder, or the beginning of each file's name. The number identifies
+ * the student in this assignment, as in the grading worksheet. A group's hand-in has the group's name and number instead.
+ * Older versions end a folder's name with `_`, and put a group's name and a hyphen before a student's.
+ *
+ * @see https://github.com/moodle/moodle/blob/MOODLE_405_STABLE/mod/assign/classes/downloader.php
  */
-const NAME = /^(.+?)_(\d+)_assignsubmission_([a-z]+)_(.*)$/s;
+const NAME = /^(.+?)_(\d+)_assignsubmission_([a-z]+)(?:_(.*))?$/s;
 
 export function isMoodleName(name: string): boolean {
   return NAME.test(name);
