@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { labHash } from '@netsplit/harness';
 import { type CrewEvent, runCrew } from './crew.ts';
 import type { Handed, LeftOut } from '../intake/class-files.ts';
+import { variantProblem } from '../intake/variant.ts';
 import { findClass, takeInHandIn } from './hand-ins.ts';
 import type { Job } from './attempts.ts';
 import { GradingQueue, type RoundProgress } from './queue.ts';
@@ -144,15 +145,9 @@ function isNamedAfterFile({ path, student }: KeptHandIn): boolean {
   return basename(path).startsWith(student);
 }
 
-/** Refuses code for another term's variant of the lab: it would fail tests that its student never had. */
 function refuseOtherVariant(taken: FoundHandIn, variant: string | undefined): FoundHandIn {
-  const { labHash: tests, variant: theirs } = taken.submission?.manifest ?? {};
-  // A manifest without the hash of the tests does not name its variant either.
-  if (tests === undefined || theirs === variant) return taken;
-  const variantName = (name: string | undefined): string =>
-    name === undefined ? 'the lab without a variant' : `the variant ${name}`;
-  const problem = `This was made for ${variantName(theirs)}, and ${variantName(variant)} is graded. Grade it with the course that was handed out.`;
-  return { ...taken, submission: undefined, problem };
+  const problem = variantProblem(taken.submission, variant);
+  return problem === undefined ? taken : { ...taken, submission: undefined, problem };
 }
 
 /** Reads the progress after each event, because other workers change it, too. */

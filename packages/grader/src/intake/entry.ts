@@ -17,7 +17,7 @@ export interface Found {
   readonly programFiles: readonly FoundFile[];
   /** Archives within it: students pack archives again. */
   readonly archives: readonly FoundFile[];
-  /** `submission.json`, as `netsplit submit` packs it. */
+  /** `submission.json`, as `netsplit submit` packs it, and the marker of a handout. */
   readonly manifests: readonly FoundFile[];
   readonly others: readonly string[];
   /** Total bytes, unpacked. */
@@ -48,7 +48,7 @@ const isProgramFile = (path: string): boolean =>
   Object.values(LANGUAGES).some(({ sources }) => sources.test(path));
 /** Also archives that are not supported: their first bytes tell the format for the message. */
 const PACKED = /\.(zip|tar|tgz|gz|rar|7z|bz2|xz)$/i;
-const MANIFEST = /^([^/]+\/)?submission\.json$/;
+const MANIFEST = /^([^/]+\/)?submission\.json$|(^|\/)netsplit-handout\.json$/;
 
 /**
  * Checks every entry of a submission before it is read, and chooses the ones to read. It counts entries and

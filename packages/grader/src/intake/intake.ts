@@ -6,7 +6,7 @@ import { readPieces } from './folder.ts';
 import { kindOf, numberedName } from './kinds.ts';
 import { findSolution, prefixOf, type SolutionFolder } from './layout.ts';
 import { HAND_IN_LESS, INTAKE_LIMITS, type IntakeLimits } from './limits.ts';
-import { readManifest, type SubmissionManifest } from './manifest.ts';
+import { manifestOf, type SubmissionManifest } from './manifest.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 import { readTar } from './tar.ts';
@@ -27,7 +27,7 @@ export interface Submission extends SolutionFolder {
   readonly hash: string;
   /** The first twenty ignored files: `package.json`, `.git/hooks/…`. */
   readonly ignored: readonly string[];
-  /** The manifest of `netsplit submit`, if there is one. */
+  /** The manifest of `netsplit submit`, if there is one. The handout of a variant has one that names only lab and variant. */
   readonly manifest?: SubmissionManifest;
 }
 
@@ -154,7 +154,9 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
         refused = error;
     }
   }
-  const withManifest = packed.filter(({ submission }) => submission.manifest !== undefined);
+  const withManifest = packed.filter(
+    ({ submission }) => submission.manifest !== undefined && submission.layout !== 'course',
+  );
   // A script that happens to be called node.py does not hide a packed solution in TypeScript.
   const hasTypeScript = packed.some(
     ({ submission }) => languageOfSubmission(submission) === undefined,
@@ -198,7 +200,7 @@ function latestCopy<Packed extends { readonly submission: Submission; readonly p
 function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
   const { own, ...solution } = findSolution(found, lab);
   const prefix = prefixOf(solution);
-  const manifest = manifestOf(found.manifests, solution.folder);
+  const manifest = manifestOf(found.manifests, solution.folder, lab);
   if (manifest !== undefined && manifest.lab !== lab) {
     throw new IntakeRefused(
       'another-lab',
@@ -221,17 +223,6 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
       .slice(0, MOST_IGNORED_LISTED),
     ...(manifest === undefined ? {} : { manifest }),
   };
-}
-
-/** The manifest beside `src/`. */
-function manifestOf(
-  manifests: readonly FoundFile[],
-  folder: string,
-): SubmissionManifest | undefined {
-  const beside = folder.replace(/(^|\/)src$/, '');
-  const path = beside === '' ? 'submission.json' : `${beside}/submission.json`;
-  const found = manifests.find((manifest) => manifest.path === path);
-  return found === undefined ? undefined : readManifest(found);
 }
 
 function expectFew(own: Found['files'], { files, filesBytes }: IntakeLimits): void {

@@ -44,7 +44,7 @@ async function graded(onStart: string, tests: LabTest[], options: Partial<GradeO
 
 test('a search that passes runs once, and counts for all seeds', async () => {
   const one = search('A1');
-  const run = vi.fn(one.run);
+  const run = vi.fn<LabTest['run']>(one.run);
   const [verdict] = await graded('', [{ ...one, run }], { host: 'direct', seeds: [4, 7] });
   expect(verdict?.seeds).toMatchObject([
     { seed: 4, status: 'passed' },
@@ -55,7 +55,7 @@ test('a search that passes runs once, and counts for all seeds', async () => {
 
 test('a search that passes only by its scene in virtual time runs with each seed', async () => {
   const one = search('A1', { meetsGoal: false });
-  const run = vi.fn(one.run);
+  const run = vi.fn<LabTest['run']>(one.run);
   await graded('', [{ ...one, run }], { host: 'direct', seeds: [4, 7] });
   expect(run.mock.calls.map(([, { seed }]) => seed)).toEqual([4, 7]);
 });

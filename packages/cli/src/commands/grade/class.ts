@@ -189,7 +189,7 @@ function announce({ round, commitment }: KeptRound, out: string, { terminal }: C
   writeWhole(file, `${round.name} ${commitment}\n`);
   const { dim } = terminal.colours;
   terminal.say(
-    `Round ${round.name}: ${round.tests.length} tests of ${round.lab}, ${round.seeds.length} seeds`,
+    `Round ${round.name}: ${round.tests.length} tests of ${round.lab}, ${round.seeds.length === 1 ? '1 seed' : `${round.seeds.length} seeds`}`,
   );
   terminal.say(
     dim(`The seeds are bound to ${commitment}: publish that now, the seeds afterwards.`),

@@ -14,14 +14,16 @@ export async function dryRun(
   context: Context,
 ): Promise<ExitCode> {
   const { terminal, desk } = context;
-  const { attribute, examineJail, findClass, takeInHandIn, termsOf } =
+  const { attribute, examineJail, findClass, takeInHandIn, termsOf, variantProblem } =
     await import('@netsplit/grader');
   const { roster } = await readRules(options, context);
   const { tests } = await termsOf(wanted);
   const found = [];
   const inside = await findClass(paths, wanted.lab);
   for (const one of inside.submissions) {
-    found.push(await takeInHandIn(one, wanted.lab));
+    const taken = await takeInHandIn(one, wanted.lab);
+    const problem = variantProblem(taken.submission, desk.handout?.variant);
+    found.push(problem === undefined ? taken : { ...taken, submission: undefined, problem });
     terminal.status(`reading hand-ins: ${found.length}`);
   }
   inside.close();

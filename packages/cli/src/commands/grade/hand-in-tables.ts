@@ -59,7 +59,7 @@ export function sayWaitingFiles(
   const { yellow, dim } = terminal.colours;
   const waiting = received.filter(({ result }) => result === 'waits');
   for (const { file, why } of waiting.slice(0, MOST_TOLD)) {
-    terminal.say(yellow(`${desk.shown(file)} waits: ${why}.`));
+    terminal.say(yellow(`${desk.shown(file)} waits: ${why.replace(/\.$/, '')}.`));
   }
   if (waiting.length > MOST_TOLD) terminal.say(`… and ${waiting.length - MOST_TOLD} more.`);
   const { out } = options;

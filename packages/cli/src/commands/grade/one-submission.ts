@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
-import type { Graded, Story } from '@netsplit/grader';
+import type { GradeOptions, Graded, Story } from '@netsplit/grader';
 import type { LabTest } from '@netsplit/harness';
 import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
@@ -53,11 +53,12 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   const tests = chosen([...(await loadTests(lab)), ...brought], options.tests);
   const isHidden = (test: LabTest): boolean => brought.includes(test);
   const rules = await rulesOfOne(options, context);
+  const handedIn = await ofThisVariant(path, lab.name, desk.handout?.variant);
   if (!unsafeNoJail) await expectJail(options.languages);
   terminal.status(`${lab.name}: grading ${one}`);
   const stories: Story[] = [];
   const graded = await gradeSubmission({
-    submission: path,
+    submission: handedIn,
     lab: lab.name,
     labDir: lab.dir,
     tests,
@@ -141,4 +142,21 @@ export function chosen<Test extends { readonly id: string }>(
     if (test === undefined) throw new UsageError(`There is no test ${id}.`);
     return test;
   });
+}
+
+/**
+ * Reads a submission. A refused one stays a path, so that the grading gives the reason in its verdicts.
+ *
+ * @throws {InputError} for another variant. That may be the instructor's mistake, so it must give no score
+ */
+async function ofThisVariant(
+  path: string,
+  lab: string,
+  variant: string | undefined,
+): Promise<GradeOptions['submission']> {
+  const { takeIn, variantProblem } = await import('@netsplit/grader');
+  const submission = await takeIn(path, lab).catch(() => undefined);
+  const problem = variantProblem(submission, variant);
+  if (problem !== undefined) throw new InputError(problem);
+  return submission ?? path;
 }

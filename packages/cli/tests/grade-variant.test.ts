@@ -1,0 +1,57 @@
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { typed } from './in-process.ts';
+
+const ROOT = resolve(import.meta.dirname, '../../..');
+const SOLUTION = join(ROOT, 'labs/first-contact/solution');
+const OPTIONS = ['--lab', 'first-contact', '--tests', 'A1', '--unsafe-no-jail'];
+const REFUSAL = "made for the variant 'spring', and the lab without a variant is graded";
+
+describe.each([
+  ['submission.json', 'src', { netsplitSubmission: 1, lab: 'first-contact', labHash: 'a' }],
+  ['netsplit-handout.json', 'labs/first-contact/src', { netsplitHandout: 1, staff: false }],
+])('a hand-in with %s', (file, src, content) => {
+  function classWith(variant: string | undefined): string {
+    const folder = mkdtempSync(join(tmpdir(), 'netsplit-variant-'));
+    onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+    cpSync(SOLUTION, join(folder, 'ada', src), { recursive: true });
+    writeFileSync(join(folder, 'ada', file), JSON.stringify({ ...content, variant }));
+    return folder;
+  }
+
+  test('gets no score from --one if it names another variant', async () => {
+    const ended = await typed(
+      { dir: ROOT },
+      'grade',
+      '--one',
+      join(classWith('spring'), 'ada'),
+      ...OPTIONS,
+    );
+    expect(ended.trouble?.message).toContain(REFUSAL);
+    expect(ended.exitCode).toBeGreaterThan(1);
+  });
+
+  test('is reported by --dry-run if it names another variant', async () => {
+    const { stdout } = await typed(
+      { dir: ROOT },
+      'grade',
+      classWith('spring'),
+      '--dry-run',
+      ...OPTIONS,
+    );
+    expect(stdout).toContain(REFUSAL);
+  });
+
+  test('is graded if it names no variant', async () => {
+    const ended = await typed(
+      { dir: ROOT },
+      'grade',
+      '--one',
+      join(classWith(undefined), 'ada'),
+      ...OPTIONS,
+    );
+    expect(ended.exitCode).toBe(0);
+  });
+});
