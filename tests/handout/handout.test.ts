@@ -1,10 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Classroom, ROOT, type Student } from './class.ts';
 
 const LABS = ['first-contact', 'lamport-clocks'];
+const HAS_PYTHON =
+  process.env['NETSPLIT_PYTHON_REQUIRED'] !== undefined ||
+  spawnSync('python3', ['--version']).status === 0;
 
 describe('a handout', () => {
   const room = new Classroom();
@@ -127,6 +130,22 @@ describe('a handout', () => {
     const { stdout } = await student.netsplit('course', '--parts');
     expect(stdout).toMatch(/✓ First contact[^]*Solved on seed 1\./);
     expect(stdout).toMatch(/▸ Time and order/);
+  });
+
+  it.runIf(HAS_PYTHON)('is worked on in Python as its guide says, and handed in', async () => {
+    const begun = await student.netsplit('new', 'python', 'first-contact');
+    expect(begun.exitCode, begun.stderr).toBe(0);
+    const guide = student.read('docs/guides/student/any-language.md');
+    const [, program = ''] = /```python\n([^]*?)```/.exec(guide) ?? [];
+    writeFileSync(join(student.folder, 'first-contact-python/node.py'), program);
+
+    const args = ['first-contact', '--bin', 'first-contact-python'];
+    await student.netsplit('test', ...args, '--test', 'A1');
+    const { stdout } = await student.netsplit('submit', ...args, '--json');
+    expect(JSON.parse(stdout)).toMatchObject({
+      files: [{ path: 'src/contract.py' }, { path: 'src/netsplit.py' }, { path: 'src/node.py' }],
+      passing: ['A1'],
+    });
   });
 });
 

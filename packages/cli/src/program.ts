@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { nearest } from '@netsplit/course';
 import { CommanderError } from 'commander';
+import { refuseIfUnavailable } from './availability.ts';
 import type { Context } from './command.ts';
 import { commands } from './commands/index.ts';
 import { define, entryOf, sentence } from './definition.ts';
 import { ExitCode } from './exit-code.ts';
 import { overview } from './help.ts';
-import { InputError, UsageError } from './errors.ts';
-import { OWN_CLONE } from './workspace/own-course.ts';
+import { UsageError } from './errors.ts';
 
 /** Runs the command that `args` name, and returns its exit code. No other command is loaded. */
 export async function runProgram(args: readonly string[], context: Context): Promise<ExitCode> {
@@ -25,19 +25,7 @@ export async function runProgram(args: readonly string[], context: Context): Pro
   const name = first === undefined || first.startsWith('-') ? '' : first;
   const entry = entryOf(name);
   if (entry === undefined) throw unknownCommand(name, context);
-  if (entry.forStaff === true && context.desk.handout?.staff === false) {
-    throw new InputError(
-      `netsplit ${name} is for instructors. It does not work in a handout.`,
-      'Run it in the course that the handout was made from.',
-    );
-  }
-
-  if (entry.needsClone === true && OWN_CLONE === undefined) {
-    throw new InputError(
-      `netsplit ${name} works in a clone of Netsplit only.`,
-      'Clone the repository, and type it there.',
-    );
-  }
+  refuseIfUnavailable(name, entry, context);
 
   let code: ExitCode = ExitCode.ok;
   const command = await define(name, entry, context, (ended) => (code = ended));

@@ -23,6 +23,9 @@ describe('in a handout', () => {
     [['hunt', '.'], 'echo has no bug hunts here'],
     [['grade', '--one', 'x', '--lab', '.'], 'netsplit grade is for instructors'],
     [['handout', '.', '--out', 'x'], 'netsplit handout is for instructors'],
+    [['new', 'lab', 'leases'], 'netsplit new lab is for instructors'],
+    [['new', 'mutant', '.', 'forgets'], 'netsplit new mutant is for instructors'],
+    [['new', 'mutant', '.', '--mend'], 'netsplit new mutant is for instructors'],
   ])('%j says that it lacks what that needs', async (args, said) => {
     const { trouble, exitCode } = await typed(labOfAHandout(), ...args);
     expect(trouble?.message).toContain(said);

@@ -2,6 +2,7 @@ import { join, resolve } from 'node:path';
 import { nearest } from '@netsplit/course';
 import { isLanguage, LANGUAGE_NAMES } from '@netsplit/languages/language';
 import type { Command } from 'commander';
+import { refuseIfUnavailable } from '../availability.ts';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { makeLab } from './new/lab.ts';
@@ -54,6 +55,9 @@ async function make(
   options: NewOptions,
   context: Context,
 ): Promise<ExitCode> {
+  if (what === 'lab' || what === 'mutant') {
+    refuseIfUnavailable(`new ${what}`, { forStaff: true, needsClone: true }, context);
+  }
   if (what === 'mutant') {
     if (options.mend === true) return mendMutants(name, mutant, context);
     if (mutant !== undefined) {
@@ -68,7 +72,7 @@ async function make(
     const meant = nearest(what, ['lab', 'mutant', ...LANGUAGE_NAMES]);
     throw new UsageError(
       `There is no new "${what}".${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-      'For one: netsplit new lab leases',
+      'See: npx netsplit new --help',
     );
   }
   if (mutant !== undefined) {
