@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { isSourceOf, languageOf } from '@netsplit/languages/language';
 import type { Found, FoundFile } from './entry.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
@@ -11,21 +12,20 @@ export interface SolutionFolder {
   readonly layout: 'course' | 'lab' | 'src';
 }
 
+interface Solution extends SolutionFolder {
+  readonly own: readonly FoundFile[];
+}
+
 /**
- * Finds the student's files: a solution in TypeScript, or else a program in another language.
+ * Finds the student's files: a solution in TypeScript, or else a program in another language. An untouched
+ * starter, which every handout has in `src/`, counts only if there is no program.
  *
  * @throws {IntakeRefused} if there is none, or several
  */
-export function findSolution(
-  found: Found,
-  lab: string,
-): SolutionFolder & { readonly own: readonly FoundFile[] } {
+export function findSolution(found: Found, lab: string): Solution {
+  let solution: SolutionFolder;
   try {
-    const solution = findTypeScript(found, lab);
-    return {
-      ...solution,
-      own: found.files.filter(({ path }) => path.startsWith(prefixOf(solution))),
-    };
+    solution = findTypeScript(found, lab);
   } catch (error) {
     const program =
       error instanceof IntakeRefused && error.code === 'missing-file'
@@ -34,20 +34,52 @@ export function findSolution(
     if (program === undefined) throw error;
     return program;
   }
+  if (isUntouched(found, solution)) {
+    const program = findProgram(found, lab);
+    // It is still a repository, whose archives (`offline/` has many) are no hand-ins.
+    if (program !== undefined) return { ...program, layout: solution.layout };
+  }
+  return { ...solution, own: filesIn(found, prefixOf(solution)) };
 }
 
 /** The start of the paths in a solution's folder. */
 export const prefixOf = ({ folder }: SolutionFolder): string => (folder === '' ? '' : `${folder}/`);
 
-/** Prefers a folder with the name that `netsplit new` gives: a repository may have one for each lab. */
-function findProgram(
-  { programFiles }: Found,
-  lab: string,
-): ReturnType<typeof findSolution> | undefined {
+const filesIn = ({ files }: Found, prefix: string): readonly FoundFile[] =>
+  files.filter(({ path }) => path.startsWith(prefix));
+
+/** Whether `src/` equals the `starter/` beside it, apart from line ends. That starter is of the student's variant. */
+function isUntouched(found: Found, { folder }: SolutionFolder): boolean {
+  if (posix.basename(folder) !== 'src') return false;
+  const textsIn = (prefix: string): ReadonlyMap<string, string> =>
+    new Map(
+      filesIn(found, prefix).map(({ path, content }) => [
+        path.slice(prefix.length),
+        content.toString().replaceAll('\r\n', '\n'),
+      ]),
+    );
+  return isDeepStrictEqual(textsIn(`${folder}/`), textsIn(posix.join(folder, '../starter/')));
+}
+
+/** `raft` for a path in `labs/raft/`. */
+const labAround = (path: string): string | undefined => /(?:^|\/)labs\/([^/]+)\//.exec(path)?.[1];
+
+/**
+ * Prefers a folder with the name that `netsplit new` gives, and passes over those of the course's other labs:
+ * a repository may have one for each lab.
+ */
+function findProgram({ files, programFiles }: Found, lab: string): Solution | undefined {
+  const otherLabs = new Set(files.flatMap(({ path }) => labAround(path) ?? []));
+  otherLabs.delete(lab);
   const mains = programFiles.flatMap(({ path }) => {
     const { dir, base } = posix.parse(path);
     const language = languageOf([base]);
-    return language === undefined || !isSourceOf(language, path) ? [] : [{ dir, language }];
+    if (language === undefined || !isSourceOf(language, path)) return [];
+    const name = posix.basename(dir);
+    const itsLab = name.endsWith(`-${language}`)
+      ? name.slice(0, name.lastIndexOf('-'))
+      : labAround(path);
+    return itsLab !== undefined && otherLabs.has(itsLab) ? [] : [{ dir, language }];
   });
   const ofLab = mains.filter(({ dir, language }) => posix.basename(dir) === `${lab}-${language}`);
   const solution = onlyFolder(

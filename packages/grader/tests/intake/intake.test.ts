@@ -274,3 +274,47 @@ describe('a hand-in is refused with a reason:', () => {
     expect((await refusal(tar)).code).toBe('twice');
   });
 });
+
+describe('a handout’s repository with a program in another language', () => {
+  const SRC = 'labs/raft/src';
+  const HANDOUT = {
+    ...within(SRC),
+    ...within('labs/raft/starter'),
+    ...within('labs/swim/src'),
+    ...within('labs/swim/starter'),
+    'packages/languages/python/netsplit.py': '',
+  };
+  const PROGRAM = { 'raft-python/node.py': '' };
+  const PACKAGES = Object.fromEntries(
+    Array.from({ length: 11 }, (_, at) => [`offline/${at}.tgz`, '']),
+  );
+
+  test.for([
+    ['src is untouched', PROGRAM, 'raft-python'],
+    ['only line ends differ', { ...PROGRAM, [`${SRC}/server.ts`]: 'export {}\r\n' }, 'raft-python'],
+    ['it has packages for use offline', { ...PROGRAM, ...PACKAGES }, 'raft-python'],
+    ['the program has another name', { 'mine/node.go': '', 'swim-go/node.go': '' }, 'mine'],
+    ['a file of src is changed', { ...PROGRAM, [`${SRC}/server.ts`]: '// mine' }, SRC],
+    ['src has a new file', { ...PROGRAM, [`${SRC}/log.ts`]: '' }, SRC],
+    ['src lacks a file', { ...PROGRAM, 'labs/raft/starter/log.ts': '' }, SRC],
+    [
+      'the programs are of another lab',
+      { 'swim-go/node.go': '', 'labs/swim/mine/node.rs': '' },
+      SRC,
+    ],
+  ] as const)('where %s', async ([, files, folder]) => {
+    const repository = desk.write({ ...HANDOUT, ...files }, 'work/alice-main');
+    expect((await takeIn(repository, 'raft')).folder).toBe(folder);
+    const archive = desk.zip(join(repository, '..'));
+    expect((await takeIn(archive, 'raft')).folder).toBe(`alice-main/${folder}`);
+  });
+
+  test('is graded on src if there is no starter to compare it with', async () => {
+    expect(await pathsOf(desk.write({ ...within(SRC), ...PROGRAM }))).toContain('index.ts');
+  });
+
+  test('is refused if it has two programs for the lab', async () => {
+    const repository = desk.write({ ...HANDOUT, ...PROGRAM, 'raft-go/node.go': '' });
+    expect((await refusal(repository)).code).toBe('several');
+  });
+});
