@@ -111,11 +111,14 @@ function actsOf({ effects }: TraceEvent, trace: Trace): string[] {
 
 /** The index of the first write after a send, or of the first sync that a message, an answer or an output has overtaken. */
 function lateSave(effects: readonly TraceEffect[]): number | undefined {
+  const firstWrite = effects.findIndex((effect) => effect.do === 'write');
+  const lastSend = effects.findLastIndex((effect) => effect.do === 'send');
   let hasSent = false;
   let writes: 'synced' | 'unsynced' | 'overtaken' = 'synced';
   for (const [at, { do: kind }] of effects.entries()) {
     if (kind === 'write') {
-      if (hasSent) return at;
+      // A loop that writes and then sends in each round stays one group.
+      if (hasSent && (at === firstWrite || at > lastSend)) return at;
       if (writes === 'synced') writes = 'unsynced';
     } else if (kind === 'sync') {
       if (writes === 'overtaken') return at;
