@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { type Language, languageOf } from '@netsplit/languages/language';
-import type { Found, FoundFile } from './entry.ts';
+import type { Found } from './entry.ts';
 import { readPieces } from './folder.ts';
 import { kindOf, numberedName } from './kinds.ts';
 import { findSolution, prefixOf, type SolutionFolder } from './layout.ts';
