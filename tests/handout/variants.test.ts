@@ -70,7 +70,9 @@ describe('a variant of a lab', () => {
       const test = DECISIVE[lab];
       expect(test, `${lab} needs a test that tells its variants apart`).toBeDefined();
       const wanted = ['--test', test ?? ''];
-      expect(await failing(spring, lab, ...wanted, '--solution')).toEqual([]);
+      // Any test may depend on a name or a number that the variant changes.
+      const briefly = ['--runs', '2', '--states', '500'];
+      expect(await failing(spring, lab, ...briefly, '--solution')).toEqual([]);
       copyInto(spring, lab, join(staffIn('autumn').folder, 'labs', lab, 'solution'));
       expect(await failing(spring, lab, ...wanted)).toEqual([test]);
     },

@@ -107,17 +107,18 @@ async function meet(
   const cluster = await amongPuppets(subject, 3);
   const probe = await nextSent(cluster, 'ping');
   const said = { from: `${probe.to}#2`, updates: [] };
-  const messages: Record<typeof kind, Message> = {
-    ping: { kind: 'ping', ...said, number: 70 },
-    'ping-req': { kind: 'ping-req', ...said, number: 70, target: probe.to === 'm2' ? 'm3' : 'm2' },
-    ack: { kind: 'ack', ...said, number: numberOf(probe), member: said.from },
-    hello: { kind: 'hello', ...said },
-  };
+  // A list, because a variant renames kinds only in quotes, not as keys.
+  const messages: readonly Message[] = [
+    { kind: 'ping', ...said, number: 70 },
+    { kind: 'ping-req', ...said, number: 70, target: probe.to === 'm2' ? 'm3' : 'm2' },
+    { kind: 'ack', ...said, number: numberOf(probe), member: said.from },
+    { kind: 'hello', ...said },
+  ];
   expectBelief(
     cluster,
     news(said.from, 'alive'),
     `the ${kind} of ${said.from} reached m1, without updates`,
-    await deliver(cluster, messages[kind]),
+    await deliver(cluster, messages.find((message) => message.kind === kind) as Message),
     'The `from` of every kind of message is news: a life that you did not know is alive. Read it before you look at the kind.',
   );
 }

@@ -50,7 +50,8 @@ export const presentName = labTest<Swim>({
     );
     const heard = await tell(cluster, [news(NAME, 'suspect')]);
     // A member may raise its incarnation by more than one.
-    const raised = Math.max(1, beliefs(cluster).of('m1', 'm1')?.incarnation ?? 0);
+    const { incarnation } = beliefs(cluster).of('m1', 'm1') ?? itself;
+    const raised = Math.max(1, incarnation - itself.incarnation);
     expectBelief(
       cluster,
       news(NAME, 'alive', raised),
