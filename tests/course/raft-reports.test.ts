@@ -688,14 +688,14 @@ const MISTAKES: readonly (readonly [
         '(restartJournal(disk, journalEnd, record), journalEnd)',
       ],
     ],
-    /wrote journal\/\d+, but its journal/,
+    /wrote journal\/\d+ a second time/,
     /^Keep the end/,
   ],
   [
     'a journal whose end is the number of its records',
     'D23',
     [['server.ts', 'this.journalEnd = end;', 'this.journalEnd = records.length;']],
-    /wrote journal\/\d+, but its journal/,
+    /wrote journal\/\d+ a second time/,
     /^Keep the end/,
   ],
   [

@@ -73,7 +73,7 @@ const CASES: readonly Case[] = [
   [
     'lists that no vote carries',
     'G1',
-    ['shard.ts', 'shard.lists[key] ?? []', '[]'],
+    ['shard.ts', 'listIn(shard.lists, key) ?? []', '[]'],
     /lost-update/,
     /gets the stored lists/,
   ],
