@@ -39,7 +39,7 @@ const inZip = (path: string): Buffer => execFileSync('unzip', ['-p', ZIP, path],
 const inCourse = (path: string): string =>
   execFileSync('tar', ['-xzOf', '-', path], { input: inZip('course.tar.gz'), encoding: 'utf8' });
 
-/** What a call says that ends with exit code 2 and makes no zip. */
+/** Runs pack.sh, expects exit code 2 and no zip, and returns its error message. */
 function refusal(...call: Parameters<typeof pack>): string {
   const { status, stderr } = pack(...call);
   expect(status).toBe(2);
