@@ -6,7 +6,12 @@ import { readPieces } from './folder.ts';
 import { kindOf, numberedName } from './kinds.ts';
 import { findSolution, prefixOf, type SolutionFolder } from './layout.ts';
 import { HAND_IN_LESS, INTAKE_LIMITS, type IntakeLimits } from './limits.ts';
-import { manifestOf, type SubmissionManifest } from './manifest.ts';
+import {
+  handoutAround,
+  manifestOf,
+  type SubmissionManifest,
+  type SubmittedHandout,
+} from './manifest.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 import { readTar } from './tar.ts';
@@ -27,8 +32,10 @@ export interface Submission extends SolutionFolder {
   readonly hash: string;
   /** The first twenty ignored files: `package.json`, `.git/hooks/…`. */
   readonly ignored: readonly string[];
-  /** The manifest of `netsplit submit`, if there is one. The handout of a variant has one that names only lab and variant. */
+  /** The manifest of `netsplit submit`, if there is one. */
   readonly manifest?: SubmissionManifest;
+  /** Present if the student handed in a whole handout. */
+  readonly handout?: SubmittedHandout;
 }
 
 /** The language of a submitted program; undefined for TypeScript. */
@@ -154,9 +161,7 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
         refused = error;
     }
   }
-  const withManifest = packed.filter(
-    ({ submission }) => submission.manifest !== undefined && submission.layout !== 'course',
-  );
+  const withManifest = packed.filter(({ submission }) => submission.manifest !== undefined);
   // A script that happens to be called node.py does not hide a packed solution in TypeScript.
   const hasTypeScript = packed.some(
     ({ submission }) => languageOfSubmission(submission) === undefined,
@@ -200,7 +205,8 @@ function latestCopy<Packed extends { readonly submission: Submission; readonly p
 function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
   const { own, ...solution } = findSolution(found, lab);
   const prefix = prefixOf(solution);
-  const manifest = manifestOf(found.manifests, solution.folder, lab);
+  const manifest = manifestOf(found.manifests, solution.folder);
+  const handout = handoutAround(found.manifests, solution.folder);
   if (manifest !== undefined && manifest.lab !== lab) {
     throw new IntakeRefused(
       'another-lab',
@@ -222,6 +228,7 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
       .filter((other) => !own.some(({ path }) => path === other))
       .slice(0, MOST_IGNORED_LISTED),
     ...(manifest === undefined ? {} : { manifest }),
+    ...(handout === undefined ? {} : { handout }),
   };
 }
 

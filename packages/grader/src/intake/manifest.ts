@@ -15,26 +15,30 @@ const manifestSchema = z.object({
 export type SubmissionManifest = z.infer<typeof manifestSchema>;
 
 /** The part of a handout's marker that names its variant. */
-const markerSchema = manifestSchema.pick({ variant: true }).required();
+const handoutSchema = manifestSchema.pick({ variant: true });
 
-/**
- * The manifest beside `src/`, or else the variant of the handout around it. A student can forge both, so they only serve to find
- * mistakes in the choice of the lab.
- */
+export type SubmittedHandout = z.infer<typeof handoutSchema>;
+
+/** The manifest beside `src/`. A student can forge it, so it only serves to find mistakes in the choice of the lab. */
 export function manifestOf(
   files: readonly FoundFile[],
   folder: string,
-  lab: string,
 ): SubmissionManifest | undefined {
   const beside = posix.join(folder.replace(/(^|\/)src$/, ''), 'submission.json');
-  const own = files.find(({ path }) => path === beside);
-  if (own !== undefined) return manifestSchema.safeParse(jsonOf(own)).data;
+  const manifest = files.find(({ path }) => path === beside);
+  return manifest && manifestSchema.safeParse(jsonOf(manifest)).data;
+}
+
+/** The marker of the handout around a solution's folder. A student can forge it, too. */
+export function handoutAround(
+  files: readonly FoundFile[],
+  folder: string,
+): SubmittedHandout | undefined {
   const marker = files.find(({ path }) => {
     const { dir, base } = posix.parse(path);
     return base === 'netsplit-handout.json' && (dir === '' || folder.startsWith(`${dir}/`));
   });
-  const handout = marker && markerSchema.safeParse(jsonOf(marker)).data;
-  return handout && { netsplitSubmission: 1, lab, ...handout };
+  return marker && handoutSchema.safeParse(jsonOf(marker)).data;
 }
 
 function jsonOf({ content }: FoundFile): unknown {

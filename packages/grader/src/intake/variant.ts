@@ -8,13 +8,14 @@ import { shownName } from './refusal.ts';
  * @param variant undefined for the lab without a variant
  */
 export function variantProblem(
-  submission: Pick<Submission, 'manifest'> | undefined,
+  submission: Pick<Submission, 'manifest' | 'handout'> | undefined,
   variant: string | undefined,
 ): string | undefined {
-  const { labHash, variant: theirs } = submission?.manifest ?? {};
-  // Early versions of `netsplit submit` wrote neither field.
-  if (theirs === variant || (labHash === undefined && theirs === undefined)) return undefined;
-  return `This was made for ${variantName(theirs)}, and ${variantName(variant)} is graded. Grade it with the course that was handed out.`;
+  const { manifest, handout } = submission ?? {};
+  // A manifest without the hash of the tests does not name its variant either.
+  const origin = manifest?.labHash === undefined ? handout : manifest;
+  if (origin === undefined || origin.variant === variant) return undefined;
+  return `This was made for ${variantName(origin.variant)}, and ${variantName(variant)} is graded. Grade it with the course that was handed out.`;
 }
 
 function variantName(name: string | undefined): string {
