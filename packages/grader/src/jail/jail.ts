@@ -3,7 +3,7 @@ import { makePipes } from '@netsplit/harness/pipes';
 import { confine } from './confinement.ts';
 import { JailEnded, JailUnavailable, type WhyEnded } from './jail-ended.ts';
 import { FrameReader, FrameWriter } from './frames.ts';
-import type { JailLimits } from './limits.ts';
+import { type JailLimits, sizeOf } from './limits.ts';
 import type { Command, Reply } from './protocol.ts';
 import { readReply } from './read-reply.ts';
 import type { JailScripts } from './scripts.ts';
@@ -41,8 +41,8 @@ export class Jail {
   #ended: JailEnded | undefined;
   #frames = 0;
   #lines = 0;
-  /** Length of the last line that was read. */
-  lineLength = 0;
+  /** The size of the last line that was read, as the limit of a cluster counts it. */
+  lineSize = 0;
 
   /**
    * Starts the process, and waits until it is ready.
@@ -148,7 +148,7 @@ export class Jail {
         });
       }
       const line = this.#incoming[this.#incomingAt++] as string;
-      this.lineLength = line.length;
+      this.lineSize = sizeOf(line);
       const reply = readReply(line);
       const onReply = reply === undefined ? undefined : this.#expected.get(reply[0]);
       if (reply === undefined || onReply === undefined) throw this.close('protocol');

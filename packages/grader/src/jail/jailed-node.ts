@@ -9,8 +9,8 @@ import { decodeFields } from './decode.ts';
 import type { Jail, Request } from './jail.ts';
 import type { Effect, HandlerInput, Question, Reply, StateReply, Thrown } from './protocol.ts';
 
-/** The characters of one event that a search may take back. One step of a search holds up to 500 events. */
-const MOST_FORGOTTEN = 64 * 1024;
+/** The bytes of one event that a search may take back. One step of a search holds up to 500 events. */
+const MOST_FORGOTTEN = 256 * 1024;
 
 /** Least and most random numbers that are sent with an event. In between, as many as the node took last time. */
 const FEWEST_DRAWS = 2;
@@ -38,7 +38,7 @@ export interface JailServices {
   /** Whether output is kept. Never in a hidden test. */
   readonly keepsOutput: boolean;
   /** Counts the data that a cluster's nodes send. A negative number takes data back. @throws {JailEnded} over the limit */
-  count(cluster: number, characters: number): void;
+  count(cluster: number, bytes: number): void;
 }
 
 /** A value thrown in the jail that is no Error. */
@@ -68,8 +68,8 @@ export class JailedNode implements HostedNode {
   #state: StateReply | undefined;
   readonly #counters: NodeCounters;
   #cluster = 0;
-  #earlyReplyLength = 0;
-  /** The counted characters of the last event, if this node is a copy in a search. */
+  #earlyReplySize = 0;
+  /** The counted bytes of the last event, if this node is a copy in a search. */
   #ofLastEvent: number | undefined;
   /** Random numbers of this event that the node has not taken. */
   #drawsLeft = 0;
@@ -108,7 +108,7 @@ export class JailedNode implements HostedNode {
     ]);
     if (reply[1] === 'threw') throw thrownValue(reply[2]);
     node.#earlyReply = reply;
-    node.#earlyReplyLength = services.jail.lineLength;
+    node.#earlyReplySize = services.jail.lineSize;
     return node;
   }
 
@@ -142,7 +142,7 @@ export class JailedNode implements HostedNode {
     this.#services.eventQueued(this);
     this.#services.jail.send(request, (reply) => {
       this.#earlyReply = reply;
-      this.#earlyReplyLength = this.#services.jail.lineLength;
+      this.#earlyReplySize = this.#services.jail.lineSize;
       this.onEarlyReply?.();
     });
   }
@@ -214,7 +214,7 @@ export class JailedNode implements HostedNode {
     this.#forgetLastEvent();
     const isEarly = this.#earlyReply !== undefined;
     let reply = this.#earlyReply ?? jail.exchange(request());
-    let length = isEarly ? this.#earlyReplyLength : jail.lineLength;
+    let size = isEarly ? this.#earlyReplySize : jail.lineSize;
     this.#earlyReply = undefined;
     const untilCpuMs = jail.cpuMs + eventCpuMs;
     const untilMs = performance.now() + eventWallMs;
@@ -222,8 +222,8 @@ export class JailedNode implements HostedNode {
       if (this.#failed !== undefined) throw thrownValue(this.#failed);
       if (reply[1] !== 'done' && reply[1] !== 'ask') throw jail.close('protocol');
       const [tag, is, effects, drawn] = reply;
-      this.#services.count(this.#cluster, length);
-      if (this.#ofLastEvent !== undefined) this.#ofLastEvent += length;
+      this.#services.count(this.#cluster, size);
+      if (this.#ofLastEvent !== undefined) this.#ofLastEvent += size;
       this.#draw(drawn);
       for (const effect of effects) this.#applyExpected(effect);
       if (is === 'done') {
@@ -234,7 +234,7 @@ export class JailedNode implements HostedNode {
       // A loop of questions never exceeds the limit for one wait, so check the total here.
       if (jail.cpuMs > untilCpuMs || performance.now() > untilMs) throw jail.close('time');
       reply = this.#answer(tag, reply[4]);
-      length = jail.lineLength;
+      size = jail.lineSize;
     }
   }
 

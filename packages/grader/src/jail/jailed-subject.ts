@@ -11,7 +11,7 @@ import {
 import { JailEnded, JailUnavailable } from './jail-ended.ts';
 import { Jail, type Traffic } from './jail.ts';
 import { thrownValue, type JailServices, JailedNode, ThrownInJail } from './jailed-node.ts';
-import { type JailLimits, mostCharacters } from './limits.ts';
+import { type JailLimits, mostBytes } from './limits.ts';
 import type { JailScripts } from './scripts.ts';
 import { EventBatch } from './event-batch.ts';
 
@@ -261,7 +261,7 @@ function servicesOf(
 ): JailServices {
   let nodes = 0;
   let clusters = 0;
-  const charactersSent = new Map<number, number>();
+  const bytesSent = new Map<number, number>();
   const numbers = new WeakMap<readonly string[], number>();
   return {
     jail,
@@ -270,10 +270,10 @@ function servicesOf(
     eventCpuMs: limits.eventCpuMs,
     eventWallMs: limits.eventWallMs,
     newNodeNumber: () => (nodes += 1),
-    count: (cluster, characters) => {
-      const sent = (charactersSent.get(cluster) ?? 0) + characters;
-      charactersSent.set(cluster, sent);
-      if (sent > mostCharacters(limits, isTogether())) throw jail.close('flood');
+    count: (cluster, bytes) => {
+      const sent = (bytesSent.get(cluster) ?? 0) + bytes;
+      bytesSent.set(cluster, sent);
+      if (sent > mostBytes(limits, isTogether())) throw jail.close('flood');
     },
     clusterOf: (names) => {
       let number = numbers.get(names);

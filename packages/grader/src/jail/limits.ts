@@ -33,12 +33,26 @@ export const PROGRAM_LIMITS: JailLimits = {
   eventCpuMs: 10_000,
   eventWallMs: 60_000,
   testCpuMs: 300_000,
+  // Their answers count by length alone, without `sizeOf`.
+  clusterMiB: 64,
 };
 
 /** The grader keeps the data of all clusters that advance together. A test that needs more runs again alone. */
 const TOGETHER_MIB = 32;
 
-/** The characters that the nodes of one cluster may report. */
-export function mostCharacters({ clusterMiB }: JailLimits, isTogether: boolean): number {
+/** The bytes that the nodes of one cluster may report. */
+export function mostBytes({ clusterMiB }: JailLimits, isTogether: boolean): number {
   return Math.min(clusterMiB, isTogether ? TOGETHER_MIB : Infinity) * 1024 * 1024;
+}
+
+const OBJECT_BYTES = 21;
+
+/** The bytes that a line of JSON counts for. Parsed, an object or a list takes far more memory than its brackets. */
+export function sizeOf(line: string): number {
+  let size = line.length;
+  for (const bracket of ['{', '[']) {
+    for (let at = line.indexOf(bracket); at !== -1; at = line.indexOf(bracket, at + 1))
+      size += OBJECT_BYTES;
+  }
+  return size;
 }

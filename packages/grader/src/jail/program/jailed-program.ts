@@ -11,7 +11,7 @@ import {
 import type { NodeContext } from '@netsplit/simulator/host';
 import { jailCommand } from '../confinement.ts';
 import { JailEnded, type WhyEnded } from '../jail-ended.ts';
-import { type JailLimits, mostCharacters } from '../limits.ts';
+import { type JailLimits, mostBytes } from '../limits.ts';
 import { MOST_FRAME_BYTES } from '../protocol.ts';
 import { unnamedFile } from '../unnamed-file.ts';
 import { Warden } from '../warden/warden.ts';
@@ -114,7 +114,7 @@ export class JailedProgram {
     const cluster = context.cluster ?? context;
     const sent = (this.#charactersSent.get(cluster) ?? 0) + characters;
     this.#charactersSent.set(cluster, sent);
-    if (sent > mostCharacters(this.#options.limits, this.#isTogether)) throw this.#end('flood');
+    if (sent > mostBytes(this.#options.limits, this.#isTogether)) throw this.#end('flood');
   }
 
   #process(slot: number): ProgramNodes {
