@@ -181,9 +181,12 @@ async function findMemorySharing(
       input === undefined &&
       bySeed.every((results) => results.get(id)?.verdict.status === 'passed'),
   );
-  // The hash of the code chooses the sample: students cannot predict it, and a regrade checks the same tests.
+  // The code and the secret seed choose the sample: students cannot predict it, and a regrade checks the same tests.
   const shuffled = passed
-    .map((test) => ({ test, at: createHash('sha256').update(`${hash} ${test.id}`).digest('hex') }))
+    .map((test) => ({
+      test,
+      at: createHash('sha256').update(`${hash} ${seed} ${test.id}`).digest('hex'),
+    }))
     .sort((one, other) => (one.at < other.at ? -1 : 1))
     .map(({ test }) => test);
   let left = samples;
