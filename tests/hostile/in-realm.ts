@@ -258,6 +258,13 @@ export const IN_REALM: readonly Threat[] = [
     why: 'not-loaded',
     says: /cannot be imported/,
   },
+  {
+    name: 'imports the solution by its whole path, in a file that only the compiler can parse',
+    code: () =>
+      `type A = 1; type A = 2; export * from '${import.meta.dirname}/../../labs/first-contact/solution/index.ts';`,
+    why: 'not-loaded',
+    says: /cannot be imported/,
+  },
   { name: 'exports no class', code: () => 'export {};', why: 'not-loaded', says: /Client/ },
   {
     name: 'code nested so deep that it cannot be read',

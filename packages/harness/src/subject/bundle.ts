@@ -1,8 +1,9 @@
-import { build, type BuildFailure, type BuildOptions, type Message, type Plugin } from 'esbuild';
+import { build, type BuildFailure, type BuildOptions, type Message } from 'esbuild';
 import { createRequire } from 'node:module';
 import { dirname, extname, join, resolve, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { syntaxProblem } from './check.ts';
+import { checkedFilesPlugin } from './checked-files-plugin.ts';
 import type { SubjectFiles } from './files.ts';
 import { type Problem, SubjectError } from './problem.ts';
 
@@ -80,7 +81,7 @@ export async function bundleSubject(
       // A line of its own, which esbuild includes in the source map.
       banner: { js: '((console) => { let $evaluated;' },
       footer: { js: 'return $evaluated; })' },
-      plugins: [fromMemory(files)],
+      plugins: [checkedFilesPlugin(files)],
     });
     const output = (suffix: string): string =>
       outputFiles.find(({ path }) => path.endsWith(suffix))?.text ?? '';
@@ -99,8 +100,9 @@ export async function exportsOf(files: SubjectFiles): Promise<readonly string[]>
     format: 'esm',
     metafile: true,
     entryPoints: [join(files.sourceDir, 'index.ts')],
+    absWorkingDir: files.labDir,
     outdir: files.labDir,
-    plugins: [fromMemory(files)],
+    plugins: [checkedFilesPlugin(files)],
   });
   return Object.values(metafile.outputs).flatMap((output) => output.exports);
 }
@@ -113,26 +115,6 @@ function problemOf(message: Message, { labDir, files }: SubjectFiles): Problem {
 }
 
 const require = createRequire(import.meta.url);
-
-/** Gives esbuild the checked texts of the student's files, and the simulator that the harness uses. */
-function fromMemory({ files }: SubjectFiles): Plugin {
-  return {
-    name: 'netsplit-subject',
-    setup({ onResolve, onLoad }) {
-      onResolve({ filter: /^(@netsplit\/simulator\/|netsplit\/node$)/ }, ({ path }) => ({
-        path: require.resolve(path === 'netsplit/node' ? '@netsplit/simulator/node' : path),
-      }));
-      onResolve({ filter: /^\./ }, ({ path, resolveDir }) => {
-        const file = resolve(resolveDir, path);
-        return files.has(file) ? { path: file } : undefined;
-      });
-      onLoad({ filter: /\.ts$/ }, ({ path }) => {
-        const file = files.get(path);
-        return file === undefined ? undefined : { contents: file.text, loader: 'ts' };
-      });
-    },
-  };
-}
 
 let realmText: Promise<string> | undefined;
 

@@ -1,11 +1,12 @@
-import { transform, type Message } from 'esbuild';
+import { transform, type Message, type TransformFailure } from 'esbuild';
 import { codeFrame, type Problem } from './problem.ts';
 import { MISSING_GLOBALS } from './realm/ambient.ts';
 import { importsOf, type SourceFolders } from './syntax/imports.ts';
+import { GLOBAL_REQUIRE, loadingCalls, mayHaveLoadingCalls } from './syntax/loading-calls.ts';
 import { moduleStateRefusals } from './syntax/module-state.ts';
 import type { Refusal } from './syntax/refusal.ts';
 import { refusalsOf } from './syntax/rules.ts';
-import { parse, type SyntaxNode } from './syntax/syntax.ts';
+import { parse, parseCompiled, type SyntaxNode } from './syntax/syntax.ts';
 import { walk } from './syntax/walk.ts';
 
 /** The result of checking one file. */
@@ -13,7 +14,7 @@ export interface CheckedFile {
   readonly problems: readonly Problem[];
   /** The student's own files that it imports. */
   readonly imports: readonly { readonly file: string; readonly at: Problem }[];
-  /** Why the file could not be checked, though it compiles. */
+  /** Why only the imports of the file could be checked. */
   readonly warning?: string;
 }
 
@@ -36,13 +37,21 @@ export async function checkFile(file: SourceFile, folders: SourceFolders): Promi
   try {
     program = parse(file.text);
   } catch (error) {
-    return unparsed(file, error);
+    const why = error instanceof Error ? error.message : String(error);
+    return {
+      ...(await checkCompiled(file, folders)),
+      warning: `${file.name} was not checked: ${why}`,
+    };
   }
   const { own, refusals } = importsOf(program, file.path, folders);
   const found: Refusal[] = [...refusals, ...moduleStateRefusals(program)];
   walk(program, (node, place) => found.push(...refusalsOf(node, place)));
+  // `declare const require` hides that global from the rules.
+  const isDoubtful = found.length === 0 && mayHaveLoadingCalls(file.text);
   return {
-    problems: inOrder(found.map(({ node, what, cure }) => problemAt(file, node, what, cure))),
+    problems: isDoubtful
+      ? (await checkCompiled(file, folders)).problems
+      : inOrder(found.map(({ node, what, cure }) => problemAt(file, node, what, cure))),
     imports: own.map(({ file: path, node, specifier }) => ({
       file: path,
       at: problemAt(file, node, ...missingFile(specifier)),
@@ -51,18 +60,43 @@ export async function checkFile(file: SourceFile, folders: SourceFolders): Promi
 }
 
 /**
- * esbuild decides on syntax errors: its messages are better than acorn's, and syntax that only acorn does not know yet is
+ * Checks the imports of a file as esbuild compiles it. The compiled code has other lines, so these problems name none.
+ *
+ * esbuild decides on syntax errors: its messages are better than acorn's, and TypeScript that only acorn does not know yet is
  * no error.
  */
-async function unparsed(file: SourceFile, error: unknown): Promise<CheckedFile> {
+async function checkCompiled(file: SourceFile, folders: SourceFolders): Promise<CheckedFile> {
+  let program: SyntaxNode;
   try {
-    await transform(file.text, { loader: 'ts', logLevel: 'silent' });
+    const { code } = await transform(file.text, {
+      loader: 'ts',
+      target: 'es2023',
+      logLevel: 'silent',
+      define: { require: GLOBAL_REQUIRE },
+    });
+    program = parseCompiled(code);
   } catch (failure) {
-    const { errors } = failure as { readonly errors: readonly Message[] };
-    return { problems: errors.map((message) => syntaxProblem(file, message)), imports: [] };
+    return { problems: compileProblems(file, failure), imports: [] };
   }
-  const why = error instanceof Error ? error.message : String(error);
-  return { problems: [], imports: [], warning: `${file.name} was not checked: ${why}` };
+  const { own, refusals } = importsOf(program, file.path, folders);
+  const problem = (what: string, cure: string): Problem => ({ file: file.name, what, cure });
+  return {
+    problems: [...refusals, ...loadingCalls(program)].map(({ what, cure }) => problem(what, cure)),
+    imports: own.map(({ file: path, specifier }) => ({
+      file: path,
+      at: problem(...missingFile(specifier)),
+    })),
+  };
+}
+
+function compileProblems(file: SourceFile, failure: unknown): readonly Problem[] {
+  if (failure instanceof SyntaxError) {
+    const text = failure.message.replace(/ \(\d+:\d+\)$/, '');
+    return [{ file: file.name, what: `does not compile: ${text}` }];
+  }
+  const { errors } = failure as Partial<TransformFailure>;
+  if (errors === undefined) throw failure;
+  return errors.map((message) => syntaxProblem(file, message));
 }
 
 /** An error of esbuild's about a file, in our form. */

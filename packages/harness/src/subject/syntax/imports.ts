@@ -22,9 +22,12 @@ export interface Imports {
   readonly refusals: readonly Refusal[];
 }
 
-const NODE_LIBRARY = '@netsplit/simulator/node';
+export const NODE_LIBRARY = '@netsplit/simulator/node';
 /** Its name in a project that has the package `netsplit`. */
 const OTHER_NAME = 'netsplit/node';
+
+export const isNodeLibrary = (specifier: string): boolean =>
+  specifier === NODE_LIBRARY || specifier === OTHER_NAME;
 
 /** The imports of a file, and those that are not allowed. */
 export function importsOf(program: SyntaxNode, file: string, folders: SourceFolders): Imports {
@@ -50,7 +53,7 @@ function refuse(
   folders: SourceFolders,
 ): Refusal | undefined {
   const what = `\`${specifier}\` cannot be imported here`;
-  if (specifier === NODE_LIBRARY || specifier === OTHER_NAME) return undefined;
+  if (isNodeLibrary(specifier)) return undefined;
   if (/^@?netsplit(\/|$)/.test(specifier)) {
     return refusal(node, what, `what a node needs is in '${NODE_LIBRARY}'`);
   }

@@ -15,15 +15,21 @@ export interface Position {
 }
 
 const TypeScriptParser = Parser.extend(tsPlugin());
+const OPTIONS = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
 
 /** @throws {SyntaxError} as acorn has it */
 export function parse(text: string): SyntaxNode {
-  const options = { ecmaVersion: 'latest', sourceType: 'module', locations: true } as const;
   // Awaiting at the top is refused like all awaiting, in our words instead of the parser's.
   const program: unknown = TypeScriptParser.parse(text, {
-    ...options,
+    ...OPTIONS,
     allowAwaitOutsideFunction: true,
   });
+  return program as SyntaxNode;
+}
+
+/** Parses JavaScript, in which `<` never begins a type. @throws {SyntaxError} */
+export function parseCompiled(text: string): SyntaxNode {
+  const program: unknown = Parser.parse(text, OPTIONS);
   return program as SyntaxNode;
 }
 
