@@ -3,6 +3,7 @@ import { realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SubjectFiles } from './files.ts';
+import { caseless } from './letter-case.ts';
 import { isNodeLibrary, NODE_LIBRARY } from './syntax/imports.ts';
 
 const require = createRequire(import.meta.url);
@@ -15,6 +16,7 @@ const require = createRequire(import.meta.url);
  */
 export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
   const { files, labDir, sourceDir } = subject;
+  const spellings = new Map([...files.keys()].map((path) => [caseless(path), path]));
   return {
     name: 'netsplit-subject',
     setup({ initialOptions, onResolve, onLoad, onEnd }) {
@@ -23,7 +25,8 @@ export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
         if (isNodeLibrary(path)) return { path: require.resolve(NODE_LIBRARY) };
         const isOfStudent = files.has(importer);
         const file = resolve(isOfStudent ? dirname(importer) : resolveDir, path);
-        if (files.has(file)) return { path: file };
+        const own = files.has(file) ? file : spellings.get(caseless(file));
+        if (own !== undefined) return { path: own };
         if (!isOfStudent) {
           return path.startsWith('@netsplit/simulator/')
             ? { path: require.resolve(path) }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { checkFile, type CheckedFile, type SourceFile } from './check.ts';
+import { spellingOnDisk } from './letter-case.ts';
 import { type Problem, SubjectError } from './problem.ts';
 import type { SourceFolders } from './syntax/imports.ts';
 
@@ -34,7 +35,8 @@ export async function collectFiles(
   const waiting: { readonly file: string; readonly at: Problem }[] = [
     { file: index, at: missingIndex(folders, index) },
   ];
-  for (const { file: path, at } of waiting) {
+  for (const { file: imported, at } of waiting) {
+    const path = edited.has(imported) ? imported : spellingOnDisk(folders.sourceDir, imported);
     if (files.has(path)) continue;
     const text = edited.get(path) ?? readText(path);
     if (text === undefined) {
