@@ -37,7 +37,7 @@ export function withTimes(
       unused.push({ ...about, why });
       continue;
     }
-    const place = (attempt ?? party.handIns.length) - 1;
+    const place = attempt === undefined ? latestPlace(name, party) : attempt - 1;
     const handIn = party.handIns[place];
     if (handIn === undefined) {
       unused.push({
@@ -53,6 +53,16 @@ export function withTimes(
     parties: [...timed.values()].map((party) => ({ ...party, handIns: inOrder(party.handIns) })),
     unused,
   };
+}
+
+/** The place of a student's own latest hand-in, or else of the group's. */
+function latestPlace(name: string, { members, handIns }: Party): number {
+  const index = new StudentIndex(members.map((member) => [member]));
+  const named = index.find(name, name);
+  const own = handIns.findLastIndex((handIn) =>
+    index.ownersOf(handIn).some((owner) => named.includes(owner)),
+  );
+  return members.length > 1 && own >= 0 ? own : handIns.length - 1;
 }
 
 const NOTHING = 'this student has no hand-in';
