@@ -111,7 +111,11 @@ function gradeOf(student: Student, party: Party, rules: Rules): StudentGrade {
   };
   const isOpen =
     scored.length === 0 && rules.waiting > 0 && !overrides.some(({ test }) => test === undefined);
-  const lines = [...notes(scored, counted), ...score.lines];
+  // Any hand-in in time may still become the best.
+  const rivals =
+    rubric.counts === 'last' ? [] : scored.filter(({ lateness }) => !lateness.isClosed);
+  const waiting = Math.max(score.waiting, ...rivals.map((rival) => rival.waiting));
+  const lines = [...notes(scored, counted, waiting), ...score.lines];
   if (isOpen) {
     lines.unshift({
       kind: 'note',
@@ -138,7 +142,7 @@ function gradeOf(student: Student, party: Party, rules: Rules): StudentGrade {
     lines,
     points: score.points,
     worth: score.worth,
-    waiting: isOpen ? rules.input.round.tests.length : score.waiting,
+    waiting: isOpen ? rules.input.round.tests.length : waiting,
     isOpen,
     lateDaysUsed: score.lateDaysUsed,
     comments: rules.rulings.comments.filter((comment) => isStudent(comment.student, student)),
@@ -205,7 +209,11 @@ function countedHandIn(scored: readonly Scored[], { counts }: Rubric): Scored | 
   }, undefined);
 }
 
-function notes(scored: readonly Scored[], counted: Scored | undefined): readonly Line[] {
+function notes(
+  scored: readonly Scored[],
+  counted: Scored | undefined,
+  waiting: number,
+): readonly Line[] {
   const note = (text: string): Line => ({ kind: 'note', text, points: 0 });
   if (scored.length === 0) return [note('Nothing was handed in')];
   const lines: Line[] = [];
@@ -218,6 +226,10 @@ function notes(scored: readonly Scored[], counted: Scored | undefined): readonly
   if (scored.length > 1) {
     const place = scored.indexOf(counted) + 1;
     lines.push(note(`Hand-in ${place} of ${scored.length} counts`));
+    for (const [at, { handIn }] of scored.entries()) {
+      if (at < place || handIn.problem === undefined) continue;
+      lines.push(note(`Hand-in ${at + 1} was not graded. ${handIn.problem}`));
+    }
   }
   if (counted.handIn.problem !== undefined) lines.push(note(counted.handIn.problem));
   const { due } = counted.lateness;
@@ -227,9 +239,9 @@ function notes(scored: readonly Scored[], counted: Scored | undefined): readonly
   if (due !== undefined && due.why.length > 0) {
     lines.push(note(`Due later than for the class: ${due.why.join(', and ')}`));
   }
-  if (counted.waiting > 0) {
-    const tests = counted.waiting === 1 ? 'test waits' : 'tests wait';
-    lines.push(note(`${counted.waiting} ${tests} for a verdict: the score is not final`));
+  if (waiting > 0) {
+    const tests = waiting === 1 ? 'test waits' : 'tests wait';
+    lines.push(note(`${waiting} ${tests} for a verdict: the score is not final`));
   }
   return lines;
 }

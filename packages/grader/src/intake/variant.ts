@@ -1,6 +1,8 @@
 import type { Submission } from './intake.ts';
 import { shownName } from './refusal.ts';
 
+const REMEDY = 'Grade it with the course that was handed out.';
+
 /**
  * Why a submission cannot be graded with this term's variant of its lab: it would fail tests that its student never had. Undefined if
  * it was made for that variant, or does not say.
@@ -15,7 +17,12 @@ export function variantProblem(
   // A manifest without the hash of the tests does not name its variant either.
   const origin = manifest?.labHash === undefined ? handout : manifest;
   if (origin === undefined || origin.variant === variant) return undefined;
-  return `This was made for ${variantName(origin.variant)}, and ${variantName(variant)} is graded. Grade it with the course that was handed out.`;
+  return `This was made for ${variantName(origin.variant)}, and ${variantName(variant)} is graded. ${REMEDY}`;
+}
+
+/** Recognizes that problem in a kept hand-in, which has only its text. */
+export function isVariantProblem(problem: string | undefined): boolean {
+  return problem?.endsWith(REMEDY) === true;
 }
 
 function variantName(name: string | undefined): string {

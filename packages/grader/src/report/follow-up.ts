@@ -12,7 +12,7 @@ export interface FollowUp {
   readonly why: string;
 }
 
-/** Students without a hand-in, with one that could not be read, without a final score, or without a row for Moodle. */
+/** Students without a hand-in in time, with one that could not be read, without a final score, or without a row for Moodle. */
 export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonly FollowUp[] {
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   return book.students.flatMap((grade) => {
@@ -28,11 +28,15 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
 
 function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
   const noScore = whyNoScore(grade, rubric);
-  if (noScore !== undefined) return `${noScore}: no score`;
+  const problem = grade.attempt?.handIn.problem;
+  if (noScore !== undefined)
+    return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
   const score = `${pointsText(grade.points)} points`;
   if (grade.attempts.length === 0) return `handed in nothing: ${score}`;
-  const problem = grade.attempt?.handIn.problem;
-  return problem === undefined ? undefined : `${problem} (${score})`;
+  if (grade.attempt === undefined) return `handed in after the last day: ${score}`;
+  if (problem !== undefined) return `${problem} (${score})`;
+  const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
+  return ofLatest === undefined ? undefined : `an earlier hand-in counts. ${ofLatest} (${score})`;
 }
 
 /** The students who need attention as a table, with their email addresses. */

@@ -4,6 +4,7 @@ import type { HandIn } from '../../src/class/records.ts';
 import type { Gradebook } from '../../src/gradebook/gradebook.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import type { RubricInput } from '../../src/gradebook/rubric.ts';
+import { variantProblem } from '../../src/intake/variant.ts';
 import { canvasCsv } from '../../src/report/canvas.ts';
 import { followUpCsv, followUps } from '../../src/report/follow-up.ts';
 import { moodleFeedback } from '../../src/report/moodle-feedback.ts';
@@ -163,5 +164,42 @@ describe('the list of students to write to', () => {
     expect(followUpCsv(aClass({ handIns: [strange] }))).toContain(
       'a file that may be theirs waits in whose.csv: no score',
     );
+  });
+});
+
+describe('a hand-in that does not count', () => {
+  const reasons = (all: Gradebook) => followUps(all).map(({ why }) => why);
+  const graded = { roster: [ada], verdicts: verdicts('hash-of-ada', ['B2']) };
+
+  it('is followed up and explained if it is the latest, and cannot be read', () => {
+    const damaged = handIn('ada', { attempt: 2, submission: '', problem: 'It is damaged.' });
+    const all = book({ ...graded, handIns: [handIn('ada'), damaged] });
+    expect(reasons(all)).toEqual(['an earlier hand-in counts. It is damaged. (5 points)']);
+    expect(all.students[0]?.lines.map(({ text }) => text)).toContain(
+      'Hand-in 2 was not graded. It is damaged.',
+    );
+  });
+
+  it('is followed up if it is the only one, and came after the last day', () => {
+    const all = book({
+      ...graded,
+      handIns: [handIn('ada', { handedInAt: '2026-10-09T00:00:00Z' })],
+      rubric: { dueAt: '2026-10-01T00:00:00Z', closesAfterDays: 1 },
+    });
+    expect(reasons(all)).toEqual(['handed in after the last day: 0 points']);
+  });
+
+  it('holds the score back while it may become the best', () => {
+    const handIns = [handIn('ada'), handIn('ada', { attempt: 2, submission: 'not graded yet' })];
+    expect(inCanvas(book({ ...graded, handIns, rubric: { counts: 'best' } }))).toEqual({});
+  });
+
+  it('holds the score back if it is for another variant, until a person sets it', () => {
+    const problem = variantProblem({ handout: { variant: 'spring' } }, 'autumn');
+    const given = { roster: [ada], handIns: [handIn('ada', { submission: '', problem })] };
+    expect(inCanvas(book(given))).toEqual({});
+    expect(reasons(book(given))).toEqual([`${problem} (no score)`]);
+    const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 3 } })];
+    expect(Object.values(inCanvas(book({ ...given, decisions })))).toEqual([3]);
   });
 });
