@@ -5,6 +5,7 @@ import { type Download, openDownload } from '../intake/download.ts';
 import type { Handed, LeftOut } from '../intake/class-files.ts';
 import { takeIn } from '../intake/intake.ts';
 import { ARCHIVE, isSystemFile, numberedName } from '../intake/kinds.ts';
+import { INTAKE_LIMITS } from '../intake/limits.ts';
 import { type Piece, pieceOnDisk } from '../intake/piece.ts';
 import { languageOf, LANGUAGES } from '@netsplit/languages/language';
 import { IntakeRefused } from '../intake/refusal.ts';
@@ -29,11 +30,15 @@ export async function findClass(paths: readonly string[], lab: string): Promise<
   for (const path of paths) {
     const isFolder = statSync(path).isDirectory();
     const download = isFolder ? undefined : await openClassArchive(path, lab);
+    const name = numberedName(basename(path)).name.replace(ARCHIVE, '');
+    if (download instanceof IntakeRefused) {
+      submissions.push({ name, path, refusal: download });
+      continue;
+    }
     if (download !== undefined) downloads.push(download);
     const top = download?.piece ?? (await pieceOnDisk(path));
     const folder = top.kind === 'folder' ? await classFolder(top, lab, !isFolder) : undefined;
     if (folder === undefined) {
-      const name = numberedName(basename(path)).name.replace(ARCHIVE, '');
       submissions.push({ name, path });
     } else {
       const found = await findSubmissions(folder);
@@ -59,14 +64,17 @@ export async function findHandIns(
 }
 
 /** An archive, if it holds a class. */
-async function openClassArchive(path: string, lab: string): Promise<Download | undefined> {
+async function openClassArchive(
+  path: string,
+  lab: string,
+): Promise<Download | IntakeRefused | undefined> {
   let download: Download;
   try {
     download = await openDownload(path);
   } catch (error) {
-    // Treat it as one student's submission. Reading that tells the student what is wrong.
-    if (error instanceof IntakeRefused) return undefined;
-    throw error;
+    if (!(error instanceof IntakeRefused)) throw error;
+    // Treat a small file as one student's submission. Reading that tells the student what is wrong.
+    return statSync(path).size > INTAKE_LIMITS.archiveBytes ? error : undefined;
   }
   if ((await classFolder(download.piece, lab, true)) !== undefined) return download;
   download.close();
@@ -133,10 +141,11 @@ async function solutionIn(folder: Piece, lab: string): Promise<'files' | 'tree' 
 
 /** Takes in the files of one student. A refused hand-in is no error: its `problem` gives the reason. */
 export async function takeInHandIn(
-  { name: student, pieces, ...found }: Handed,
+  { name: student, pieces, refusal, ...found }: Handed,
   lab: string,
 ): Promise<FoundHandIn> {
   try {
+    if (refusal !== undefined) throw refusal;
     const submission = await takeIn(pieces ?? found.path, lab);
     // Files beside the archive with the solution are not part of it.
     const files = pieces?.filter(({ name }) => !submission.ignored.includes(name));

@@ -21,7 +21,7 @@ export async function expectParsable(
   stagedDir: string,
   labDir: string,
 ): Promise<void> {
-  const suspicious = files.find(({ path, text }) => path.endsWith('.ts') && !isPlainSource(text));
+  const suspicious = files.find(({ text }) => !isPlainSource(text));
   if (suspicious === undefined || (await parseInProcess(stagedDir, labDir)) === 'read') return;
   throw new SubjectError([
     {

@@ -6,6 +6,7 @@ import {
   gradescopeSubmissionSchema,
   parseGradescopeList,
 } from '../intake/platforms/gradescope-list.ts';
+import { withoutResults } from '../intake/platforms/gradescope-results.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { identifierOf } from './identifier.ts';
 import { instantProblem } from './instant.ts';
@@ -75,7 +76,7 @@ export function withFacts(
 function fromGradescope(file: string, text: string): readonly HandInFact[] {
   let list: unknown;
   try {
-    list = parseGradescopeList(text);
+    list = parseGradescopeList(withoutResults(text));
   } catch (error) {
     if (!(error instanceof GradescopeListUnreadable)) throw error;
     throw new CourseFileError(file, [{ path: '', message: `is no YAML: ${error.message}` }]);

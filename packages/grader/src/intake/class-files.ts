@@ -1,5 +1,6 @@
 import type { PlatformStudent } from '../class/records.ts';
 import type { Piece } from './piece.ts';
+import type { IntakeRefused } from './refusal.ts';
 
 /** One submission of a class, before it is read. */
 export interface Handed {
@@ -14,6 +15,8 @@ export interface Handed {
   readonly isLate?: boolean;
   /** The files, if there are several or they are in an archive; else the file is at `path`. */
   readonly pieces?: readonly Piece[];
+  /** Set for an archive that is too large for one hand-in, and cannot be read as a class. */
+  readonly refusal?: IntakeRefused;
 }
 
 /** An ignored file, with the reason. */

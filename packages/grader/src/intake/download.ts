@@ -58,11 +58,12 @@ async function openZip(path: string): Promise<Download> {
           'too-many',
           `The archive holds more than ${MOST_ENTRIES} files. Unpack it, and grade the folder.`,
         );
-      root.add({ ...entryInfo(entry), name: nameOf(entry) }, async () => {
-        const chunks: Buffer[] = [];
-        for await (const chunk of await zip.openReadStreamPromise(entry))
-          chunks.push(chunk as Buffer);
-        return Buffer.concat(chunks);
+      root.add({ ...entryInfo(entry), name: nameOf(entry) }, async function* () {
+        try {
+          yield* await zip.openReadStreamPromise(entry);
+        } catch {
+          throw damagedArchive(path);
+        }
       });
     }
     return { piece: root, close: () => zip.close() };
@@ -87,9 +88,7 @@ async function openTar(path: string, isGzipped: boolean): Promise<Download> {
         : entry.type === 'File' || entry.type === 'OldFile'
           ? 'file'
           : 'link';
-    root.add({ name: entry.path, kind, bytes: entry.size }, () =>
-      Promise.resolve(Buffer.concat(chunks)),
-    );
+    root.add({ name: entry.path, kind, bytes: entry.size }, () => chunks);
   };
   const parser = new Parser({ strict: true, onReadEntry: take });
   try {
@@ -148,7 +147,7 @@ class ArchiveFolder implements Piece {
     return Promise.resolve(Buffer.alloc(0));
   }
 
-  add({ name, kind, bytes }: EntryInfo, read: () => Promise<Buffer>): void {
+  add({ name, kind, bytes }: EntryInfo, chunks: NonNullable<Piece['chunks']>): void {
     const parts = name.split(/[/\\]/).filter((part) => !['', '.', '..'].includes(part));
     const last = parts.pop();
     if (last === undefined) return;
@@ -156,18 +155,22 @@ class ArchiveFolder implements Piece {
     if (kind === 'folder') parent.#folder(last);
     else {
       const path = `${parent.path}/${last}`;
-      const isTooLarge = bytes > INTAKE_LIMITS.archiveBytes;
-      const tooLarge = (): Promise<Buffer> =>
-        Promise.reject(
-          new IntakeRefused('too-large', `${shownName(last)} is too large to be a solution.`),
-        );
+      const read = async (): Promise<Buffer> => {
+        if (bytes > INTAKE_LIMITS.archiveBytes) {
+          throw new IntakeRefused('too-large', `${shownName(last)} is too large to be a solution.`);
+        }
+        const content: Buffer[] = [];
+        for await (const chunk of chunks()) content.push(chunk);
+        return Buffer.concat(content);
+      };
       parent.#children.set(last, {
         name: last,
         path,
         kind,
         bytes,
         children: () => Promise.resolve([]),
-        read: isTooLarge ? tooLarge : read,
+        read,
+        chunks,
       });
     }
   }

@@ -15,6 +15,8 @@ export interface Found {
   readonly files: readonly FoundFile[];
   /** Its source files in other languages. `others` names them too. */
   readonly programFiles: readonly FoundFile[];
+  /** Files such as `.js` and `.mts`, which belong to a solution if it imports them. `others` names them too. */
+  readonly scripts: readonly FoundFile[];
   /** Archives within it: students pack archives again. */
   readonly archives: readonly FoundFile[];
   /** `submission.json`, as `netsplit submit` packs it, and the marker of a handout. */
@@ -29,6 +31,8 @@ export interface EntryInfo {
   readonly name: string;
   readonly kind: 'file' | 'folder' | 'link' | 'device';
   readonly bytes: number;
+  /** Only a zip has this size. */
+  readonly packedBytes?: number;
 }
 
 /** Folders made by tools, which never contain the solution. */
@@ -42,10 +46,14 @@ const TOOLS = new Set([
   '.vscode',
 ]);
 
+const MEBIBYTE = 1024 * 1024;
 const SOURCE = /\.ts$/;
+const SCRIPT = /\.([cm]?js|[cm]ts|[jt]sx)$/;
 const ODD_CHARACTER = /[\p{Cc}\u2028\u2029\ufffd]/u;
 const isProgramFile = (path: string): boolean =>
   Object.values(LANGUAGES).some(({ sources }) => sources.test(path));
+export const isSourceFile = (path: string): boolean =>
+  SOURCE.test(path) || SCRIPT.test(path) || isProgramFile(path);
 /** Also archives that are not supported: their first bytes tell the format for the message. */
 const PACKED = /\.(zip|tar|tgz|gz|rar|7z|bz2|xz)$/i;
 const MANIFEST = /^([^/]+\/)?submission\.json$|(^|\/)netsplit-handout\.json$/;
@@ -72,6 +80,7 @@ export class Gatekeeper {
     return {
       files: filesNamed(SOURCE),
       programFiles: read.filter(({ path }) => isProgramFile(path)),
+      scripts: filesNamed(SCRIPT),
       archives: filesNamed(PACKED),
       manifests: filesNamed(MANIFEST),
       others: this.#others,
@@ -84,8 +93,8 @@ export class Gatekeeper {
    *
    * @throws {IntakeRefused}
    */
-  admit({ name, kind, bytes }: EntryInfo): string | undefined {
-    const { entries, fileBytes } = this.#limits;
+  admit({ name, kind, bytes, packedBytes }: EntryInfo): string | undefined {
+    const { entries, fileBytes, ratio } = this.#limits;
     this.#entries += 1;
     if (this.#entries > entries) {
       throw new IntakeRefused(
@@ -94,12 +103,12 @@ export class Gatekeeper {
       );
     }
     const path = this.#cleanPath(name);
-    this.countUnpacked(bytes);
     if (path === '') return undefined;
     const parts = path.split('/');
     const isHidden = (parts.at(-1) ?? '').startsWith('.');
     if (parts.some((part) => TOOLS.has(part))) return this.#skip(path);
-    if (kind === 'file' && isProgramFile(path)) return this.#admitProgramFile(path, bytes);
+    if (kind === 'file' && (isProgramFile(path) || SCRIPT.test(path)))
+      return this.#admitIfFit(path, bytes);
     // Files outside the solution may be of any kind.
     const isRead = !isHidden && [SOURCE, PACKED, MANIFEST].some((test) => test.test(path));
     if (kind !== 'folder' && !isRead) return this.#skip(path);
@@ -118,6 +127,13 @@ export class Gatekeeper {
       throw new IntakeRefused('twice', `The submission holds ${shownName(path)} twice.`);
     }
     this.#seen.add(path);
+    if (packedBytes !== undefined && bytes >= MEBIBYTE && bytes > packedBytes * ratio) {
+      throw new IntakeRefused(
+        'bomb',
+        `${shownName(name)} would unpack to ${bytes} bytes from ${packedBytes}: no file of a solution does.`,
+      );
+    }
+    this.countUnpacked(bytes);
     if (PACKED.test(path)) return path;
     if (bytes > fileBytes) {
       throw new IntakeRefused(
@@ -133,7 +149,7 @@ export class Gatekeeper {
     this.#unpacked += bytes;
     const { unpackedBytes } = this.#limits;
     if (this.#unpacked <= unpackedBytes) return;
-    const most = Math.round(unpackedBytes / (1024 * 1024));
+    const most = Math.round(unpackedBytes / MEBIBYTE);
     throw new IntakeRefused(
       'bomb',
       `Unpacked, the submission would be larger than ${most} MiB. ${HAND_IN_LESS}`,
@@ -141,7 +157,7 @@ export class Gatekeeper {
   }
 
   /** An unfit file is skipped and refuses nothing, because it may be a script beside a solution in TypeScript. */
-  #admitProgramFile(path: string, bytes: number): string | undefined {
+  #admitIfFit(path: string, bytes: number): string | undefined {
     const { fileBytes, pathLength } = this.#limits;
     this.#others.push(path);
     if (
@@ -152,6 +168,7 @@ export class Gatekeeper {
     )
       return undefined;
     this.#seen.add(path);
+    this.countUnpacked(bytes);
     return path;
   }
 

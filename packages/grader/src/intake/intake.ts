@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import { type Language, languageOf } from '@netsplit/languages/language';
-import type { Found } from './entry.ts';
+import { type Found, isSourceFile } from './entry.ts';
 import { readPieces } from './folder.ts';
 import { kindOf, numberedName } from './kinds.ts';
 import { findSolution, prefixOf, type SolutionFolder } from './layout.ts';
@@ -67,7 +67,7 @@ export async function takeIn(
   const [piece, other] = pieces;
   if (piece === undefined) throw new IntakeRefused('empty', 'Nothing was handed in.');
   const state: IntakeState = { lab, limits, archives: 0 };
-  if (other === undefined && piece.kind === 'file' && !piece.name.endsWith('.ts')) {
+  if (other === undefined && piece.kind === 'file' && !isSourceFile(piece.name)) {
     if (piece.bytes > limits.archiveBytes) {
       const most = Math.round(limits.archiveBytes / (1024 * 1024));
       throw new IntakeRefused(

@@ -2,6 +2,7 @@ import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { isSourceOf, languageOf } from '@netsplit/languages/language';
 import type { Found, FoundFile } from './entry.ts';
+import { importedNames, nameKey } from './imported-names.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 
 /** The folder of the student's files in a submission. */
@@ -39,7 +40,26 @@ export function findSolution(found: Found, lab: string): Solution {
     // It is still a repository, whose archives (`offline/` has many) are no hand-ins.
     if (program !== undefined) return { ...program, layout: solution.layout };
   }
-  return { ...solution, own: filesIn(found, prefixOf(solution)) };
+  return { ...solution, own: withImportedScripts(found, prefixOf(solution)) };
+}
+
+/** `netsplit test` runs any script that the code imports. Other scripts, such as a compiler's output, are no part of a solution. */
+function withImportedScripts(found: Found, prefix: string): readonly FoundFile[] {
+  const unused = new Map<string, FoundFile[]>();
+  for (const script of found.scripts.filter(({ path }) => path.startsWith(prefix))) {
+    const name = nameKey(script.path);
+    if (!unused.has(name)) unused.set(name, []);
+    unused.get(name)?.push(script);
+  }
+  const own = [...filesIn(found, prefix)];
+  // The loop also visits the scripts that it adds.
+  for (const { content } of own) {
+    for (const name of importedNames(content)) {
+      own.push(...(unused.get(name) ?? []));
+      unused.delete(name);
+    }
+  }
+  return own;
 }
 
 /** The start of the paths in a solution's folder. */
@@ -105,9 +125,10 @@ function findTypeScript({ files, others, archives }: Found, lab: string): Soluti
   if (files.length + others.length + archives.length === 0) {
     throw new IntakeRefused('empty', 'The submission is empty.');
   }
-  const folders = files
-    .filter(({ path }) => path === 'index.ts' || path.endsWith('/index.ts'))
+  const indexFolders = files
+    .filter(({ path }) => nameKey(path) === 'index.ts')
     .map(({ path }) => path.slice(0, Math.max(0, path.length - '/index.ts'.length)));
+  const folders = [...new Set(indexFolders)];
   const ends = (folder: string, end: string): boolean =>
     folder === end || folder.endsWith(`/${end}`);
   const ofCourse = folders.filter((folder) => ends(folder, `labs/${lab}/src`));

@@ -4,7 +4,7 @@ export interface IntakeLimits {
   readonly archiveBytes: number;
   /** Number of entries, ignored ones included. */
   readonly entries: number;
-  /** Total size, unpacked. */
+  /** Total size of the files that are read. A tar.gz has to be unpacked as a whole. */
   readonly unpackedBytes: number;
   /** Unpacked bytes for each packed one, for files over a megabyte. */
   readonly ratio: number;

@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { lstat, readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 
@@ -11,6 +12,8 @@ export interface Piece {
   /** Entries of a folder, sorted by name; empty for a file. */
   children(): Promise<readonly Piece[]>;
   read(): Promise<Buffer>;
+  /** Reads a file of any size, part by part. */
+  chunks?(): AsyncIterable<Buffer> | Iterable<Buffer>;
 }
 
 /** A file or folder on this machine's disk. Follows no links. */
@@ -34,5 +37,6 @@ export async function pieceOnDisk(path: string): Promise<Piece> {
       return Promise.all(names.map((name) => pieceOnDisk(join(path, name))));
     },
     read: () => readFile(path),
+    chunks: () => createReadStream(path),
   };
 }

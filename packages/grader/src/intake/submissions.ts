@@ -1,7 +1,7 @@
 import type { Handed, LeftOut, ClassFiles } from './class-files.ts';
 import { ARCHIVE, isSystemFile, numberedName } from './kinds.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
-import { isCanvasName, sortCanvas } from './platforms/canvas.ts';
+import { canvasFiles, isCanvasName, sortCanvas } from './platforms/canvas.ts';
 import { isGradescopeList, sortGradescope } from './platforms/gradescope.ts';
 import { isMoodleName, sortMoodle } from './platforms/moodle.ts';
 
@@ -24,12 +24,12 @@ export async function findSubmissions(folder: string | Piece): Promise<SortedCla
   if (pieces.some(({ name }) => isGradescopeList(name))) {
     return { layout: 'gradescope', ...(await sortGradescope(pieces)) };
   }
-  for (const { layout, isNamed, sort } of PLATFORMS) {
-    const named = pieces.filter(({ name }) => isNamed(name));
-    if (named.length === 0) continue;
-    const sorted = await sort(named);
+  for (const { layout, filesOf, sort } of PLATFORMS) {
+    const named = new Set(filesOf(pieces));
+    if (named.size === 0) continue;
+    const sorted = await sort([...named]);
     const rest = sortFolder(
-      pieces.filter(({ name }) => !isNamed(name)),
+      pieces.filter((other) => !named.has(other)),
       undefined,
     );
     return {
@@ -45,11 +45,15 @@ export async function findSubmissions(folder: string | Piece): Promise<SortedCla
 
 const PLATFORMS: readonly {
   readonly layout: ClassLayout;
-  readonly isNamed: (name: string) => boolean;
-  readonly sort: (pieces: readonly Piece[]) => ClassFiles | Promise<ClassFiles>;
+  readonly filesOf: (pieces: readonly Piece[]) => readonly Piece[];
+  readonly sort: (pieces: readonly Piece[]) => Promise<ClassFiles>;
 }[] = [
-  { layout: 'moodle', isNamed: isMoodleName, sort: sortMoodle },
-  { layout: 'canvas', isNamed: isCanvasName, sort: sortCanvas },
+  {
+    layout: 'moodle',
+    filesOf: (pieces) => pieces.filter(({ name }) => isMoodleName(name)),
+    sort: sortMoodle,
+  },
+  { layout: 'canvas', filesOf: canvasFiles, sort: sortCanvas },
 ];
 
 /** Whether a platform made this folder, by the names in it. */

@@ -2,7 +2,7 @@ import { createGunzip } from 'node:zlib';
 import { Readable } from 'node:stream';
 import { Parser, type ReadEntry } from 'tar';
 import { type EntryInfo, type Found, type FoundFile, Gatekeeper } from './entry.ts';
-import type { IntakeLimits } from './limits.ts';
+import { HAND_IN_LESS, type IntakeLimits } from './limits.ts';
 import { IntakeRefused } from './refusal.ts';
 
 /** Reads the TypeScript files of a tar archive, into memory; gzipped or not. @throws {IntakeRefused} */
@@ -19,7 +19,11 @@ export async function readTar(
     entries += 1;
     let path: string | undefined;
     try {
-      if (refused === undefined) path = gate.admit(entryInfo(entry));
+      if (refused === undefined) {
+        path = gate.admit(entryInfo(entry));
+        // A skipped entry is unpacked too. The parser even undoes a second compression, which `feed` does not see.
+        if (path === undefined) gate.countUnpacked(entry.size);
+      }
     } catch (error) {
       refused = error;
     }
@@ -86,7 +90,7 @@ async function feed(
       unzipped.destroy();
       throw new IntakeRefused(
         'bomb',
-        `The archive of ${archive.length} bytes unpacks to more than ${most}: no solution does.`,
+        `The archive of ${archive.length} bytes unpacks to more than ${most}: no solution does. ${HAND_IN_LESS}`,
       );
     }
     if (isOver()) break;

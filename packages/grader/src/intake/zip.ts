@@ -2,13 +2,12 @@ import iconv from 'iconv-lite';
 import { fromBufferPromise, type Entry } from 'yauzl';
 import { type EntryInfo, type Found, type FoundFile, Gatekeeper } from './entry.ts';
 import type { IntakeLimits } from './limits.ts';
-import { IntakeRefused, shownName } from './refusal.ts';
+import { IntakeRefused } from './refusal.ts';
 
 const FILE_TYPE = 0o170000;
 const SYMBOLIC_LINK = 0o120000;
 const FOLDER = 0o040000;
 const REGULAR = 0o100000;
-const MEGABYTE = 1024 * 1024;
 
 /** Reads the TypeScript files of a zip archive, into memory. @throws {IntakeRefused} */
 export async function readZip(archive: Buffer, limits: IntakeLimits): Promise<Found> {
@@ -21,9 +20,8 @@ export async function readZip(archive: Buffer, limits: IntakeLimits): Promise<Fo
       validateEntrySizes: true,
     });
     for await (const entry of zip.eachEntry()) {
-      const about = entryInfo(entry);
-      expectNoBomb(entry, about, limits);
-      const path = gate.admit(about);
+      // The gate checks the declared size, and the library enforces it.
+      const path = gate.admit({ ...entryInfo(entry), packedBytes: entry.compressedSize });
       if (path === undefined) continue;
       const content: Buffer[] = [];
       for await (const chunk of await zip.openReadStreamPromise(entry))
@@ -54,14 +52,4 @@ export function nameOf({ fileNameRaw }: Entry): string {
   const name = fileNameRaw.toString('utf8');
   // Windows writes names in the code page of its console.
   return name.includes('\ufffd') ? iconv.decode(fileNameRaw, 'cp850') : name;
-}
-
-/** Checks the declared size before anything is unpacked. The library enforces that size. */
-function expectNoBomb(entry: Entry, { name }: EntryInfo, { ratio }: IntakeLimits): void {
-  const { uncompressedSize, compressedSize } = entry;
-  if (uncompressedSize < MEGABYTE || uncompressedSize <= compressedSize * ratio) return;
-  throw new IntakeRefused(
-    'bomb',
-    `${shownName(name)} would unpack to ${uncompressedSize} bytes from ${compressedSize}: no file of a solution does.`,
-  );
 }

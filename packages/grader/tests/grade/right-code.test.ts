@@ -1,10 +1,12 @@
 // The grader has limits and checks that `netsplit test` has not. They must not fail right code.
 
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type LabTest, labTest } from '@netsplit/harness';
 import { describe, expect, test } from 'vitest';
 import { type GradeOptions, gradeSubmission } from '../../src/index.ts';
 import { jailScripts } from '../../src/jail/scripts.ts';
+import { StudentsDesk } from '../intake/handing-in.ts';
 import { canJail } from '../jail/can-jail.ts';
 import { labDirOf, testsOf } from '../jail/two-hosts.ts';
 
@@ -43,6 +45,28 @@ describe.skipIf(!canJail)('right code in the jail', () => {
   test('may send a large shard again and again', async () => {
     const tests = (await testsOf('sharded-store')).filter(({ id }) => id === 'D16');
     const verdicts = await graded('sharded-store', tests, { samples: 0 });
+    expect(verdicts).toMatchObject([{ message: 'Passed.' }]);
+  });
+
+  test.for([
+    [
+      'in JavaScript',
+      {
+        'index.ts': "export * from './a.mts';",
+        'a.mts': "export * from './b.js';",
+        'b.js': "export * from './nodes.ts';",
+      },
+    ],
+    [
+      'in the letter case that macOS and Windows ignore',
+      { 'Index.ts': "export * from './parts/a.ts';", 'Parts/A.ts': "export * from '../Nodes.ts';" },
+    ],
+  ] as const)('may have files %s', async ([, files], { onTestFinished }) => {
+    const desk = new StudentsDesk();
+    onTestFinished(() => desk.clear());
+    const nodes = readFileSync(join(labDirOf('first-contact'), 'solution/index.ts'));
+    const submission = desk.write({ ...files, 'nodes.ts': nodes });
+    const verdicts = await graded('first-contact', [example('A1', 1)], { submission, samples: 0 });
     expect(verdicts).toMatchObject([{ message: 'Passed.' }]);
   });
 

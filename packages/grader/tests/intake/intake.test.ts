@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { INTAKE_LIMITS } from '../../src/intake/limits.ts';
 import { IntakeRefused, type RefusalCode, takeIn } from '../../src/index.ts';
@@ -98,6 +99,7 @@ describe('what students hand in', () => {
       '.git/hooks/post-checkout': '#!/bin/sh',
       '.git/index.ts': 'not mine',
       'src/tsconfig.json': '{}',
+      'src/not-imported.js': '',
       'node_modules/evil/index.ts': 'not mine',
     });
     for (const handedIn of [folder, desk.zip(folder), desk.tarGz(folder, '.')]) {
@@ -132,6 +134,13 @@ describe('a hand-in is refused with a reason:', () => {
       message: expect.stringContaining("'zeros.ts' would unpack to") as string,
     });
     expect((await refusal(desk.tarGz(folder, '.'))).code).toBe('bomb');
+  });
+
+  test('a bomb in an ignored file of a tar that is compressed twice', async () => {
+    const tar = desk.tarGz(desk.write({ ...SOLUTION, 'out.log': Buffer.alloc(200_000) }), '.');
+    writeFileSync(tar, gzipSync(readFileSync(tar)));
+    const taken = takeIn(tar, 'raft', { ...INTAKE_LIMITS, unpackedBytes: 100_000 });
+    await expect(taken).rejects.toMatchObject({ code: 'bomb' });
   });
 
   test('a zip with a wrong size', async () => {

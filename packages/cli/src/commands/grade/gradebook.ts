@@ -116,10 +116,12 @@ export async function gradebookFor(
 
 /** Gradescope’s export has a file beside the submissions with their students and times. */
 async function factsBeside(
-  handIns: readonly { readonly path: string }[],
+  handIns: readonly { readonly path: string; readonly who?: unknown }[],
 ): Promise<readonly HandInFact[]> {
   const { readHandInFacts } = await import('@netsplit/grader');
-  const files = new Set(handIns.map(({ path }) => join(dirname(path), 'submission_metadata.yml')));
+  // The file is large, and the intake has read it for most hand-ins.
+  const unknown = handIns.filter(({ who }) => who === undefined);
+  const files = new Set(unknown.map(({ path }) => join(dirname(path), 'submission_metadata.yml')));
   return [...files].filter((file) => existsSync(file)).flatMap((file) => readHandInFacts(file));
 }
 

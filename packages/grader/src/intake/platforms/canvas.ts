@@ -1,58 +1,94 @@
 import type { PlatformStudent } from '../../class/records.ts';
 import type { Handed, ClassFiles } from '../class-files.ts';
+import { ARCHIVE } from '../kinds.ts';
 import type { Piece } from '../piece.ts';
+import { withOriginalNames } from './canvas-names.ts';
 
 /**
  * `lovelaceada_LATE_4711_98765_raft-1.tar.gz`: the letters of the student's sortable name; a mark if late; the student's
  * number, the file's number, and its name. Text entries have no file number.
+ *
+ * @see https://github.com/instructure/canvas-lms/blob/master/lib/content_zipper.rb
  */
-const NAME = /^(.*?)_(late_)?(\d+)_(?:(\d+)_(.+)|(?:text|link)\.html)$/i;
+const NAME =
+  /^(?<name>.*?)_(?<late>late_)?(?<id>\d+)_(?:(?<upload>\d+)_(?<file>.+)|(?:text|link)\.html)$/i;
+/** `LATE_anon_aB3xZ_98765_raft.tar.gz`, of an assignment that is graded anonymously. No roster has this id. */
+const ANONYMOUS =
+  /^(?<late>LATE_)?(?<name>anon_[\dA-Za-z]{5})_(?:(?<upload>\d+)_(?<file>.+)|(?:text|link)\.html)$/;
 
-/** Whether Canvas named this file. */
+interface CanvasFile {
+  readonly student: string;
+  readonly who: PlatformStudent | undefined;
+  readonly isLate: boolean;
+  /** Canvas' number of the file. */
+  readonly upload: string | undefined;
+  readonly file: string;
+}
+
+function parseName(whole: string): CanvasFile | undefined {
+  const parts = (ANONYMOUS.exec(whole) ?? NAME.exec(whole))?.groups;
+  if (parts === undefined || whole.includes('_assignsubmission_')) return undefined;
+  const { name = '', late, id, upload, file = whole } = parts;
+  return {
+    student: id === undefined ? name : `${name}_${id}`,
+    who: id === undefined ? undefined : { canvasId: id, name },
+    isLate: late !== undefined,
+    upload,
+    file,
+  };
+}
+
+/** Whether Canvas may have named this file. */
 export function isCanvasName(name: string): boolean {
-  return NAME.test(name) && !/_assignsubmission_/.test(name);
+  return parseName(name) !== undefined;
+}
+
+/**
+ * The files of a folder that Canvas has named. Other names can have its form, such as `lab_1_4711_ada.zip`. Read as Canvas'
+ * names, they would give one student the archives of the whole class.
+ */
+export function canvasFiles(pieces: readonly Piece[]): readonly Piece[] {
+  const named = pieces.filter(({ name }) => isCanvasName(name));
+  const distinct = (among: readonly Piece[], part: 'student' | 'upload'): number =>
+    new Set(among.map(({ name }) => parseName(name)?.[part])).size;
+  const packed = named.filter(({ kind, name }) => kind === 'folder' || ARCHIVE.test(name));
+  const areOfSeveral = packed.length > 2 || distinct(packed, 'upload') < packed.length;
+  return areOfSeveral && distinct(named, 'student') === 1 ? [] : named;
 }
 
 /** The student in a file's name. */
 export function canvasStudent(file: string): PlatformStudent | undefined {
-  const [, name = '', , canvasId] = isCanvasName(file) ? (NAME.exec(file) ?? []) : [];
-  return canvasId === undefined ? undefined : { canvasId, name };
+  return parseName(file)?.who;
 }
 
 /** Groups the files of Canvas' "Download submissions" by student. */
-export function sortCanvas(pieces: readonly Piece[]): ClassFiles {
+export async function sortCanvas(pieces: readonly Piece[]): Promise<ClassFiles> {
   const byStudent = new Map<string, Handed & { readonly pieces: readonly Piece[] }>();
   for (const piece of pieces) {
-    const [, name = '', late, canvasId = '', , file = piece.name] = NAME.exec(piece.name) ?? [];
-    const known = byStudent.get(canvasId);
+    const {
+      student = piece.name,
+      who,
+      isLate = false,
+      file = piece.name,
+    } = parseName(piece.name) ?? {};
+    const known = byStudent.get(student);
     const own = {
       ...piece,
       name: file,
       children: () => piece.children(),
       read: () => piece.read(),
     };
-    byStudent.set(canvasId, {
-      name: `${name}_${canvasId}`,
-      who: { canvasId, name },
+    byStudent.set(student, {
+      name: student,
+      ...(who === undefined ? {} : { who }),
       path: known?.path ?? piece.path,
-      ...(late === undefined && known?.isLate !== true ? {} : { isLate: true }),
+      ...(isLate || known?.isLate === true ? { isLate: true } : {}),
       pieces: [...(known?.pieces ?? []), own],
     });
   }
-  return {
-    submissions: [...byStudent.values()].map((submission) => ({
-      ...submission,
-      pieces: renamed(submission.pieces),
-    })),
-    leftOut: [],
-  };
-}
-
-/** Removes the number that Canvas adds to later uploads: `index-1.ts` was `index.ts`. */
-function renamed(pieces: readonly Piece[]): readonly Piece[] {
-  const names = new Set(pieces.map(({ name }) => name));
-  return pieces.map((piece) => {
-    const name = piece.name.replace(/-\d{1,2}(?=\.ts$)/, '');
-    return names.has(name) ? piece : { ...piece, name };
-  });
+  const submissions: Handed[] = [];
+  for (const handed of byStudent.values()) {
+    submissions.push({ ...handed, pieces: await withOriginalNames(handed.pieces) });
+  }
+  return { submissions, leftOut: [] };
 }

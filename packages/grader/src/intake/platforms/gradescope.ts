@@ -2,12 +2,14 @@ import * as z from 'zod';
 import type { Handed, LeftOut, ClassFiles } from '../class-files.ts';
 import { isSystemFile } from '../kinds.ts';
 import type { Piece } from '../piece.ts';
+import { IntakeRefused } from '../refusal.ts';
 import {
   GradescopeListUnreadable,
   type GradescopeSubmission,
   gradescopeSubmissionSchema,
   parseGradescopeList,
 } from './gradescope-list.ts';
+import { readWithoutResults } from './gradescope-results.ts';
 
 const LIST = /^submission_metadata\.(yml|yaml|json)$/;
 
@@ -58,9 +60,9 @@ async function readList(
   if (file === undefined) return found;
   let list: unknown;
   try {
-    list = parseGradescopeList((await file.read()).toString('utf8'));
+    list = parseGradescopeList(await readWithoutResults(file));
   } catch (error) {
-    if (!(error instanceof GradescopeListUnreadable)) throw error;
+    if (!(error instanceof GradescopeListUnreadable || error instanceof IntakeRefused)) throw error;
     // Without a readable list, grade the folders by their names.
     const [why] = error.message.split('\n');
     leftOut.push({
