@@ -1,17 +1,21 @@
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { runInNewContext } from 'node:vm';
 import { SubjectError } from '@netsplit/harness';
-import type { Submission } from '../intake/intake.ts';
+import { parse } from '@netsplit/harness/host';
+import type { Submission, SubmittedFile } from '../intake/intake.ts';
 import { startOf } from '../own-program.ts';
 import { isPlainSource } from './plain-source.ts';
 
 const PROGRAM = fileURLToPath(new URL('./parser/main.ts', import.meta.url));
 /** The largest honest submission takes a second, and a busy machine ten times that. */
 const PARSE_MS = 30_000;
+/** An ordinary file takes a hundredth of this. */
+const QUICK_MS = 1000;
 const HEAP_MIB = 1024;
 
 /**
- * Parses code in a separate process first, unless it is {@link isPlainSource}. So code that makes the parser hang or
+ * Parses code in a separate process first, if it has a {@link doubtfulFile}. So code that makes the parser hang or
  * crash does that there and not in this process.
  *
  * @throws {SubjectError} if it could not be read
@@ -21,7 +25,7 @@ export async function expectParsable(
   stagedDir: string,
   labDir: string,
 ): Promise<void> {
-  const suspicious = files.find(({ text }) => !isPlainSource(text));
+  const suspicious = doubtfulFile(files);
   if (suspicious === undefined || (await parseInProcess(stagedDir, labDir)) === 'read') return;
   throw new SubjectError([
     {
@@ -30,6 +34,20 @@ export async function expectParsable(
       cure: 'write it with shorter statements',
     },
   ]);
+}
+
+/** A file that may harm its parser. The scanner does not know TypeScript and can be misled, so a plain file must also parse quickly. */
+export function doubtfulFile(files: readonly SubmittedFile[]): SubmittedFile | undefined {
+  return files.find(({ text }) => !isPlainSource(text) || !parsesQuickly(text));
+}
+
+function parsesQuickly(text: string): boolean {
+  try {
+    runInNewContext('parse(text)', { parse, text }, { timeout: QUICK_MS });
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** The result of parsing. */

@@ -12,7 +12,7 @@ import { delimiter, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { gradeSubmission } from '../../src/index.ts';
-import { parseInProcess } from '../../src/grade/parse-check.ts';
+import { doubtfulFile, parseInProcess } from '../../src/grade/parse-check.ts';
 import { isPlainSource } from '../../src/grade/plain-source.ts';
 import { labDirOf, testsOf } from '../jail/two-hosts.ts';
 
@@ -54,6 +54,13 @@ describe('a source that is not plain', () => {
       }
     }
   });
+});
+
+test('a file is doubtful if only the scanner finds it plain', () => {
+  // The scanner takes the generics for a regular expression.
+  const hidden = { path: 'b.ts', text: `x = a! / ${nested('<T>(', ')', 40)} / 2;` };
+  expect(isPlainSource(hidden.text)).toBe(true);
+  expect(doubtfulFile([{ path: 'a.ts', text: 'export {};' }, hidden])).toBe(hidden);
 });
 
 describe('code that crashes its parser', () => {
