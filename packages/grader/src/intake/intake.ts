@@ -15,6 +15,7 @@ import {
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 import { readTar } from './tar.ts';
+import { expectWritable } from './writable.ts';
 import { readZip } from './zip.ts';
 
 /** A student's file. */
@@ -220,6 +221,7 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
       text: textOf(file.path, file.content),
     }))
     .sort((one, other) => (one.path < other.path ? -1 : 1));
+  expectWritable(files.map(({ path }) => path));
   return {
     ...solution,
     files,

@@ -63,13 +63,22 @@ export async function collectFiles(
   };
 }
 
+/** The last code is for a name with a zero byte. */
+const NO_SUCH_FILE = new Set([
+  'ENOENT',
+  'EISDIR',
+  'ENOTDIR',
+  'ENAMETOOLONG',
+  'ERR_INVALID_ARG_VALUE',
+]);
+
 /** Synchronous, because a small file takes several times as long through the thread pool. */
 function readText(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'EISDIR' || code === 'ENOTDIR') return undefined;
+    if (NO_SUCH_FILE.has(code ?? '')) return undefined;
     throw error;
   }
 }

@@ -12,13 +12,21 @@ export interface Problem {
   readonly excerpt?: string;
 }
 
-/** A student's code cannot be loaded; every problem that was found is listed, in the files' order. */
+/** The grader keeps the message once for each test, so hostile code must not make it long. */
+const MOST_SHOWN = 20;
+const MOST_IN_SENTENCE = 2000;
+const MOST_IN_LINE = 240;
+
+/** A student's code cannot be loaded; `problems` has all that were found, in the files' order. */
 export class SubjectError extends Error {
   override readonly name = 'SubjectError';
   readonly problems: readonly Problem[];
 
   constructor(problems: readonly Problem[]) {
-    super(problems.map(problemText).join('\n\n'));
+    const shown = problems.slice(0, MOST_SHOWN).map(problemText);
+    if (problems.length > MOST_SHOWN)
+      shown.push(`There are more problems: ${problems.length} in all.`);
+    super(shown.join('\n\n'));
     this.problems = problems;
   }
 }
@@ -27,7 +35,7 @@ export class SubjectError extends Error {
 export function problemText(problem: Problem): string {
   const { what, cure, excerpt } = problem;
   const sentence = cure === undefined ? what : `${what}: ${cure}`;
-  const heading = `${placeText(problem)} ${sentence}`;
+  const heading = `${placeText(problem)} ${sentence.slice(0, MOST_IN_SENTENCE)}`;
   return excerpt === undefined ? heading : `${heading}\n${excerpt}`;
 }
 
@@ -42,14 +50,16 @@ export function codeFrame(text: string, line: number, column: number, around = 1
   const first = Math.max(1, line - around);
   const last = Math.min(lines.length, line + around);
   const width = String(last).length;
+  // Long lines are cut around the place.
+  const from = column > MOST_IN_LINE ? column - MOST_IN_LINE / 2 : 0;
   const shown: string[] = [];
   for (let number = first; number <= last; number++) {
-    const source = lines[number - 1] ?? '';
+    const source = (lines[number - 1] ?? '').slice(from, from + MOST_IN_LINE);
     const mark = number === line ? '>' : ' ';
     shown.push(`${mark} ${String(number).padStart(width)} | ${source}`.trimEnd());
     if (number !== line) continue;
     // Keep tabs, so that the caret is in the right column for every width of tabs.
-    const indent = source.slice(0, column - 1).replace(/[^\t]/g, ' ');
+    const indent = source.slice(0, column - 1 - from).replace(/[^\t]/g, ' ');
     shown.push(`  ${' '.repeat(width)} | ${indent}^`);
   }
   return shown.join('\n');
