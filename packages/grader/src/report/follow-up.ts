@@ -5,6 +5,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { csvLine } from './csv.ts';
 import { whyNoScore } from './imported-score.ts';
 import { moodleRows } from './moodle.ts';
+import { whyUnrun } from './unrun.ts';
 
 /** A student who needs attention before the grades are final. */
 export interface FollowUp {
@@ -12,7 +13,7 @@ export interface FollowUp {
   readonly why: string;
 }
 
-/** Students without a hand-in in time, with one that could not be read, without a final score, or without a row for Moodle. */
+/** Students without a hand-in in time, with one that could not run or ran out of time, without a final score, or without a row for Moodle. */
 export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonly FollowUp[] {
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   return book.students.flatMap((grade) => {
@@ -20,6 +21,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
     const noRow = without.get(student);
     const reasons = [
       reasonOf(grade, book),
+      lackOfTime(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
     ].filter((reason) => reason !== undefined);
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
@@ -28,7 +30,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
 
 function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
   const noScore = whyNoScore(grade, rubric);
-  const problem = grade.attempt?.handIn.problem;
+  const problem = whyUnrun(grade)?.split('\n')[0];
   if (noScore !== undefined)
     return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
   const score = `${pointsText(grade.points)} points`;
@@ -37,6 +39,14 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   if (problem !== undefined) return `${problem} (${score})`;
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
   return ofLatest === undefined ? undefined : `an earlier hand-in counts. ${ofLatest} (${score})`;
+}
+
+/** Right code may be slow, or the machine. */
+function lackOfTime({ tests, points }: StudentGrade): string | undefined {
+  const { length } = tests.filter(({ verdict }) => verdict?.why === 'budget');
+  return length === 0
+    ? undefined
+    : `processor time ran out for ${length} of the tests: ${pointsText(points)} points`;
 }
 
 /** The students who need attention as a table, with their email addresses. */

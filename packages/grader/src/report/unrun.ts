@@ -9,7 +9,8 @@ export function whyUnrun({ attempt, tests }: StudentGrade): string | undefined {
   const [first] = tests;
   const message = first?.verdict?.message;
   const isUnloaded = tests.every(
-    ({ verdict }) => verdict?.why === 'not-loaded' && verdict.message === message,
+    ({ verdict }) =>
+      (verdict?.why === 'not-loaded' || verdict?.why === 'refused') && verdict.message === message,
   );
   return isUnloaded ? message : undefined;
 }

@@ -9,7 +9,7 @@ import { canvasCsv } from '../../src/report/canvas.ts';
 import { followUpCsv, followUps } from '../../src/report/follow-up.ts';
 import { moodleFeedback } from '../../src/report/moodle-feedback.ts';
 import { moodleCsv } from '../../src/report/moodle.ts';
-import { book, decision, handIn, verdicts } from '../gradebook/a-class.ts';
+import { book, decision, handIn, verdicts, VISIBLE } from '../gradebook/a-class.ts';
 import { enrolledOf, importToCanvas, importToMoodle } from './importers.ts';
 
 const ada: Student = {
@@ -202,4 +202,21 @@ describe('a hand-in that does not count', () => {
     const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 3 } })];
     expect(Object.values(inCanvas(book({ ...given, decisions })))).toEqual([3]);
   });
+});
+
+it('follows up a student whose tests ran out of processor time', () => {
+  const all = book({
+    roster: [ada],
+    handIns: [handIn('ada')],
+    verdicts: verdicts('hash-of-ada', ['B2', 'B3'], { status: 'not-run', why: 'budget' }),
+  });
+  expect(followUps(all)).toMatchObject([
+    { why: 'processor time ran out for 2 of the tests: 4 points' },
+  ]);
+});
+
+it.each(['refused', 'not-loaded'] as const)('follows up a student whose code was %s', (why) => {
+  const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], { why, message: 'It is Go.\nMore.' });
+  const all = book({ roster: [ada], handIns: [handIn('ada')], verdicts: failed });
+  expect(followUps(all)).toMatchObject([{ why: 'It is Go. (0 points)' }]);
 });
