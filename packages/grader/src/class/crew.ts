@@ -3,6 +3,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { submissionBudgetMs } from '../grade/effort.ts';
 import { GradingProcess, type Outcome } from './process/grading-process.ts';
 import type { Job } from './attempts.ts';
 import { WORK_FOLDER } from './heartbeat.ts';
@@ -61,8 +62,10 @@ const POLL_MS = 300;
 const SIGNAL_MS = 1000;
 /** Submissions after which a grading process is replaced, so that leaks do not add up. */
 const SUBMISSIONS_A_PROCESS = 25;
-/** Far above a submission's budget: the last resort against a hang that no other limit catches. */
-const MOST_MS = 4 * 3600_000;
+/** Real time as a multiple of a submission's budget: the last resort against a hang that no other limit catches. */
+const MOST_BUDGETS = 16;
+/** A longer timer of Node fires at once. */
+const LONGEST_TIMER_MS = 2 ** 31 - 1;
 /** Processor time in stopped tests after which other submissions go first: about five such tests. */
 const YIELD_AFTER_MS = 10_000;
 /** Failures of different submissions in a row that show a fault of this machine. */
@@ -199,7 +202,9 @@ class Crew {
     const submission = await this.#options.store.submission(job.round, job.submission);
     // The student's data was deleted meanwhile.
     if (submission === undefined) return { kind: 'graded', verdicts: [], stories: [] };
-    const alarm = setTimeout(() => void process.kill(), MOST_MS);
+    const { seeds, runs } = job.round.round;
+    const mostMs = MOST_BUDGETS * submissionBudgetMs(seeds.length, runs);
+    const alarm = setTimeout(() => void process.kill(), Math.min(mostMs, LONGEST_TIMER_MS));
     try {
       const yieldsAfterMs = (await this.#options.queue.mayWait(job)) ? YIELD_AFTER_MS : undefined;
       return await process.grade({ submission, tests: job.tests, yieldsAfterMs });

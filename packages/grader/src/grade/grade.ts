@@ -8,6 +8,7 @@ import { JAIL_LIMITS, type JailLimits, PROGRAM_LIMITS } from '../jail/limits.ts'
 import type { JailScripts } from '../jail/scripts.ts';
 import { runsSameInSeparateProcesses } from './shared-memory.ts';
 import { directHosts, jailHosts, type OpenHost, programHosts } from './code-host.ts';
+import { submissionBudgetMs, USUAL_RUNS, withTimeForCases } from './effort.ts';
 import { expectParsable } from './parse-check.ts';
 import { type SeedRun, TestRunner } from './test-runner.ts';
 import { stage } from './stage.ts';
@@ -32,7 +33,7 @@ export interface GradeOptions {
   /** Languages that are accepted besides TypeScript. Their programs run only in the jail. Default none. */
   readonly languages?: readonly Language[] | undefined;
   readonly limits?: Partial<JailLimits>;
-  /** Processor time for the whole submission. Default 15 minutes. */
+  /** Processor time for the whole submission. Default 15 minutes, and more with more seeds or cases than usual. */
   readonly budgetMs?: number;
   /**
    * Processor time in stopped tests after which grading throws `GradingYielded`, so that other submissions go first. Default
@@ -60,8 +61,6 @@ export interface Graded {
   readonly verdicts: readonly Verdict[];
 }
 
-const BUDGET_MS = 15 * 60_000;
-const RUNS = 100;
 /** In measurements, more tests at once were not faster. */
 const AT_ONCE = 16;
 
@@ -106,7 +105,12 @@ async function gradeTypeScript(options: GradeOptions, submission: Submission): P
     await expectParsable(submission, staged.labDir, labDir);
     const open = await (host === 'direct'
       ? directHosts(staged, labDir)
-      : jailHosts(staged, labDir, { ...JAIL_LIMITS, ...limits }, programs));
+      : jailHosts(
+          staged,
+          labDir,
+          { ...withTimeForCases(JAIL_LIMITS, options.runs), ...limits },
+          programs,
+        ));
     return await gradeWith(options, submission, open);
   } finally {
     staged.clear();
@@ -127,7 +131,10 @@ async function gradeProgram(
     const message = `The submission is a program in ${LANGUAGES[language].title}, which ${reason}.`;
     return resultWithoutRun(options, submission, 'not-run', { why: 'refused', message });
   }
-  const open = await programHosts(submission, language, labDir, { ...PROGRAM_LIMITS, ...limits });
+  const open = await programHosts(submission, language, labDir, {
+    ...withTimeForCases(PROGRAM_LIMITS, options.runs),
+    ...limits,
+  });
   // A program's nodes run in separate processes in every test, so no sample has to run again.
   return gradeWith({ ...options, samples: 0 }, submission, open);
 }
@@ -137,7 +144,8 @@ async function gradeWith(
   submission: Submission,
   open: OpenHost,
 ): Promise<Graded> {
-  const { tests, seeds, runs = RUNS, atOnce = AT_ONCE, budgetMs = BUDGET_MS, signal } = options;
+  const { tests, seeds, runs = USUAL_RUNS, atOnce = AT_ONCE, signal } = options;
+  const { budgetMs = submissionBudgetMs(seeds.length, runs) } = options;
   const runner = new TestRunner(open, {
     runs,
     atOnce,
