@@ -328,6 +328,16 @@ describe('one submission, for an autograder', () => {
     expect((await one(...graded)).trouble?.message).toContain('late: needs a due date: add dueAt');
   });
 
+  test('has the latest due date of the students who hand in together', async () => {
+    write('together.json', {
+      created_at: '2026-10-07T00:00:00Z',
+      assignment: { due_date: '2026-10-05T00:00:00Z' },
+      users: [{ id: 7 }, { id: 8, assignment: { due_date: '2026-10-08T00:00:00Z' } }],
+    });
+    const { stdout } = await one('--format', 'gradescope', '--metadata', 'together.json');
+    expect(JSON.parse(stdout)).toMatchObject({ extra_data: { late_days: 0 } });
+  });
+
   test('is not graded with invalid rules', async () => {
     const { trouble } = await one('--format', 'junit', '--metadata', 'none.json');
     expect(trouble?.message).toContain('there is no such file');

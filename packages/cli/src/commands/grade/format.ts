@@ -62,15 +62,19 @@ export async function formatted(
     startedAt: '1970-01-01T00:00:00Z',
   };
   if (rubricFile !== undefined) grader.fitRubric(rubricFile, rubric, round);
-  const [handed = { id: 'submission', name: 'submission' }] = metadata?.students ?? [];
-  const [known, other] = grader.studentsNamed(handed.email ?? handed.id, [], rules.roster ?? []);
   // The extension may be on the roster, or in Gradescope's metadata.
-  const student: Student =
-    known === undefined || other !== undefined ? handed : { ...extensionOf(handed), ...known };
+  const onRoster = (handed: Student): Student => {
+    const [known, other] = grader.studentsNamed(handed.email ?? handed.id, [], rules.roster ?? []);
+    if (known === undefined || other !== undefined) return handed;
+    // Students who hand in together stay one group, with the latest of their due dates.
+    return { ...extensionOf(handed), ...known, ...(handed.group && { group: handed.group }) };
+  };
+  const [first = { id: 'submission', name: 'submission' }, ...partners] = metadata?.students ?? [];
+  const student = onRoster(first);
   const book = grader.gradebookOf({
     round,
     rubric,
-    roster: [student],
+    roster: [student, ...partners.map(onRoster)],
     handIns: [
       {
         student: student.id,
