@@ -159,8 +159,10 @@ export function columnsOf(
     const column = fromPlatform?.get(head) ?? BY_NAME.get(head);
     const title = titles[at] ?? head;
     if (column === undefined) {
-      const meant = fromPlatform === undefined ? nearest(head, OURS) : undefined;
-      if (meant === undefined) unused.push(title);
+      const meant = nearest(head, OURS);
+      // An export has many columns, and no one expects all to be used.
+      if (fromPlatform !== undefined && meant === undefined) return undefined;
+      if (fromPlatform !== undefined || meant === undefined) unused.push(title);
       else {
         complain(
           `"${title}" is an unknown column (did you mean "${meant}"?); columns of your own begin with #`,
@@ -176,8 +178,7 @@ export function columnsOf(
     if (fromPlatform === undefined) complain(`"${title}" means the same as another column`);
     return undefined;
   });
-  // An export has many columns, and no one expects all to be used.
-  return { columns, unused: fromPlatform === undefined ? unused : [] };
+  return { columns, unused };
 }
 
 /** Columns that people type by hand. A misspelled title would lose their data. */
@@ -207,7 +208,10 @@ function platformTitles(
   // The first column of Moodle's grading worksheet has "Participant 4711", in the exporter's language.
   const words = new Set(rows.map(([first = '']) => PARTICIPANT.exec(first)?.[1]));
   const [head] = heads;
-  return head !== undefined && words.size === 1 && !words.has(undefined)
+  // Other titles may stand above "Group 1" or "student01".
+  const mayBeMoodle =
+    head !== undefined && (['identifier', 'id'].includes(head) || !BY_NAME.has(head));
+  return mayBeMoodle && words.size === 1 && !words.has(undefined)
     ? new Map([[head, 'moodleParticipant']])
     : undefined;
 }

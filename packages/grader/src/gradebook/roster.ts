@@ -170,6 +170,9 @@ function nameOf({ name, firstName, lastName }: Cells): string | undefined {
 const STAFF =
   /instructor|teacher|assistant|\bta\b|reader|grader|observer|designer|manager|lehrende|trainer|dozent|tutor|enseignant|profes|docent/i;
 
+/** Cells of students who work alone. As a group, they would all get one score. */
+const NO_GROUP = /^(none|no (group|team)|#?n\/a|solo|alone|individual|tbd|\?+)$/i;
+
 /** Unifies spellings of a group (`One`, `one`), so that its members stay together. */
 function unifyGroups(all: readonly Cells[]): void {
   for (const column of ['group', 'section'] as const) {
@@ -232,7 +235,7 @@ function studentOf(
     id,
     name: nameOf(cells) ?? id,
     section: cells.section ?? cells.sectionOrGroup,
-    group: cells.group,
+    group: NO_GROUP.test(cells.group ?? '') ? undefined : cells.group,
     extension,
     timeMultiplier: number('timeMultiplier', 1, 'a factor of 1 or more, as "1.5"'),
     lateDaysUsed: number('lateDaysUsed', 0, 'a number of days'),

@@ -13,7 +13,7 @@ export interface FollowUp {
   readonly why: string;
 }
 
-/** Students without a hand-in in time, with one that could not run or ran out of time, without a final score, or without a row for Moodle. */
+/** Students who have no final score, no row for Moodle, or a score that may not reflect their work. */
 export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonly FollowUp[] {
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   return book.students.flatMap((grade) => {
@@ -22,6 +22,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
     const reasons = [
       reasonOf(grade, book),
       lackOfTime(grade),
+      disagreement(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
     ].filter((reason) => reason !== undefined);
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
@@ -39,6 +40,17 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   if (problem !== undefined) return `${problem} (${score})`;
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
   return ofLatest === undefined ? undefined : `an earlier hand-in counts. ${ofLatest} (${score})`;
+}
+
+/** The roster's groups may be tutorials, whose members each handed in their own work. */
+function disagreement({ student, partners, attempts, attempt }: StudentGrade): string | undefined {
+  const readable = attempts
+    .map(({ handIn }) => handIn)
+    .filter(({ submission }) => submission !== '');
+  const latest = new Map(readable.map((handIn) => [handIn.student, handIn.submission]));
+  const { size } = new Set(latest.values());
+  if (partners.length === 0 || attempt === undefined || size < 2) return undefined;
+  return `the group "${student.group}" has different code from ${size} members, and that of ${attempt.handIn.student} counts for all`;
 }
 
 /** Right code may be slow, or the machine. */

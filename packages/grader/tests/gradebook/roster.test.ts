@@ -7,6 +7,22 @@ const parse = (...lines: readonly string[]): readonly Student[] =>
   parseRoster('roster.csv', lines.join('\n'));
 
 describe('a roster', () => {
+  it('is no worksheet of Moodle only because its first column has a word and a number', () => {
+    expect(parse('team,student', 'Group 1,ada')).toMatchObject([{ id: 'ada', group: 'Group 1' }]);
+    expect(parse('student', 'student01')).toEqual([{ id: 'student01', name: 'student01' }]);
+  });
+
+  it.each(['none', 'N/A', 'No group', 'solo', '?', '#N/A'])('makes no group of "%s"', (cell) => {
+    expect(parse('student,group', `ada,${cell}`)).toEqual([{ id: 'ada', name: 'ada' }]);
+  });
+
+  it('names a misspelt column that was added to an export', () => {
+    const notes: string[] = [];
+    const text = 'Student,ID,SIS Login ID,Lab 1 (7),extention\nAda,1,ada,5,48';
+    parseRoster('roster.csv', text, { onNote: (note) => notes.push(note) });
+    expect(notes).toEqual(['roster.csv: not used: "extention"']);
+  });
+
   it('is read with all columns', () => {
     const [ada, bob] = parse(
       'student,name,email,section,group,extension,time multiplier,late days used,canvas,SIS User ID,SIS Login ID,moodle,gradescope,github,#note',

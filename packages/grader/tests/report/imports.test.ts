@@ -220,3 +220,13 @@ it.each(['refused', 'not-loaded'] as const)('follows up a student whose code was
   const all = book({ roster: [ada], handIns: [handIn('ada')], verdicts: failed });
   expect(followUps(all)).toMatchObject([{ why: 'It is Go. (0 points)' }]);
 });
+
+it('follows up partners who handed in different code', () => {
+  const all = aClass({
+    roster: [ada, bob].map((student) => ({ ...student, group: 'Monday' })),
+    rubric: { counts: 'last' },
+  });
+  const why =
+    'the group "Monday" has different code from 2 members, and that of bob counts for all';
+  expect(followUps(all)).toMatchObject([{ why }, { why }]);
+});
