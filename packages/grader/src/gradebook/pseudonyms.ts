@@ -47,7 +47,10 @@ export function anonymised(book: Gradebook, secret: string): Gradebook {
   });
   return {
     ...book,
-    students: book.students.map((grade) => anonymousGrade(grade, secret, redactAll)),
+    // In the order of the roster, the places would tell the names.
+    students: book.students
+      .map((grade) => anonymousGrade(grade, secret, redactAll))
+      .sort((one, other) => (one.student.id < other.student.id ? -1 : 1)),
     unclaimed: book.unclaimed.map((entry) => ({
       ...entry,
       handIn: anonymousHandIn(entry.handIn, pseudonymOf(secret, entry.handIn.student), redactAll),

@@ -49,7 +49,7 @@ describe('an anonymous gradebook', () => {
 
   it('has every score and no name', () => {
     const book = anonymised(named, SECRET);
-    expect(book.students.map(({ points }) => points)).toEqual([5, 1]);
+    expect(book.students.map(({ points }) => points).sort((a, b) => a - b)).toEqual([1, 5]);
     const all = JSON.stringify([jsonLines(book), book]);
     const names = /ada|lovelace|grace\b|hopper|uni\.example|Alphas|nobody-known|"s1"|"s2"/i;
     expect(all.match(names)).toBeNull();
@@ -57,8 +57,14 @@ describe('an anonymous gradebook', () => {
     expect(all).toContain(`src/${pseudonymOf(SECRET, 's1')}.ts:3:1`);
   });
 
+  it('does not reveal the order of the roster', () => {
+    const roster = ['a', 'b', 'c', 'd'].map((id) => ({ id, name: id }));
+    const lines = (order: typeof roster) => jsonLines(anonymised(book({ roster: order }), SECRET));
+    expect(lines(roster.toReversed())).toBe(lines(roster));
+  });
+
   it('keeps sections and the students of comments', () => {
-    const [first] = anonymised(named, SECRET).students;
+    const first = anonymised(named, SECRET).students.find(({ points }) => points === 5);
     expect(first?.student).toEqual({
       id: pseudonymOf(SECRET, 's1'),
       name: pseudonymOf(SECRET, 's1'),
