@@ -3,6 +3,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { points, sumOf } from '../gradebook/points.ts';
 import { scoreSteps } from './score-steps.ts';
 import { type ReportedTest, reportedTests } from './reported-test.ts';
+import { whyUnrun } from './unrun.ts';
 
 /**
  * The result in the format of GitHub’s autograding reporter. The reporter adds up the tests, so points that the rules add or
@@ -14,15 +15,17 @@ export function classroomResult(grade: StudentGrade, { lab }: Pick<Round, 'lab'>
   const tests = reportedTests(grade, 'student');
   const rules = points(grade.points - sumOf(tests.map(({ earned }) => earned)));
   const statuses = tests.map(statusOf);
+  // The result travels in an environment variable of at most 128 KiB, so a reason for all tests is given once.
+  const isUnrun = whyUnrun(grade) !== undefined;
   const result = {
     version: 1,
     status: (['error', 'fail'] as const).find((status) => statuses.includes(status)) ?? 'pass',
     max_score: grade.worth,
     tests: [
-      ...tests.map((test) => ({
+      ...tests.map((test, at) => ({
         name: test.name,
         status: statusOf(test),
-        message: test.message,
+        message: isUnrun && at > 0 ? 'The code could not be run.' : test.message,
         ...placeOf(test.place),
         test_code: test.isHidden ? '' : `npx netsplit test ${lab} ${test.id}`,
         execution_time: `${Math.round(test.seconds * 1000)}ms`,

@@ -44,12 +44,13 @@ export async function moodleFeedback(
 }
 
 function participantOf({ student, attempts }: StudentGrade): string | undefined {
-  if (student.moodleParticipant !== undefined) return student.moodleParticipant;
   // A group's hand-in names only the one who uploaded it.
-  if (student.group !== undefined) return undefined;
-  return attempts
+  if (student.group !== undefined) return student.moodleParticipant;
+  // Each assignment has other numbers, and the roster may be the worksheet of an earlier one.
+  const downloaded = attempts
     .map(({ handIn }) => handIn.who?.moodleParticipant)
     .find((participant) => participant !== undefined);
+  return downloaded ?? student.moodleParticipant;
 }
 
 /** Moodle reads the participant's number after the first `_`. */

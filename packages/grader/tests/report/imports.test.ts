@@ -6,6 +6,7 @@ import type { Student } from '../../src/gradebook/roster.ts';
 import type { RubricInput } from '../../src/gradebook/rubric.ts';
 import { variantProblem } from '../../src/intake/variant.ts';
 import { canvasCsv } from '../../src/report/canvas.ts';
+import { classroomResult } from '../../src/report/classroom.ts';
 import { followUpCsv, followUps } from '../../src/report/follow-up.ts';
 import { moodleFeedback } from '../../src/report/moodle-feedback.ts';
 import { moodleCsv } from '../../src/report/moodle.ts';
@@ -229,4 +230,19 @@ it('follows up partners who handed in different code', () => {
   const why =
     'the group "Monday" has different code from 2 members, and that of bob counts for all';
   expect(followUps(all)).toMatchObject([{ why }, { why }]);
+});
+
+it('addresses Moodle’s feedback by the download, if the roster is of another assignment', async () => {
+  const handIns = [handIn('Ada_555', { who: { name: 'Ada', moodleParticipant: '555' } })];
+  const all = book({ roster: [ada], handIns, verdicts: verdicts('hash-of-Ada_555') });
+  expect((await moodleFeedback(all))?.includes('Ada_555_assignsubmission')).toBe(true);
+});
+
+it('gives GitHub’s reporter the reason for unloaded code once', () => {
+  const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], {
+    why: 'not-loaded',
+    message: 'Typo.',
+  });
+  const { students, round } = book({ handIns: [handIn('ada')], verdicts: failed });
+  expect(classroomResult(students[0], round).match(/Typo/g)).toHaveLength(1);
 });
