@@ -182,6 +182,17 @@ describe.sequential('a class that is graded', () => {
       unclaimed: [{ student: 'alice', why: 'the roster has no student of this name' }],
     });
     expect(existsSync(join(dir, 'elsewhere/students/carl/report.html'))).toBe(true);
+    const { stdout } = await typed(
+      { dir },
+      'grade',
+      'report',
+      ...OUT,
+      '--roster',
+      'roster.csv',
+      '--to',
+      'elsewhere',
+    );
+    expect(stdout).toContain('Decision 3 has no effect: the class has no student alice.');
   });
 
   test('is reported without names, with a kept secret', async () => {

@@ -1,5 +1,6 @@
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute } from './attribution.ts';
+import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
@@ -41,7 +42,7 @@ export function forgetPlan(
     names: known === undefined ? [student] : namesOf(known),
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
-    decisions: kept.decisions
+    decisions: withCurrentIds(kept.decisions, kept.handIns, kept.roster)
       .filter((decision) => decision.student?.trim().toLowerCase() === student.trim().toLowerCase())
       .map(({ id }) => id),
     kept: [

@@ -5,6 +5,7 @@ import { type HandInFact, withFacts } from './hand-in-facts.ts';
 import { attribute, type Party, type Unclaimed } from './attribution.ts';
 import { type ClassicMistakes, likelyMistakes } from './mistakes.ts';
 import { points, pointsText, sumOf } from './points.ts';
+import { withCurrentIds } from './renamed.ts';
 import { keyOf } from './student-index.ts';
 import type { Student } from './roster.ts';
 import type { Rubric } from './rubric.ts';
@@ -55,7 +56,7 @@ export function gradebookOf(input: GradebookInput): Gradebook {
   const { round, rubric, roster, labPoints, decisions = [], facts = [] } = input;
   const worth = worthOf(round, rubric, labPoints);
   const verdicts = bySubmission(input.verdicts);
-  const rulings = rulingsOf(decisions);
+  const rulings = rulingsOf(withCurrentIds(decisions, input.handIns, roster));
   const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster);
   const own = new Set(input.handIns.map(({ student }) => keyOf(student)));
   const { parties, unused } = withTimes(attributed.parties, facts, own);

@@ -165,6 +165,13 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
+  const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
+  for (const { decision, student } of book.rulings.overrides) {
+    if (ids.has(student.trim().toLowerCase())) continue;
+    terminal.say(
+      yellow(`Decision ${decision} has no effect: the class has no student ${student}.`),
+    );
+  }
   terminal.say(`For you: ${desk.shown(join(folder, 'class.html'))}`);
   terminal.say(dim(`For each student: ${desk.shown(join(folder, 'students'))}`));
   if (!book.isAnonymous) {

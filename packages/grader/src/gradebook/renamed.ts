@@ -1,0 +1,38 @@
+import type { Decision, HandIn } from '../class/records.ts';
+import { attribute } from './attribution.ts';
+import type { Student } from './roster.ts';
+import { keyOf } from './student-index.ts';
+
+/**
+ * Gives decisions the ids of today's roster. A decision keeps the id that its student had then: another column of the roster, or
+ * without a roster the name of a hand-in. Personal names and platforms' numbers are not compared, because they may equal the
+ * id of a student who has left.
+ */
+export function withCurrentIds(
+  decisions: readonly Decision[],
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+): readonly Decision[] {
+  if (roster === undefined || decisions.length === 0) return decisions;
+  const singles = roster.map(({ group: _group, ...student }) => student);
+  const owners = new Map<string, Set<string>>();
+  for (const { members, handIns: own } of attribute(handIns, singles).parties) {
+    for (const { id, email, login, sisId, moodleId, github } of members) {
+      for (const name of [
+        email,
+        login,
+        sisId,
+        moodleId,
+        github,
+        ...own.map(({ student }) => student),
+      ]) {
+        if (name !== undefined) owners.set(keyOf(name), new Set(owners.get(keyOf(name))).add(id));
+      }
+    }
+  }
+  for (const { id } of roster) owners.delete(keyOf(id));
+  return decisions.map((decision) => {
+    const [id, other] = owners.get(keyOf(decision.student ?? '')) ?? [];
+    return id === undefined || other !== undefined ? decision : { ...decision, student: id };
+  });
+}

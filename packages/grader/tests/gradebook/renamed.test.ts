@@ -1,0 +1,25 @@
+// A decision keeps the id that its student had then. The roster may come later, or change.
+
+import { expect, test } from 'vitest';
+import { forgetPlan } from '../../src/index.ts';
+import { book, decision, handIn } from './a-class.ts';
+
+const roster = [
+  { id: 's1', name: 'Ada', canvasId: '7', email: 'ada@uni.example', group: 'g' },
+  { id: 's2', name: 'Bob', group: 'g' },
+];
+const handIns = [handIn('lovelace_7', { who: { canvasId: '7', name: 'lovelace' } })];
+const overriding = (student: string) => ({
+  roster,
+  handIns,
+  decisions: [decision(1, { kind: 'override', student, data: { points: 4 } })],
+});
+
+test.each(['lovelace_7', 'ada@uni.example'])('a decision about %s follows its student', (name) => {
+  expect(book(overriding(name)).students.map(({ points }) => points)).toEqual([4, 0]);
+  expect(forgetPlan('s1', overriding(name)).decisions).toEqual([1]);
+});
+
+test.each(['bob', '7'])('a decision about the former student %s passes to no other', (name) => {
+  expect(book(overriding(name)).students.map(({ points }) => points)).toEqual([0, 0]);
+});
