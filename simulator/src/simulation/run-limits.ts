@@ -2,6 +2,7 @@ import type { ClientOperation } from '../client/operation.ts';
 import { laterUs } from '../clock/virtual-time.ts';
 import { waitingAt } from './cluster-node.ts';
 import type { Kernel } from './kernel.ts';
+import { atOnce } from '../value/slips.ts';
 
 /** The goal and the limits of a run. All limits count from its beginning. */
 export interface RunLimits {
@@ -74,7 +75,7 @@ export class RunWatch {
   reached(): RunEnd['ended'] | undefined {
     const { goal, wall } = this.#limits;
     const { pendingCount, eventCount } = this.#place;
-    if (goal === undefined ? pendingCount === 0 : goal()) return 'goal';
+    if (goal === undefined ? pendingCount === 0 : atOnce('the goal', goal())) return 'goal';
     if (pendingCount === 0) return 'stuck';
     if (eventCount >= this.#lastEvent) return 'events';
     if (wall !== undefined && wall.now() >= this.#wallEnd) return 'wall time';

@@ -6,6 +6,7 @@ import { handle } from './handling.ts';
 import type { Kernel } from './kernel.ts';
 import type { Recording } from './recording.ts';
 import { type RunEnd, type RunLimits, type RunPlace, RunWatch, waitingIn } from './run-limits.ts';
+import { atOnce } from '../value/slips.ts';
 
 /**
  * Takes and handles the events of a run until a goal or a limit is reached. After a failed handler it
@@ -48,7 +49,7 @@ export class RunLoop {
   runUntil(goal: () => boolean, withinMs: number): boolean {
     const untilUs = laterUs(this.#kernel.nowUs, withinMs, 'withinMs');
     this.#isStopped = false;
-    while (!goal()) {
+    for (let isReached = atOnce('the goal', goal()); !isReached; isReached = goal()) {
       if (this.#isStopped) return false;
       if (this.step(untilUs)) continue;
       this.#kernel.nowUs = Math.max(this.#kernel.nowUs, untilUs);
@@ -82,7 +83,7 @@ export class RunLoop {
     const kernel = this.#kernel;
     const untilUs = laterUs(kernel.nowUs, withinMs, 'withinMs');
     this.#isStopped = false;
-    while (!goal()) {
+    for (let isReached = atOnce('the goal', goal()); !isReached; isReached = goal()) {
       if (this.#isStopped) return false;
       const event = this.#takeNext(untilUs);
       if (event === undefined) {

@@ -7,9 +7,34 @@ import { faultSchema, type Fault } from '../fault/fault.ts';
 import type { NetworkConditions } from '../network/conditions.ts';
 import type { NodeId } from '../node/names.ts';
 import type { SimulationOptions } from './options.ts';
+import { expectNoNearMiss, expectOptions } from '../value/slips.ts';
+
+const OPTIONS = {
+  seed: true,
+  nodes: true,
+  network: true,
+  faults: true,
+  syncMs: true,
+  observe: true,
+  record: true,
+  scheduler: true,
+  values: true,
+  maxEvents: true,
+} as const;
+const CONDITIONS = {
+  delayMs: true,
+  lossProbability: true,
+  burstLoss: true,
+  duplicateProbability: true,
+  corruptProbability: true,
+  bytesPerSecond: true,
+  maxQueued: true,
+  fifo: true,
+} as const;
 
 /** @throws {RangeError} with the invalid option and what is valid */
 export function validateOptions(options: SimulationOptions): void {
+  expectNoNearMiss('a simulation', options, OPTIONS, { network: CONDITIONS });
   const { seed, nodes, network = {}, faults = [], maxEvents = 1 } = options;
   if (typeof seed !== 'string' && !(typeof seed === 'number' && !Number.isNaN(seed))) {
     throw new RangeError(`the seed is ${shown(seed)}: give a number or a text`);
@@ -61,8 +86,10 @@ function expectNames(nodes: SimulationOptions['nodes']): ReadonlySet<NodeId> {
 }
 
 function expectNetwork(network: NetworkConditions, names: ReadonlySet<NodeId>): void {
+  expectOptions('network', network, { ...CONDITIONS, links: true });
   expectDistribution(network.delayMs, 'network.delayMs');
   for (const link of network.links ?? []) {
+    expectOptions('a link', link, { ...CONDITIONS, from: true, to: true });
     for (const name of [link.from, link.to]) {
       if (names.has(name)) continue;
       throw new RangeError(
