@@ -55,8 +55,15 @@ export function validateHistory(history: History): void {
     const { id, outcome, invokedAt, returnedAt } = operation;
     if (ids.has(id)) throw new HistoryError(operation, 'has the id of another one');
     ids.add(id);
-    if (Number.isNaN(invokedAt)) throw new HistoryError(operation, 'is invoked at no time');
+    if (invokedAt === undefined || Number.isNaN(invokedAt))
+      throw new HistoryError(operation, 'is invoked at no time');
     if (outcome === 'info') continue;
+    if (outcome !== 'ok' && outcome !== 'fail') {
+      throw new HistoryError(
+        operation,
+        `has the outcome ${JSON.stringify(outcome)}: give ok, fail or info`,
+      );
+    }
     if (returnedAt === undefined) {
       throw new HistoryError(
         operation,

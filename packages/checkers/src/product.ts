@@ -1,5 +1,6 @@
 import type { History } from './history.ts';
 import type { Model } from './model.ts';
+import { nextState } from './next-state.ts';
 
 /**
  * Combines the parts of a model into one object, whose state holds the state of every part. This is for
@@ -19,7 +20,7 @@ export function productOf(model: Model, history: History): Model {
       const parts = state as Parts;
       const part = String(partition(input));
       const before = Object.hasOwn(parts, part) ? parts[part] : model.initial();
-      const after = model.step(before, input, output);
+      const after = nextState(model, before, input, output);
       return after === undefined ? undefined : { ...parts, [part]: after };
     },
     describeState: (state) => {

@@ -1,6 +1,8 @@
 import { Interner } from './interner.ts';
 import type { Model } from './model.ts';
 import { textOf } from './value.ts';
+import { nextState } from './next-state.ts';
+import { ModelError } from './own-model.ts';
 
 /** An operation's input and, if it is known, its output. */
 interface Kind {
@@ -22,6 +24,7 @@ export class Steps {
    * state plus 2.
    */
   readonly #rows: (Int32Array | undefined)[] = [];
+  #watched = 0;
   #cells = 0;
   /**
    * A hash table of recent steps, for when there is no room for more rows. A slot has the state, kind and answer of the last step
@@ -88,11 +91,22 @@ export class Steps {
 
   #ask(state: number, kind: number): number {
     const { input, output } = this.#kinds[kind] as Kind;
-    const next = this.#model.step(this.states.at(state), input, output);
+    const before = this.states.at(state);
+    const next = nextState(this.#model, before, input, output);
+    const isWatched =
+      typeof before === 'object' && (next === before || this.#watched++ < WATCHED_STEPS);
+    if (isWatched && this.states.idOf(before) !== state) {
+      throw new ModelError(
+        `step changed the state that it was given, for ${textOf(input)}: return a changed copy`,
+      );
+    }
+    if (next !== undefined && next === before) return state;
     return next === undefined ? -1 : this.states.idOf(next);
   }
 }
 
+/** After so many steps, only one that returns its own state is checked for having changed it. */
+const WATCHED_STEPS = 16;
 /** Limits the rows to 4 MB. */
 const MOST_CELLS = 1 << 20;
 const RECENT = 1 << 16;

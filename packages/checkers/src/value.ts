@@ -30,7 +30,21 @@ export function textOf(value: unknown): string {
     if (field === undefined) continue;
     text += `${text === '' ? '' : ','}${JSON.stringify(key)}:${textOf(field)}`;
   }
-  return `{${text}}`;
+  return text === '' ? textWithoutFields(value) : `{${text}}`;
+}
+
+/** @throws {RangeError} for an object that hides its content: all of its class would count as equal */
+function textWithoutFields(value: object): string {
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype === null || Object.getPrototypeOf(prototype) === null) return '{}';
+  const { name } = value.constructor;
+  if (value instanceof Date) return `Date(${value.toJSON()})`;
+  if (value instanceof Map || value instanceof Set)
+    return `${name}(${[...value].map(textOf).sort().join(',')})`;
+  if (ArrayBuffer.isView(value) || Object.keys(value).length > 0) return '{}';
+  throw new RangeError(
+    `a ${name} has no fields to compare: states, inputs and outputs are plain data`,
+  );
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -49,6 +63,7 @@ function haveSameFields(one: Fields, other: Fields): boolean {
   const keys = Object.keys(one);
   const otherKeys = Object.keys(other);
   return (
+    keys.length > 0 &&
     keys.length === otherKeys.length &&
     keys.every((key, at) => key === otherKeys[at] && one[key] === other[key])
   );

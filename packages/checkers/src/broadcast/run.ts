@@ -57,6 +57,8 @@ export function violated(why: string, evidence: readonly number[]): BroadcastVer
   return { verdict: 'violated', why, evidence: evidence.toSorted((one, other) => one - other) };
 }
 
+const KINDS = ['broadcast', 'deliver', 'crash'];
+
 export interface IndexedRun {
   /** Message → the position of its broadcast in `events`. */
   readonly broadcastAt: ReadonlyMap<string, number>;
@@ -71,6 +73,15 @@ export function indexRun({ processes, events }: BroadcastRun): IndexedRun {
   const deliveredAt = new Map(processes.map((process) => [process, new Map<string, number>()]));
   const crashed = new Set<string>();
   for (const [at, event] of events.entries()) {
+    if (!KINDS.includes(event.kind)) {
+      throw new BroadcastRunError(
+        at,
+        `is of kind "${event.kind}": give one of ${KINDS.join(', ')}`,
+      );
+    }
+    if (event.kind !== 'crash' && typeof event.message === 'object' && event.message !== null) {
+      throw new BroadcastRunError(at, 'has an object as its message: give a unique text');
+    }
     const delivered = deliveredAt.get(event.process);
     if (delivered === undefined) {
       throw new BroadcastRunError(at, `is of ${event.process}, which is not among the processes`);

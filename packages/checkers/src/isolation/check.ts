@@ -1,3 +1,4 @@
+import { expectOneOf } from '@netsplit/simulator/parts';
 import type { Budget } from '../budget.ts';
 import { componentsOf, type Walk } from './components.ts';
 import { type Pattern, RemainingBudget, shortestCycle } from './cycle.ts';
@@ -59,6 +60,8 @@ export function checkIsolation(
   transactions: readonly Transaction[],
   { level = 'serializable', ...budget }: IsolationOptions = {},
 ): Isolation {
+  expectOneOf('level', level, isolationLevels);
+  expectKnownWords(transactions);
   const remaining = new RemainingBudget(budget);
   const graph = new DependencyGraph(transactions.length);
   const findings = new Findings(transactions, graph);
@@ -92,6 +95,16 @@ export function checkIsolation(
 export interface IsolationOptions extends Pick<Budget, 'maxSteps' | 'maxMs'> {
   /** The level that the history has to keep. Default: serializable. */
   readonly level?: IsolationLevel;
+}
+
+/** A transaction or a step with another word would be left out, and its anomalies with it. */
+function expectKnownWords(transactions: readonly Transaction[]): void {
+  const outcomes = ['ok', 'fail', 'info'];
+  const kinds = ['read', 'write', 'append'];
+  for (const { outcome, steps } of transactions) {
+    expectOneOf('the outcome of a transaction', outcome, outcomes);
+    for (const { kind } of steps) expectOneOf('the kind of a step', kind, kinds);
+  }
 }
 
 function hasLists(transactions: readonly Transaction[]): boolean {

@@ -44,6 +44,8 @@ export class MembershipRunError extends Error {
   }
 }
 
+const KINDS = ['crash', 'restart', 'suspect', 'trust'];
+
 /** @throws {MembershipRunError} for the first event that cannot happen */
 export function validateMembershipRun({ processes, events, endMs }: MembershipRun): void {
   if (!(endMs >= 0 && endMs < Infinity))
@@ -53,6 +55,9 @@ export function validateMembershipRun({ processes, events, endMs }: MembershipRu
   let nowMs = 0;
   for (const [at, event] of events.entries()) {
     const refuse = (what: string) => new MembershipRunError(at, what);
+    if (!KINDS.includes(event.kind)) {
+      throw refuse(`is of kind "${event.kind}": give one of ${KINDS.join(', ')}`);
+    }
     if (!(event.atMs >= nowMs)) throw refuse(`is at ${event.atMs} ms, after one at ${nowMs} ms`);
     if (event.atMs > endMs) throw refuse(`is at ${event.atMs} ms, and the run ends at ${endMs} ms`);
     nowMs = event.atMs;

@@ -1,4 +1,7 @@
 import type { Model } from '../model.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['add', 'read'];
 
 /** An operation on a counter. */
 export type CounterInput =
@@ -14,6 +17,7 @@ export function counter(): Model<number, CounterInput, CounterOutput> {
     name: 'counter',
     initial: () => 0,
     step(count, input, output) {
+      expectKind(input.kind, KINDS);
       const after = input.kind === 'add' ? count + Number(input.value) : count;
       const isKnown = output !== undefined && (output !== null || input.kind === 'read');
       return isKnown && output !== after ? undefined : after;

@@ -1,5 +1,8 @@
 import type { Model } from '../model.ts';
 import { isSame, textOf, type Value } from '../value.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['get', 'put', 'append'];
 
 /** An operation on a key-value store. */
 export type KvInput =
@@ -20,6 +23,7 @@ export function kv(): Model<Value, KvInput, KvOutput> {
     name: 'kv',
     initial: () => '',
     step(state, input, output) {
+      expectKind(input.kind, KINDS);
       switch (input.kind) {
         case 'get':
           return output === undefined || isSame(plain(output), state) ? state : undefined;

@@ -1,5 +1,8 @@
 import type { Model } from '../model.ts';
 import { textOf, type Value } from '../value.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['acquire', 'release'];
 
 /** An operation on a lock, with its owner, which may differ from the calling process. */
 export interface LockInput {
@@ -24,6 +27,7 @@ export function lock(): Model<Value, LockInput, LockOutput> {
     name: 'lock',
     initial: () => null,
     step(holder, { kind, owner }, output) {
+      expectKind(kind, KINDS);
       const can = kind === 'acquire' ? holder === null : holder === owner;
       if (output === false) return can ? undefined : holder;
       if (can) return kind === 'acquire' ? owner : null;

@@ -1,5 +1,8 @@
 import type { Model } from '../model.ts';
 import { isSame, textOf, type Value } from '../value.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['enqueue', 'dequeue'];
 
 /** An operation on a queue: add a value at the end, or remove the first. */
 export type QueueInput =
@@ -15,6 +18,7 @@ export function queue(): Model<readonly Value[], QueueInput, QueueOutput> {
     name: 'queue',
     initial: () => [],
     step(state, input, output) {
+      expectKind(input.kind, KINDS);
       if (input.kind === 'enqueue') return [...state, input.value];
       const first = state[0] ?? null;
       if (output !== undefined && !isSame(output, first)) return undefined;

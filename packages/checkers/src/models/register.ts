@@ -1,5 +1,8 @@
 import type { Model } from '../model.ts';
 import { isSame, textOf, type Value } from '../value.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['read', 'write', 'cas'];
 
 /** An operation on a register: read, write, or compare-and-set. */
 export type RegisterInput =
@@ -17,6 +20,7 @@ export function register(initial: Value = null): Model<Value, RegisterInput, Reg
     name: 'register',
     initial: () => initial,
     step(state, input, output) {
+      expectKind(input.kind, KINDS);
       switch (input.kind) {
         case 'read':
           return output === undefined || isSame(output, state) ? state : undefined;

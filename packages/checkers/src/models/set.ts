@@ -1,5 +1,8 @@
 import type { Model } from '../model.ts';
 import { isSame, textOf, type Value } from '../value.ts';
+import { expectKind } from './expect-kind.ts';
+
+const KINDS = ['add', 'remove', 'contains', 'read'];
 
 /** An operation on a set. Two values are equal if their texts are ({@link textOf}). */
 export type SetInput =
@@ -21,6 +24,7 @@ export function set(): Model<readonly string[], SetInput, SetOutput> {
     name: 'set',
     initial: () => [],
     step(state, input, output) {
+      expectKind(input.kind, KINDS);
       if (input.kind === 'read') {
         return output === undefined || isSame(membersIn(output), state) ? state : undefined;
       }

@@ -119,5 +119,8 @@ export function timeIn(value: unknown): number | undefined {
   const number = Number(value);
   if (Number.isFinite(number)) return number;
   const date = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d/.test(value) ? Date.parse(value) : Number.NaN;
-  return Number.isNaN(date) ? undefined : date;
+  if (Number.isNaN(date)) return undefined;
+  // Date.parse drops these digits, and all operations of one millisecond would overlap.
+  const belowMs = /:\d\d\.\d{3}(\d+)/.exec(value)?.[1] ?? '0';
+  return date + Number(`0.${belowMs}`);
 }

@@ -42,7 +42,7 @@ export interface HistoryFile {
   readonly isKeyed: boolean;
   /** The meaning that was assumed for failed compare-and-sets; absent if there are none. */
   readonly failedCas?: FailedCas;
-  /** Describes the lines that were skipped. */
+  /** Describes the lines that were skipped, and warns of a history in which nothing succeeded. */
   readonly notes: readonly string[];
 }
 
@@ -61,9 +61,22 @@ export function readHistoryFile(
   const read = sourceOf(text, format, model, options.meaning);
   if ('history' in read) {
     validate(read.history);
-    return { history: read.history, format, isKeyed: read.isKeyed ?? false, notes: [] };
+    return {
+      history: read.history,
+      format,
+      isKeyed: read.isKeyed ?? false,
+      notes: notesOn(read.history),
+    };
   }
-  return { ...historyOfLog(read, model, options.failedCas), format, notes: read.notes };
+  const log = historyOfLog(read, model, options.failedCas);
+  return { ...log, format, notes: [...read.notes, ...notesOn(log.history)] };
+}
+
+function notesOn(history: History): string[] {
+  const hasSuccess = history.some(({ outcome }) => outcome === 'ok');
+  return hasSuccess
+    ? []
+    : ['no operation is known to have succeeded, so the history proves nothing'];
 }
 
 /**

@@ -85,6 +85,16 @@ function operationOf(
       `its outcome is ${JSON.stringify(fields['outcome'])}: say ok, fail (it did not happen) or info (nobody knows)`,
     );
   }
+  const hasEnded =
+    mixed !== undefined ||
+    (fields['outcome'] ?? '') !== '' ||
+    /\d/.test(String(fields['returnedAt']));
+  if (outcome === 'ok' && hasEnded && returnedAt === undefined) {
+    throw new HistoryFileError(
+      line,
+      'it does not say when it returned: give it an end, as a number or as 2026-03-01T10:00:00Z',
+    );
+  }
   if (outcome === 'info' || returnedAt === undefined) return { ...common, outcome: 'info' };
   if (returnedAt < invokedAt) throw new HistoryFileError(line, 'it returned before it was invoked');
   if (outcome === 'fail') return { ...common, outcome, returnedAt };

@@ -1,3 +1,4 @@
+import { expectOneOf } from '@netsplit/simulator/parts';
 import { type AnyHistory, asHistory } from '../readers/client-history.ts';
 import { type Access, type Accesses, accessesOf, isOpen } from '../accesses.ts';
 import type { Operation } from '../history.ts';
@@ -51,6 +52,7 @@ export function checkSessionGuarantee(
   operations: AnyHistory,
   guarantee: SessionGuarantee,
 ): Ordering {
+  expectOneOf('the guarantee', guarantee, sessionGuarantees);
   const history = asHistory(operations);
   const accesses = accessesOf(history);
   if ('unclear' in accesses) return { verdict: 'unknown', why: accesses.unclear };

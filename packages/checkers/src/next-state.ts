@@ -1,0 +1,21 @@
+import type { Model } from './model.ts';
+import { ModelError } from './own-model.ts';
+import { textOf } from './value.ts';
+
+/**
+ * Takes a step of a model.
+ *
+ * @throws {ModelError} if it refuses with `false`, or with `[false, state]` as in Porcupine. Taken for a state, that would let any history pass
+ */
+export function nextState(model: Model, state: unknown, input: unknown, output: unknown): unknown {
+  const next = model.step(state, input, output);
+  const answer: unknown = Array.isArray(next) && next.length === 2 ? next[0] : next;
+  if (typeof answer !== 'boolean') return next;
+  // An object may well hold booleans: from the start, from an operation, or in the place of nothing.
+  const initial = model.initial();
+  if (/true|false/.test(textOf([initial, state, input]))) return next;
+  if (answer === output || (next === true && initial === null)) return next;
+  throw new ModelError(
+    `step(${textOf(state)}, ${textOf(input)}, ${textOf(output)}) returned ${textOf(next)}: return the next state, or undefined if that output is not possible. If this is a state, put it into an object`,
+  );
+}

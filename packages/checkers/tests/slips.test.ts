@@ -1,0 +1,134 @@
+// A slip in a history or a model must not let a stale read pass.
+import { expect, test } from 'vitest';
+import {
+  checkIsolation,
+  checkLinearizability,
+  checkNoCreation,
+  checkSequentialConsistency,
+  checkSessionGuarantee,
+  checkStrongAccuracy,
+  type History,
+  lock,
+  type Model,
+  readHistory,
+  readHistoryFile,
+  register,
+} from '../src/index.ts';
+
+const stale = (value: unknown = 1, read: object = {}): History => [
+  {
+    id: 1,
+    process: 'a',
+    input: { kind: 'write', value },
+    invokedAt: 0,
+    returnedAt: 1,
+    outcome: 'ok',
+  },
+  {
+    id: 2,
+    process: 'a',
+    input: { kind: 'read' },
+    invokedAt: 2,
+    returnedAt: 3,
+    outcome: 'ok',
+    output: 0,
+    ...read,
+  },
+];
+const verdictOf = (history: History, model: Model = register()) =>
+  checkLinearizability(history, model).verdict;
+const own = <State>(
+  initial: State,
+  step: (state: State, input: { value?: number }, output: unknown) => unknown,
+) => ({ name: 'own', initial: () => initial, step }) as Model;
+const isolationOf = (more: object) =>
+  checkIsolation([{ id: 1, process: 1, outcome: 'ok', steps: [], ...more }]);
+const table = (...rows: string[]) =>
+  ['client,operation,value,start,end,status', ...rows].join('\n');
+const run = (event: object) => ({ processes: ['p', 'q'], events: [event as never], endMs: 1 });
+
+test('a Map is a state like any other', () => {
+  const model = own(new Map([['x', 0]]), (state, { value }, output) => {
+    if (value !== undefined) return new Map([['x', value]]);
+    return state.get('x') === output ? state : undefined;
+  });
+  expect(verdictOf(stale(), model)).toBe('not-linearizable');
+  expect(verdictOf(stale(0), model)).toBe('linearizable');
+});
+
+test('dates and sets are compared by content', () => {
+  expect(verdictOf(stale(new Date(1), { output: new Date(2) }))).toBe('not-linearizable');
+  expect(verdictOf(stale(new Set([1]), { output: new Set([2]) }))).toBe('not-linearizable');
+  expect(verdictOf(stale(new Set([1, 2]), { output: new Set([2, 1]) }))).toBe('linearizable');
+});
+
+test('a register may hold false', () => {
+  expect(verdictOf(stale(false, { output: false }))).toBe('linearizable');
+});
+
+test.each<[string, () => unknown]>([
+  ['"success"', () => verdictOf(stale(1, { outcome: 'success' }))],
+  ['"write" is no operation', () => verdictOf(stale(), lock())],
+  [
+    'returned false',
+    () =>
+      verdictOf(
+        stale(),
+        own(0, () => false),
+      ),
+  ],
+  [
+    'returned [false,0]',
+    () =>
+      verdictOf(
+        stale(),
+        own(0, () => [false, 0]),
+      ),
+  ],
+  [
+    'returned false',
+    () => checkSequentialConsistency(stale(), { ...own(0, () => false), partition: () => 1 }),
+  ],
+  [
+    'Promise',
+    () =>
+      verdictOf(
+        stale(),
+        own(0, async () => undefined),
+      ),
+  ],
+  [
+    'changed the state',
+    () =>
+      verdictOf(
+        stale(),
+        own([0], (state) => [state.push(1)]),
+      ),
+  ],
+  ['"read-your-write"', () => checkSessionGuarantee(stale(), 'read-your-write' as never)],
+  ['"committed"', () => isolationOf({ outcome: 'committed' })],
+  ['"r"', () => isolationOf({ steps: [{ kind: 'r', key: 'x' }] })],
+  ['"serialisable"', () => checkIsolation([], { level: 'serialisable' as never })],
+  ['a unique text', () => checkNoCreation(run({ kind: 'deliver', process: 'p', message: {} }))],
+  ['"delivered"', () => checkNoCreation(run({ kind: 'delivered', process: 'p', message: 'm' }))],
+  [
+    '"suspected"',
+    () => checkStrongAccuracy(run({ kind: 'suspected', observer: 'p', subject: 'q', atMs: 0 })),
+  ],
+  ['when it returned', () => readHistory(table('a,read,1,0,,ok'), 'register')],
+  ['when it returned', () => readHistory(table('a,read,1,0,3ms,'), 'register')],
+])('refuses: %s', (words, check) => {
+  expect(check).toThrow(words);
+});
+
+test('microseconds of a date order operations', () => {
+  const at = (us: number) => `2026-03-01T10:00:00.000${us}Z`;
+  const text = table(`a,write,1,${at(100)},${at(200)},ok`, `b,read,,${at(201)},${at(400)},ok`);
+  expect(verdictOf(readHistory(text, 'register'))).toBe('not-linearizable');
+});
+
+test('a file without a success says that it proves nothing', () => {
+  expect(readHistoryFile(table('a,read,,0,,'), 'register').notes.join()).toContain(
+    'proves nothing',
+  );
+});
