@@ -17,13 +17,14 @@ import type {
   RespondedAct,
   SentAct,
 } from '../contract/act.ts';
+import { atOnce, expectNoNearMiss } from '@netsplit/simulator/parts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
 import { actDescribedBy } from './evidence.ts';
-import type { Protocol } from '../contract/contract.ts';
+import { NO_LAB, type Protocol } from '../contract/contract.ts';
 import { withInputs } from './node-inputs.ts';
 import { factoryOf } from '../contract/given-node.ts';
 import type { Hosting } from '../contract/hosting.ts';
@@ -32,6 +33,21 @@ import { type Operation, Operations } from '../contract/operation.ts';
 import type { RecordedViolation } from '../contract/recorded-violation.ts';
 import { Violated } from '../contract/violation.ts';
 import { unansweredBy, waitingLongest, describeWaiting } from './waiting.ts';
+import { expectCondition } from '../contract/condition.ts';
+
+const OPTIONS = {
+  nodes: true,
+  seed: true,
+  network: true,
+  faults: true,
+  invariants: true,
+  maxEvents: true,
+  maxVirtualMs: true,
+  wallMs: true,
+  scheduler: true,
+  isByHand: true,
+  inputs: true,
+} as const;
 
 /** A cluster whose nodes run in this process or in the jail, depending on `hosting`. */
 export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> {
@@ -66,6 +82,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     place: ClusterPlace = { ordinal: 0 },
     origin?: HostedCluster<P>,
   ) {
+    expectNoNearMiss('a cluster', spec, OPTIONS);
     this.spec = spec;
     this.nodes = Object.keys(spec.nodes);
     this.#hosting = hosting;
@@ -139,6 +156,12 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     let nodes = this.#nodesOf.get(role);
     if (nodes === undefined) {
       nodes = this.nodes.filter((node) => this.spec.nodes[node] === role);
+      const { lab, roles } = this.#hosting.contract;
+      if (nodes.length === 0 && lab === NO_LAB && !Object.hasOwn(roles, role)) {
+        throw new RangeError(
+          `there is no role "${role}": there are ${Object.keys(roles).join(', ')}`,
+        );
+      }
       this.#nodesOf.set(role, nodes);
     }
     return nodes;
@@ -165,7 +188,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     options: Parameters<Cluster<P>['runUntil']>[1],
   ): Promise<void> {
     try {
-      if (await this.#run.until(goal, options.withinMs)) return;
+      if (await this.#run.until(() => atOnce('the goal', goal()), options.withinMs)) return;
     } catch (thrown) {
       if (!(thrown instanceof Violated) || thrown.violation.kind !== 'code') throw thrown;
       const doing = `was waiting for this: ${options.what}`;
@@ -287,6 +310,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   expect(condition: boolean, violated: string, at?: Evidence<P>, advice?: string): void {
+    expectCondition(condition, violated);
     if (!condition) this.#fail(violated, at, advice);
   }
 

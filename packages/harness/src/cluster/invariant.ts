@@ -1,8 +1,10 @@
 import { brief } from '@netsplit/simulator';
+import { atOnce } from '@netsplit/simulator/parts';
 import type { Act, Observer } from '../contract/act.ts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
 import type { Cluster, Invariant, Report } from './cluster.ts';
+import { isAssertion } from '../contract/condition.ts';
 
 /**
  * Makes an invariant. `watch` is called once for each cluster, and returns a function that gets each act, in order, right
@@ -34,6 +36,8 @@ export function invariant<P extends Protocol>(
   return { ...options, rule, watch };
 }
 
+const HOW_TO_WRITE = 'an invariant is written invariant(rule, (report) => (act) => { … })';
+
 /** Makes an observer that checks an invariant on a cluster and reports violations. */
 export function invariantObserver<P extends Protocol>(
   { rule, advice: ownAdvice, watch }: Invariant<P>,
@@ -41,7 +45,8 @@ export function invariantObserver<P extends Protocol>(
   onViolation: (violation: Violation) => void,
 ): Observer<P> {
   let present: Act<P> | undefined;
-  const observer = watch((sentence, at = present, advice = ownAdvice) => {
+  if (typeof watch !== 'function') throw new RangeError(HOW_TO_WRITE);
+  const report: Report<P> = (sentence, at = present, advice = ownAdvice) => {
     const violation = {
       kind: 'invariant',
       rule,
@@ -50,12 +55,21 @@ export function invariantObserver<P extends Protocol>(
       atMs: at?.atMs,
     } as const;
     onViolation(advice === undefined ? violation : { ...violation, advice });
-  }, cluster);
+  };
+  const observer: (act: Act<P>) => unknown = watch(report, cluster);
+  if (typeof observer !== 'function') throw new RangeError(HOW_TO_WRITE);
+  let isPredicate: boolean | undefined;
   return (act) => {
     present = act;
     try {
-      observer(act);
+      const returned = observer(act);
+      if (returned === undefined) return;
+      atOnce('an invariant', returned);
+      if (returned !== false && typeof returned !== 'string') return;
+      isPredicate ??= cannotComplain(watch);
+      if (isPredicate) report(`the invariant returned ${JSON.stringify(returned)}`);
     } catch (error) {
+      if (isAssertion(error)) return report(error.message);
       const value = valueIn(act);
       if (!(error instanceof TypeError) || value === undefined) throw error;
       const sentence = `the test could not read ${value}`;
@@ -63,6 +77,18 @@ export function invariantObserver<P extends Protocol>(
       onViolation({ kind: 'test-error', sentence, stack: error.stack ?? '', event, atMs });
     }
   };
+}
+
+/**
+ * Whether an invariant has no way to fail but its result. Only its text tells: `isBad && report(…)` also returns false,
+ * when all is well.
+ */
+function cannotComplain(watch: (...args: never[]) => unknown): boolean {
+  const text = String(watch);
+  if (/expect|assert|throw|native code/.test(text)) return false;
+  const report = /^(?:[\w\s]*\(\s*)?([\w$]*)\s*(?:[,)]|=>)/.exec(text)?.[1];
+  if (report === undefined) return false;
+  return (text.match(/[\w$]+/g) ?? []).filter((word) => word === report).length <= 1;
 }
 
 /** Names the value that a node gave in an act. Undefined if the act has none. */

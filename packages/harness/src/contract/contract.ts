@@ -73,3 +73,6 @@ export interface Protocol {
   /** The functions that the contract names, by their types; absent in a lab that has none. */
   readonly functions?: object;
 }
+
+/** The `lab` of subjects that a program makes of its own code. */
+export const NO_LAB = 'no-lab';

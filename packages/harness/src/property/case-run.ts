@@ -4,6 +4,7 @@ import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
+import { isAssertion } from '../contract/condition.ts';
 
 /** Runs one case from beginning to end. */
 export async function runCase<P extends Protocol>(
@@ -22,14 +23,37 @@ export async function runCase<P extends Protocol>(
     cluster.heal();
     resumeAll(cluster, faults);
     if (!spec.scene.crashStop) restartAll(cluster);
-    await cluster.runUntil(() => goal(cluster, scene), {
+    await cluster.runUntil(() => withoutSentence(goal(cluster, scene)), {
       withinMs,
       what,
       cause: () => liveness.cause?.(cluster),
     });
   }
-  await spec.check?.(cluster, scene);
+  try {
+    expectNoComplaint(cluster, await spec.check?.(cluster, scene));
+  } catch (thrown) {
+    if (isAssertion(thrown)) cluster.expect(false, thrown.message);
+    throw thrown;
+  }
   return cluster;
+}
+
+/** A property of the explorer says in a sentence why it does not hold. From a goal, that would count as reached. */
+function withoutSentence<Result>(result: Result): Result {
+  if (typeof result !== 'string' || !result.includes(' ')) return result;
+  throw new RangeError(`the goal returned "${result}": return true or false`);
+}
+
+/** The verdicts of checkers that let a run pass. */
+const GOOD_VERDICTS = new Set(['holds', 'linearizable', 'sequential']);
+
+/** Fails the run if `check` returned its finding, as a property of the explorer does. */
+function expectNoComplaint<P extends Protocol>(cluster: Cluster<P>, returned: unknown): void {
+  if (returned === false) cluster.expect(false, 'check returned false');
+  if (typeof returned === 'string') cluster.expect(false, `check returned "${returned}"`);
+  const { verdict } = Object(returned) as { readonly verdict?: unknown };
+  if (typeof verdict !== 'string') return;
+  cluster.expect(GOOD_VERDICTS.has(verdict), `check returned the verdict ${verdict}`);
 }
 
 /** Ends lasting and pending faults of nodes, if the plan has any. */

@@ -25,9 +25,9 @@ export function checkedSearch<P extends Protocol>(
     return search;
   };
   const inOrder = (limit: number): ClusterResult =>
-    finished({ ...cluster, keepsOrder: true }, limit).result();
+    withGoalsDue(finished({ ...cluster, keepsOrder: true }, limit).result());
   const search = finished(cluster, states);
-  const first = search.result();
+  const first = withGoalsDue(search.result());
   if (first.hasMergedOrders !== true) return first;
   const broken = first.properties.find(({ verdict }) => verdict === 'violated');
   if (broken === undefined) {
@@ -43,6 +43,17 @@ export function checkedSearch<P extends Protocol>(
     ({ name, verdict }) => name === broken.name && verdict === 'unknown',
   );
   return isUndecided && !isBroken(second) ? first : second;
+}
+
+/** A test asks that its `sometimes` properties are met within its limit on messages. Otherwise code that only sends would pass. */
+function withGoalsDue(result: ClusterResult): ClusterResult {
+  const properties = result.properties.map((property) =>
+    // Such a property has a run only if the search has seen all states within that limit.
+    property.kind === 'sometimes' && property.verdict === 'unknown' && property.run !== undefined
+      ? { ...property, verdict: 'violated' as const, why: 'no reachable state meets it' }
+      : property,
+  );
+  return { ...result, properties };
 }
 
 function isBroken({ properties }: ClusterResult): boolean {

@@ -16,7 +16,7 @@ export interface ClusterPropertySpec<P extends Protocol>
   readonly invariants?: readonly Invariant<P>[];
   /** Called before the case begins. */
   prepare?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
-  /** Called at the end of a run, after the healing, to check the whole run. */
+  /** Called at the end of a run, to check the whole run. Without `liveness` nothing has healed, and faults may still last. */
   check?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
   /** A goal that must be reached after the case, when the network has healed and nodes have restarted. */
   readonly liveness?: Liveness<P>;

@@ -1,3 +1,4 @@
+import { expectOptions } from '@netsplit/simulator/parts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Invariant } from '../cluster/cluster.ts';
 import type { LabTest, PropertyFace } from '../testing/lab-test.ts';
@@ -9,8 +10,8 @@ import { checkCases } from './property-run.ts';
  * Makes a property test: cases are drawn from the run's seed, each runs in a cluster of its own, and
  * the first that fails is shrunk to its essential faults and operations.
  *
- * Each run calls `prepare`, then runs the case for its `durationMs` and checks the invariants at every act. Then it heals the
- * network, waits for `liveness`, calls `check`, and counts the `needs` that it met.
+ * Each run calls `prepare`, then runs the case for its `durationMs` and checks the invariants at every act. With `liveness`, it then
+ * heals the network and waits for that goal. Last it calls `check`, and counts the `needs` that it met.
  *
  * @example
  * export const atMostOnce = clusterProperty<FirstContact>({
@@ -38,6 +39,22 @@ import { checkCases } from './property-run.ts';
  * });
  */
 export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P>): LabTest {
+  expectOptions('clusterProperty()', given, {
+    id: true,
+    part: true,
+    title: true,
+    reading: true,
+    guide: true,
+    violates: true,
+    scene: true,
+    invariants: true,
+    prepare: true,
+    check: true,
+    liveness: true,
+    needs: true,
+    faultSet: true,
+    maxEvents: true,
+  });
   // A property of your own code needs no id and no reading.
   const spec = {
     id: 'property',

@@ -1,4 +1,5 @@
 import type { Arbitrary } from 'fast-check';
+import { atOnce } from '@netsplit/simulator/parts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
@@ -81,7 +82,9 @@ async function checkFunctions<P extends Protocol, Case>(
   const marks = new Map(spec.needs.map(({ mark }) => [mark, 0]));
   const runAndMark = (input: Case): Promise<void> =>
     session.attempt(async () => {
-      spec.check(subject.functions(), input);
+      const functions = subject.functions();
+      const returned = atOnce<unknown>('check', spec.check(functions, input));
+      functions.expect(returned !== false, 'check returned false');
       for (const { mark, when } of spec.needs) {
         if (when(input)) marks.set(mark, (marks.get(mark) ?? 0) + 1);
       }

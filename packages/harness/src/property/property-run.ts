@@ -1,3 +1,4 @@
+import { atOnce } from '@netsplit/simulator/parts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import { runCase } from './case-run.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
@@ -36,7 +37,7 @@ export async function checkCases<P extends Protocol>(
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
       for (const { mark, when } of spec.needs) {
-        if (when(cluster, scene)) marks.set(mark, (marks.get(mark) ?? 0) + 1);
+        if (atOnce('a need', when(cluster, scene))) marks.set(mark, (marks.get(mark) ?? 0) + 1);
       }
     });
 

@@ -109,6 +109,8 @@ function adviceByKind(
         ? 'Look for state outside the simulation: Math.random, Date, or a variable outside the class. Use this.random and this.now() instead'
         : 'Look for state outside the simulation: random numbers, the time, the order of a hash map, or a variable outside the node. Take random numbers and the time from the node instead';
     case 'test-error':
+      if (subject.lab === NO_LAB)
+        return 'The test stopped before it could judge the run. Unless a node gave it a wrong value, the mistake is in the test';
       if (isLabsOwn(subject)) return AUTHOR_ADVICE;
       return 'Compare your messages, responses and outputs with the types of the contract: a field may be missing or misspelled. If they fit, the mistake is in the test: please report it';
     case 'invariant':

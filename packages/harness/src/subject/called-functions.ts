@@ -5,6 +5,7 @@ import { HandlerTimeout, type Hosting } from '../contract/hosting.ts';
 import { Violated } from '../contract/violation.ts';
 import { CallLog } from './call-log.ts';
 import { SubjectError } from './problem.ts';
+import { expectCondition } from '../contract/condition.ts';
 
 /** The names of a lab's functions. */
 export type FunctionName<P extends Protocol> = keyof NonNullable<P['functions']> & string;
@@ -70,6 +71,7 @@ export class CalledFunctions<P extends Protocol = Protocol> {
    * @param advice what to do about this very failure, in place of the test's general advice
    */
   expect(condition: boolean, violated: string, wrong?: object, advice?: string): void {
+    expectCondition(condition, violated);
     if (condition) return;
     if (wrong !== undefined) this.#log.blame(wrong);
     const advised = advice === undefined ? {} : { advice };

@@ -36,6 +36,8 @@ export function subjectFor(hosting: Hosting): Subject {
     search: ({ nodes, ...cluster }, options, start = clusterSearch) => {
       const search = start(
         {
+          // A lab's code has checks of its own for state outside a node.
+          ...(hosting.contract.lab !== NO_LAB && { isCheckedTwice: false }),
           ...cluster,
           nodes: Object.entries(nodes).map(([id, role]) => ({
             id,

@@ -8,8 +8,7 @@ import type { Exploration } from '../property/exploration.ts';
 import type { CallLog } from './call-log.ts';
 import type { CalledFunctions } from './called-functions.ts';
 
-/** The `lab` of subjects that a program makes of its own code. */
-export const NO_LAB = 'no-lab';
+export { NO_LAB } from '../contract/contract.ts';
 
 /** The code under test. It makes clusters and calls the lab's functions; tests use nothing else of it. */
 export interface Subject<P extends Protocol = Protocol> {

@@ -84,6 +84,9 @@ export const DEFAULT_SEED = 1;
  * for (const { failure } of results) if (failure) console.log(failure.text);
  */
 export async function runTests(run: TestRun): Promise<TestResult[]> {
+  for (const name of ['runs', 'repeat'] as const) {
+    if (!((run[name] ?? 1) >= 1)) throw new RangeError(`${name} is ${run[name]}: give 1 or more`);
+  }
   const results: TestResult[] = [];
   for (const test of run.tests) {
     if (run.signal?.aborted === true) break;

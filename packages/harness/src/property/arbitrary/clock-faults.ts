@@ -3,6 +3,7 @@ import fc, { type Arbitrary } from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Faults of clocks. If none of the three kinds is given, all of them are drawn. */
 export interface ClockFaultOptions {
@@ -24,11 +25,19 @@ type ClockFault = Omit<FaultOf<'clock'>, 'kind' | 'atMs' | 'node'>;
  * A node's clock drifts, jumps or stands still. Shrinks to the smallest error that still breaks the property.
  */
 export function clockFaults(options: ClockFaultOptions = {}): FaultArbitrary {
+  expectRanges('clockFaults()', options, {
+    roles: true,
+    jumpMs: true,
+    driftPpm: true,
+    freeze: true,
+    forMs: true,
+  });
   const hasNoKind =
     options.jumpMs === undefined && options.driftPpm === undefined && options.freeze !== true;
   const { jumpMs, driftPpm, freeze } = hasNoKind ? ALL_KINDS : options;
   return {
     kind: 'clock fault',
+    roles: options.roles,
     draw: (withinMs) => {
       const forMs = duration(options.forMs, withinMs);
       const wrong: Arbitrary<ClockFault>[] = [

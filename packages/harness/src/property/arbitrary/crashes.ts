@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** The state of a node's disk after a crash. `torn` and `reordered` stand for a power failure during a write. */
 export type DiskAfterCrash = NonNullable<FaultOf<'crash'>['disk']>;
@@ -26,10 +27,18 @@ export interface CrashOptions {
 
 /** Nodes crash, lose their fields and timers, and restart after a while from their disk. */
 export function crashes(options: CrashOptions = {}): FaultArbitrary {
+  expectRanges('crashes()', options, {
+    roles: true,
+    forMs: true,
+    recover: true,
+    afterEffects: true,
+    disk: true,
+  });
   const { roles, forMs, recover = true, afterEffects, disk = [] } = options;
   return {
     kind: 'crash',
     crashStop: !recover,
+    roles,
     draw: (withinMs) =>
       fc
         .record({

@@ -1,8 +1,10 @@
 import type { Fault } from '@netsplit/simulator';
 import fc from 'fast-check';
+import { expectOneOf } from '@netsplit/simulator/parts';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** All kinds of disk fault that happen while the node runs. */
 export const DISK_FAULTS = ['disk-slow', 'disk-full', 'disk-misdirect', 'disk-rot'] as const;
@@ -29,9 +31,12 @@ export interface DiskFaultOptions {
  * A node that does not catch the error of a full disk stops, and stays down until it is restarted.
  */
 export function diskFaults(options: DiskFaultOptions = {}): FaultArbitrary {
+  expectRanges('diskFaults()', options, { kinds: true, roles: true, forMs: true, syncMs: true });
   const { kinds = DISK_FAULTS, roles, forMs, syncMs: [fastest, slowest] = [1, 100] } = options;
+  for (const kind of kinds) expectOneOf('a kind of diskFaults()', kind, DISK_FAULTS);
   return {
     kind: 'disk fault',
+    roles,
     draw: (withinMs) =>
       fc
         .record({

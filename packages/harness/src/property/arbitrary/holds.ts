@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, pick, pickDirection } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /**
  * Messages wait, on one direction or at all links of a node, and then arrive at once. Nothing is lost.
@@ -13,6 +14,7 @@ import { choice, pick, pickDirection } from './pick.ts';
 export function holds(
   options: { readonly on?: 'link' | 'node'; readonly forMs?: Range } = {},
 ): FaultArbitrary {
+  expectRanges('holds()', options, { on: true, forMs: true });
   const kinds = options.on === undefined ? (['link', 'node'] as const) : [options.on];
   return {
     kind: 'hold',

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick, shareOf, shuffled } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Options of {@link lies}. */
 export interface LieOptions {
@@ -23,9 +24,17 @@ export interface LieOptions {
  * within the number of traitors that a protocol tolerates. Shrinks to a short lie of an earlier kind, told to one node.
  */
 export function lies(options: LieOptions = {}): FaultArbitrary {
+  expectRanges('lies()', options, {
+    roles: true,
+    most: true,
+    how: true,
+    values: true,
+    forMs: true,
+  });
   const { roles, values, how: kinds = HOW, most = () => 1 } = options;
   return {
     kind: 'lie',
+    roles,
     draw: (withinMs) =>
       fc
         .record({

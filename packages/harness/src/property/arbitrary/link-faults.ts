@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import {
+  LINK_RANGES,
   otherConditions,
   probability,
   shapedDelay,
@@ -9,6 +10,7 @@ import {
   type DelayShape,
 } from './network.ts';
 import { choice, pickDirection } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Ranges for the conditions of a bad link. A condition that is left out stays as in the rest of the network. */
 export interface LinkFaultOptions {
@@ -30,6 +32,7 @@ export interface LinkFaultOptions {
 
 /** For a while, one direction between two nodes is slow or has little bandwidth, or loses, duplicates or changes messages. */
 export function linkFaults(options: LinkFaultOptions): FaultArbitrary {
+  expectRanges('linkFaults()', options, { ...LINK_RANGES, forMs: true });
   const { delayMs, delayShapes = ['uniform'], longestMs } = options;
   const { lossProbability, duplicateProbability } = options;
   return {

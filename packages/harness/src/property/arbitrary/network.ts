@@ -1,6 +1,7 @@
 import type { BurstLoss, Distribution, NetworkConditions } from '@netsplit/simulator';
 import fc, { type Arbitrary } from 'fast-check';
 import type { Range } from './fault-arbitrary.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** The shapes that delays may have, the gentlest first. */
 export type DelayShape = 'uniform' | 'exponential' | 'log-normal' | 'pareto';
@@ -42,8 +43,22 @@ export interface BurstRanges {
   readonly lossProbability?: Range;
 }
 
+/** The options that a network shares with a fault of one link. */
+export const LINK_RANGES = {
+  delayMs: true,
+  lossProbability: true,
+  burstLoss: true,
+  duplicateProbability: true,
+  corruptProbability: true,
+  bytesPerSecond: true,
+  maxQueued: true,
+  delayShapes: true,
+  longestMs: true,
+} as const;
+
 /** Draws a network. */
 export function network(ranges: NetworkRanges = {}): Arbitrary<NetworkConditions> {
+  expectRanges('the network of a scene', ranges, { ...LINK_RANGES, fifo: true });
   const { fifo = false, delayMs = [1, 10], delayShapes = ['uniform'], longestMs } = ranges;
   return fc.record({
     delayMs: shapedDelay(delayShapes, delayMs, longestMs ?? delayMs[1] * 20),

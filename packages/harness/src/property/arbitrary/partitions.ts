@@ -3,6 +3,7 @@ import { essentialList } from './essential-list.ts';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Most nodes on the side that is cut off. */
 const MOST_CUT_OFF = 6;
@@ -14,6 +15,7 @@ const MOST_CUT_OFF = 6;
  * @param options.forMs how long each lasts; default: from 1 ms to as long as the case runs
  */
 export function partitions(options: { readonly forMs?: Range } = {}): FaultArbitrary {
+  expectRanges('partitions()', options, { forMs: true });
   return {
     kind: 'partition',
     draw: (withinMs) =>

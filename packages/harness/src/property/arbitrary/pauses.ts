@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /**
  * A node stands still for a while, as in a garbage collection. Its events wait, and then arrive at once. The node cannot tell
@@ -13,8 +14,10 @@ import { choice, nodesOfRoles, pick } from './pick.ts';
 export function pauses(
   options: { readonly roles?: readonly string[]; readonly forMs?: Range } = {},
 ): FaultArbitrary {
+  expectRanges('pauses()', options, { roles: true, forMs: true });
   return {
     kind: 'pause',
+    roles: options.roles,
     draw: (withinMs) =>
       fc
         .record({

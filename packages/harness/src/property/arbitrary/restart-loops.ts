@@ -5,6 +5,7 @@ import { essentialRecords } from './essential-list.ts';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** The nodes that crash repeatedly, and the pace. Times are virtual milliseconds. */
 export interface RestartLoopOptions {
@@ -23,9 +24,17 @@ export interface RestartLoopOptions {
  * A node crashes again and again, each time soon after its restart. Shrinks to a single crash, at its time in the loop.
  */
 export function restartLoops(options: RestartLoopOptions = {}): FaultArbitrary {
+  expectRanges('restartLoops()', options, {
+    roles: true,
+    times: true,
+    downMs: true,
+    upMs: true,
+    disk: true,
+  });
   const { roles, times = 5, downMs = [1, 100], upMs = [1, 100], disk = [] } = options;
   return {
     kind: 'restart loop',
+    roles,
     draw: (withinMs) =>
       fc
         .record({

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, pickDirection } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 type Verdict = FaultOf<'rule'>['verdict'];
 
@@ -25,6 +26,13 @@ export interface RuleOptions {
  * of one direction.
  */
 export function rules(options: RuleOptions = {}): FaultArbitrary {
+  expectRanges('rules()', options, {
+    messages: true,
+    verdicts: true,
+    nth: true,
+    byMs: true,
+    forMs: true,
+  });
   const { messages = [], verdicts = ['delay', 'duplicate', 'drop'] } = options;
   const { nth = 5, byMs = [1, 200], forMs } = options;
   return {

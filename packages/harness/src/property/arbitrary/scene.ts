@@ -9,6 +9,7 @@ import { network, type NetworkRanges } from './network.ts';
 import { choice, pick } from './pick.ts';
 import { kindsOf, swarm, type Swarm } from './swarm.ts';
 import type { Workload } from './workload.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Ranges that the cases of a property are drawn from. Every range shrinks to its lower end. */
 export interface SceneSpec<P extends Protocol> {
@@ -83,6 +84,7 @@ export interface Scene<P extends Protocol = Protocol> {
  * })
  */
 export function scene<P extends Protocol>(spec: SceneSpec<P>): Scene<P> {
+  expectScene(spec);
   const { withinMs = 2000, faults = swarm() } = spec;
   const kinds = (set: FaultSetName): readonly FaultArbitrary[] =>
     'except' in faults ? kindsOf(faults, set, withinMs) : faults;
@@ -93,6 +95,43 @@ export function scene<P extends Protocol>(spec: SceneSpec<P>): Scene<P> {
     casesUnder,
     crashStop: kinds('swarm').some((fault) => fault.crashStop === true),
   };
+}
+
+/** @throws {RangeError} for a scene that would silently lack some of its nodes, requests or faults */
+function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
+  expectRanges('scene()', spec, {
+    nodes: true,
+    network: true,
+    workload: true,
+    operations: true,
+    withinMs: true,
+    faults: true,
+    maxFaults: true,
+  });
+  const { nodes, workload, faults = [] } = spec;
+  const roles = Object.keys(nodes);
+  const expectRoles = (owner: string, named: readonly string[] = []): void => {
+    const unknown = [named].flat().find((role) => !roles.includes(role));
+    if (unknown === undefined) return;
+    throw new RangeError(
+      `${owner} names the role "${unknown}", and the scene has ${roles.join(', ')}`,
+    );
+  };
+  const firsts = placeOf(Object.fromEntries(roles.map((role) => [role, [0]]))).nodes;
+  const clash = roles.find((_, at) => firsts.indexOf(firsts[at] ?? '') < at);
+  if (clash !== undefined) {
+    throw new RangeError(
+      `the nodes of "${clash}" would have the same names as those of another role: list it first`,
+    );
+  }
+  expectRoles('the workload', workload?.to);
+  if ('except' in faults) return;
+  if (!(Symbol.iterator in faults) || faults.some(({ draw }) => draw === undefined)) {
+    throw new RangeError(
+      'the faults of a scene are a list such as [crashes(), pauses()], or swarm() by itself',
+    );
+  }
+  for (const fault of faults) expectRoles(`the fault "${fault.kind}"`, fault.roles);
 }
 
 function casesOf<P extends Protocol>(

@@ -9,9 +9,11 @@ import {
   type FaultOf,
 } from '@netsplit/simulator';
 import fc from 'fast-check';
+import { expectOneOf } from '@netsplit/simulator/parts';
 import type { FaultArbitrary, Place, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { choice, shareOf, shuffled } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** The shape of a partition. */
 export type PartitionShape = NonNullable<FaultOf<'partition'>['shape']>;
@@ -42,7 +44,9 @@ const MOST_CUT = 0.6;
 export function shapedPartitions(
   options: { readonly shapes?: readonly PartitionShape[]; readonly forMs?: Range } = {},
 ): FaultArbitrary {
+  expectRanges('shapedPartitions()', options, { shapes: true, forMs: true });
   const { shapes = PARTITION_SHAPES, forMs } = options;
+  for (const shape of shapes) expectOneOf('a shape of partitions', shape, PARTITION_SHAPES);
   return {
     kind: 'shaped partition',
     draw: (withinMs) =>

@@ -3,6 +3,7 @@ import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
 import { delay } from './network.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /**
  * Each event keeps a node busy for a while, and the next events wait.
@@ -18,9 +19,11 @@ export function slowNodes(
     readonly forMs?: Range;
   } = {},
 ): FaultArbitrary {
+  expectRanges('slowNodes()', options, { roles: true, busyMs: true, forMs: true });
   const { roles, busyMs = [1, 20], forMs } = options;
   return {
     kind: 'slow node',
+    roles,
     draw: (withinMs) =>
       fc
         .record({

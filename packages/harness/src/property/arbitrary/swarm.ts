@@ -1,3 +1,4 @@
+import { expectOneOf, expectOptions } from '@netsplit/simulator/parts';
 import { clockFaults } from './clock-faults.ts';
 import { crashes } from './crashes.ts';
 import { diskFaults } from './disk-faults.ts';
@@ -152,6 +153,9 @@ export function swarm(
   options: { readonly except?: readonly SwarmKind[]; readonly also?: readonly BeyondKind[] } = {},
 ): Swarm {
   const { except = [], also = [] } = options;
+  expectOptions('swarm()', options, { except: true, also: true });
+  const kinds = Object.keys({ ...MODELLED, ...BEYOND });
+  for (const kind of [...except, ...also]) expectOneOf('a kind of swarm()', kind, kinds);
   return { except, also };
 }
 

@@ -4,6 +4,7 @@ import { essentialRecords } from './essential-list.ts';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { moment } from './moment.ts';
 import { choice, shuffled } from './pick.ts';
+import { expectRanges } from './expect-ranges.ts';
 
 /** Most nodes that are cut off. */
 const MOST_CUT_OFF = 5;
@@ -16,6 +17,7 @@ const MOST_CUT_OFF = 5;
  * @see FoundationDB's swizzle, in Zhou et al. 2021, FoundationDB, §4
  */
 export function swizzles(options: { readonly stepMs?: Range } = {}): FaultArbitrary {
+  expectRanges('swizzles()', options, { stepMs: true });
   return {
     kind: 'swizzle',
     draw: (withinMs) => {
