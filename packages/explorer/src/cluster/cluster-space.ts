@@ -18,6 +18,7 @@ import { type FoundMove, Successors } from './successors.ts';
 import { SecondThread } from './thread/second-thread.ts';
 import type { Transitions } from './transitions.ts';
 import { actionText, stateText } from './action-text.ts';
+import { expectCluster } from './expect-cluster.ts';
 
 /**
  * A cluster as a space of rows. A row consists of an integer per node, the used budgets, an integer per
@@ -44,6 +45,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
    * @throws {RangeError} for invalid budgets, or a request to an unknown node
    */
   constructor(cluster: ExploredCluster) {
+    expectCluster(cluster);
     this.#cluster = cluster;
     this.#from = cluster.from && rowAt(cluster.from);
     this.#inherited = this.#from?.behaviour.transitions.parts.shared ?? 0;
@@ -78,6 +80,13 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   /** Whether the limit on messages under way omitted any state. */
   get isCutShort(): boolean {
     return this.#successors.isCutShort || this.#thread?.isCutShort === true;
+  }
+
+  /** Whether the limit on messages omitted a successor of this state, which is from a run of this space. */
+  isCutShortAt(state: ClusterState): boolean {
+    const successors = new Successors(this.#rules, this.#behaviour);
+    successors.of(rowAt({ state }).row, () => {});
+    return successors.isCutShort;
   }
 
   initial(found: Found): void {

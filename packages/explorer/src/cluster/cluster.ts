@@ -102,7 +102,7 @@ export interface ExploredCluster {
   readonly values?: ValueCodec;
   /** Whether to cache transitions by node state and event. Default true. */
   readonly isMemoised?: boolean;
-  /** Runs every handler twice, to find code that is not deterministic. Default false. */
+  /** Runs every handler twice, to find code that is not deterministic. Default: only the first 200 runs. */
   readonly isCheckedTwice?: boolean;
 }
 

@@ -1,5 +1,5 @@
 import type { Bound, SearchOptions } from '../search/options.ts';
-import type { Progress, Run, SearchResult } from '../search/result.ts';
+import type { Progress, PropertyResult, Run, SearchResult } from '../search/result.ts';
 import { Search } from '../search/search.ts';
 import { canHappen } from './can-happen.ts';
 import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts';
@@ -76,29 +76,35 @@ export function exploreCluster(
 }
 
 function resultOf(
-  { handlerRuns, expandedAhead, isCutShort, hasMergedOrders }: ClusterSpace,
+  space: ClusterSpace,
   result: SearchResult<ClusterState, ClusterAction>,
 ): ClusterResult {
+  const { handlerRuns, expandedAhead, isCutShort, hasMergedOrders } = space;
   const learned = {
     handlerRuns,
     ...(expandedAhead > 0 && { expandedAhead }),
     ...(hasMergedOrders && { hasMergedOrders }),
   };
-  // A property may be violated in an omitted state, so `holds` becomes `unknown`.
-  if (!isCutShort || result.bound !== undefined) return { ...result, ...learned };
+  if (!isCutShort) return { ...result, ...learned };
+  const why = 'states with more messages under way were omitted';
   return {
     ...result,
     complete: false,
-    bound: 'messages',
+    bound: result.bound ?? 'messages',
     properties: result.properties.map((property) =>
-      property.verdict === 'holds' && property.kind !== 'sometimes'
-        ? {
-            ...property,
-            verdict: 'unknown',
-            why: 'states with more messages under way were omitted',
-          }
-        : property,
+      needsOmittedStates(property, space) ? { ...property, verdict: 'unknown', why } : property,
     ),
     ...learned,
   };
+}
+
+/** Whether a verdict may be another one with the states that the limit on messages omitted. */
+function needsOmittedStates(
+  { kind, verdict, run }: PropertyResult<ClusterState, ClusterAction>,
+  space: ClusterSpace,
+): boolean {
+  if (kind === 'sometimes') return verdict === 'violated';
+  if (verdict === 'holds') return true;
+  const end = kind === 'eventually' && run?.loopsTo === undefined ? run?.steps.at(-1) : undefined;
+  return end !== undefined && space.isCutShortAt(end.state);
 }

@@ -1,3 +1,4 @@
+import { atOnce } from '@netsplit/simulator/parts';
 import { SpaceFailure } from '../space/failure.ts';
 import type { Row } from '../space/row.ts';
 import type { ExploredCluster } from './cluster.ts';
@@ -36,6 +37,7 @@ export class PropertyChecks {
       if (read.histories && !read.more) known[property] = holds;
     }
     if (holds === true) return undefined;
+    atOnce('a property', holds);
     return typeof holds === 'string' ? holds : `“${spec.name}” does not hold`;
   }
 }

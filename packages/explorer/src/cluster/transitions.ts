@@ -132,8 +132,10 @@ export class Transitions {
     let prefix: number[] | undefined = [];
     while (prefix !== undefined) {
       const { bytes } = this.parts;
+      this.handlerRuns += 1;
       const run = this.#run(part, event, tick, prefix);
-      if (this.#cluster.isCheckedTwice === true) this.#expectSame(run, part, event, tick, prefix);
+      if (this.#cluster.isCheckedTwice ?? this.handlerRuns <= FIRST_RUNS_CHECKED)
+        this.#expectSame(run, part, event, tick, prefix);
       const whole = this.#outcome(run, part, undefined);
       outcomes.push(whole);
       if (this.#cluster.faults?.insideHandlers === true) {
@@ -156,7 +158,6 @@ export class Transitions {
   }
 
   #run(part: number, eventPart: number, tick: number, prefix: readonly number[]): Run {
-    this.handlerRuns += 1;
     const before = this.node(part);
     const event = this.event(eventPart);
     const id = this.#names[before.at] as NodeId;
@@ -181,6 +182,16 @@ export class Transitions {
           : this.#hosted.get(part)?.copy(context);
       handle(run.hosted, event, (value) => this.#handOver(value));
     } catch (error) {
+      if (
+        event.kind !== 'start' &&
+        error instanceof TypeError &&
+        ABOUT_PRIVATE.test(error.message)
+      ) {
+        throw new SpaceFailure(`${id} has a #private member, which a search cannot copy.`, {
+          hint: 'Write it without #. The keyword private of TypeScript does no harm.',
+          cause: error,
+        });
+      }
       run.failed = messageOf(error);
     }
     if (context.unexplorable !== undefined) throw context.unexplorable;
@@ -384,6 +395,10 @@ function upTo(effects: readonly EffectRecord[], count: number): EffectRecord[] {
   return kept;
 }
 
+/** State outside a node mostly shows at once, and so many runs more cost a search only milliseconds. */
+const FIRST_RUNS_CHECKED = 200;
+/** What V8 says if an object lacks a #private field or method. */
+const ABOUT_PRIVATE = /private member #|^Receiver must be an instance of class/;
 const OUTCOME_BYTES = 300;
 /** The outcome of a handler with at most this many effects takes little memory. */
 const FEW_EFFECTS = 64;

@@ -1,3 +1,4 @@
+import { expectOneOf } from '@netsplit/simulator/parts';
 import type { Space } from '../space/space.ts';
 import { breadthFirst } from './breadth-first.ts';
 import { depthFirst } from './depth-first.ts';
@@ -46,6 +47,9 @@ export class Search<State, Action> {
    * @param options by default breadth first, and without bounds but for the memory of this machine
    */
   constructor(space: Space<State, Action>, options: SearchOptions = {}) {
+    expectOneOf('strategy', options.strategy ?? 'breadth', Object.keys(STRATEGIES));
+    for (const { kind, name } of space.properties)
+      expectOneOf(`the kind of “${name}”`, kind, ['always', 'sometimes', 'eventually']);
     this.#reach = new ReachedStates(space, options);
     this.#memoryBytes = options.memoryBytes ?? memoryBound();
     this.#work = this.#run(STRATEGIES[options.strategy ?? 'breadth']);

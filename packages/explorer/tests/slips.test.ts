@@ -1,0 +1,72 @@
+// A verdict is about the system that its user meant, or there is none.
+import { hostNode, Node, type NodeClass } from '@netsplit/simulator';
+import { expect, test } from 'vitest';
+import { type ClusterState, exploreCluster } from '../src/index.ts';
+
+class Sender extends Node<number, number> {
+  override onRequest(): void {
+    this.send('b', 1);
+    this.send('b', 2);
+  }
+}
+
+class Receiver extends Node<number> {
+  got = 0;
+
+  override onMessage(): void {
+    this.got += 1;
+  }
+}
+
+const search = (more: object, receiver: NodeClass = Receiver) =>
+  exploreCluster({
+    nodes: [
+      { id: 'a', create: (context) => hostNode(Sender, context) },
+      { id: 'b', create: (context) => hostNode(receiver, context) },
+    ],
+    requests: [{ node: 'a', request: 1 }],
+    properties: [],
+    ...more,
+  });
+const holds = ({ nodes }: ClusterState) => nodes['b']?.fields['got'] === 2;
+
+test.each<[string, object]>([
+  ['"invariant"', { properties: [{ kind: 'invariant', name: 'p', holds }] }],
+  ['returned a promise', { properties: [{ kind: 'always', name: 'p', holds: async () => true }] }],
+  ['no option "duplicate"', { faults: { duplicate: 1 } }],
+  ['no option "drops"', { drops: 1 }],
+  ['"lossy"', { network: 'lossy' }],
+  ['"torn"', { faults: { disk: 'torn' } }],
+  ['"c"', { faults: { partitions: [[['a'], ['c']]] } }],
+  ['a list of groups', { faults: { partitions: [['a'], ['b']] } }],
+])('refuses a cluster: %s', (words, more) => {
+  expect(() => search(more)).toThrow(words);
+});
+
+test.each(['sometimes', 'eventually'])('the limit on messages does not violate %s', (kind) => {
+  const properties = [{ kind, name: 'both arrive', holds }];
+  expect(search({ properties }).properties[0]?.verdict).toBe('holds');
+  expect(search({ properties, messages: 1 }).properties[0]?.verdict).toBe('unknown');
+});
+
+test('notices state outside the node', () => {
+  const seen = new Set<number>();
+  class Leaky extends Node<number> {
+    override onMessage(from: string, message: number): void {
+      if (!seen.has(message)) this.send(from, message);
+      seen.add(message);
+    }
+  }
+  expect(() => search({}, Leaky)).toThrow('b behaved differently');
+});
+
+test('a private field is no violation', () => {
+  class Secretive extends Node<number> {
+    #got = 0;
+
+    override onMessage(from: string): void {
+      this.send(from, ++this.#got);
+    }
+  }
+  expect(() => search({}, Secretive)).toThrow('cannot copy');
+});
