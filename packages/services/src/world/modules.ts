@@ -2,6 +2,7 @@ import events from 'node:events';
 import util from 'node:util';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import type { Timers } from './timers.ts';
+import { type Abortable, abortable } from './abortable.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -50,18 +51,15 @@ export function moduleFor(name: string, world: Parts): unknown {
     case 'timers':
       return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout };
     case 'timers/promises': {
-      const wait = (delayMs?: number, value?: unknown, options?: { signal?: AbortSignal }) =>
-        new SimulatedPromise((resolve, reject) => {
+      const wait = (delayMs?: number, value?: unknown, options: Abortable = {}) =>
+        abortable(options, (resolve) => {
           const timer = timers.set('timeout', () => resolve(value), delayMs);
-          options?.signal?.addEventListener('abort', () => {
-            timer.close();
-            reject(options.signal?.reason);
-          });
+          return () => timer.close();
         });
       const waitImmediate = (value: unknown) => wait(0, value);
-      const every = (delayMs?: number, value?: unknown) => ({
+      const every = (delayMs?: number, value?: unknown, options?: Abortable) => ({
         [Symbol.asyncIterator]: () => ({
-          next: () => wait(delayMs, { done: false, value }),
+          next: () => wait(delayMs, { done: false, value }, options),
           return: () => SimulatedPromise.resolve({ done: true, value: undefined }),
         }),
       });
@@ -69,11 +67,18 @@ export function moduleFor(name: string, world: Parts): unknown {
         setTimeout: wait,
         setImmediate: waitImmediate,
         setInterval: every,
-        scheduler: { wait, yield: waitImmediate },
+        scheduler: {
+          wait: (delayMs?: number, options?: Abortable) => wait(delayMs, undefined, options),
+          yield: waitImmediate,
+        },
       };
     }
     case 'events':
-      return Object.assign(function EventEmitter() {}, events, { once, default: events });
+      // The module is the class itself.
+      return new Proxy(events, {
+        get: (target, member) =>
+          member === 'once' ? once : (Reflect.get(target, member) as unknown),
+      });
     case 'util':
       return { ...util, promisify: promisifyWith(timers, setTimeout) };
     case 'os':
@@ -122,14 +127,19 @@ function absent(name: string): Members {
   return Object.create(members) as Members;
 }
 
-function once(emitter: events.EventEmitter, name: string): SimulatedPromise<unknown[]> {
-  return new SimulatedPromise((resolve, reject) => {
+function once(
+  emitter: events.EventEmitter,
+  name: string,
+  options: Abortable = {},
+): SimulatedPromise<unknown[]> {
+  return abortable(options, (resolve, reject) => {
     const arrived = (...args: unknown[]) => {
       emitter.off('error', reject);
       resolve(args);
     };
     emitter.once(name, arrived);
     if (name !== 'error') emitter.once('error', reject);
+    return () => emitter.off(name, arrived).off('error', reject);
   });
 }
 

@@ -47,7 +47,12 @@ export function processOf(context: NodeContext, env: Readonly<Record<string, str
     nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) =>
       jobs.addTick(() => callback(...args)),
     exit: (code?: unknown) => {
-      throw new ServiceExit(code);
+      const exit = new ServiceExit(code);
+      // The service may catch this error, which it could not do in Node.js.
+      jobs.addTick(() => {
+        throw exit;
+      });
+      throw exit;
     },
   });
 }

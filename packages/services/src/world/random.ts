@@ -1,5 +1,6 @@
 import crypto from 'node:crypto';
 import { NotSimulated } from './promise.ts';
+import { jobs } from './jobs.ts';
 
 /** `Math` with random numbers of a node's own. @param draw an integer from 0 to 2^32 - 1 */
 export function mathWith(draw: () => number): Math {
@@ -39,5 +40,20 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     },
   };
   const own = { randomBytes, randomUUID, randomInt, randomFillSync: fill, webcrypto };
-  return { ...crypto, ...own, getRandomValues: fill };
+  return { ...crypto, ...DERIVATIONS, ...own, getRandomValues: fill };
+}
+
+/** Node.js would call back from its threads, after the run has ended. */
+const DERIVATIONS = {
+  hkdf: withCallback(crypto.hkdfSync),
+  pbkdf2: withCallback(crypto.pbkdf2Sync),
+  scrypt: withCallback(crypto.scryptSync),
+};
+
+function withCallback(compute: (...args: never[]) => unknown) {
+  return (...args: unknown[]): void => {
+    const callback = args.pop() as (error: null, result: unknown) => void;
+    const result = compute(...(args as never[]));
+    jobs.add(() => callback(null, result));
+  };
 }
