@@ -229,9 +229,17 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
   </tr>`;
 }
 
+/** With a mark for each of 250 tests, the table of a class is too wide to read, and slow to open. */
+const MOST_MARKS = 40;
+
 function partCell({ tests }: StudentGrade, part: string): Markup {
   const own = tests.filter(({ test }) => test.part === part);
   const passed = own.filter(({ status, isVoided }) => status === 'passed' || isVoided);
+  if (tests.length > MOST_MARKS) {
+    return html`<td class="number" data-value="${passed.length}">
+      ${passed.length} of ${own.length}${bar(passed.length / own.length, 'good')}
+    </td>`;
+  }
   const marks = own.map((score) => mark(score.isVoided ? 'void' : score.status));
   return html`<td class="number" data-value="${passed.length}">
     <span class="row-marks">${marks}</span

@@ -158,3 +158,16 @@ describe('markup', () => {
     ).toBe('<a title="&quot;&lt;"><b>&amp;</b>120</a>');
   });
 });
+
+it('counts the tests of a large lab in the table of a class, instead of drawing each', () => {
+  const tests = Array.from({ length: 100 }, (_, at) => ({ ...round.tests[0], id: `A${at}` }));
+  const page = classPage(
+    book({
+      round: { ...round, tests },
+      handIns: [handIn('ada')],
+      verdicts: [verdict('hash-of-ada', 'A7')],
+    }),
+  );
+  expect(page.includes('class="row-marks"')).toBe(false);
+  expect(page).toMatch(/1\s+of\s+100/);
+});
