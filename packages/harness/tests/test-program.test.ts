@@ -56,3 +56,9 @@ test('tests without ids get different ones, and their traces the name of the pro
   const [recorded] = readFileSync(trace, 'utf8').match(/{"violation":.*/) ?? [];
   expect(recorded).not.toContain('reading');
 });
+
+test('a program fails if a seed fails only once', () => {
+  const { stdout, status } = run('once.ts', '--repeat', '2', '--runs', '1', '--jobs', '2');
+  expect(stdout).toContain('failed once, then passed');
+  expect(status).toBe(1);
+});

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { parse, relative } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { isMainThread, workerData } from 'node:worker_threads';
 import { readTrace } from '@netsplit/simulator';
 import type { Origin } from '../report/record.ts';
@@ -37,6 +38,8 @@ export async function runTestProgram(program: TestProgram): Promise<void> {
   const { netsplit } = Object(workerData) as { readonly netsplit?: SeedThread };
   if (!isMainThread && netsplit !== undefined) {
     await trySeeds(netsplit, given.tests, given.subject);
+    // Lets Node.js report the rejection of a forgotten await.
+    await setImmediate();
     // The rest of the program is for the main thread.
     process.exit();
   }
@@ -85,20 +88,28 @@ async function runSelected(given: TestProgram, options: ProgramOptions): Promise
             { ...search, seeds: repeat, ...how },
             options.jobs ?? availableParallelism(),
           );
-    const [result] =
-      failing === undefined
-        ? []
-        : await runTests({
-            ...how,
-            tests: [test],
-            subject,
-            seed: failing,
-            traceDir,
-            program: ownCommand(),
-            twice: true,
-          });
+    // If no seed fails, the first one runs here too: only this run is checked twice.
+    const [result] = await runTests({
+      ...how,
+      tests: [test],
+      subject,
+      seed: failing ?? seed,
+      traceDir,
+      program: ownCommand(),
+      twice: true,
+    });
+    if (result?.failure === undefined) await setImmediate();
     const seconds = ((performance.now() - began) / 1000).toFixed(1);
-    if (result?.failure === undefined) {
+    if (result?.failure === undefined && repeat > 1 && failing !== undefined) {
+      hasPassed = false;
+      process.stdout.write(
+        `failed: ${test.title} (seed ${failing} failed once, then passed: look for state outside the simulation)\n`,
+      );
+    } else if (result?.failure === undefined && result?.explored?.complete === false) {
+      process.stdout.write(
+        `passed: ${test.title} (no proof: a limit ended the search at ${result.explored.states} states, ${seconds} s)\n`,
+      );
+    } else if (result?.failure === undefined) {
       const tried = repeat === 1 ? `${result?.runs} runs` : `${repeat} seeds of ${runs} runs`;
       process.stdout.write(`passed: ${test.title} (${tried}, ${seconds} s)\n`);
     } else {
