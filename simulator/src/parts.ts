@@ -10,4 +10,5 @@ export {
   expectOneOf,
   expectOptions,
   type OptionNames,
+  warnOnce,
 } from './value/slips.ts';

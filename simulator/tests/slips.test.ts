@@ -11,12 +11,14 @@ const simulation = (more: object = {}) =>
     ...more,
   });
 
-test.each([{ fault: [] }, { netwrok: {} }, { lossProbability: 1 }, { network: { loss: 1 } }])(
-  'refuses %j',
-  (options) => {
-    expect(() => simulation(options)).toThrow('has no option');
-  },
-);
+test.each([
+  { fault: [] },
+  { netwrok: {} },
+  { lossProbability: 1 },
+  { network: { lossProbabilty: 1 } },
+])('refuses %j', (options) => {
+  expect(() => simulation(options)).toThrow('has no option');
+});
 
 test('options may carry fields of their caller', () => {
   expect(() => simulation({ title: 'a run' })).not.toThrow();

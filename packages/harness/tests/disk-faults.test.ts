@@ -117,7 +117,7 @@ async function essenceOf(
 
 /** A plan as a case of a property would have it. */
 function plans(faults: readonly FaultArbitrary[], seed = 1): Fault[] {
-  const { cases } = scene<Ledger>({ nodes: { server: [1, 3], client: 0 }, withinMs: 500, faults });
+  const { cases } = scene<Ledger>({ nodes: { server: [1, 3] }, withinMs: 500, faults });
   return fc.sample(cases, { seed, numRuns: 300 }).flatMap((one) => one.faults);
 }
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert';
 import { Node } from '@netsplit/simulator';
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   type Cluster,
   clusterExploration,
@@ -42,14 +42,7 @@ async function failureOf(more: object, runs = 2): Promise<string | undefined> {
 
 test.each<[string, () => unknown]>([
   ['no option "checks"', () => property({ checks: () => {} })],
-  ['no option "faults"', () => property({ faults: [] })],
-  ['no option "requests"', () => sceneWith({ requests: to('store') })],
-  ['no option "loss"', () => sceneWith({ network: { loss: [0, 1] } })],
-  ['no option "duplicate"', () => linkFaults({ duplicate: [1, 1] } as never)],
-  ['no option "insideHandlers"', () => crashes({ insideHandlers: true } as never)],
   ['"disk"', () => swarm({ also: ['disk' as never] })],
-  ['the role "s1"', () => sceneWith({ workload: to('s1') })],
-  ['the role "stores"', () => sceneWith({ faults: [pauses({ roles: ['stores'] })] })],
   ['swarm() by itself', () => sceneWith({ faults: [swarm()] })],
   ['[0.3, 0.3]', () => sceneWith({ network: { lossProbability: 0.3 } })],
   ['the same names', () => sceneWith({ nodes: { store: 1, s: 1 } })],
@@ -65,9 +58,6 @@ test.each<[string, object]>([
   ['got a function', checking((cluster) => cluster.expect((() => false) as never, 'stale'))],
   ['got a promise', checking((cluster) => cluster.expect(Promise.resolve() as never, 'stale'))],
   ['the condition first', checking((cluster) => cluster.expect('stale' as never, false as never))],
-  ['no role "stores"', checking((cluster) => cluster.nodesOf('stores'))],
-  ['returned false', watching(() => () => false)],
-  ['a stale read', watching((_report) => () => 'a stale read')],
   ['returned a promise', watching(() => async () => assert.fail('stale'))],
   ['returned a promise', { liveness: { goal: async () => false, withinMs: 1, what: 'an end' } }],
   ['true or false', { liveness: { goal: () => 'not yet', withinMs: 1, what: 'an end' } }],
@@ -76,6 +66,23 @@ test.each<[string, object]>([
   const text = await failureOf(more);
   expect(text).toContain(words);
   expect(text).not.toContain('please report it');
+});
+
+test.each<[string, () => unknown]>([
+  ['no option "faults"', () => property({ faults: [] })],
+  ['no option "requests"', () => sceneWith({ requests: to('store') })],
+  ['no option "loss"', () => sceneWith({ network: { loss: [0, 1] } })],
+  ['no option "duplicate"', () => linkFaults({ duplicate: [1, 1] } as never)],
+  ['no option "insideHandlers"', () => crashes({ insideHandlers: true } as never)],
+  ['the role "s1"', () => sceneWith({ workload: to('s1') })],
+  ['the role "stores"', () => sceneWith({ faults: [pauses({ roles: ['stores'] })] })],
+  ['no role "stores"', () => failureOf(checking((cluster) => cluster.nodesOf('stores')))],
+  ['is ignored', () => failureOf(watching(() => () => false))],
+])('a possible slip gets one warning: %s', async (words, slip) => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await slip();
+  expect(warn.mock.calls).toEqual([[expect.stringContaining(words)]]);
 });
 
 test('an invariant that reports may return false by the way', async () => {

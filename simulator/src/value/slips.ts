@@ -1,16 +1,26 @@
 // Node.js runs TypeScript without checking its types. These checks refuse the slips that would let a test check nothing.
+// Where a working program may mean what it says, they only warn.
 
 /** The names of all options. The compiler keeps them complete. */
 export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;
 
-/** @throws {RangeError} for an unknown option */
+const warned = new Set<string>();
+
+/** A property repeats a slip in each of its cases. */
+export function warnOnce(sentence: string): void {
+  if (!warned.has(sentence)) console.warn(`netsplit: ${sentence}`);
+  warned.add(sentence);
+}
+
+/** Warns of an unknown option. @throws {RangeError} for a name that is nearly that of a missing option */
 export function expectOptions<Options extends object>(
   owner: string,
   given: Options,
   known: OptionNames<NoInfer<Options>>,
 ): void {
+  expectNoNearMiss(owner, given, known);
   for (const name of Object.keys(given)) {
-    if (!Object.hasOwn(known, name)) throw noOption(owner, name, known);
+    if (!Object.hasOwn(known, name)) warnOnce(noOption(owner, name, known).message);
   }
 }
 

@@ -17,7 +17,7 @@ import type {
   RespondedAct,
   SentAct,
 } from '../contract/act.ts';
-import { atOnce, expectNoNearMiss } from '@netsplit/simulator/parts';
+import { atOnce, expectNoNearMiss, warnOnce } from '@netsplit/simulator/parts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
@@ -158,9 +158,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
       nodes = this.nodes.filter((node) => this.spec.nodes[node] === role);
       const { lab, roles } = this.#hosting.contract;
       if (nodes.length === 0 && lab === NO_LAB && !Object.hasOwn(roles, role)) {
-        throw new RangeError(
-          `there is no role "${role}": there are ${Object.keys(roles).join(', ')}`,
-        );
+        warnOnce(`there is no role "${role}": there are ${Object.keys(roles).join(', ')}`);
       }
       this.#nodesOf.set(role, nodes);
     }

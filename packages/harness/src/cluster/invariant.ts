@@ -1,5 +1,5 @@
 import { brief } from '@netsplit/simulator';
-import { atOnce } from '@netsplit/simulator/parts';
+import { atOnce, warnOnce } from '@netsplit/simulator/parts';
 import type { Act, Observer } from '../contract/act.ts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
@@ -67,7 +67,8 @@ export function invariantObserver<P extends Protocol>(
       atOnce('an invariant', returned);
       if (returned !== false && typeof returned !== 'string') return;
       isPredicate ??= cannotComplain(watch);
-      if (isPredicate) report(`the invariant returned ${JSON.stringify(returned)}`);
+      if (isPredicate)
+        warnOnce(`the result of the invariant "${rule}" is ignored: call report(sentence) to fail`);
     } catch (error) {
       if (isAssertion(error)) return report(error.message);
       const value = valueIn(act);
@@ -80,7 +81,7 @@ export function invariantObserver<P extends Protocol>(
 }
 
 /**
- * Whether an invariant has no way to fail but its result. Only its text tells: `isBad && report(…)` also returns false,
+ * Whether an invariant seems to have no way to fail but its result. Only its text tells: `isBad && report(…)` also returns false,
  * when all is well.
  */
 function cannotComplain(watch: (...args: never[]) => unknown): boolean {

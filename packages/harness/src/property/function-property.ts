@@ -1,5 +1,5 @@
 import type { Arbitrary } from 'fast-check';
-import { atOnce } from '@netsplit/simulator/parts';
+import { atOnce, warnOnce } from '@netsplit/simulator/parts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
@@ -84,7 +84,8 @@ async function checkFunctions<P extends Protocol, Case>(
     session.attempt(async () => {
       const functions = subject.functions();
       const returned = atOnce<unknown>('check', spec.check(functions, input));
-      functions.expect(returned !== false, 'check returned false');
+      if (returned === false)
+        warnOnce('the result of check is ignored: call functions.expect() to fail');
       for (const { mark, when } of spec.needs) {
         if (when(input)) marks.set(mark, (marks.get(mark) ?? 0) + 1);
       }

@@ -10,7 +10,7 @@ const SINGLE_NUMBERS = new Set([
   'withinMs',
 ]);
 
-/** @throws {RangeError} for an unknown option of a scene or a fault, or a number in the place of a range */
+/** @throws {RangeError} for a misspelt option of a scene or a fault, or a number in the place of a range */
 export function expectRanges<Options extends object>(
   owner: string,
   given: Options,
@@ -18,7 +18,8 @@ export function expectRanges<Options extends object>(
 ): void {
   expectOptions(owner, given, known);
   for (const [name, value] of Object.entries(given)) {
-    if (typeof value !== 'number' || SINGLE_NUMBERS.has(name)) continue;
+    if (typeof value !== 'number' || SINGLE_NUMBERS.has(name) || !Object.hasOwn(known, name))
+      continue;
     throw new RangeError(
       `${name} of ${owner} is a single number: a range is written [${value}, ${value}]`,
     );

@@ -24,7 +24,7 @@ export type PlacedFault = (place: Place) => Fault | readonly Fault[] | undefined
 export interface FaultArbitrary {
   /** The name of the kind in a failure report: `partition`. */
   readonly kind: string;
-  /** The roles that it is limited to. A scene must have them. */
+  /** The roles that it is limited to. A scene warns if it lacks one. */
   readonly roles?: readonly string[] | undefined;
   /** Crashed nodes stay down, also when the network heals. */
   readonly crashStop?: boolean;

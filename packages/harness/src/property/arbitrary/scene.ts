@@ -1,3 +1,4 @@
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { Fault, NetworkConditions, NodeId } from '@netsplit/simulator';
 import fc, { type Arbitrary } from 'fast-check';
 import type { Protocol } from '../../contract/contract.ts';
@@ -110,12 +111,11 @@ function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
   });
   const { nodes, workload, faults = [] } = spec;
   const roles = Object.keys(nodes);
-  const expectRoles = (owner: string, named: readonly string[] = []): void => {
+  const warnOfRoles = (owner: string, named: readonly string[] = []): void => {
     const unknown = [named].flat().find((role) => !roles.includes(role));
     if (unknown === undefined) return;
-    throw new RangeError(
-      `${owner} names the role "${unknown}", and the scene has ${roles.join(', ')}`,
-    );
+    // Several scenes may share one list of faults.
+    warnOnce(`${owner} names the role "${unknown}", and the scene has ${roles.join(', ')}`);
   };
   const firsts = placeOf(Object.fromEntries(roles.map((role) => [role, [0]]))).nodes;
   const clash = roles.find((_, at) => firsts.indexOf(firsts[at] ?? '') < at);
@@ -124,14 +124,14 @@ function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
       `the nodes of "${clash}" would have the same names as those of another role: list it first`,
     );
   }
-  expectRoles('the workload', workload?.to);
+  warnOfRoles('the workload', workload?.to);
   if ('except' in faults) return;
   if (!(Symbol.iterator in faults) || faults.some(({ draw }) => draw === undefined)) {
     throw new RangeError(
       'the faults of a scene are a list such as [crashes(), pauses()], or swarm() by itself',
     );
   }
-  for (const fault of faults) expectRoles(`the fault "${fault.kind}"`, fault.roles);
+  for (const fault of faults) warnOfRoles(`the fault "${fault.kind}"`, fault.roles);
 }
 
 function casesOf<P extends Protocol>(
