@@ -265,12 +265,16 @@ export class ClassStore {
     }));
   }
 
-  /** The latest story of each test of each submission. */
-  async stories({ id }: KeptRound): Promise<readonly KeptStory[]> {
+  /** The latest story of each test of each submission. All traces of a class can take gigabytes. */
+  async stories(
+    { id }: KeptRound,
+    only: { readonly submission?: string; readonly test?: string } = {},
+  ): Promise<readonly KeptStory[]> {
     const rows = await this.database.query(
       `select distinct on (submission, test) submission, record from netsplit.story
-       where round = $1 order by submission, test, grading desc`,
-      [id],
+       where round = $1 and ($2::text is null or submission = $2) and ($3::text is null or test = $3)
+       order by submission, test, grading desc`,
+      [id, only.submission ?? null, only.test ?? null],
     );
     return rows.map(({ submission, record }) => ({
       ...storySchema.parse(record),

@@ -69,9 +69,17 @@ export function statisticsOf(
   const scores = handedIn.map((grade) => grade.points);
   const submissions = onePerGroup(handedIn);
   const full = outOf ?? sumOf(worth.map((part) => part.points));
+  const byTest = submissions.map(
+    ({ tests }) => new Map(tests.map((score) => [score.test.id, score])),
+  );
   const tests = worth
     .flatMap((part) => part.tests)
-    .map((test) => testStatistics(test, submissions));
+    .map((test) =>
+      testStatistics(
+        test,
+        byTest.flatMap((own) => own.get(test.test.id) ?? []),
+      ),
+    );
   const ran = tests.filter(({ passed, failed }) => passed + failed > 0);
   return {
     students: grades.length,
@@ -106,11 +114,8 @@ function onePerGroup(grades: readonly StudentGrade[]): readonly StudentGrade[] {
 
 function testStatistics(
   { test, points: worth }: PartWorth['tests'][number],
-  submissions: readonly StudentGrade[],
+  found: StudentGrade['tests'],
 ): TestStatistics {
-  const found = submissions.flatMap(({ tests }) =>
-    tests.filter((score) => score.test.id === test.id),
-  );
   const count = (status: (typeof found)[number]['status']): number =>
     found.filter((score) => score.status === status).length;
   return {

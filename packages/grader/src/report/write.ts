@@ -36,7 +36,7 @@ export interface FailureStory {
   readonly text?: string;
   /** Makes a page in one file. Called when it is written, because a class has hundreds. */
   readonly story?: () => Promise<string>;
-  readonly trace?: string;
+  readonly trace?: string | (() => Promise<string>);
 }
 
 type FileContent = string | Buffer | (() => Promise<string>);

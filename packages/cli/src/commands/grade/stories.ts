@@ -15,19 +15,15 @@ export interface KeptStory {
   readonly page?: string;
 }
 
-/** A failure with its text, its trace, and a self-contained page to step through it. */
-function writtenStory(
+/** A self-contained page to step through a failure. */
+async function pageOf(
   lab: string,
-  { test, text, trace, at }: Story,
+  { test, at }: Story,
+  trace: string,
   titles: WorkTitles,
-): Omit<FailureStory, 'submission'> {
-  if (trace === undefined) return { test, text };
-  // Built when it is written: a class has hundreds of pages.
-  const story = async (): Promise<string> => {
-    const { wholePage } = await import('@netsplit/viewer');
-    return wholePage({ trace: { text: trace }, name: `${lab} ${test}`, at, titles });
-  };
-  return { test, text, trace, story };
+): Promise<string> {
+  const { wholePage } = await import('@netsplit/viewer');
+  return wholePage({ trace: { text: trace }, name: `${lab} ${test}`, at, titles });
 }
 
 /** Writes the text, trace and page of a failure into a folder. */
@@ -37,25 +33,33 @@ export async function keepStory(
   failure: Story,
   titles: WorkTitles,
 ): Promise<KeptStory> {
-  const { test, text, trace, story } = writtenStory(lab, failure, titles);
+  const { test, text, trace } = failure;
   const path = join(folder, `${lab}-${test}`);
   const kept = { test, seed: failure.seed, text: `${path}.txt` };
   writeResult(kept.text, `${text}\n`);
-  if (trace === undefined || story === undefined) return kept;
+  if (trace === undefined) return kept;
   const files = { trace: `${path}.trace.ndjson`, page: `${path}.html` };
   writeResult(files.trace, trace);
-  writeResult(files.page, await story());
+  writeResult(files.page, await pageOf(lab, failure, trace, titles));
   return { ...kept, ...files };
 }
 
-/** The stored failures of a round, for the reports of its students. */
+/** The stored failures of a round, for the reports of its students. A trace is read again when it is written, to save memory. */
 export async function failureStories(
   store: ClassStore,
   round: KeptRound,
   titles: WorkTitles,
 ): Promise<readonly FailureStory[]> {
-  return (await store.stories(round)).map(({ submission, ...failure }) => ({
-    submission,
-    ...writtenStory(round.round.lab, failure, titles),
-  }));
+  const stories: FailureStory[] = [];
+  for (const submission of new Set((await store.handIns(round)).map((one) => one.submission))) {
+    for (const { trace: stored, ...failure } of await store.stories(round, { submission })) {
+      const { test, text } = failure;
+      const trace = async (): Promise<string> =>
+        (await store.stories(round, { submission, test }))[0]?.trace ?? '';
+      const story = async (): Promise<string> =>
+        pageOf(round.round.lab, failure, await trace(), titles);
+      stories.push({ submission, test, text, ...(stored === undefined ? {} : { trace, story }) });
+    }
+  }
+  return stories;
 }
