@@ -92,13 +92,13 @@ func (n *Node) Delete(key string) {
 // Sync makes all writes outlive a crash.
 func (n *Node) Sync() { n.do("sync") }
 
-// Read returns the value of a key on the disk, and whether there is one.
+// Read returns the value of a key on the disk, and whether there is one. A key that a crash tore has none.
 func (n *Node) Read(key string) (Value, bool) {
-	value, found := n.disk[key]
-	return value, found
+	value := n.disk[key]
+	return value, value != ""
 }
 
-// Keys returns the keys on the disk, sorted.
+// Keys returns the keys on the disk, sorted. Those that a crash tore are among them.
 func (n *Node) Keys() []string { return SortedKeys(n.disk) }
 
 func (n *Node) base() *Node { return n }
@@ -217,7 +217,7 @@ type line struct {
 	Seed                       uint64
 	AsksDraws                  bool
 	Forget                     []int
-	Peers                      []string
+	Peers, Damaged             []string
 	Disk                       map[string]Value
 	Message, Request           Value
 	Args                       []Value
@@ -264,6 +264,9 @@ func answer(l line, nodes map[int]Handlers, roles Roles, functions Functions) st
 	case "start":
 		if roles[l.Role] == nil {
 			return `{"error":{"message":` + quote("Run got no node for the role "+l.Role) + "}}"
+		}
+		for _, key := range l.Damaged {
+			l.Disk[key] = ""
 		}
 		nodes[l.Node] = copyOf(roles[l.Role])
 		*nodes[l.Node].base() = Node{ID: l.ID, Peers: l.Peers, Random: Random{l.Seed, l.AsksDraws}, disk: l.Disk}

@@ -32,6 +32,10 @@ PROTOCOL = 1
 _encode = json.JSONEncoder(allow_nan=False, separators=(",", ":")).encode
 
 
+class _NoValue:
+    """Marks a key on the disk that cannot be read. None is a value like any other."""
+
+
 class Node:
     """A node of the cluster. Its fields are its memory: a crash empties them, and `on_start` begins anew."""
 
@@ -103,11 +107,12 @@ class Node:
         self._do("sync")
 
     def read(self, key, default=None):
-        """What the disk has under a key."""
-        return copy.deepcopy(self._disk.get(key, default))
+        """What the disk has under a key. A key that a crash tore gives the default, as a missing one does."""
+        value = self._disk.get(key, _NoValue)
+        return copy.deepcopy(default if value is _NoValue else value)
 
     def keys(self):
-        """The keys that the disk has."""
+        """The keys that the disk has. Those that a crash tore are among them."""
         return list(self._disk)
 
     # The rest is for `run`.
@@ -419,7 +424,7 @@ def run(roles, functions=None):
             node = role.__new__(role)
             node.id, node.peers = line["id"], tuple(line["peers"])
             node.random = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
-            node._disk = line["disk"]
+            node._disk = {**line["disk"], **dict.fromkeys(line.get("damaged", ()), _NoValue)}
             nodes[node_number] = node
         node = nodes[node_number]
         if node._not_copied is not None:

@@ -49,7 +49,7 @@ pub struct Node {
     pub peers: Vec<String>,
     pub random: Random,
     now_ms: f64,
-    disk: BTreeMap<String, Value>,
+    disk: BTreeMap<String, Option<Value>>,
     effects: Vec<Value>,
 }
 
@@ -100,7 +100,7 @@ impl Node {
 
     /// Writes to the disk. A crash may lose writes that were not synced.
     pub fn write(&mut self, key: &str, value: &impl Json) {
-        self.disk.insert(key.into(), value.encode());
+        self.disk.insert(key.into(), Some(value.encode()));
         self.act([("do", "write".into()), ("key", key.into()), ("value", value.encode())])
     }
 
@@ -114,13 +114,13 @@ impl Node {
         self.act([("do", "sync".into())])
     }
 
-    /// The value of a key on the disk.
+    /// The value of a key on the disk. A key that a crash tore has none.
     #[track_caller]
     pub fn read<T: Json>(&self, key: &str) -> Option<T> {
-        Some(self.disk.get(key)?.to())
+        Some(self.disk.get(key)?.as_ref()?.to())
     }
 
-    /// The keys on the disk, sorted.
+    /// The keys on the disk, sorted. Those that a crash tore are among them.
     pub fn keys(&self) -> Vec<String> {
         self.disk.keys().cloned().collect()
     }
@@ -357,12 +357,14 @@ fn answer(line: &Value, nodes: &mut Nodes, roles: &[NodeMaker], functions: &[Fun
         "start" => {
             let role = roles.iter().find(|role| role.0 == line.text("role"));
             let role = role.unwrap_or_else(|| panic!("run() got no node for the role {}", line.text("role")));
+            let readable = line.get("disk").to::<BTreeMap<String, Value>>().into_iter();
+            let damaged = line.get("damaged").to::<Option<Vec<String>>>().unwrap_or_default().into_iter();
             let node = Node {
                 id: line.get("id").to(),
                 peers: line.get("peers").to(),
                 random: Random { state: line.get("seed").to(), asks: *line.get("asksDraws") == true.into() },
                 now_ms: 0.0,
-                disk: line.get("disk").to(),
+                disk: readable.map(|(key, value)| (key, Some(value))).chain(damaged.map(|key| (key, None))).collect(),
                 effects: vec![],
             };
             handle(line, nodes.entry(number()).or_insert((role.1(), node)))

@@ -1,3 +1,4 @@
+import { DiskError } from '@netsplit/simulator';
 import {
   type ComingEvent,
   type HostedNode,
@@ -93,7 +94,7 @@ export class ProgramNode implements HostedNode {
         peers: context.peers,
         seed: this.#asksDraws || search?.hasDraws === false ? 0 : context.draw(),
         ...(this.#asksDraws && { asksDraws: true }),
-        disk: diskOf(context),
+        ...diskOf(context),
       }),
     );
     this.#hasStarted = true;
@@ -225,8 +226,19 @@ export class ProgramNode implements HostedNode {
   }
 }
 
-function diskOf(context: NodeContext): Record<string, unknown> {
-  return Object.fromEntries(context.keys().map((key) => [key, context.read(key)]));
+/** A program gets its whole disk at once. A damaged value must not stop it, because it may do without that one. */
+function diskOf(context: NodeContext): Pick<Extract<Line, { type: 'start' }>, 'disk' | 'damaged'> {
+  const readable: [key: string, value: unknown][] = [];
+  const damaged: string[] = [];
+  for (const key of context.keys()) {
+    try {
+      readable.push([key, context.read(key)]);
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      damaged.push(key);
+    }
+  }
+  return { disk: Object.fromEntries(readable), ...(damaged.length > 0 && { damaged }) };
 }
 
 /** JSON has no sets: `{"$set": […]}` stands for one. */

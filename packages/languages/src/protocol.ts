@@ -35,6 +35,11 @@ const line = z.discriminatedUnion('type', [
       .optional()
       .describe('This life and its copies ask for each random number.'),
     disk: z.record(name, json).describe('The data that earlier lives left on the disk.'),
+    damaged: z
+      .array(name)
+      .readonly()
+      .optional()
+      .describe('Further keys on the disk, whose values cannot be read: a crash tore them, say.'),
   }),
   z.object({ type: z.literal('message'), ...event, from: name, message: json }),
   z.object({ type: z.literal('timer'), ...event, name }),
