@@ -13,6 +13,7 @@ package netsplit
 
 import (
 	"bufio"
+	"encoding"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -103,15 +104,21 @@ func (n *Node) Keys() []string { return SortedKeys(n.disk) }
 
 func (n *Node) base() *Node { return n }
 
+// The node whose handler runs, or ran last.
+var running *Node
+
 func (n *Node) do(effect string, namesAndValues ...any) {
 	if n.effects == nil {
 		panic(effect + ": a node can act only while one of its own handlers runs")
+	}
+	if n != running && effect != "log" && effect != "note" {
+		panic(effect + ": this is a copy of the node, and its changes are lost. Use a pointer: (n *Server), not (n Server)")
 	}
 	text := `{"do":"` + effect + `"`
 	for i := 0; i < len(namesAndValues); i += 2 {
 		text += `,"` + namesAndValues[i].(string) + `":` + string(ValueOf(namesAndValues[i+1]))
 	}
-	n.effects = append(n.effects, text+"}")
+	running.effects = append(running.effects, text+"}")
 }
 
 // SortedKeys returns the keys of a map in ascending order. Go ranges over a map in another order each time.
@@ -172,6 +179,9 @@ func (v Value) Kind() string {
 	}
 	return object.Kind
 }
+
+// MarshalJSON returns the text, which encoding/json would otherwise put in quotes.
+func (v Value) MarshalJSON() ([]byte, error) { return []byte(ValueOf(v)), nil }
 
 // UnmarshalJSON keeps the text.
 func (v *Value) UnmarshalJSON(text []byte) error {
@@ -276,6 +286,7 @@ func answer(l line, nodes map[int]Handlers, roles Roles, functions Functions) st
 
 func handle(handlers Handlers, l line) string {
 	node := handlers.base()
+	running = node
 	node.nowMs, node.effects = l.NowMs, []string{}
 	failure := try(func() {
 		switch l.Type {
@@ -349,6 +360,12 @@ func (e encoder) encode(v reflect.Value) string {
 		return "null"
 	case v.Type() == valueType:
 		return v.String()
+	case e.above == nil && encodesItself(v):
+		text, err := json.Marshal(withAddress(v).Interface())
+		if err != nil {
+			panic(err)
+		}
+		return string(text)
 	case v.CanInt() && -1<<53 <= v.Int() && v.Int() <= 1<<53:
 		return strconv.FormatInt(v.Int(), 10)
 	case v.CanUint() && v.Uint() <= 1<<53:
@@ -357,15 +374,6 @@ func (e encoder) encode(v reflect.Value) string {
 		return strconv.FormatFloat(v.Float(), 'f', -1, 64)
 	case v.CanInt(), v.CanUint(), v.CanFloat():
 		return e.withoutJSON(fmt.Sprint(v), "numbers must be finite, and whole numbers at most 2^53")
-	}
-	if e.above == nil && v.CanInterface() && v.NumMethod() > 0 {
-		if own, ok := v.Interface().(json.Marshaler); ok {
-			text, err := json.Marshal(own)
-			if err != nil {
-				panic(err)
-			}
-			return string(text)
-		}
 	}
 	var items []string
 	switch v.Kind() {
@@ -409,6 +417,25 @@ func (e encoder) encode(v reflect.Value) string {
 	return e.withoutJSON("<"+v.Type().String()+">", "it is not data")
 }
 
+func encodesItself(v reflect.Value) bool {
+	if v = withAddress(v); !v.CanInterface() || v.Type().NumMethod() == 0 {
+		return false
+	}
+	switch v.Interface().(type) {
+	case json.Marshaler, encoding.TextMarshaler:
+		return true
+	}
+	return false
+}
+
+// withAddress returns a pointer to v if there is one, because that may have more methods.
+func withAddress(v reflect.Value) reflect.Value {
+	if v.CanAddr() {
+		return v.Addr()
+	}
+	return v
+}
+
 func (e encoder) members(v reflect.Value) (members []string) {
 	for i := 0; i < v.NumField(); i++ {
 		field, value := v.Type().Field(i), v.Field(i)
@@ -417,9 +444,13 @@ func (e encoder) members(v reflect.Value) (members []string) {
 			continue
 		}
 		// A state keeps embedded structs apart, because their fields may have the same names.
-		if field.Anonymous && name == "" && value.Kind() == reflect.Struct && e.above == nil {
-			members = append(members, e.members(value)...)
-			continue
+		if field.Anonymous && name == "" && e.above == nil {
+			if embedded := reflect.Indirect(value); !embedded.IsValid() {
+				continue
+			} else if embedded.Kind() == reflect.Struct {
+				members = append(members, e.members(embedded)...)
+				continue
+			}
 		}
 		if !field.IsExported() && e.above == nil {
 			panic(fmt.Sprintf("cannot encode the field %s of %s: begin its name with a capital letter", field.Name, v.Type()))

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defineContract } from '@netsplit/harness';
 import { runnable } from '../src/build.ts';
 import { openProgram, Program, type ProgramSubject } from '../src/index.ts';
@@ -8,6 +8,16 @@ import { isInstalled, starterOf } from './programs.ts';
 
 const contract = defineContract({ lab: 'probe', roles: { probe: 'Probe' } });
 const nodes = { n1: 'probe' };
+const START = {
+  type: 'start',
+  node: 1,
+  nowMs: 0,
+  role: 'probe',
+  id: 'n1',
+  peers: [],
+  seed: 1,
+  disk: {},
+} as const;
 
 for (const language of LANGUAGE_NAMES) {
   describe.skipIf(!isInstalled(language))(`the library for ${language}`, () => {
@@ -33,6 +43,11 @@ for (const language of LANGUAGE_NAMES) {
       expect(new Set(asked.map(({ response }) => String(response)))).toEqual(
         new Set(['2,0', '2,1', '2,2', '2,3']),
       );
+    });
+
+    test('lists a torn key, and has no value for it', () => {
+      const { effects } = program.ask('event', { ...START, damaged: ['starts'] });
+      expect(effects).toContainEqual({ do: 'note', text: 'torn' });
     });
 
     test('lets a search choose each random number of a copied node', () => {
@@ -80,14 +95,30 @@ for (const language of LANGUAGE_NAMES) {
   });
 }
 
-test.skipIf(!isInstalled('go'))(
-  'a state in Go has the type of a struct in an interface',
-  async () => {
-    const cwd = await starterOf('go', 'raft', 'probe');
-    const subject = openProgram({ command: '.', cwd, contract });
-    onTestFinished(() => subject.close());
-    const cluster = subject.cluster({ nodes });
-    await cluster.runFor(1);
-    expect(cluster.inspect('n1')).toMatchObject({ role: { $type: 'leader', term: 1 } });
-  },
-);
+describe.skipIf(!isInstalled('go'))('only the library for Go', () => {
+  let program: Program;
+  beforeAll(async () => {
+    const place = { command: '.', cwd: await starterOf('go', 'raft', 'probe') };
+    program = new Program(startProcess({ ...place, ...runnable(place) }), contract);
+  });
+  afterAll(() => void program.close());
+
+  test('shows the type of a struct in an interface', () => {
+    program.ask('event', START);
+    const { state } = program.ask('state', { type: 'state', node: 1 });
+    expect(state).toMatchObject({ role: { $type: 'leader', term: 1 } });
+  });
+
+  test('refuses the effects of a method whose receiver is a copy', () => {
+    program.ask('event', { ...START, node: 2 });
+    const { error } = program.ask('event', { type: 'timer', node: 2, nowMs: 0, name: 't' });
+    expect(error?.message).toContain('this is a copy of the node');
+  });
+
+  test('agrees with encoding/json', () => {
+    const record = { client: 'c1', sequence: 1, Level: 'high', Value: { kind: 'get' } };
+    expect(program.ask('call', { type: 'call', name: 'both', args: [record.Value] })).toEqual({
+      result: [record, record],
+    });
+  });
+});

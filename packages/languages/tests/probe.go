@@ -2,6 +2,7 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"lab/netsplit"
 )
@@ -20,6 +21,9 @@ func (n *Probe) OnStart() {
 	if saved, found := n.Read("starts"); found {
 		n.starts = netsplit.As[int](saved)
 	}
+	if len(n.Keys()) > 0 && n.starts == 0 {
+		n.Note("torn")
+	}
 	n.starts++
 	n.role = &leader{1}
 	n.inner = &n.Node
@@ -31,11 +35,27 @@ func (n *Probe) OnRequest(id string, request netsplit.Value) {
 	n.inner.Respond(id, []int{n.starts, n.Random.Integer(0, 3)})
 }
 
+// The receiver is a copy of the node: a mistake.
+func (n Probe) OnTimer(name string) { n.Sync() }
+
+type Level int
+
+func (l Level) MarshalText() ([]byte, error) { return []byte("high"), nil }
+
 func main() {
 	netsplit.Run(netsplit.Roles{"probe": &Probe{}}, netsplit.Functions{
 		"same": func(message AppendEntries) AppendEntries {
 			message.Entries = append([]Entry(nil), message.Entries...)
 			return message
+		},
+		"both": func(value netsplit.Value) []any {
+			record := struct {
+				*Session
+				Level Level
+				Value netsplit.Value
+			}{&Session{"c1", 1}, 1, value}
+			text, _ := json.Marshal(record)
+			return []any{record, json.RawMessage(text)}
 		},
 		"first": func(texts []string) string { return texts[0] },
 	})

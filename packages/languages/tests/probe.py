@@ -7,6 +7,8 @@ from netsplit import Node, run
 class Probe(Node):
     def on_start(self):
         self.starts = self.read("starts", 0) + 1
+        if self.keys() and self.starts == 1:
+            self.note("torn")
         self.write("starts", self.starts)
         self.sync()
 

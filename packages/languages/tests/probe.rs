@@ -16,6 +16,9 @@ impl Handlers for Probe {
     fn on_start(&mut self, node: &mut Node) {
         println!("printing does not break the protocol");
         self.starts = node.read("starts").unwrap_or(0) + 1;
+        if !node.keys().is_empty() && self.starts == 1 {
+            node.note("torn");
+        }
         node.write("starts", &self.starts);
         node.sync();
     }

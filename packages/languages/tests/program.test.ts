@@ -83,6 +83,25 @@ test('a node that starts again has an empty memory, and what it synced on its di
   ]);
 });
 
+test('a node starts with a torn write on its disk, and is told the key', async () => {
+  const subject = open(
+    program(`${HELLO} line.damaged ? { effects: [{ do: 'output', kind: 'torn', data: line.damaged }] }
+      : { effects: [{ do: 'write', key: 'k' + line.node, value: { text: 'not synced' } }] }`),
+  );
+  const cluster = subject.cluster({
+    nodes: { c1: 'client' },
+    faults: [1, 3, 5, 7, 9].map((atMs) => ({
+      kind: 'crash',
+      atMs,
+      node: 'c1',
+      forMs: 1,
+      disk: 'torn',
+    })),
+  });
+  await cluster.runFor(20);
+  expect(cluster.outputs('torn').at(-1)?.data).toEqual([expect.stringMatching(/^k\d$/)]);
+});
+
 test.each([
   [
     'says what does not fit',
