@@ -120,7 +120,13 @@ const contract = defineContract({ lab: 'bench', roles: { plain: 'Plain' } });
 
 async function measure(title: string, command: string, cwd: string): Promise<void> {
   for (const count of [1, BATCH]) {
-    const program = openProgram({ command, cwd, contract, isTogether: count > 1 });
+    const program = openProgram({
+      command,
+      cwd,
+      contract,
+      isTogether: count > 1,
+      isOneProcess: true,
+    });
     rows[count > 1 ? `${title}, batches of ${count}` : title] = rowOf(
       await microsecondsPerEvent(program, count, sized(50_000, 1000)),
     );

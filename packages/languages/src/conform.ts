@@ -1,11 +1,11 @@
-import { isDeepStrictEqual } from 'node:util';
 import type { Contract, Scenario } from '@netsplit/harness';
+import { answerDifference } from './answer-difference.ts';
 import { runnable } from './build.ts';
 import { LIMIT_MS, type ProcessOptions, startProcess } from './local-process.ts';
 import { ProgramFailed } from './program-failed.ts';
 import { ProgramNodes } from './program-node.ts';
 import { programSubject } from './program-subject.ts';
-import { Program, shortened } from './program.ts';
+import { Program, shown } from './program.ts';
 import type { Answer, Line } from './protocol.ts';
 
 /** The result of one check of a program. */
@@ -197,21 +197,11 @@ function expectSame(
   when: string,
   advice: string,
 ): void {
-  // Printed lines and the texts of errors may contain addresses or times, and change nothing in a run.
-  const outcome = (answer: Answer<'event'>): readonly unknown[] => [
-    ...answer.effects.filter((effect) => effect.do !== 'log'),
-    answer.error === undefined ? 'no further effect' : 'an error',
-  ];
-  const [first, second] = [outcome(event.answer), outcome({ effects, error })];
-  const at = first.findIndex((effect, index) => !isDeepStrictEqual(effect, second[index]));
-  if (at !== -1)
-    throw new ProgramFailed(
-      `${told(event, first[at])}\nbut ${when}\nwith ${shown(second[at])}\n${advice}`,
-    );
+  const difference = answerDifference(event.answer, { effects, error });
+  if (difference === undefined) return;
+  const [first, second] = difference;
+  throw new ProgramFailed(`${told(event, first)}\nbut ${when}\nwith ${shown(second)}\n${advice}`);
 }
-
-const shown = (value: unknown): string =>
-  shortened(typeof value === 'string' ? value : JSON.stringify(value));
 
 function told({ number, nodeName, line, answer }: Recorded, part: unknown = answer): string {
   return `Node ${nodeName} answered line ${number}, ${shown(line)}\nwith ${shown(part)}`;

@@ -10,5 +10,6 @@ export { programIn } from './build.ts';
 export { adviceIn } from './advice.ts';
 // For a host that starts the processes itself: the grader's jail.
 export { Program, type ProgramProcess } from './program.ts';
+export { ProcessSlots } from './process-slots.ts';
 export { ProgramNodes } from './program-node.ts';
 export { programSubject } from './program-subject.ts';

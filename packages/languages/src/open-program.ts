@@ -3,11 +3,16 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Contract, Subject } from '@netsplit/harness';
 import { runnable } from './build.ts';
+import { LifeRecord } from './flaws/life-record.ts';
+import { misfitMessage } from './flaws/misfit-message.ts';
+import { outsideState } from './flaws/outside-state.ts';
 import { isLanguage, type Language } from './language.ts';
 import { LIMIT_MS, type ProcessOptions, startProcess } from './local-process.ts';
-import { Program } from './program.ts';
+import { ProcessSlots } from './process-slots.ts';
+import { type Exchange, Program } from './program.ts';
 import { ProgramNodes } from './program-node.ts';
 import { programSubject } from './program-subject.ts';
+import { outlineOf } from './starter/starter.ts';
 
 /** A program as the code under test. */
 export interface ProgramSubject extends Subject {
@@ -18,24 +23,52 @@ export interface ProgramSubject extends Subject {
   close(): void;
 }
 
+/** Fewer than in grading, because each test that runs at the same time has processes of its own. */
+const MOST_NODES_APART = 5;
+
 /**
  * Starts a program that hosts the nodes of simulated clusters. If it ends, the next cluster starts it again.
  *
  * @param options.command as typed in a shell (`python3 node.py`), or the folder of a starter, which is built first
  * @param options.contract of the lab that the program solves
+ * @param options.labDir that lab's folder: reports compare the program's messages with its types
+ * @param options.isOneProcess whether one process does all the work, so that a debugger can attach to it
  * @param options.limitMs how long it may take for an answer; default 10 s
  * @param options.isTogether whether clusters that run at the same time send their events in batches
  * @throws {ProgramFailed} if it does not compile or start, or its first answer is no answer
  */
 export function openProgram(
-  options: ProcessOptions & { readonly contract: Contract; readonly isTogether?: boolean },
+  options: ProcessOptions & {
+    readonly contract: Contract;
+    readonly labDir?: string;
+    readonly isTogether?: boolean;
+    readonly isOneProcess?: boolean;
+  },
 ): ProgramSubject {
-  const { contract, cwd, limitMs = LIMIT_MS, isTogether = false } = options;
+  const {
+    contract,
+    cwd,
+    labDir,
+    limitMs = LIMIT_MS,
+    isTogether = false,
+    isOneProcess = false,
+  } = options;
   const { command, codeHash = codeHashOf(command, cwd) } = runnable(options);
-  const begin = (): ProgramNodes =>
-    new ProgramNodes(new Program(startProcess({ command, cwd, limitMs }), contract));
-  let running = begin();
-  const { copies, language: named } = running.program.hello;
+  // The nodes of a folder are apart, as in grading. Any other command may take seconds to start.
+  const slots =
+    command === options.command || isOneProcess ? undefined : new ProcessSlots(MOST_NODES_APART);
+  const processes = new Map<number, ProgramNodes>();
+  let record: LifeRecord | undefined;
+  const start = (onAnswer?: (exchange: Exchange) => void): Program =>
+    new Program(startProcess({ command, cwd, limitMs }), contract, onAnswer);
+  const processAt = (slot: number): ProgramNodes => {
+    const running = processes.get(slot);
+    if (running !== undefined && running.program.ended === undefined) return running;
+    const started = new ProgramNodes(start((exchange) => record?.add(slot, exchange)));
+    processes.set(slot, started);
+    return started;
+  };
+  const { copies, language: named } = processAt(0).program.hello;
   const language = isLanguage(named) ? named : undefined;
   const subject = programSubject({
     name: options.command,
@@ -44,12 +77,26 @@ export function openProgram(
     language,
     limitMs,
     isTogether: () => isTogether,
-    nodesFor: () => {
-      if (running.program.ended !== undefined) running = begin();
-      return running;
-    },
+    nodesFor: (context) => processAt(slots?.next(context) ?? 0),
   });
-  return { ...subject, copies, language, close: () => void running.program.close() };
+  return {
+    ...subject,
+    copies,
+    language,
+    watchForFlaw: () => {
+      record = new LifeRecord();
+      const { lives } = record;
+      return async () => {
+        record = undefined;
+        const types = labDir === undefined ? [] : (await outlineOf(labDir)).definitions;
+        return (
+          misfitMessage(lives, types) ??
+          (isOneProcess ? undefined : outsideState(lives, start, language))
+        );
+      };
+    },
+    close: () => processes.forEach(({ program }) => program.close()),
+  };
 }
 
 /** Changes with the command and with the files that it names. */

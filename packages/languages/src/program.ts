@@ -166,6 +166,11 @@ function isDeeper(value: unknown, levels: number): boolean {
 
 const MOST_SHOWN = 200;
 
-export function shortened(line: string): string {
+/** A text, or the JSON of another value, short enough for a report. */
+export function shown(value: unknown): string {
+  return shortened(typeof value === 'string' ? value : JSON.stringify(value));
+}
+
+function shortened(line: string): string {
   return line.length <= MOST_SHOWN ? line : `${line.slice(0, MOST_SHOWN)}…`;
 }

@@ -97,7 +97,8 @@ export async function loadCode(
     command: source.bin,
     cwd: source.cwd,
     contract,
-    ...(source.limitMs !== undefined && { limitMs: source.limitMs }),
+    labDir,
+    ...(source.limitMs !== undefined && { limitMs: source.limitMs, isOneProcess: true }),
   });
   const again = {
     ...subject,

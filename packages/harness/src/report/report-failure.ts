@@ -48,9 +48,11 @@ export async function reportFailure(
 ): Promise<FailureReport> {
   const { counterexample, input, walk, calls } = failure;
   const { isBrief = false } = options;
+  const findFlaw = isBrief ? undefined : subject.watchForFlaw?.();
   const { recorded, violation: found } = isBrief
     ? { violation: failure.violation }
     : await runAgain(test, subject, failure, options);
+  const flaw = await findFlaw?.();
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
   const timed =
@@ -88,7 +90,7 @@ export async function reportFailure(
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
     lost: recorded?.repeated === false ? NOT_REPEATED : undefined,
-    advice: adviceFor(failure, test, subject, story, options),
+    advice: afterFlaw(flaw, adviceFor(failure, test, subject, story, options)),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {
@@ -108,6 +110,12 @@ export async function reportFailure(
     ...commandsOfFunctions(failure, subject, options),
   };
   return { ...whole, text: failureText(whole, options.cite) };
+}
+
+/** A flaw may be the cause of the failure, and other advice takes for granted that there is none. */
+function afterFlaw(flaw: string | undefined, advice: string | undefined): string | undefined {
+  if (flaw === undefined || advice === undefined) return flaw ?? advice;
+  return `${flaw} If the test still fails: ${advice}`;
 }
 
 /** A failure of functions has no trace, so its commands run the test again. */

@@ -23,6 +23,11 @@ export interface Subject<P extends Protocol = Protocol> {
   readonly options?: string | undefined;
   /** Replaces the TypeScript names in advice with those of the code's own language. */
   readonly reword?: ((advice: string) => string) | undefined;
+  /**
+   * Watches the nodes that start from now on, until the returned function is called. That gives advice on a flaw for which code in
+   * TypeScript would be refused before any test, such as a global variable.
+   */
+  readonly watchForFlaw?: (() => () => Promise<string | undefined>) | undefined;
   /** How the viewer draws the lab's nodes. */
   readonly picture?: Picture | undefined;
   /**

@@ -32,7 +32,8 @@ export async function writeStarter(
   write(LANGUAGES[language].library, readFileSync(libraryFile(language), 'utf8'));
 }
 
-async function outlineOf(labDir: string): Promise<LabOutline> {
+/** The types, constants, roles and functions of a lab. */
+export async function outlineOf(labDir: string): Promise<LabOutline> {
   const { lab, roles, functions = [] } = await contractOf(labDir);
   const declarations = declarationsOf(labDir);
   const reader = new TypeReader(declarations, Object.values(roles));

@@ -2,6 +2,7 @@ import { closeSync } from 'node:fs';
 import type { Contract, Subject } from '@netsplit/harness';
 import { makePipes } from '@netsplit/harness/pipes';
 import {
+  ProcessSlots,
   Program,
   ProgramFailed,
   ProgramNodes,
@@ -34,11 +35,7 @@ const MOST_NODES_APART = 16;
 /** A program that sleeps uses no processor time, so this share of the time spent waiting for it counts at least. */
 const SHARE_OF_WAITING = 0.1;
 
-/**
- * A submitted program in jails. Its nodes could share a global variable instead of sending messages, or keep one across a crash
- * instead of using the disk. So the nodes of a cluster run in different processes, and a node changes its process when it
- * restarts. The end of one process ends all.
- */
+/** A submitted program in jails, one for each of its processes. The end of one process ends all. */
 export class JailedProgram {
   readonly kind = 'jail';
   readonly subject: Subject;
@@ -46,7 +43,7 @@ export class JailedProgram {
   readonly #options: ProgramJailOptions;
   readonly #processes = new Map<number, ProgramNodes>();
   readonly #wardens: Warden[] = [];
-  readonly #lives = new WeakMap<NodeContext, number>();
+  readonly #slots = new ProcessSlots(MOST_NODES_APART);
   readonly #charactersSent = new WeakMap<object, number>();
   readonly #memory = new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT);
   #ended: JailEnded | undefined;
@@ -66,7 +63,7 @@ export class JailedProgram {
       limitMs: limits.eventCpuMs,
       isMuted: !keepsOutput,
       isTogether: () => this.#isTogether,
-      nodesFor: (context) => this.#process(context === undefined ? 0 : this.#slotOf(context)),
+      nodesFor: (context) => this.#process(this.#slots.next(context)),
       onEffects: (context, characters) => this.#count(context, characters),
     });
     try {
@@ -101,13 +98,6 @@ export class JailedProgram {
     const failure = new ProgramFailed(this.#ended.message, { isHang: this.#ended.why === 'time' });
     if (isFirst) for (const { program } of this.#processes.values()) program.close(failure);
     return failure;
-  }
-
-  #slotOf(context: NodeContext): number {
-    const life = this.#lives.get(context) ?? 0;
-    this.#lives.set(context, life + 1);
-    const names = context.cluster ?? [context.id, ...context.peers].sort();
-    return 2 * (names.indexOf(context.id) % MOST_NODES_APART) + (life % 2);
   }
 
   #count(context: NodeContext, characters: number): void {
