@@ -490,3 +490,12 @@ test.each(['E2.31', 'E3.13', 'E3.14', 'F.18', 'F.19', 'F2.29', 'F2.30'])(
     expect(await verdictsWith(elections, id)).toEqual(PASSED);
   },
 );
+
+test('a timeout of exactly ELECTION_TIMEOUT_MIN_MS passes A9', async () => {
+  const oftenTheLeast: Edit = [
+    'server.ts',
+    'this.random.float() * (most - least)',
+    'Math.max(0, this.random.integer(-30, most - least))',
+  ];
+  expect(await verdictsWith([oftenTheLeast], 'A9', [1])).toEqual(['passed']);
+});

@@ -103,14 +103,15 @@ export const whoHearsOrVotesWaits = invariant<Raft>(
       const { heard, asked } = of(act.node);
       // After a successful pre-vote, the election begins at once.
       if (heard === undefined || transfer || asked.has(term)) return;
-      const agoMs = act.atMs - heard.atMs;
+      // Rounded, because a difference of exactly 150 ms can come out as 149.99999999999994.
+      const agoMs = Math.round(act.atMs - heard.atMs);
       // A vote that waited for a sync left after the timer was set.
       if (agoMs >= ELECTION_TIMEOUT_MIN_MS - (syncs.hasSeenOne ? SYNC_WITHIN_MS : 0)) return;
       // The election may have begun before the server heard anything, and its request waited for a sync.
       const decided = syncs.decidedFrom(act.event);
       if (decided < act.event && decided <= heard.event) return;
       report(
-        `${act.node} stands for election in term ${term}, ${Math.round(agoMs)} ms after it ${heard.what} (#${heard.event}): ` +
+        `${act.node} stands for election in term ${term}, ${agoMs} ms after it ${heard.what} (#${heard.event}): ` +
           `that sets its election timer anew, to ${ELECTION_TIMEOUT_MIN_MS} ms at least`,
       );
     });

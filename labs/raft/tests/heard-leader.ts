@@ -43,13 +43,13 @@ export const aHeardLeaderKeepsItsVotes = invariant<Raft>(
           const last = heard.get(node);
           const { term, preVote } = message;
           if (last === undefined || transfers.has(`${to} ${term}`)) return;
-          const agoMs = act.atMs - last.atMs;
+          const agoMs = Math.round(act.atMs - last.atMs);
           // A server may repeat its vote for a candidate that has become the leader of this term.
           if (agoMs >= ELECTION_TIMEOUT_MIN_MS || term <= last.term) return;
           const what = preVote ? 'promised its vote to' : 'voted for';
           report(
             `${node} ${what} ${to} for term ${term}, and it had heard of ${last.leader}, the leader of term ` +
-              `${last.term}, ${Math.round(agoMs)} ms before`,
+              `${last.term}, ${agoMs} ms before`,
           );
         }
       }
