@@ -3,6 +3,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  realpathSync,
   renameSync,
   rmSync,
   statSync,
@@ -35,6 +36,22 @@ export function refuseToOverwrite(folder: string, force: boolean): void {
       'Nothing was written. To replace it, including all changes made in it, use --force.',
     );
   }
+  const added = existsSync(join(folder, 'packages/grader')) ? addedFolders(folder) : [];
+  if (added.length > 0) {
+    throw new HandoutRefused(
+      `${folder} is the staff’s copy, and has folders that may hold grades or hand-ins: ${added.join(', ')}.`,
+      'Nothing was written. Move them elsewhere, or name a new folder.',
+    );
+  }
+}
+
+const OWN_FOLDERS = ['docs', 'labs', 'node_modules', 'offline', 'packages', 'simulator'];
+
+function addedFolders(handout: string): string[] {
+  return readdirSync(handout, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name)
+    .filter((name) => !name.startsWith('.') && !OWN_FOLDERS.includes(name));
 }
 
 /**
@@ -44,18 +61,22 @@ export function refuseToOverwrite(folder: string, force: boolean): void {
  * @param fill writes into the temporary folder
  */
 export async function writeAtomically<Result>(
-  folder: string,
+  named: string,
   fill: (staged: string) => Promise<Result>,
 ): Promise<Result> {
+  const folder = existsSync(named) ? realpathSync(named) : named;
   mkdirSync(dirname(folder), { recursive: true });
-  const staged = mkdtempSync(join(dirname(folder), `.${basename(folder)}-`));
+  const temporary = mkdtempSync(join(dirname(folder), `.${basename(folder)}-`));
   try {
+    // Only its owner can read a temporary folder, but one inside it gets the usual permissions.
+    const staged = join(temporary, 'handout');
+    mkdirSync(staged);
     const result = await fill(staged);
     rmSync(folder, { recursive: true, force: true });
     renameSync(staged, folder);
     return result;
   } finally {
-    rmSync(staged, { recursive: true, force: true });
+    rmSync(temporary, { recursive: true, force: true });
   }
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARKER } from '@netsplit/course';
@@ -27,6 +27,18 @@ describe('the folder of a handout', () => {
     refuseToOverwrite(folder, true);
   });
 
+  it('is written behind a link, and is as readable as any new folder', async () => {
+    const folder = folderWith({ 'served/old.txt': 'old' });
+    const served = join(folder, 'served');
+    const { mode } = statSync(served);
+    symlinkSync(served, join(folder, 'link'), 'junction');
+    await writeAtomically(join(folder, 'link'), (staged) =>
+      Promise.resolve(writeFiles(staged, new Map([['new.txt', 'new']]))),
+    );
+    expect(readdirSync(served)).toEqual(['new.txt']);
+    expect(statSync(served).mode).toBe(mode);
+  });
+
   it('is created completely or not at all', async () => {
     const folder = folderWith({ 'out/old.txt': 'old' });
     const out = join(folder, 'out');
@@ -43,4 +55,11 @@ describe('the folder of a handout', () => {
     expect(existsSync(join(out, 'old.txt'))).toBe(false);
     expect(readdirSync(dirname(out))).toEqual(['out']);
   });
+});
+
+it('force does not delete the grades in the staff’s copy', () => {
+  const copy = { [MARKER]: '{}', 'packages/grader/package.json': '{}', 'node_modules/a': '' };
+  refuseToOverwrite(folderWith(copy), true);
+  const used = folderWith({ ...copy, 'results/grades.csv': '' });
+  expect(() => refuseToOverwrite(used, true)).toThrow('results');
 });
