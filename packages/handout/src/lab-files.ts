@@ -9,6 +9,7 @@ import { HandoutRefused } from './handout-refused.ts';
 const ENTRIES = [
   'contract.ts',
   'given.ts',
+  'history.ts',
   'picture.ts',
   'real.ts',
   'tests/index.ts',
@@ -107,7 +108,7 @@ function typesOnly(lab: Lab, seen: ReadonlySet<string>): string[] {
   const waiting = [...seen];
   for (let path = waiting.shift(); path !== undefined; path = waiting.shift()) {
     const text = textOf(lab.dir, path) ?? '';
-    for (const [, specifier = ''] of text.matchAll(/\bfrom '(\.[^']+)'/g)) {
+    for (const [, specifier = ''] of text.matchAll(/\bfrom ['"](\.[^'"]+)['"]/g)) {
       const file = resolve(lab.dir, path, '..', specifier);
       const next = relative(resolve(lab.dir), file).split(sep).join('/');
       if (seen.has(next) || found.has(next) || textOf(lab.dir, next) === undefined) continue;

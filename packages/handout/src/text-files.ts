@@ -6,7 +6,7 @@ export type Files = ReadonlyMap<string, string>;
 
 /**
  * The files in a folder of a course or a lab, by path relative to the course or lab. Empty if the folder does not
- * exist. Hidden files and `node_modules` are skipped.
+ * exist. Hidden files and what tools leave are skipped.
  */
 export function filesBelow(course: string, folder: string): Map<string, string> {
   const found = new Map<string, string>();
@@ -15,6 +15,9 @@ export function filesBelow(course: string, folder: string): Map<string, string> 
   }
   return found;
 }
+
+/** The backup that an editor or a merge made of a starter may still hold the solution. */
+const OF_TOOLS = /^[.#]|^(node_modules|__pycache__)$|(~|\.orig|\.bak)$/;
 
 function pathsBelow(course: string, folder: string): string[] {
   let entries;
@@ -26,7 +29,7 @@ function pathsBelow(course: string, folder: string): string[] {
     throw error;
   }
   return entries
-    .filter(({ name }) => !name.startsWith('.') && name !== 'node_modules')
+    .filter(({ name }) => !OF_TOOLS.test(name))
     .toSorted((one, other) => (one.name < other.name ? -1 : 1))
     .flatMap((entry) => {
       const path = `${folder}/${entry.name}`;

@@ -58,3 +58,15 @@ describe('the files of a lab for students', () => {
     ]);
   });
 });
+
+it('includes types that are imported in double quotes', async () => {
+  const dir = folderWith({ ...LAB, 'contract.ts': LAB['contract.ts'].replaceAll("'", '"') });
+  expect((await labFiles(labIn(dir))).has('words.ts')).toBe(true);
+});
+
+it('leaves out the backups of editors and merges, which may hold a solution', async () => {
+  const left = ['index.ts~', 'index.ts.orig', 'index.ts.bak', '#index.ts#', '__pycache__/a.pyc'];
+  const more = Object.fromEntries(left.map((name) => [`starter/${name}`, '// The end.']));
+  const files = await labFiles(labIn(folderWith({ ...LAB, ...more })));
+  expect([...files.values()]).not.toContain('// The end.');
+});
