@@ -4,7 +4,7 @@ import { courseFiles, json } from './course-files.ts';
 import type { Files } from './text-files.ts';
 import { filesBelow } from './text-files.ts';
 import { beginHistory } from './git-history.ts';
-import { leaksIn } from './leaks.ts';
+import { type Leak, leaksIn } from './leaks.ts';
 import { type Packages, bundlePackages } from './offline.ts';
 import { writeAtomically, refuseToOverwrite, writeFiles } from './output-folder.ts';
 import { HandoutRefused } from './handout-refused.ts';
@@ -42,6 +42,8 @@ export interface Handout {
   readonly commit: string;
   readonly files: number;
   readonly bytes: number;
+  /** Files of a lab that have a few lines in common with its second solution. */
+  readonly overlaps: readonly Leak[];
   /** The variant of each lab, if one was requested. Undefined for a lab without variants. */
   readonly variants?: Readonly<Record<string, LabVariant | undefined>>;
   /** The packages in `offline/`, if the option `offline` was given. */
@@ -89,13 +91,18 @@ export async function makeHandout(options: HandoutOptions): Promise<Handout> {
         lostMutants: varied.lostMutants,
       };
     }
-    return { ...(await makeOf({ ...options, labs }, term)), variants };
+    return { ...(await makeOf({ ...options, labs }, term, options.labs)), variants };
   } finally {
     for (const varied of made) varied.clear();
   }
 }
 
-async function makeOf(options: HandoutOptions, term?: string): Promise<Handout> {
+/** @param published the labs before a variant was made of them */
+async function makeOf(
+  options: HandoutOptions,
+  term?: string,
+  published = options.labs,
+): Promise<Handout> {
   const { course, labs, out, staff = false, onStep = () => {} } = options;
   const marker: HandoutMarker = {
     netsplitHandout: 1,
@@ -112,8 +119,8 @@ async function makeOf(options: HandoutOptions, term?: string): Promise<Handout> 
       const recorded = (await options.recorded?.(lab)) ?? new Map<string, string>();
       for (const [path, text] of recorded) files.set(`labs/${lab.name}/${path}`, text);
     }
-    refuseLeaks(files, labs);
   }
+  const overlaps = staff ? [] : refuseLeaks(files, labs, published);
   return writeAtomically(out, async (staged) => {
     onStep('writing');
     writeFiles(staged, files);
@@ -124,33 +131,58 @@ async function makeOf(options: HandoutOptions, term?: string): Promise<Handout> 
     onStep('creating its git history');
     const commit = await beginHistory(staged, ['packages/cli/bin/netsplit.mjs']);
     const bytes = [...files.values()].reduce((sum, text) => sum + Buffer.byteLength(text), 0);
-    return { folder: out, labs: marker.labs, commit, files: files.size, bytes, packages };
+    return { folder: out, labs: marker.labs, commit, files: files.size, bytes, overlaps, packages };
   });
 }
 
-function refuseLeaks(files: Files, labs: readonly Lab[]): void {
+/** A second solution is written from the handout, so it may borrow a few lines from the lab's own code. */
+const MOST_BORROWED_LINES = 9;
+
+function mayBeBorrowed({ file, of, lines }: Leak, lab: Lab): boolean {
+  return (
+    of.startsWith('another-solution/') &&
+    file.startsWith(`labs/${lab.name}/`) &&
+    file.endsWith('.ts') &&
+    lines.length <= MOST_BORROWED_LINES
+  );
+}
+
+/** Returns the common lines that do not stop a handout. @throws {HandoutRefused} for all others */
+function refuseLeaks(
+  files: Files,
+  labs: readonly Lab[],
+  published: readonly Lab[],
+): readonly Leak[] {
+  const overlaps: Leak[] = [];
   for (const path of files.keys()) {
     if (/^labs\/[^/]+\/(solution|another-solution|mutants|hidden)\//.test(path)) {
       throw new HandoutRefused(`${path} would be handed out.`);
     }
   }
   for (const lab of labs) {
+    // A variant has no second solution.
+    const original = published.find(({ name }) => name === lab.name) ?? lab;
     const kept = new Map(
-      ['solution', 'another-solution', 'mutants'].flatMap((folder) =>
-        [...filesBelow(lab.dir, folder)].filter(([path]) => /\.(ts|diff)$/.test(path)),
-      ),
+      [
+        ...filesBelow(lab.dir, 'solution'),
+        ...filesBelow(original.dir, 'another-solution'),
+        ...filesBelow(lab.dir, 'mutants'),
+      ].filter(([path]) => /\.(ts|diff)$/.test(path)),
     );
     const known = new Map(
       [...files].filter(([path]) =>
         new RegExp(`^labs/${lab.name}/(starter/|given|contract\\.ts|README\\.md)`).test(path),
       ),
     );
-    const [leak] = leaksIn(files, kept, known);
+    const found = leaksIn(files, kept, known);
+    const leak = found.find((one) => !mayBeBorrowed(one, lab));
     if (leak !== undefined) {
       throw new HandoutRefused(
         `${leak.file} gives away ${lab.name}/${leak.of}: \`${leak.lines[0]}\`${leak.lines.length > 1 ? ` and ${leak.lines.length - 1} more lines` : ''}.`,
         'Remove it there, or add it to the lab’s page, which students may read.',
       );
     }
+    overlaps.push(...found);
   }
+  return overlaps;
 }
