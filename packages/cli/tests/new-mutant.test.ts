@@ -78,3 +78,13 @@ test('mutants are fitted to a solution that has changed around the mistake', asy
   expect(lost.exitCode).toBe(1);
   expect(lost.stdout).toContain('never-asks-again: the solution has changed where the mistake was');
 });
+
+test('the mistake of one mutant is not saved over another mutant', async () => {
+  const lab = new LoneLab();
+  const before = lab.read('mutants/never-asks-again.diff');
+  await typed(lab, 'new', 'mutant', '.', NAME);
+  answerOnce(lab);
+  const { trouble } = await typed(lab, 'new', 'mutant', '.', 'never-asks-again');
+  expect(lab.read('mutants/never-asks-again.diff')).toBe(before);
+  expect(trouble?.message).toContain(NAME);
+});

@@ -89,3 +89,15 @@ describe('netsplit reset', () => {
     expect(lab.read('src/index.ts')).toBe('// mine');
   });
 });
+
+test.skipIf(process.platform === 'win32')(
+  'reset keeps the code of a src that is a link',
+  async () => {
+    const lab = new LoneLab();
+    lab.write('synced/index.ts', '// mine');
+    symlinkSync('synced', join(lab.dir, 'src'));
+    const { backup } = await asked(lab, 'reset', '.', '--yes');
+    expect(readFileSync(join(backup as string, 'index.ts'), 'utf8')).toBe('// mine');
+    expect(lab.read('synced/index.ts')).toBe('// mine');
+  },
+);

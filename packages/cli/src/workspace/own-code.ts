@@ -1,4 +1,12 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import { homeOf } from './desk.ts';
@@ -60,7 +68,7 @@ export function backUpOwnCode(lab: Lab, now: Date): string | undefined {
   for (let count = 2; existsSync(backup); count++) backup = join(folder, `${stamp}-${count}`);
   // Copied and then removed, not renamed: a copy that fails half-way (a full disk) leaves the original as it was.
   try {
-    cpSync(ownCode(lab), backup, {
+    cpSync(realpathSync(ownCode(lab)), backup, {
       recursive: true,
       errorOnExist: true,
       preserveTimestamps: true,

@@ -49,6 +49,7 @@ async function begin(
   const { applyMutant, listMutants, readMutant } = await import('@netsplit/harness');
   const isThere = (await listMutants(lab.dir)).includes(asked.name);
   workshop.open(
+    asked.name,
     isThere ? await applyMutant(lab.dir, await readMutant(lab.dir, asked.name)) : undefined,
   );
   const folder = desk.shown(workshop.dir);
@@ -84,6 +85,13 @@ async function save(
   }
   const file = join(lab.dir, 'mutants', `${name}.diff`);
   const before = textIfThere(file);
+  const { mutant: begun = name } = workshop;
+  if (before !== undefined && begun !== name) {
+    throw new InputError(
+      `${folder} holds the mistake of ${begun}, which would replace that of ${name}.`,
+      `Remove the folder, or save it first: npx netsplit new mutant ${typedLab} ${begun}`,
+    );
+  }
   const sentence = mistake ?? headerOf(before, 'mistake');
   if (sentence === undefined) {
     throw new UsageError(

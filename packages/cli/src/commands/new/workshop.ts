@@ -9,7 +9,10 @@ import {
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
 import type { Lab } from '@netsplit/course';
+import { textIfThere } from '../../workspace/text-if-there.ts';
 import { difference, type Texts } from './difference.ts';
+
+const NAME_FILE = '.mutant';
 
 /**
  * The copy of a lab's solution in which its author makes a mistake. It lies beside the solution, so that its imports of the
@@ -28,9 +31,15 @@ export class Workshop {
     return existsSync(this.dir);
   }
 
+  /** The mutant that it was opened for. */
+  get mutant(): string | undefined {
+    return textIfThere(join(this.dir, NAME_FILE));
+  }
+
   /** Copies the solution. @param changed texts to put in place of the solution's, by absolute path */
-  open(changed: Texts = new Map()): void {
+  open(mutant: string, changed: Texts = new Map()): void {
     cpSync(this.#solution, this.dir, { recursive: true });
+    writeFileSync(join(this.dir, NAME_FILE), mutant);
     for (const [path, text] of changed) {
       const file = join(this.dir, relative(this.#solution, path));
       mkdirSync(dirname(file), { recursive: true });

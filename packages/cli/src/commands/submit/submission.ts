@@ -58,6 +58,12 @@ export async function pack(
 ): Promise<Packed> {
   const { labHash } = await import('@netsplit/harness');
   const found = program === undefined ? typeScriptFiles(lab) : await programFiles(program);
+  if (found.some(({ file }) => file === archive)) {
+    throw new InputError(
+      `${archive} is a file of your code, and the archive would replace it.`,
+      '--out names the archive: --out mine.tar.gz',
+    );
+  }
   refuseTooLarge(found);
   // Read once: an editor may save while the archive is written, and its files must match their hashes.
   const files = found.map(({ path, file }) => ({ path, content: readFileSync(file) }));
@@ -114,10 +120,14 @@ interface FoundFile {
   readonly bytes: number;
 }
 
+/** What git, macOS, editors and an earlier `submit` leave among the code. */
+const NO_CODE = /^\.(git|DS_Store|#.*|.*\.sw[a-p])$|\.(tar\.gz|tgz|receipt\.json)$/;
+
 function listFiles(folder: string, path: string): FoundFile[] {
   const found: FoundFile[] = [];
   // By code unit, not by locale: the order must be the same everywhere.
   for (const name of readdirSync(folder).sort()) {
+    if (NO_CODE.test(name)) continue;
     const file = join(folder, name);
     const inside = `${path}/${name}`;
     const stat = lstatSync(file);

@@ -1,0 +1,22 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+test('submit packs neither the files of tools nor its own earlier archive', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const inSrc = { dir: join(lab.dir, 'src') };
+  const { files } = await asked(inSrc, 'submit', 'echo', '--out', 'mine.tar.gz');
+  for (const name of ['.git/config', '.DS_Store', '.index.ts.swp', '.#index.ts'])
+    lab.write(`src/${name}`, 'x');
+  expect(await asked(inSrc, 'submit', 'echo', '--out', 'mine.tar.gz')).toMatchObject({ files });
+});
+
+test('submit does not write its archive over the code', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const { exitCode } = await typed(lab, 'submit', '.', '--out', 'src/index.ts');
+  expect(exitCode).toBe(3);
+  expect(lab.read('src/index.ts')).toBe(lab.read('solution/index.ts'));
+});
