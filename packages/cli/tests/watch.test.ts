@@ -41,6 +41,15 @@ test.skipIf(process.platform === 'win32')(
     save('src/more/all.ts', lab.read('starter/index.ts'));
     await again;
 
+    // As git does at a checkout. The new folder may get the inode of the old one.
+    const replaced = seen('2 of 2 tests pass.');
+    lab.remove('src');
+    lab.solve();
+    await replaced;
+    const afterwards = seen('0 of 2 tests pass.');
+    save('src/index.ts', lab.read('starter/index.ts'));
+    await afterwards;
+
     child.kill('SIGINT');
     expect((await end).signal).toBe('SIGINT');
     // What tsx keeps there is its cache.

@@ -6,6 +6,7 @@ import { InputError } from '../errors.ts';
 
 // An editor's save is several events (truncate, write, rename): wait for a moment of quiet. Longer would be felt.
 const QUIET_MS = 15;
+const LOOK_EVERY_MS = 250;
 
 /** Runs `work` now and after every change in `folder`, one at a time, until the process is stopped. */
 export async function watchFolder(
@@ -55,10 +56,14 @@ export async function watchFolder(
  * Watches a folder and those inside it, each by itself. On Linux, Node's own recursive watching follows the file that had a name,
  * not the name: after an editor has saved by renaming a new file into its place, it sees no further change.
  */
-class Folders {
+export class Folders {
   readonly #folder: string;
   readonly #fail: (error: unknown) => void;
-  readonly #watchers = new Map<string, { readonly inode: number; readonly watcher: FSWatcher }>();
+  readonly #watchers = new Map<
+    string,
+    { readonly identity: string; readonly watcher: FSWatcher }
+  >();
+  #looking: NodeJS.Timeout | undefined;
 
   constructor(folder: string, fail: (error: unknown) => void) {
     this.#folder = folder;
@@ -66,15 +71,40 @@ class Folders {
   }
 
   onChange(tell: () => void): void {
+    this.#watchAll(tell);
+    // Git and `netsplit reset` remove the folder and make it anew, which no watcher of the old one sees.
+    this.#looking = setInterval(() => {
+      const identity = identityOf(this.#folder);
+      if (identity === undefined || identity === this.#watchers.get(this.#folder)?.identity) return;
+      this.#watchAll(tell);
+      tell();
+    }, LOOK_EVERY_MS);
+  }
+
+  close(): void {
+    clearInterval(this.#looking);
+    for (const { watcher } of this.#watchers.values()) watcher.close();
+  }
+
+  #watchAll(tell: () => void): void {
+    try {
+      this.#watchNew(tell);
+    } catch (error) {
+      // A folder was removed meanwhile.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    }
+  }
+
+  #watchNew(tell: () => void): void {
     for (const path of foldersIn(this.#folder)) {
-      const inode = statSync(path, { throwIfNoEntry: false })?.ino;
+      const identity = identityOf(path);
       const known = this.#watchers.get(path);
-      if (inode === undefined || known?.inode === inode) continue;
+      if (identity === undefined || known?.identity === identity) continue;
       // Another folder has taken the name.
       known?.watcher.close();
       const watcher = watch(path, (_, name) => {
         if (name !== null && isOfTools(name)) return;
-        this.onChange(tell);
+        this.#watchAll(tell);
         tell();
       });
       watcher.on('error', (error) => {
@@ -82,9 +112,15 @@ class Folders {
         this.#watchers.delete(path);
         if (path === this.#folder) this.#fail(error);
       });
-      this.#watchers.set(path, { inode, watcher });
+      this.#watchers.set(path, { identity, watcher });
     }
   }
+}
+
+/** A new folder often gets the inode of one that was just removed. */
+function identityOf(folder: string): string | undefined {
+  const stat = statSync(folder, { throwIfNoEntry: false });
+  return stat && `${stat.ino} ${stat.birthtimeMs}`;
 }
 
 /** Whether a file or folder holds no code: what tools keep, such as the traces of failures, which each run writes. */

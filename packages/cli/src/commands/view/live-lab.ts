@@ -1,4 +1,4 @@
-import { mkdirSync, watch, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { Subject } from '@netsplit/harness';
@@ -6,6 +6,8 @@ import type { LiveLab } from '@netsplit/viewer';
 import { type CodeSource, folderOf, loadCode } from '../../workspace/code-under-test.ts';
 import type { Desk } from '../../workspace/desk.ts';
 import { loadScenarios, loadTests } from '../../workspace/lab-code.ts';
+import { textIfThere } from '../../workspace/text-if-there.ts';
+import { Folders } from '../../workspace/watch.ts';
 import { sessionsOf } from '../../runs/saved-sessions.ts';
 
 // An editor's save causes several events: wait for a moment of quiet.
@@ -35,14 +37,12 @@ export async function liveLab(lab: Lab, source: CodeSource, desk: Desk): Promise
     reload,
     watch: (changed) => {
       let timer: NodeJS.Timeout | undefined;
-      const watcher = watch(folderOf(lab, source), { recursive: true }, (_, file) => {
-        // A program's builds are written there.
-        if (file?.startsWith('.netsplit') === true) return;
+      // If the folder is gone, the next reload reports it.
+      const watcher = new Folders(folderOf(lab, source), () => {});
+      watcher.onChange(() => {
         clearTimeout(timer);
         timer = setTimeout(changed, QUIET_MS);
       });
-      // If the folder is gone, the next reload reports it.
-      watcher.on('error', () => {});
       return () => {
         clearTimeout(timer);
         watcher.close();
@@ -52,11 +52,18 @@ export async function liveLab(lab: Lab, source: CodeSource, desk: Desk): Promise
     save: async (name, text) => {
       const folder = sessionsOf(lab);
       mkdirSync(folder, { recursive: true });
-      const path = join(folder, `${fileNameOf(name)}.json`);
+      const path = freeFile(join(folder, fileNameOf(name)), text);
       writeFileSync(path, text);
       return `Saved as ${desk.shown(path)}: npx netsplit test ${lab.name} runs it from now on.`;
     },
   };
+}
+
+/** Each live session names its forks alike, so another session may have the name already. */
+function freeFile(stem: string, text: string): string {
+  let file = `${stem}.json`;
+  for (let count = 2; (textIfThere(file) ?? text) !== text; count++) file = `${stem}-${count}.json`;
+  return file;
 }
 
 /** Returns a name that every file system accepts. */
