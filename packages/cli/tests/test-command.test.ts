@@ -253,3 +253,54 @@ describe('netsplit test', () => {
     expect(exitCode).toBe(3);
   });
 });
+
+describe('a lab is called solved', () => {
+  test('not after fewer or easier cases, which erase no failure either', async () => {
+    const lab = labWithProperty();
+    lab.solve();
+    const { stdout } = await typed(lab, 'test', '--runs', '1');
+    expect(stdout).not.toContain('is solved');
+    expect((await typed(lab, 'submit', '.')).stdout).toContain('B1 passed only with fewer');
+    await typed(lab, 'test', 'B1', '--max-events', '1');
+    await typed(lab, 'test', 'B1', '--faults', 'lite');
+    expect(await asked(lab, 'submit', '.')).toMatchObject({ passing: ['A1'] });
+    await typed(lab, 'test', 'B1');
+    expect((await typed(lab, 'test', '--runs', '1')).stdout).toContain('is solved');
+  });
+
+  test('not while another seed or a saved session fails', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    lab.write('sessions/damaged.json', '{}');
+    expect.soft((await typed(lab, 'test')).stdout).not.toContain('is solved');
+    lab.remove('sessions');
+    await typed(lab, 'test', 'A1', '--seed', '3', '--max-events', '1');
+    expect.soft((await typed(lab, 'test')).stdout).not.toContain('is solved');
+    expect((await typed(lab, 'submit', '.')).stdout).toContain('A1 fails on seed 3');
+  });
+
+  test('not after its code has changed', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    await typed(lab, 'test');
+    lab.solve();
+    expect((await typed(lab)).stdout).toContain('Every test of every lab passes');
+    lab.write('src/index.ts', lab.read('starter/index.ts'));
+    const { stdout } = await typed(lab);
+    expect(stdout).not.toContain('Every test of every lab passes');
+    expect(stdout).toContain('Your code of Echo has changed');
+  });
+
+  test('also after an update has removed a test', async () => {
+    const lab = new LoneLab();
+    await typed(lab, 'test', 'A1');
+    const file = '.netsplit/progress.json';
+    lab.write(file, lab.read(file).replace('"A1"', '"A9"'));
+    lab.solve();
+    expect((await typed(lab, 'test')).stdout).toContain('is solved');
+  });
+});
+
+test('--session is no success if there is no session to run', async () => {
+  expect((await typed(new LoneLab(), 'test', '--session')).exitCode).toBe(2);
+});

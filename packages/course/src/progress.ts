@@ -15,6 +15,10 @@ const verdictSchema = z.looseObject({
   runs: z.number(),
   /** The hash of the code that was tested. */
   codeHash: z.string(),
+  /** Whether that code was the lab's `src`, and no program. */
+  isOfSrc: z.boolean().optional(),
+  /** Whether the test had fewer or easier cases than usual. */
+  isEased: z.boolean().optional(),
   /** The time, in ISO 8601. */
   at: z.string(),
 });
@@ -131,6 +135,7 @@ export class ProgressFile {
       const before = progress.labs[lab] ?? { tests: {}, hints: {} };
       const tests = { ...before.tests };
       for (const [id, { passedSeeds = [], ...verdict }] of Object.entries(verdicts)) {
+        if (saysLess(verdict, tests[id])) continue;
         const solvedAt =
           tests[id]?.solvedAt ?? (verdict.status === 'passed' ? verdict.at : undefined);
         const seeds = seedsWith(verdict, passedSeeds, tests[id]);
@@ -171,6 +176,16 @@ export class ProgressFile {
       return { ...progress, labs: { ...progress.labs, [lab]: { ...before, tests: {} } } };
     });
   }
+}
+
+/** A success with easier cases does not replace what the usual ones showed of the same code. */
+function saysLess(verdict: TestVerdict, before: TestProgress | undefined): boolean {
+  return (
+    verdict.isEased === true &&
+    verdict.status === 'passed' &&
+    before?.codeHash === verdict.codeHash &&
+    before.isEased !== true
+  );
 }
 
 // Limits the size of the file, for example if a script tries a million seeds.

@@ -13,6 +13,8 @@ export interface SolvedOn {
    * hold.
    */
   readonly isMixed: boolean;
+  /** Tests that passed only with fewer or easier cases than usual. */
+  readonly eased: readonly string[];
 }
 
 /** The evidence for a lab's solved tests. Undefined if none is solved. */
@@ -33,6 +35,7 @@ export function solvedOn(lab: Lab, progress: Progress): SolvedOn | undefined {
     failedOn: solved.flatMap(({ test, verdict }) =>
       seedsThat(verdict, 'failed').map((seed) => ({ test, seed })),
     ),
+    eased: solved.filter(({ verdict }) => verdict.isEased === true).map(({ test }) => test),
     isMixed: solved.some(({ verdict }) => verdict.codeHash !== first.verdict.codeHash),
   };
 }

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import { type Lab, solvedOn } from '@netsplit/course';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import {
@@ -13,6 +13,7 @@ import {
 import { homeOf } from '../workspace/desk.ts';
 import { ExitCode } from '../exit-code.ts';
 import { hasOwnCode } from '../workspace/own-code.ts';
+import { doubtsOf } from './course/lab-lines.ts';
 import { pack } from './submit/submission.ts';
 import { InputError, troubleOf } from '../errors.ts';
 
@@ -58,12 +59,15 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   const packed = await pack(lab, archive, desk.handout?.variant, program);
   const loaded = await load(lab, source);
 
-  const tests = desk.progressOf(lab).read().labs[lab.name]?.tests ?? {};
+  const progress = desk.progressOf(lab).read();
+  const tests = progress.labs[lab.name]?.tests ?? {};
   // Results of an earlier version of the code say nothing about this one.
   const tested = lab.manifest.tests.filter(
     ({ id }) => loaded.codeHash !== undefined && tests[id]?.codeHash === loaded.codeHash,
   );
   const passing = tested.filter(({ id }) => tests[id]?.status === 'passed');
+  const known = solvedOn({ ...lab, manifest: { ...lab.manifest, tests: passing } }, progress);
+  const doubts = doubtsOf(known, typed);
   const receipt = {
     netsplitReceipt: 1,
     lab: lab.name,
@@ -75,6 +79,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
     passing: passing.map(({ id }) => id),
     tested: tested.length,
     of: lab.manifest.tests.length,
+    ...(doubts.length > 0 && { doubts }),
     ...(loaded.problem === undefined ? {} : { problem: loaded.problem }),
   };
   const receiptFile = `${archive.replace(/\.(tar\.gz|tgz)$/, '')}.receipt.json`;
@@ -102,6 +107,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
     const untested = of - tested.length;
     const verdict = `${passing.length} of ${of} tests passed with this code${untested === 0 ? '' : `, and ${untested} were not run`}.`;
     terminal.say(passing.length < of ? yellow(verdict) : verdict);
+    for (const doubt of doubts) terminal.say(yellow(doubt));
   }
   terminal.say(dim('Hand in the archive. Keep the receipt: it identifies the code.'));
   terminal.answer({ ...receipt, receipt: receiptFile });

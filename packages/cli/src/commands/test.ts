@@ -237,6 +237,15 @@ async function runOnce(
       isChosen: notRun > 0 ? () => false : chosen.hasSession,
       repeat,
     });
+    if (wanted.length === 0 && sessions.length === 0) {
+      throw new UsageError(
+        `${lab.name} has no saved session to run.`,
+        'The step debugger saves them.',
+      );
+    }
+    const hasFailedSession = sessions.some(
+      ({ status }) => status !== 'passed' && status !== 'unfit',
+    );
     const failed = results.filter(({ status }) => status === 'failed');
     const clearest = clearestOf(results);
     for (const result of options.all === true ? failed : [clearest]) {
@@ -264,7 +273,17 @@ async function runOnce(
     const hasCoverage = options.coverage === true;
     if (results.length > 0)
       sayWhatNow(
-        { lab, results, shown: clearest, problems, source, codeHash, language, hasCoverage },
+        {
+          lab,
+          results,
+          shown: clearest,
+          problems,
+          source,
+          codeHash,
+          language,
+          hasCoverage,
+          hasFailedSession,
+        },
         context,
       );
     const coverage =
@@ -278,10 +297,7 @@ async function runOnce(
       coverage,
       diagnosis: diagnosis ?? null,
     });
-    const isSound =
-      failed.length === 0 &&
-      (problems ?? []).length === 0 &&
-      sessions.every(({ status }) => status === 'passed' || status === 'unfit');
+    const isSound = failed.length === 0 && (problems ?? []).length === 0 && !hasFailedSession;
     return isSound ? ExitCode.ok : ExitCode.failures;
   } finally {
     code?.close();

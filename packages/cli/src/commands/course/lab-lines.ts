@@ -42,16 +42,13 @@ export function sayLabInShort(lab: Lab, { desk, terminal }: Context): void {
   terminal.say(
     `${mark} ${bold(title)}  ${dim(lab.name)}${gap}${dim(`about ${hours} h,`)} ${count}`,
   );
-  const failedOn = solvedOn(lab, progress)?.failedOn ?? [];
-  for (const sentence of seedSentences({ seeds: [], failedOn, isMixed: false }, lab.name))
+  for (const sentence of doubtsOf(solvedOn(lab, progress), lab.name))
     terminal.say(dim(wrap(sentence, terminal.columns, '    ')));
 }
 
 /** Returns sentences that say on which seeds the lab is solved, and which tests fail on others. */
-export function seedSentences(
-  { seeds, failedOn, isMixed }: Omit<SolvedOn, 'solved'>,
-  lab: string,
-): string[] {
+export function seedSentences(known: SolvedOn, lab: string): string[] {
+  const { seeds, isMixed } = known;
   const sentences: string[] = [];
   if (isMixed) {
     sentences.push(
@@ -59,6 +56,21 @@ export function seedSentences(
     );
   } else if (seeds.length > 0) {
     sentences.push(`Solved on ${seedsInWords(seeds)}.`);
+  }
+  return [...sentences, ...doubtsOf(known, lab)];
+}
+
+/** Returns sentences about tests that count as solved, but had easier cases or fail on other seeds. */
+export function doubtsOf(
+  known: Pick<SolvedOn, 'failedOn' | 'eased'> | undefined,
+  lab: string,
+): string[] {
+  const { failedOn = [], eased = [] } = known ?? {};
+  const sentences: string[] = [];
+  if (eased.length > 0) {
+    sentences.push(
+      `${eased.join(', ')} passed only with fewer or easier cases than usual: npx netsplit test ${lab}`,
+    );
   }
   for (const { test, seed } of failedOn.slice(0, 3)) {
     sentences.push(

@@ -4,7 +4,7 @@ import { type Lab, nextStep, solvedOn } from '@netsplit/course';
 import type { TestResult, TypeProblem } from '@netsplit/harness';
 import type { Context } from '../../command.ts';
 import { totalsOf, totalsText } from './totals.ts';
-import { seedSentences } from '../course/lab-lines.ts';
+import { doubtsOf, seedSentences } from '../course/lab-lines.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { binOption, type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
 
@@ -17,6 +17,7 @@ interface Outcome {
   readonly source: CodeSource;
   readonly codeHash: string;
   readonly hasCoverage: boolean;
+  readonly hasFailedSession: boolean;
   readonly language?: string | undefined;
 }
 
@@ -37,6 +38,10 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
   }
   if ((problems ?? []).length > 0) {
     terminal.say(`${green(`${count}.`)} ${yellow('Types do not fit yet: see above.')}`);
+    return;
+  }
+  if (outcome.hasFailedSession) {
+    terminal.say(`${green(`${count}.`)} ${yellow('A saved session does not: see above.')}`);
     return;
   }
   terminal.say(green(bold(`${count}.`)));
@@ -85,11 +90,16 @@ function sayNextStep(
     );
     return;
   }
-  if (Object.values(verdicts).some((verdict) => verdict.codeHash !== codeHash)) {
+  if (lab.manifest.tests.some(({ id }) => verdicts[id]?.codeHash !== codeHash)) {
     // Results from before an edit may be out of date.
     terminal.say(
       `Your code has changed since the others passed: npx netsplit test ${word}${options}`,
     );
+    return;
+  }
+  const known = solvedOn(lab, progress);
+  if (known !== undefined && doubtsOf(known, word).length > 0) {
+    for (const sentence of seedSentences(known, word + options)) terminal.say(sentence);
     return;
   }
   if (isProgram(source)) {
@@ -97,7 +107,6 @@ function sayNextStep(
     return;
   }
   terminal.say(`${lab.manifest.title} is solved. Hand it in with: npx netsplit submit ${word}`);
-  const known = solvedOn(lab, progress);
   for (const sentence of known === undefined ? [] : seedSentences(known, word))
     terminal.say(terminal.colours.dim(sentence));
   if (!hasCoverage)

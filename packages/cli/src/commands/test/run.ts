@@ -80,10 +80,11 @@ export async function* runSession(
     haste: hasteOf(session),
     catalogue,
   };
-  const { isHang } = await import('@netsplit/harness');
+  const { DEFAULT_RUNS, isHang } = await import('@netsplit/harness');
   const { runOneTest } = await import('./one-test.ts');
   const { shareOut } = await import('../../threads/share-out.ts');
   const { fromSent } = await import('../../threads/sent-result.ts');
+  const isEased = (runs ?? DEFAULT_RUNS) < DEFAULT_RUNS || faultSet === 'lite';
   let ended = 0;
   const cite = citationFrom(catalogue);
   const work: SharedWork<SentResult | undefined> = {
@@ -109,7 +110,7 @@ export async function* runSession(
     const test = order[piece];
     if (test === undefined || carried === undefined) continue;
     const result = fromSent(carried, test);
-    if (keep) keepVerdict(result, session, desk, terminal);
+    if (keep) keepVerdict(result, { ...session, isEased }, desk, terminal);
     waiting.set(test, result);
     for (let next = tests[yielded]; next !== undefined; next = tests[yielded]) {
       const due = waiting.get(next);
@@ -174,7 +175,7 @@ function progressLine(
 /** Stores a verdict right after its test, so that it is not lost when the command is stopped. */
 function keepVerdict(
   result: TestResult,
-  { lab, subject, seed = 1 }: TestSession,
+  { lab, subject, source, seed = 1, isEased }: TestSession & { readonly isEased: boolean },
   desk: Desk,
   terminal: Terminal,
 ): void {
@@ -187,6 +188,8 @@ function keepVerdict(
     passedSeeds: seeds.filter((other) => other !== named),
     runs: Math.round(result.runs / seeds.length),
     codeHash: subject.codeHash,
+    isOfSrc: source === 'src',
+    ...(isEased && result.kind === 'property' && { isEased }),
     at: new Date().toISOString(),
     ...(trace !== undefined && { trace: relative(homeOf(lab), trace) }),
   };

@@ -1,0 +1,31 @@
+import { lstatSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Lab, Progress } from '@netsplit/course';
+import { troubleOf } from '../errors.ts';
+import { hasOwnCode, ownCode } from './own-code.ts';
+
+/** Whether a lab's `src` is no longer the code that its latest test ran on. */
+export async function hasChangedSinceTested(lab: Lab, progress: Progress): Promise<boolean> {
+  const verdicts = Object.values(progress.labs[lab.name]?.tests ?? {}).toSorted(
+    (one, other) => Date.parse(one.at) - Date.parse(other.at),
+  );
+  const [first] = verdicts;
+  const latest = verdicts.at(-1);
+  if (first === undefined || latest?.isOfSrc !== true) return false;
+  if (!hasOwnCode(lab)) return true;
+  // To load the code of every lab would take seconds.
+  if (!isTouchedSince(ownCode(lab), Date.parse(first.at))) return false;
+  const { loadSubject } = await import('@netsplit/harness');
+  try {
+    return (await loadSubject({ labDir: lab.dir, source: 'src' })).codeHash !== latest.codeHash;
+  } catch (error) {
+    if (troubleOf(error).kind === 'bug') throw error;
+    return true;
+  }
+}
+
+function isTouchedSince(folder: string, sinceMs: number): boolean {
+  return ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].some(
+    (name) => (lstatSync(join(folder, name), { throwIfNoEntry: false })?.ctimeMs ?? 0) > sinceMs,
+  );
+}
