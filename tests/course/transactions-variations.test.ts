@@ -29,7 +29,7 @@ const VOTES_ONCE: Edit = [
 
 describe('A3 and E1', { timeout: 120_000 }, () => {
   test('accept coordinators that double the time between their tries', async () => {
-    expect(sentencesOf(await failuresWith('transactions', BACKOFF, 'A3 E1'))).toEqual([]);
+    expect(sentencesOf(await failuresWith('transactions', BACKOFF, 'A3 A19 E1'))).toEqual([]);
   });
 
   test('reject coordinators that try only four times', async () => {
@@ -87,7 +87,7 @@ test('F18 accepts a store with one safe time for all of its keys', async () => {
   expect(sentencesOf(await failuresWith('transactions', edits, 'F18'))).toEqual([]);
 }, 120_000);
 
-test('D26 accepts a client that leaves its locks to readers when its patience ends', async () => {
+test('D26 and D29 accept a client that leaves its locks to readers when its patience ends', async () => {
   const edits: Edit[] = [
     [
       'percolator.ts',
@@ -96,7 +96,13 @@ test('D26 accepts a client that leaves its locks to readers when its patience en
     ],
     ['percolator.ts', "if (purpose === 'patience')", "if (purpose === 'quit') own.tasks = []; $&"],
   ];
-  expect(sentencesOf(await failuresWith('transactions', edits, 'D26'))).toEqual([]);
+  const doubling: Edit = [
+    'percolator.ts',
+    'this.setTimer(`retry ${own.id}`, RETRY_MS);',
+    "own.ms = own.last === call ? 2 * own.ms : RETRY_MS; own.last = call; this.setTimer('retry ' + own.id, own.ms);",
+  ];
+  for (const client of [edits, [...edits, doubling]])
+    expect(sentencesOf(await failuresWith('transactions', client, 'D26 D29'))).toEqual([]);
 }, 120_000);
 
 describe(
