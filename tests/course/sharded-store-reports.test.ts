@@ -115,6 +115,9 @@ test.each([
   ['C18', 'a-new-number-for-the-next-group', /with number 4 at #\d+, and with number 5/],
   ['C18', 'gives-away-and-still-serves', /after it had stopped serving/],
   ['C18', 'serves-before-the-data-came', /before any later message of g1/],
+  ['C27', 'gives-nothing-while-it-waits', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got give/s],
+  ['D10', 'confirms-no-past-move', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got have-you/s],
+  ['D11', 'deletes-in-order-only', /At (#\d+), an entry .*\n +\1 [^\n]*delete/s],
 ])('%s leads to the mistake of %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/sharded-store');
   const [result] = await runTests({
