@@ -372,3 +372,13 @@ test.each([
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);
   expect(failure?.advice).toMatch(advice);
 });
+
+test('E44 traces a flood of messages to a command that takes a slot after each time-out', async () => {
+  const again = `$& const request = this.waiting.get(slot); this.waiting.delete(slot);
+    if (request !== undefined) this.onRequest(request.id, request.command);`;
+  const edit = ['rotating-replica.ts', 'this.suspected.add(owner);', again] as const;
+  const [failure] = await failuresWith('paxos', [edit], 'E44');
+  expect(failure?.violation.sentence).toMatch(
+    /sent its command for slot \d+, after it had sent it/,
+  );
+});
