@@ -1016,6 +1016,8 @@ test.each([
   ['E2.12', 'restarts-with-the-members-of-its-snapshot', /applied its own removal/],
   ['E2.23', 'a-snapshot-overrides-later-members', /entry \((#\d+)\)[^]*\1 .*snapshot-installed/],
   ['E2.27', 'votes-only-for-known-members', /s1 refused n1/],
+  ['C5', 'longer-is-newer', /What to do +Before you grant a vote/],
+  ['C7', 'candidate-refuses-its-leader', /It goes wrong at #\d+: s\d refused/],
 ])('%s leads to the mistake of %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/raft');
   const [result] = await runTests({

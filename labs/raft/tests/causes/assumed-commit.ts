@@ -3,7 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { majority } from '../../given.ts';
 import { type RaftAct, type RaftCluster, serversOf } from '../raft-cluster.ts';
-import { actsOf, type WrongStep } from './steps.ts';
+import { actsOf, gotIn, type WrongStep } from './steps.ts';
 
 /** The first commit that no message justifies, if a restarted server makes it before it has heard of that index again. */
 export function assumedCommit(cluster: RaftCluster): WrongStep | undefined {
@@ -17,6 +17,8 @@ export function assumedCommit(cluster: RaftCluster): WrongStep | undefined {
   if (start === undefined || !before.some(({ kind }) => kind === 'crashed')) return undefined;
   // Then the mistake may be in the handler of that message.
   if (before.some((act) => act.event > start.event && reachOf(act) >= index)) return undefined;
+  // A leader that commits on a reply may have misread that reply.
+  if (gotIn({ acts: before }, 'AppendEntriesReply').at(-1)?.event === at.event) return undefined;
   const what = at.kind === 'sent' ? `sent leaderCommit ${index}` : `applied index ${index}`;
   return {
     sentence: `${at.node} restarted (#${start.event}), and ${what}. No leader had told it that this index is committed, and no majority had acknowledged the index to it`,
