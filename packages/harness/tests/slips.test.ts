@@ -90,6 +90,10 @@ test('an invariant that reports may return false by the way', async () => {
   expect(await failureOf(short)).toBeUndefined();
 });
 
+test('a single case need not meet a need', async () => {
+  expect(await failureOf({ needs: [{ mark: 'a crash', when: () => false }] }, 1)).toBeUndefined();
+});
+
 test('no runs are no pass', async () => {
   await expect(failureOf({}, Number.NaN)).rejects.toThrow('runs is NaN');
 });

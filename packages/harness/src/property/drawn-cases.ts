@@ -9,7 +9,7 @@ const MOST_ROUNDS = 8;
  * However few cases were asked for, a need gets at least this many. Right code meets some needs in only one case of fifty. It then
  * misses them with fewer than one seed in a million.
  */
-export const ENOUGH_CASES = 800;
+const ENOUGH_CASES = 800;
 
 /** A property, as far as drawing its cases goes. */
 interface Drawing<Case> {

@@ -68,7 +68,7 @@ export async function checkCases<P extends Protocol>(
   // An error from outside the cluster, in a generator for instance, is a mistake in the test itself.
   if (details.failed) await session.attempt(() => Promise.reject(errorInstance));
   for (const [mark, count] of marks) {
-    if (count > 0 || options.checksNeeds === false) continue;
+    if (count > 0 || options.runs === 1 || options.checksNeeds === false) continue;
     const sentence = `none of ${runs} runs met what this test is about: ${mark}`;
     throw session.failure({ kind: 'vacuous', sentence, mark, runs });
   }

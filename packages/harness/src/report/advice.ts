@@ -1,9 +1,7 @@
-import { ENOUGH_CASES } from '../property/drawn-cases.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { TestKind } from '../testing/test-description.ts';
-import { type HowRun, testCommand } from './commands.ts';
 import type { Story } from './story.ts';
 
 /** The most specific advice for a failure: that of the violation, of a `guide` function, of the events, or of the test. */
@@ -12,18 +10,17 @@ export function adviceFor(
   { guide, kind }: Pick<LabTest, 'guide' | 'kind'>,
   subject: Subject,
   story: Story,
-  how: HowRun,
 ): string | undefined {
   const { violation } = failure;
   if (violation.advice !== undefined) return violation.advice;
   if (violation.kind === 'code' && violation.cure === undefined) {
     return errorAdvice(story.advice ?? numberAdvice(violation.sentence), kind, guide);
   }
-  if (typeof guide === 'function') return adviceByKind(failure, kind, subject, how);
+  if (typeof guide === 'function') return adviceByKind(failure, kind, subject);
   if (violation.kind === 'stalled') return stallAdvice(story, guide);
   if (violation.kind === 'expectation' && violation.isNeverMet === true)
     return guide === undefined ? NEVER_MET : `${NEVER_MET} ${GENERAL}${guide}`;
-  return story.advice ?? adviceByKind(failure, kind, subject, how);
+  return story.advice ?? adviceByKind(failure, kind, subject);
 }
 
 const GENERAL = 'General advice for this test: ';
@@ -57,20 +54,7 @@ function stallAdvice({ advice, needsGuide }: Story, guide?: string): string | un
   return advice === undefined ? guide : `${advice} ${general}`;
 }
 
-function unmetAdvice(
-  subject: Subject,
-  { id }: Pick<LabTest, 'id'>,
-  runs: number,
-  how: HowRun,
-): string {
-  const notYet = 'code does not yet get as far as this test needs';
-  if (runs >= ENOUGH_CASES) return `The ${notYet}`;
-  const more =
-    subject.lab === NO_LAB
-      ? `${ENOUGH_CASES} runs`
-      : testCommand(id, subject, `--runs ${ENOUGH_CASES}`, how);
-  return `Draw more cases: ${more}. If that does not help, the ${notYet}`;
-}
+const UNMET_ADVICE = 'The code does not yet get as far as this test needs';
 
 const RUNAWAY_ADVICE = {
   events:
@@ -92,7 +76,6 @@ function adviceByKind(
   { violation, test }: LabFailure,
   kind: TestKind,
   subject: Subject,
-  how: HowRun,
 ): string | undefined {
   const guide = typeof test.guide === 'function' ? test.guide(violation) : test.guide;
   switch (violation.kind) {
@@ -101,9 +84,7 @@ function adviceByKind(
     case 'runaway':
       return RUNAWAY_ADVICE[violation.limit];
     case 'vacuous':
-      return [unmetAdvice(subject, test, violation.runs, how), guide ?? []]
-        .flat()
-        .join(`. ${GENERAL}`);
+      return [UNMET_ADVICE, guide ?? []].flat().join(`. ${GENERAL}`);
     case 'nondeterminism':
       return subject.options === undefined
         ? 'Look for state outside the simulation: Math.random, Date, or a variable outside the class. Use this.random and this.now() instead'

@@ -90,7 +90,7 @@ export async function reportFailure(
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
     lost: recorded?.repeated === false ? NOT_REPEATED : undefined,
-    advice: afterFlaw(flaw, adviceFor(failure, test, subject, story, options)),
+    advice: afterFlaw(flaw, adviceFor(failure, test, subject, story)),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {
