@@ -244,5 +244,7 @@ it('gives GitHub’s reporter the reason for unloaded code once', () => {
     message: 'Typo.',
   });
   const { students, round } = book({ handIns: [handIn('ada')], verdicts: failed });
-  expect(classroomResult(students[0], round).match(/Typo/g)).toHaveLength(1);
+  expect(
+    students.flatMap((grade) => classroomResult(grade, round).match(/Typo/g) ?? []),
+  ).toHaveLength(1);
 });

@@ -160,7 +160,12 @@ describe('markup', () => {
 });
 
 it('counts the tests of a large lab in the table of a class, instead of drawing each', () => {
-  const tests = Array.from({ length: 100 }, (_, at) => ({ ...round.tests[0], id: `A${at}` }));
+  const tests = Array.from({ length: 100 }, (_, at) => ({
+    id: `A${at}`,
+    part: 'A',
+    title: '',
+    isHidden: false,
+  }));
   const page = classPage(
     book({
       round: { ...round, tests },
