@@ -50,6 +50,8 @@ export type Message =
       readonly view: number;
       /** The primary says whether the backup of this view has its state. */
       readonly isCopied: boolean;
+      /** By the server's clock. It tells which of two lives is the later one. */
+      readonly startedAtMs: number;
     }
   /** Client → view service. */
   | { readonly kind: 'which-view' }

@@ -9,6 +9,7 @@ const LIVES = 2 ** 40;
 /** Primary, backup or neither, as the view service says. */
 export class Server extends Node<Message, never, never, Outputs> {
   life = 0;
+  startedAtMs = 0;
   view: View = { number: 0, primary: null, backup: null };
   state: State = { store: new Map(), answered: new Map() };
   /** The last view in which this server copied the primary's state, as its backup. */
@@ -20,6 +21,7 @@ export class Server extends Node<Message, never, never, Outputs> {
 
   override onStart(): void {
     this.life = this.random.integer(1, LIVES);
+    this.startedAtMs = this.now();
     this.onTimer();
   }
 
@@ -52,8 +54,8 @@ export class Server extends Node<Message, never, never, Outputs> {
   }
 
   private ping(): void {
-    const { life, view, backupHasState: isCopied } = this;
-    this.send(VIEW_SERVICE, { kind: 'ping', life, view: view.number, isCopied });
+    const { life, startedAtMs, view, backupHasState: isCopied } = this;
+    this.send(VIEW_SERVICE, { kind: 'ping', life, startedAtMs, view: view.number, isCopied });
   }
 
   /** Views only go forward: a view that arrives late is over. */

@@ -6,6 +6,7 @@ import type { Member, Message, View } from './messages.ts';
 /** What a server's last ping said, and when it came. */
 interface Heard {
   readonly life: number;
+  readonly startedAtMs: number;
   readonly atMs: number;
 }
 
@@ -29,8 +30,10 @@ export class ViewService extends Node<Message, never, never, Outputs> {
 
   override onMessage(from: NodeId, message: Message): void {
     if (message.kind === 'ping') {
-      const { life, view, isCopied } = message;
-      this.heard.set(from, { life, atMs: this.now() });
+      const { life, startedAtMs, view, isCopied } = message;
+      // A late ping of an earlier life would look like another restart, and cost the server its part.
+      if (startedAtMs < (this.heard.get(from)?.startedAtMs ?? 0)) return;
+      this.heard.set(from, { life, startedAtMs, atMs: this.now() });
       if (isSame(this.view.primary, { server: from, life }) && view === this.view.number) {
         this.isAcknowledged = true;
         // A ping that was sent before the copy may arrive after one that was sent later.
