@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { labHash } from '@netsplit/harness';
+import { handedOutLabHash } from '@netsplit/harness/host';
 import { applyPatch } from 'diff';
 
 export const LAB = 'first-contact';
@@ -233,9 +233,14 @@ export class Course {
     }
   }
 
-  /** As `netsplit submit` packs it. */
+  /** As `netsplit submit` packs it in a handout. */
   #submitted(code: keyof Codes): Buffer {
-    const about = { netsplitSubmission: 1, lab: LAB, labHash: labHash(LAB_DIR), files: [] };
+    const about = {
+      netsplitSubmission: 1,
+      lab: LAB,
+      labHash: handedOutLabHash(LAB_DIR),
+      files: [],
+    };
     const manifest = JSON.stringify(about);
     return this.#pack({ 'submission.json': manifest, 'src/index.ts': this.#code[code] }, 'tar.gz');
   }

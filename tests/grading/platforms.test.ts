@@ -46,6 +46,7 @@ describe.each<Platform>(['canvas', 'moodle', 'moodle-flat', 'gradescope', 'githu
 
     test('gives each student one score, and none where a file may be theirs', () => {
       expect(graded, graded.output).toMatchObject({ code: 0 });
+      expect(graded.output).not.toContain('other tests');
       const found = grades().map(({ points, waiting }) => (waiting > 0 ? 'open' : points));
       const expected = CLASS.map(({ points = 0 }, at) => (at === missing ? 'open' : points));
       expect(found, graded.output).toEqual(expected);

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { labHash } from '@netsplit/harness';
+import { handedOutLabHash } from '@netsplit/harness/host';
 import { type CrewEvent, runCrew } from './crew.ts';
 import type { Handed, LeftOut } from '../intake/class-files.ts';
 import { variantProblem } from '../intake/variant.ts';
@@ -97,14 +98,14 @@ async function takeInClass(
     for (const { path, why } of found.leftOut) onEvent({ kind: 'left-out', path, why });
     const before = await store.handIns(round);
     const differing: KeptHandIn[] = [];
-    const tests = labHash(labDir);
+    const ours = [labHash(labDir), handedOutLabHash(labDir)];
     for (const handedIn of found.submissions) {
       if (signal?.aborted === true) break;
       const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant);
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
       const handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
       const { labHash: theirs } = taken.submission?.manifest ?? {};
-      if (theirs !== undefined && theirs !== tests) differing.push(handIn);
+      if (theirs !== undefined && !ours.includes(theirs)) differing.push(handIn);
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }

@@ -10,6 +10,15 @@ const DECISIVE = ['contract.ts', 'given.ts', 'given', 'tests'];
  * with the same course.
  */
 export function labHash(labDir: string, hidden = ''): string {
+  return hashOf(labDir, hidden, () => true);
+}
+
+/** The {@link labHash} of this lab in a handout, which lacks the authors' files for vitest. */
+export function handedOutLabHash(labDir: string): string {
+  return hashOf(labDir, '', (name) => !name.endsWith('.test.ts') && !name.startsWith('.'));
+}
+
+function hashOf(labDir: string, hidden: string, isIncluded: (name: string) => boolean): string {
   const hash = createHash('sha256');
   const waiting = DECISIVE.filter((name) => existsSync(join(labDir, name)));
   for (const path of waiting) {
@@ -17,6 +26,7 @@ export function labHash(labDir: string, hidden = ''): string {
     if (statSync(file).isDirectory()) {
       waiting.push(
         ...readdirSync(file)
+          .filter(isIncluded)
           .sort()
           .map((name) => `${path}/${name}`),
       );
