@@ -103,7 +103,7 @@ describe.sequential('a class that is graded', () => {
   test('is reported with the lab’s own points', async () => {
     const said = await typed({ dir }, 'grade', 'report', ...OUT);
     expect(said.exitCode).toBe(0);
-    expect(said.stdout).toContain('2 of 2 students have a score');
+    expect(said.stdout).toContain('2 of 2 students have a hand-in');
     expect(Object.keys(points())).toEqual(['alice', 'bob']);
     const { A1 = 0, A2 = 0 } = labPoints();
     expect(points()).toEqual({ alice: A1 + 1, bob: A1 + A2 + 1 });

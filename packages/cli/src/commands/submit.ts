@@ -102,7 +102,11 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   }
   const of = lab.manifest.tests.length;
   if (tested.length === 0) {
-    terminal.say(yellow(`This code has not been tested. To see: npx netsplit test ${typed}`));
+    terminal.say(
+      yellow(
+        `This code has not been tested since it last changed. To see: npx netsplit test ${typed}`,
+      ),
+    );
   } else {
     const untested = of - tested.length;
     const verdict = `${passing.length} of ${of} tests passed with this code${untested === 0 ? '' : `, and ${untested} were not run`}.`;

@@ -29,11 +29,13 @@ export function receivedOf(
       byHandIn.set(key, known);
     }
   }
+  const counted = new Set(students.map(({ attempt }) => attempt?.handIn));
   const rows = [
     ...[...byHandIn.values()].flatMap(({ handIn, owners, isWaiting }) =>
       filesOf(handIn).map((file): Received => {
         const result = handIn.submission === '' ? 'not read' : isWaiting ? 'not final' : 'graded';
-        return { file, result, student: owners.join(' '), why: handIn.problem ?? '' };
+        const why = handIn.problem ?? (counted.has(handIn) ? '' : 'it does not count');
+        return { file, result, student: owners.join(' '), why };
       }),
     ),
     ...unclaimed.flatMap(({ handIn, why, isDecided }) =>

@@ -23,6 +23,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
       reasonOf(grade, book),
       lackOfTime(grade),
       disagreement(grade),
+      loweredByHand(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
     ].filter((reason) => reason !== undefined);
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
@@ -37,7 +38,9 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   const score = `${pointsText(grade.points)} points`;
   if (grade.attempts.length === 0) return `handed in nothing: ${score}`;
   if (grade.attempt === undefined) return `handed in after the last day: ${score}`;
-  if (problem !== undefined) return `${problem} (${score})`;
+  const most = Math.max(...grade.attempts.map(({ points }) => points));
+  const better = most > grade.points ? `; another hand-in would earn ${pointsText(most)}` : '';
+  if (problem !== undefined) return `${problem} (${score}${better})`;
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
   return ofLatest === undefined ? undefined : `an earlier hand-in counts. ${ofLatest} (${score})`;
 }
@@ -51,6 +54,13 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   const { size } = new Set(latest.values());
   if (partners.length === 0 || attempt === undefined || size < 2) return undefined;
   return `the group "${student.group}" has different code from ${size} members, and that of ${attempt.handIn.student} counts for all`;
+}
+
+/** A better hand-in may have come after the decision. */
+function loweredByHand({ lines, attempts, points }: StudentGrade): string | undefined {
+  const last = lines.at(-1);
+  if (attempts.length < 2 || last?.kind !== 'override' || last.points >= 0) return undefined;
+  return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(points - last.points)}`;
 }
 
 /** Right code may be slow, or the machine. */

@@ -2,6 +2,7 @@ import { fromBufferPromise } from 'yauzl';
 import { describe, expect, it } from 'vitest';
 import type { HandIn } from '../../src/class/records.ts';
 import type { Gradebook } from '../../src/gradebook/gradebook.ts';
+import { receivedOf } from '../../src/gradebook/received.ts';
 import type { Student } from '../../src/gradebook/roster.ts';
 import type { RubricInput } from '../../src/gradebook/rubric.ts';
 import { variantProblem } from '../../src/intake/variant.ts';
@@ -247,4 +248,33 @@ it('gives GitHub’s reporter the reason for unloaded code once', () => {
   expect(
     students.flatMap((grade) => classroomResult(grade, round).match(/Typo/g) ?? []),
   ).toHaveLength(1);
+});
+
+describe('a second hand-in', () => {
+  const twice = (first: string, second: string) => ({
+    roster: [ada],
+    handIns: [
+      handIn('ada', { submission: first }),
+      handIn('ada', { submission: second, attempt: 2, path: 'later' }),
+    ],
+    verdicts: [
+      ...verdicts('good'),
+      ...verdicts('bad', [...VISIBLE, 'C1'], { why: 'not-loaded', message: 'Typo.' }),
+    ],
+  });
+
+  it('is followed up if an override hides it', () => {
+    const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 4 } })];
+    expect(followUps(book({ ...twice('bad', 'good'), decisions }))).toMatchObject([
+      { why: 'an override sets 4 points, and the hand-in earns 6' },
+    ]);
+  });
+
+  it('that cannot run is listed with the one that it replaces', () => {
+    const all = book(twice('good', 'bad'));
+    expect(followUps(all)).toMatchObject([
+      { why: 'Typo. (0 points; another hand-in would earn 6)' },
+    ]);
+    expect(receivedOf(all, []).map(({ why }) => why)).toEqual(['it does not count', '']);
+  });
 });

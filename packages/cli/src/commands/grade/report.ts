@@ -150,10 +150,10 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   const open = book.students.filter(({ isOpen }) => isOpen).length;
   const waiting = book.students.filter((one) => one.waiting > 0).length - open;
   terminal.say(
-    bold(`${handedIn} of ${students} students have a score`) +
+    bold(`${handedIn} of ${students} students have a hand-in`) +
       (scores === undefined
         ? ''
-        : `: from ${scores.least} to ${scores.most}, median ${scores.median}`),
+        : `: scores from ${scores.least} to ${scores.most}, median ${scores.median}`),
   );
   if (waiting > 0) {
     terminal.say(yellow(`Scores that are not final, because tests wait for a verdict: ${waiting}`));
