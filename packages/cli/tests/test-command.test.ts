@@ -301,6 +301,6 @@ describe('a lab is called solved', () => {
   });
 });
 
-test('--session is no success if there is no session to run', async () => {
-  expect((await typed(new LoneLab(), 'test', '--session')).exitCode).toBe(2);
+test('--session says so if there is no session to run', async () => {
+  expect((await typed(new LoneLab(), 'test', '--session')).stderr).toContain('no saved session');
 });

@@ -238,9 +238,8 @@ async function runOnce(
       repeat,
     });
     if (wanted.length === 0 && sessions.length === 0) {
-      throw new UsageError(
-        `${lab.name} has no saved session to run.`,
-        'The step debugger saves them.',
+      context.terminal.aside(
+        `${lab.name} has no saved session to run. The step debugger saves them.`,
       );
     }
     const hasFailedSession = sessions.some(
