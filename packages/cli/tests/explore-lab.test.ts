@@ -213,3 +213,10 @@ test('a failed search offers the lines of its last steps, and blames no event on
   expect(stdout).toContain('it finds no failure now');
   expect(stdout).not.toContain('at event #1');
 });
+
+test('a search that --states stops early solves no lab', async () => {
+  const lab = solved();
+  lab.write('tests/index.ts', TESTS.replace('drops: 1', '').replace('timers: 1', 'timers: 0'));
+  expect((await typed(lab, 'test', '--states', '3')).stdout).toContain('passed only with fewer');
+  expect((await typed(lab, 'test', '--states', '5000')).stdout).toContain('is solved');
+});

@@ -268,6 +268,20 @@ describe('a lab is called solved', () => {
     expect((await typed(lab, 'test', '--runs', '1')).stdout).toContain('is solved');
   });
 
+  test.each([
+    [['--faults', 'harsh'], []],
+    [['--runs', '101'], []],
+    [[], ['--faults', 'harsh']],
+  ])('not after a failure with %j and a success with %j', async (failing, passing) => {
+    const lab = labWithProperty();
+    lab.solve();
+    await typed(lab, 'test', 'B1', '--max-events', '1', ...failing);
+    const { stdout } = await typed(lab, 'test', ...passing);
+    expect(stdout).not.toContain('is solved');
+    expect(stdout).toContain(`${['B1 --seed 1', ...failing].join(' ')}\n`);
+    expect((await typed(lab, 'test', ...failing)).stdout).toContain('is solved');
+  });
+
   test('not while another seed or a saved session fails', async () => {
     const lab = new LoneLab();
     lab.solve();
@@ -286,9 +300,11 @@ describe('a lab is called solved', () => {
     lab.solve();
     expect((await typed(lab)).stdout).toContain('Every test of every lab passes');
     lab.write('src/index.ts', lab.read('starter/index.ts'));
-    const { stdout } = await typed(lab);
-    expect(stdout).not.toContain('Every test of every lab passes');
-    expect(stdout).toContain('Your code of Echo has changed');
+    for (const words of [[], ['course'], ['course', '.']]) {
+      const { stdout } = await typed(lab, ...words);
+      expect(stdout).not.toContain('Every test of every lab passes');
+      expect(stdout).toContain('Your code of Echo has changed');
+    }
   });
 
   test('also after an update has removed a test', async () => {

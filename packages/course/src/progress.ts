@@ -19,11 +19,13 @@ const verdictSchema = z.looseObject({
   isOfSrc: z.boolean().optional(),
   /** Whether the test had fewer or easier cases than usual. */
   isEased: z.boolean().optional(),
+  /** The options that gave the test further or other cases, as typed: `--faults harsh`. */
+  options: z.string().optional(),
   /** The time, in ISO 8601. */
   at: z.string(),
 });
 
-const seedSchema = z.looseObject({ status: z.enum(['passed', 'failed']), runs: z.number() });
+const seedSchema = verdictSchema.pick({ status: true, runs: true, options: true });
 
 const testProgressSchema = verdictSchema.extend({
   /** The results of the code `codeHash` by seed. They are cleared when the code changes. */
@@ -184,7 +186,9 @@ function saysLess(verdict: TestVerdict, before: TestProgress | undefined): boole
     verdict.isEased === true &&
     verdict.status === 'passed' &&
     before?.codeHash === verdict.codeHash &&
-    before.isEased !== true
+    before.isEased !== true &&
+    // The same options have failed before, and only they can clear that failure.
+    (verdict.options === undefined || before.seeds?.[verdict.seed]?.options !== verdict.options)
   );
 }
 
@@ -192,18 +196,24 @@ function saysLess(verdict: TestVerdict, before: TestProgress | undefined): boole
 const SEEDS_KEPT = 100;
 
 function seedsWith(
-  { status, seed, runs, codeHash }: TestVerdict,
+  { status, seed, runs, codeHash, options }: TestVerdict,
   passedSeeds: readonly number[],
   before: TestProgress | undefined,
 ): TestProgress['seeds'] {
   const known = { ...(before?.codeHash === codeHash && before.seeds) };
-  for (const passed of passedSeeds) known[passed] = { status: 'passed', runs };
+  const resultOf = (one: number, now: TestVerdict['status']): z.output<typeof seedSchema> => {
+    const earlier = known[one];
+    // With other options, the test may not have met the case that failed.
+    if (earlier?.status === 'failed' && earlier.options !== options) return earlier;
+    return { status: now, runs, ...(options !== undefined && { options }) };
+  };
+  for (const passed of passedSeeds) known[passed] = resultOf(passed, 'passed');
   const others = Object.entries(known)
     .filter(([key]) => key !== String(seed))
     // Failed seeds are kept longer than passed ones.
     .sort(([, a], [, b]) => Number(a.status === 'failed') - Number(b.status === 'failed'))
     .slice(1 - SEEDS_KEPT);
-  return Object.fromEntries([...others, [String(seed), { status, runs }]]);
+  return Object.fromEntries([...others, [String(seed), resultOf(seed, status)]]);
 }
 
 function parseProgress(text: string): { progress?: Progress; trouble?: string } {

@@ -6,8 +6,12 @@ export interface SolvedOn {
   readonly solved: number;
   /** Seeds with which all solved tests passed, in ascending order. */
   readonly seeds: readonly number[];
-  /** Solved tests that failed with another seed and the same code. */
-  readonly failedOn: readonly { readonly test: string; readonly seed: number }[];
+  /** Solved tests that failed with the same code, and another seed or other options. */
+  readonly failedOn: readonly {
+    readonly test: string;
+    readonly seed: number;
+    readonly options?: string;
+  }[];
   /**
    * Whether the results belong to different versions of the code. An earlier success may no longer
    * hold.
@@ -33,7 +37,10 @@ export function solvedOn(lab: Lab, progress: Progress): SolvedOn | undefined {
       .filter((seed) => passedOn.every((seeds) => seeds.has(seed)))
       .sort((a, b) => a - b),
     failedOn: solved.flatMap(({ test, verdict }) =>
-      seedsThat(verdict, 'failed').map((seed) => ({ test, seed })),
+      seedsThat(verdict, 'failed').map((seed) => {
+        const options = verdict.seeds?.[seed]?.options;
+        return { test, seed, ...(options !== undefined && { options }) };
+      }),
     ),
     eased: solved.filter(({ verdict }) => verdict.isEased === true).map(({ test }) => test),
     isMixed: solved.some(({ verdict }) => verdict.codeHash !== first.verdict.codeHash),

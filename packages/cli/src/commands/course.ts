@@ -10,6 +10,7 @@ import {
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
+import { sayChangedLabs } from './course/changed-labs.ts';
 import { sayLab } from './course/lab-lines.ts';
 import { sayOverview } from './course/overview.ts';
 import { InputError } from '../errors.ts';
@@ -28,13 +29,16 @@ export function define(command: Command, context: Context, finish: Finish): void
         ['npx netsplit readings beginner', 'the whole way, step by step'],
       ),
     )
-    .action((lab: string | undefined, { parts = false }: { readonly parts?: boolean }) =>
-      finish(lab === undefined ? course(parts, context) : oneLab(context.desk.lab(lab), context)),
+    .action(async (lab: string | undefined, { parts = false }: { readonly parts?: boolean }) =>
+      finish(
+        await (lab === undefined ? course(parts, context) : oneLab(context.desk.lab(lab), context)),
+      ),
     );
 }
 
-function oneLab(lab: Lab, context: Context): ExitCode {
+async function oneLab(lab: Lab, context: Context): Promise<ExitCode> {
   sayParts(lab, lab.dir === context.desk.next()?.lab.dir, context);
+  await sayChangedLabs([lab], context);
   context.terminal.answer({ labs: labDocuments(context, [lab]), hours: hoursOf([lab], context) });
   return ExitCode.ok;
 }
@@ -45,7 +49,7 @@ function sayParts(lab: Lab, isNext: boolean, context: Context): void {
   terminal.say(terminal.colours.dim(wrap(lab.manifest.summary, terminal.columns, '         ')));
 }
 
-function course(showsParts: boolean, context: Context): ExitCode {
+async function course(showsParts: boolean, context: Context): Promise<ExitCode> {
   const { desk, terminal } = context;
   if (desk.labs.length === 0) {
     throw new InputError(
@@ -60,12 +64,12 @@ function course(showsParts: boolean, context: Context): ExitCode {
   else sayOverview(step?.lab, context);
   const { all, core, left } = hoursOf(desk.labs, context);
   terminal.say(`${all} h in all, ${core} h of them the core; ${left} h are left to do.`);
+  const changed = await sayChangedLabs(desk.labs, context);
   terminal.say();
-  if (step === undefined) {
+  if (step !== undefined) sayNext(step, onPath, showsParts, context);
+  else if (changed.length === 0) {
     terminal.say(green('Every test of every lab passes.'));
     terminal.say('On which seeds, and what to do next: npx netsplit');
-  } else {
-    sayNext(step, onPath, showsParts, context);
   }
   terminal.answer(documentOf(step, onPath, context));
   return ExitCode.ok;

@@ -1,10 +1,10 @@
-import { type Lab, type NextStep, standing } from '@netsplit/course';
+import type { NextStep } from '@netsplit/course';
 import type { TestResult } from '@netsplit/harness';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { lastLab, sayFinish, sayIdeaFor } from './course/finished.ts';
-import { hasChangedSinceTested } from '../workspace/changed-code.ts';
+import { isAllSolved, sayChangedLabs } from './course/changed-labs.ts';
 import { loadTests } from '../workspace/lab-code.ts';
 import { sayLab, sayLabInShort } from './course/lab-lines.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
@@ -63,14 +63,7 @@ async function now(context: Context): Promise<ExitCode> {
     if (lab === attempt?.step.lab) sayLab(lab, context, true);
     else sayLabInShort(lab, context);
   }
-  const changed = await changedLabs(context);
-  for (const { name, manifest } of changed) {
-    terminal.say(
-      terminal.colours.yellow(
-        `Your code of ${manifest.title} has changed since its tests passed: npx netsplit test ${name}`,
-      ),
-    );
-  }
+  const changed = await sayChangedLabs(context.desk.labs, context);
   terminal.say();
   if (attempt === undefined) {
     if (changed.length === 0) sayFinish(context);
@@ -155,19 +148,6 @@ function sayNext({ step, failure, trouble }: Attempt, { desk, terminal }: Contex
   const width = Math.max(...commands.map(([typed]) => typed.length));
   for (const [typed, purpose] of commands)
     terminal.say(`  ${cyan(typed.padEnd(width))}  ${dim(purpose)}`);
-}
-
-/** The solved labs whose code has changed since. */
-async function changedLabs({ desk }: Context): Promise<readonly Lab[]> {
-  const changed: Lab[] = [];
-  for (const lab of desk.labs.filter((one) => isAllSolved(one, { desk }))) {
-    if (await hasChangedSinceTested(lab, desk.progressOf(lab).read())) changed.push(lab);
-  }
-  return changed;
-}
-
-function isAllSolved(lab: Lab, { desk }: Pick<Context, 'desk'>): boolean {
-  return standing(lab, desk.progressOf(lab).read()).every(({ unsolved }) => unsolved.length === 0);
 }
 
 function documentOf(attempt: Attempt | undefined, context: Context): object {

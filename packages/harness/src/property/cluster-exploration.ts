@@ -77,7 +77,8 @@ async function exploreAll<P extends Protocol>(
   const subject = session.subject<P>();
   let seen: RunReport['explored'];
   await session.attempt(async () => {
-    const wanted = options.states ?? spec.explore.states ?? DEFAULT_STATES;
+    const usual = spec.explore.states ?? DEFAULT_STATES;
+    const wanted = options.states ?? usual;
     const states = Math.min(wanted, options.maxStates ?? Infinity);
     const { properties, distinct, depth, complete, bound, hasHiddenState } = explored(() =>
       checkedSearch(subject, spec.explore, states),
@@ -85,6 +86,7 @@ async function exploreAll<P extends Protocol>(
     seen = { states: distinct, complete };
     // The search is breadth first: all levels before the last are complete.
     if (bound === 'states') seen = { ...seen, steps: Math.max(0, depth - 2) };
+    if (bound === 'states' && wanted < usual) seen = { ...seen, isShortened: true };
     if (hasHiddenState === true) seen = { states: distinct, complete: false, hasHiddenState };
     const broken = properties.find(({ verdict }) => verdict === 'violated');
     if (broken === undefined) return;

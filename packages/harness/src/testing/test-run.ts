@@ -55,6 +55,8 @@ export interface RunReport {
     readonly complete: boolean;
     /** If there were too many states: all runs of up to this many steps were tried. */
     readonly steps?: number;
+    /** The search stopped at a limit that the caller had set below the test's own. */
+    readonly isShortened?: true;
     /** Properties that no explored run met, although the code meets them in a cluster with virtual time. */
     readonly neverMet?: string;
     /** A node of a program acted in two ways in the same state, so the search may have missed any run. */

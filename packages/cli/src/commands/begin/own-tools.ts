@@ -38,11 +38,12 @@ export async function npmInstall(folder: string): Promise<void> {
 /** Makes the folder a git repository with one commit. Returns the reason if that failed. */
 export async function beginHistory(folder: string): Promise<string | undefined> {
   const git = (...args: string[]): Promise<Ended> => run(folder, 'git', args);
+  // A repository that the student has made needs it, too.
+  const ignored = join(folder, '.gitignore');
+  if (!existsSync(ignored)) writeFileSync(ignored, 'node_modules/\n.netsplit/\n');
   const around = await git('rev-parse', '--is-inside-work-tree');
   if (around.error?.code === 'ENOENT') return 'git was not found';
   if (around.error === null) return 'the folder is in a git repository already';
-  const ignored = join(folder, '.gitignore');
-  if (!existsSync(ignored)) writeFileSync(ignored, 'node_modules/\n.netsplit/\n');
   const email = await git('config', 'user.email');
   const author =
     email.text.trim() === ''

@@ -72,9 +72,10 @@ export function doubtsOf(
       `${eased.join(', ')} passed only with fewer or easier cases than usual: npx netsplit test ${lab}`,
     );
   }
-  for (const { test, seed } of failedOn.slice(0, 3)) {
+  for (const { test, seed, options } of failedOn.slice(0, 3)) {
+    const more = options === undefined ? '' : ` ${options}`;
     sentences.push(
-      `${test} fails on seed ${seed}, with the same code: npx netsplit test ${lab} ${test} --seed ${seed}`,
+      `${test} fails on seed ${seed}, with the same code: npx netsplit test ${lab} ${test} --seed ${seed}${more}`,
     );
   }
   return sentences;

@@ -19,6 +19,7 @@ import type { SessionData } from '../../threads/run-test.ts';
 import type { SentResult } from '../../threads/sent-result.ts';
 import type { SharedWork } from '../../threads/share-out.ts';
 import { failureFile } from '../../runs/latest-failure.ts';
+import { type Effort, effortOf } from './effort.ts';
 import type { Haste } from './one-test.ts';
 import { emptyLeads } from './side-failures.ts';
 
@@ -84,7 +85,6 @@ export async function* runSession(
   const { runOneTest } = await import('./one-test.ts');
   const { shareOut } = await import('../../threads/share-out.ts');
   const { fromSent } = await import('../../threads/sent-result.ts');
-  const isEased = (runs ?? DEFAULT_RUNS) < DEFAULT_RUNS || faultSet === 'lite';
   let ended = 0;
   const cite = citationFrom(catalogue);
   const work: SharedWork<SentResult | undefined> = {
@@ -110,7 +110,13 @@ export async function* runSession(
     const test = order[piece];
     if (test === undefined || carried === undefined) continue;
     const result = fromSent(carried, test);
-    if (keep) keepVerdict(result, { ...session, isEased }, desk, terminal);
+    if (keep)
+      keepVerdict(
+        result,
+        { ...session, effort: effortOf(result, session, DEFAULT_RUNS) },
+        desk,
+        terminal,
+      );
     waiting.set(test, result);
     for (let next = tests[yielded]; next !== undefined; next = tests[yielded]) {
       const due = waiting.get(next);
@@ -175,7 +181,7 @@ function progressLine(
 /** Stores a verdict right after its test, so that it is not lost when the command is stopped. */
 function keepVerdict(
   result: TestResult,
-  { lab, subject, source, seed = 1, isEased }: TestSession & { readonly isEased: boolean },
+  { lab, subject, source, seed = 1, effort }: TestSession & { readonly effort: Effort },
   desk: Desk,
   terminal: Terminal,
 ): void {
@@ -189,7 +195,7 @@ function keepVerdict(
     runs: Math.round(result.runs / seeds.length),
     codeHash: subject.codeHash,
     isOfSrc: source === 'src',
-    ...(isEased && result.kind === 'property' && { isEased }),
+    ...effort,
     at: new Date().toISOString(),
     ...(trace !== undefined && { trace: relative(homeOf(lab), trace) }),
   };
