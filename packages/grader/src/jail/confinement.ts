@@ -46,6 +46,7 @@ export function confine(limits: JailLimits): Confinement {
     '/node',
     `--max-old-space-size=${limits.heapMiB}`,
     '--no-addons',
+    '--disallow-code-generation-from-strings',
     '/jail.cjs',
   ]);
 }

@@ -34,6 +34,8 @@ async function bundleAll(): Promise<JailScripts> {
       tsconfigRaw,
       entryPoints: [join(here, 'child/main.ts')],
       ...program,
+      banner: { js: "'use strict';" },
+      plugins: [codecOnly(codec)],
     }),
     build({
       ...common,
@@ -42,7 +44,7 @@ async function bundleAll(): Promise<JailScripts> {
       format: 'iife',
       target: 'es2023',
       globalName: 'bundle',
-      banner: { js: '(() => {' },
+      banner: { js: "(() => { 'use strict';" },
       footer: { js: 'return bundle; })' },
       plugins: [codecOnly(codec)],
     }),

@@ -4,6 +4,7 @@
 
 import { types } from 'node:util';
 import { constants, createContext, Script } from 'node:vm';
+import { hardenOuterRealm } from '@netsplit/harness/realm';
 import { describeThrown } from '@netsplit/harness/thrown';
 import type { open } from '../inside/realm.ts';
 import { FrameReader, FrameWriter } from '../frames.ts';
@@ -64,6 +65,8 @@ const serveAll = (frame: string): void => {
   }
   send();
 };
+
+hardenOuterRealm();
 
 // The first message tells the grader that the process is ready.
 writer.write('ready');

@@ -1,5 +1,5 @@
 // The script that runs in the jail's realm before the student's code. Only text crosses the border: lines from the
-// grader and lines to it. No object of the surrounding process can be reached.
+// grader and lines to it. All of it is strict code: otherwise a node's getter could reach our functions as its `caller`.
 
 import {
   consoleFor,
@@ -7,9 +7,11 @@ import {
   type Evaluated,
   factsOf,
   harden,
+  ValueError,
 } from '@netsplit/harness/realm';
 import {
   checkFields,
+  EffectRefused,
   encodeFields,
   type HostedNode,
   type NodeClass,
@@ -39,8 +41,7 @@ const MOST_CHARACTERS = 20_000;
  * @param stackTraceLimit frames of an error's stack
  */
 export function open(outside: Outside, stackTraceLimit: number): (line: string) => string {
-  const codec = createValueCodec((source) => outside.compile(source));
-  harden(stackTraceLimit);
+  const codec = createValueCodec((source) => outside.compile(`'use strict'; ${source}`));
   const nodes = new Map<number, RunningNode>();
   const clusters = new Map<number, readonly string[]>();
   let evaluate: ((console: unknown) => Evaluated) | undefined;
@@ -48,6 +49,7 @@ export function open(outside: Outside, stackTraceLimit: number): (line: string) 
   /** The node whose handler runs. Output belongs to it. */
   let currentNode: JailedContext | undefined;
   const nodeConsole = consoleFor((text) => currentNode?.log(text));
+  harden(stackTraceLimit, [nodeConsole, JailedContext, EffectRefused, ValueError]);
 
   const takeValue = (value: unknown, what: string): unknown => codec.take(value, what);
 

@@ -1,9 +1,9 @@
-/** Freezes the global object, and everything that can be reached from it or from syntax. */
-export function freezeEverything(): void {
+/** Freezes everything that can be reached from the roots or from syntax. */
+export function freezeEverything(roots: readonly unknown[]): void {
   allowNamedErrors();
   allowOverriding(Object.prototype, Object.getOwnPropertyNames(Object.prototype));
   const seen = new Set<object>();
-  const waiting: unknown[] = [globalThis, ...hiddenIntrinsics()];
+  const waiting: unknown[] = [...roots, ...hiddenIntrinsics()];
   while (waiting.length > 0) {
     const value = waiting.pop();
     if ((typeof value !== 'object' && typeof value !== 'function') || value === null) continue;
@@ -15,7 +15,7 @@ export function freezeEverything(): void {
       waiting.push(descriptor?.value, descriptor?.get, descriptor?.set);
     }
   }
-  const below = prototypesOfIndexed();
+  const below = prototypesOfIndexed(seen);
   for (const object of seen) if (!below.has(object)) Object.freeze(object);
   for (const object of below) freezeProperties(object, object === Array.prototype ? WATCHED : []);
   // This covers the watched properties. Coming second, it does not slow down `list[at] = value`; for typed arrays it would.
@@ -29,12 +29,10 @@ export function freezeEverything(): void {
 const WATCHED = ['constructor', Symbol.iterator];
 
 /** The prototypes of objects, arrays and typed arrays. */
-function prototypesOfIndexed(): ReadonlySet<object> {
+function prototypesOfIndexed(objects: Iterable<object>): ReadonlySet<object> {
   const found = new Set<object>([Object.prototype, Array.prototype]);
   const above: unknown = Object.getPrototypeOf(Uint8Array.prototype);
-  for (const value of Object.values(Object.getOwnPropertyDescriptors(globalThis))) {
-    const prototype: unknown = (value.value as { prototype?: unknown } | undefined)?.prototype;
-    if (typeof prototype !== 'object' || prototype === null) continue;
+  for (const prototype of objects) {
     if (Object.getPrototypeOf(prototype) !== above) continue;
     found.add(prototype).add(above as object);
   }
@@ -73,11 +71,24 @@ function hiddenIntrinsics(): unknown[] {
     (async function* () {})(),
     // A promise: no global names it here, but an async function still gives one.
     (async () => {})(),
+    ...iteratorHelpers(),
   ];
   return made.flatMap((value) => [
     Object.getPrototypeOf(value),
     (value as { prototype?: unknown }).prototype,
   ]);
+}
+
+interface HelpedIterator {
+  readonly drop?: (count: number) => object;
+  readonly constructor: { from(source: object): object };
+}
+
+/** The two further kinds of iterator of Node 22 and later. */
+function iteratorHelpers(): object[] {
+  const iterator = [].values() as unknown as HelpedIterator;
+  if (iterator.drop === undefined) return [];
+  return [iterator.drop(0), iterator.constructor.from({ next: () => ({ done: true }) })];
 }
 
 /**

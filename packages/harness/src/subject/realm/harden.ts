@@ -22,15 +22,26 @@ const LANGUAGE = "it depends on the machine's language";
  * throw an error that names the replacement; objects that all nodes share are frozen.
  *
  * @param stackTraceLimit the same for every host, because the lines that are found in an error's stack depend on it
+ * @param shared the host's own objects that all nodes can reach
  */
-export function harden(stackTraceLimit: number): void {
+export function harden(stackTraceLimit: number, shared: readonly unknown[] = []): void {
   Error.stackTraceLimit = stackTraceLimit;
   guardMembers();
   guardDates();
   guardLocales();
   forgetMatches();
   limitGlobals();
-  freezeEverything();
+  freezeEverything([globalThis, ...shared]);
+}
+
+/**
+ * Freezes the language's own objects in the realm around a hardened one. Node.js formats stacks there, so code can provoke an
+ * error of that realm, and reach these objects through it. The process must also forbid code from text.
+ */
+export function hardenOuterRealm(): void {
+  forgetMatches();
+  const names = [...GLOBALS].filter((name) => name !== 'globalThis');
+  freezeEverything(names.map((name) => (globalThis as Record<string, unknown>)[name]));
 }
 
 function guardMembers(): void {
