@@ -39,6 +39,9 @@ HIDDEN=${3:+$(folder "$3")}
 if [ -n "$HIDDEN" ] && [ -f "$HIDDEN/$MARKER" ]; then
   refuse "$HIDDEN is a copy of the course, not a folder of hidden tests. Name it with --course."
 fi
+if [ -n "$HIDDEN" ] && [ ! -f "$HIDDEN/index.ts" ]; then
+  refuse "There are no hidden tests in $HIDDEN: it has no index.ts."
+fi
 
 VARIANT=
 if [ -f "$ROOT/$MARKER" ]; then
@@ -70,7 +73,7 @@ for name in NETSPLIT_SEEDS NETSPLIT_RUNS NETSPLIT_TESTS NETSPLIT_LANGUAGES NETSP
   if [ -n "${!name:-}" ]; then printf '%s=%q\n' "$name" "${!name}" >> "$PACK/netsplit.env"; fi
 done
 [ -n "${NETSPLIT_RUBRIC:-}" ] && cp "$NETSPLIT_RUBRIC" "$PACK/rubric.json"
-[ -n "$HIDDEN" ] && cp -R "$HIDDEN" "$PACK/hidden"
+[ -n "$HIDDEN" ] && cp -RL "$HIDDEN" "$PACK/hidden"
 rm -f "$OUT"
 (cd "$PACK" && zip -q -r "$OUT" .)
 echo "$OUT: the autograder of lab $LAB (${VARIANT:-no variant}). Upload it on Gradescope's page Configure Autograder."

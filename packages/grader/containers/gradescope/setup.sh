@@ -10,17 +10,18 @@ export DEBIAN_FRONTEND=noninteractive
 apt-get update
 apt-get install -y --no-install-recommends bubblewrap ca-certificates curl util-linux
 
+mkdir -p "$COURSE"
+tar -xzf "$AUTOGRADER/source/course.tar.gz" -C "$COURSE"
+cd "$COURSE"
+
 # Ubuntu's own Node may be older than the course needs.
-if ! node -e 'process.exit(Number(process.versions.node.split(".")[0]) < 20 ? 1 : 0)' 2>/dev/null; then
+if ! node -e 'import("./packages/cli/bin/node-version.mjs").then((it) => it.requireNode(), () => process.exit(1))' 2>/dev/null; then
   curl -fsSL "https://deb.nodesource.com/setup_${NODE_MAJOR}.x" -o /tmp/node-setup.sh
   bash /tmp/node-setup.sh
   apt-get install -y nodejs
 fi
 apt-get clean
 
-mkdir -p "$COURSE"
-tar -xzf "$AUTOGRADER/source/course.tar.gz" -C "$COURSE"
-cd "$COURSE"
 npm ci --no-audit --no-fund
 
 # Solutions, hidden tests and this autograder are for nobody but root.

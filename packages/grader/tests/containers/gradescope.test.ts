@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -70,6 +70,15 @@ describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
     expect(String(inZip('hidden/index.ts'))).toBe('hidden');
   });
 
+  it('packs hidden tests that a link leads to', () => {
+    handOut({ staff: true });
+    mkdirSync(join(dir, 'ours'));
+    writeFileSync(join(dir, 'ours/index.ts'), 'hidden');
+    symlinkSync('ours', join(dir, 'link'));
+    expect(pack([...OF_COPY, 'link']).status).toBe(0);
+    expect(String(inZip('hidden/index.ts'))).toBe('hidden');
+  });
+
   it('says that it leaves out what is not committed', () => {
     handOut({ staff: true });
     writeFileSync(join(dir, COPY, LAB_FILE), 'changed');
@@ -107,6 +116,7 @@ describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
     [['--course', 'nowhere', 'paxos', ZIP], 'There is no folder nowhere'],
     [['paxos', ZIP, '--course'], '--course needs a folder'],
     [['paxos', ZIP, '--variant'], 'There is no option --variant'],
+    [[...OF_COPY, `${COPY}/labs`], 'has no index.ts'],
     [['paxos', ZIP, COPY], 'Name it with --course'],
   ])('refuses %j', (args, reason) => {
     handOut({ staff: true });
