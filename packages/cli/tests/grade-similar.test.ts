@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -61,4 +62,54 @@ test('names a past term that cannot be compared', async () => {
   expect(await past('--lab', 'raft', '--past', 'kept.jsonl')).toContain(
     'first-contact, not of raft',
   );
+});
+
+/** Gives each of some students a folder of the labs. */
+function handIn(from: string, ...folders: readonly string[]): void {
+  for (const to of folders) cpSync(join(LABS, from), join(dir, to), { recursive: true });
+}
+
+const compare = async (...args: readonly string[]): Promise<string> =>
+  (await typed({ dir }, 'grade', 'similar', ...args, ...LAB)).stdout;
+
+test('does not pair the starters of another language', async () => {
+  await typed({ dir }, 'new', 'go', 'first-contact', '--dir', 'go/alice');
+  cpSync(join(dir, 'go/alice'), join(dir, 'go/bob'), { recursive: true });
+  expect(await compare('go')).toContain('2 submissions: 0 pairs');
+});
+
+test('finds a copy of the second solution', async () => {
+  handIn('first-contact/another-solution', 'second/alice');
+  expect(await compare('second')).toContain('alice 100 %, the lab’s second solution 100 %');
+});
+
+test('names the students if so many have one solution that it counts as common', async () => {
+  handIn('sharded-store/solution', ...Array.from({ length: 9 }, (_, at) => `many/s${at}`));
+  const names = 's0; s1; s2; s3; s4; s5; s6; s7; s8';
+  expect(await compare('many')).toContain(names);
+  expect(readFileSync(join(dir, 'similar.html'), 'utf8')).toContain(names);
+});
+
+test('shows the hand-in that matches, and does not pair it with its student’s next', async () => {
+  handIn('first-contact/solution', 'twice/alice', 'twice/alice (1)');
+  mkdirSync(join(dir, 'twice/alice (3)'));
+  writeFileSync(join(dir, 'twice/alice (3)/index.ts'), '// LATER\n'.repeat(300));
+  expect(await compare('twice')).toMatch(/2 pairs[^]*alice \(hand-in 1\) 100 %/);
+  expect(readFileSync(join(dir, 'similar.html'), 'utf8')).not.toContain('LATER');
+});
+
+test('does not pair the members of a team of the roster', async () => {
+  writeFileSync(join(dir, 'teams.csv'), 'student,team\nalice,1\nbob,1\n');
+  expect(await compare('class', '--roster', 'teams.csv')).toContain('2 pairs');
+});
+
+test('reads a past term from its archive', async () => {
+  execFileSync('tar', ['-czf', 'old.tgz', 'class'], { cwd: dir });
+  expect(await compare('last-year', '--past', 'old.tgz')).toContain('alice (old.tgz) 100 %');
+});
+
+test('does not overwrite the fingerprints of a past term', async () => {
+  await compare('last-year', '--keep', 'all.jsonl');
+  await compare('class', '--past', 'all.jsonl', '--keep', 'all.jsonl');
+  expect(readFileSync(join(dir, 'all.jsonl'), 'utf8')).toContain('zoe');
 });

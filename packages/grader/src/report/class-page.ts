@@ -24,6 +24,8 @@ export interface ClassPageOptions {
   /** Link to a student’s own report. */
   readonly reportOf?: (grade: StudentGrade) => string;
   readonly similar?: readonly ShownPair[];
+  /** Sentences about what these pairs leave out. */
+  readonly similarNotes?: readonly string[];
 }
 
 /** The report of a class for its staff, as one page that needs no network. It names hidden tests: it is not for students. */
@@ -59,12 +61,7 @@ export function classPage(book: Gradebook, options: ClassPageOptions = {}): stri
         ${section('Hardest tests', hardest(book))}
       </div>
       ${section('Students', studentsTable(book, options.reportOf))} ${unclaimed(book)}
-      ${decisions(book)}
-      ${
-        options.similar === undefined || options.similar.length === 0
-          ? undefined
-          : section('Submissions that are alike', pairsMarkup(options.similar), 'alike')
-      }
+      ${decisions(book)} ${alike(options)}
     </main>`;
   return pageOf({ title: `${round.name} · class`, body, script: 'class-table.js' });
 }
@@ -298,4 +295,10 @@ function decisions({ rulings }: Gradebook): Markup | undefined {
       ),
     ),
   );
+}
+
+function alike({ similar = [], similarNotes = [] }: ClassPageOptions): Markup | undefined {
+  const body = similarNotes.map((note) => html`<p class="notice">${note}</p>`);
+  if (similar.length > 0) body.push(pairsMarkup(similar));
+  return body.length === 0 ? undefined : section('Submissions that are alike', body, 'alike');
 }

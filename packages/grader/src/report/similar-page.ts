@@ -3,6 +3,7 @@ import { html, type Markup } from './page/markup.ts';
 import { pageOf } from './page/page.ts';
 import { columnHead, masthead, scrollingTable, section } from './page/parts.ts';
 import {
+  commonCodeNote,
   type FilesOfSide,
   pairsMarkup,
   type ShownPair,
@@ -22,8 +23,9 @@ export function similarPage(similar: Similar, filesOf: FilesOfSide): string {
     past === 0 ? '' : `, and ${past} of past terms`
   }`;
   const shown = shownPairs(pairs, filesOf);
+  const common = commonCodeNote(similar.mostlyCommon);
   const found =
-    pairs.length === 0
+    pairs.length === 0 && common === undefined
       ? html`<p>No two submissions are alike. Compared: ${compared}.</p>`
       : html`<p>
           ${compared}. Code that the lab gives or that many students have is left out; names,
@@ -37,6 +39,7 @@ export function similarPage(similar: Similar, filesOf: FilesOfSide): string {
         <div>
           <h1>Submissions that are alike</h1>
           ${found} ${partialNote(partial)}
+          ${common === undefined ? undefined : html`<p class="notice">${common}</p>`}
         </div>
         ${
           pairs.length === 0
@@ -68,7 +71,7 @@ function row({ one, other, passages }: ShownPair, at: number): Markup {
 function leftOffNote(leftOff: number): Markup {
   return leftOff === 0
     ? html``
-    : html`<p class="quiet">${counted(leftOff, 'more pair')} less alike than these.</p>`;
+    : html`<p class="quiet">${counted(leftOff, 'more pair')} not listed.</p>`;
 }
 
 function partialNote(partial: Similar['partial']): Markup | undefined {

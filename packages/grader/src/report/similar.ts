@@ -40,7 +40,7 @@ export function shownPairs(
   nameOf: (student: string) => string = (student) => student,
 ): readonly ShownPair[] {
   const side = ({ student, from, term, share }: SimilarSide): ShownSide => ({
-    student: from === 'reference' ? 'The lab’s own solution' : nameOf(student),
+    student: from === 'reference' ? `The lab’s ${student || 'own'} solution` : nameOf(student),
     ...(term === undefined ? {} : { of: term }),
     share,
   });
@@ -55,6 +55,12 @@ export function shownPairs(
       })),
     };
   });
+}
+
+/** A sentence about the students whose code is mostly common; undefined if there are none. */
+export function commonCodeNote(students: readonly string[] = []): string | undefined {
+  if (students.length === 0) return undefined;
+  return `These submissions consist mostly of code that many students have, and pairs ignore such code. If you did not hand it out, compare them yourself: ${students.join('; ')}.`;
 }
 
 function withText(lines: Lines, files: readonly ComparedFile[] | undefined): ShownPassage {

@@ -23,6 +23,8 @@ export interface ReportOptions {
   /** Name of the assignment in Canvas and Moodle; default the round’s name. */
   readonly assignment?: string;
   readonly similar?: readonly ShownPair[];
+  /** Sentences about what these pairs leave out. */
+  readonly similarNotes?: readonly string[];
   /** Stories of failures. Those of hidden tests are not written, because students read them. */
   readonly stories?: readonly FailureStory[];
 }
@@ -105,7 +107,7 @@ async function reportFiles(
   book: Gradebook,
   options: ReportOptions,
 ): Promise<ReadonlyMap<string, FileContent>> {
-  const { titles, assignment, similar } = options;
+  const { titles, assignment, similar, similarNotes } = options;
   const files = new Map<string, FileContent>();
   const linksOfStudent = new Map<StudentGrade, ReadonlyMap<string, StoryLinks>>();
   for (const grade of book.students) {
@@ -146,7 +148,7 @@ async function reportFiles(
   const reportOf = (grade: StudentGrade): string =>
     `${studentFolder(grade).split('/').map(encodeURIComponent).join('/')}/report.html`;
   // Written last, when all files that it links to exist.
-  files.set('class.html', classPage(book, { titles, similar, reportOf }));
+  files.set('class.html', classPage(book, { titles, similar, similarNotes, reportOf }));
   return files;
 }
 

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { LANGUAGES } from '@netsplit/languages/language';
-import { tokensOf } from './tokens.ts';
+import { scannablePython } from './python.ts';
+import { type Tokens, tokensOf } from './tokens.ts';
 import { gramsOf, GRAM_TOKENS, winnow } from './winnow.ts';
 
 /** A file to compare. */
@@ -53,7 +54,7 @@ export function fingerprintOf(
   const partial: string[] = [];
   const own = files.filter(({ path }) => !GENERATED.has(path));
   const prints = own.map(({ path, text }): FilePrint => {
-    const { codes, fromLines, toLines, isPartial } = tokensOf(text);
+    const { codes, fromLines, toLines, isPartial } = tokensIn({ path, text });
     if (isPartial) partial.push(path);
     const grams = gramsOf(codes);
     const kept = winnow(grams).filter((at) => !given.has(grams[at] ?? 0));
@@ -71,6 +72,10 @@ export function fingerprintOf(
 /** All grams of some files, not only those that winnowing selects, so that given code is subtracted completely. */
 export function gramsIn(files: readonly ComparedFile[]): Set<number> {
   const grams = new Set<number>();
-  for (const { text } of files) for (const gram of gramsOf(tokensOf(text).codes)) grams.add(gram);
+  for (const file of files) for (const gram of gramsOf(tokensIn(file).codes)) grams.add(gram);
   return grams;
+}
+
+function tokensIn({ path, text }: ComparedFile): Tokens {
+  return tokensOf(LANGUAGES.python.sources.test(path) ? scannablePython(text) : text);
 }

@@ -10,6 +10,11 @@ export interface Compared {
   readonly print: Fingerprint;
 }
 
+/** A key that the submissions of one student or group share. */
+export function authorOf({ student, group }: Compared): string {
+  return group === undefined || group === '' ? `student ${student}` : `group ${group}`;
+}
+
 /** Least number of authors that make a hash common. In a small class a fifth may be only two friends. */
 const COMMON_LEAST = 8;
 /** Least number of common hashes for a closer comparison. */
@@ -32,8 +37,8 @@ export class SharedHashes {
     this.#all = [...submissions, ...past];
     this.#inClass = submissions.length;
     const numbers = new Map<string, number>();
-    this.#authors = Int32Array.from(this.#all, ({ student, group }) => {
-      const author = group === undefined || group === '' ? `student ${student}` : `group ${group}`;
+    this.#authors = Int32Array.from(this.#all, (submission) => {
+      const author = authorOf(submission);
       const known = numbers.get(author) ?? numbers.size;
       numbers.set(author, known);
       return known;

@@ -1,11 +1,11 @@
 import type { Fingerprint } from './fingerprint.ts';
 import { type Passage, passagesOf } from './passages.ts';
-import { type Compared, SharedHashes } from './shared-hashes.ts';
+import { authorOf, type Compared, SharedHashes } from './shared-hashes.ts';
 
 /** One of two similar submissions. */
 export interface SimilarSide {
   readonly student: string;
-  /** `reference`: the lab's own solution, which everybody can read. */
+  /** `reference`: a solution of the lab, which everybody can read. `student` is empty, or `second` for the second one. */
   readonly from: 'class' | 'past' | 'reference';
   readonly term?: string;
   /** Share of its own code that is also in the other one, from 0 to 1. */
@@ -29,10 +29,12 @@ export interface Similar {
   readonly lab: string;
   readonly class: number;
   readonly past: number;
-  /** The most similar pairs first. */
+  /** The most similar pairs first. Pairs whose authors are already linked by other pairs come last. */
   readonly pairs: readonly SimilarPair[];
   /** Number of further similar pairs beyond the limit. */
   readonly leftOff: number;
+  /** Students whose code is mostly ignored because many have it, and is no solution of the lab. All may have copied it. */
+  readonly mostlyCommon?: readonly string[];
   /** Files that could be read only in part, with their students. */
   readonly partial: readonly { readonly student: string; readonly file: string }[];
 }
@@ -43,9 +45,11 @@ export interface SimilarOptions {
   readonly past?: readonly Compared[];
   /** The lab's own solution. */
   readonly reference?: Fingerprint;
+  /** The lab's second solution. */
+  readonly secondReference?: Fingerprint;
   /** Code that more than this share of the authors have is ignored. Default 0.2. */
   readonly commonShare?: number;
-  /** Least common share of one side for a pair to be listed. Default 0.25. */
+  /** Least common share of one side for a pair to be listed. Default 0.5, or 0.25 with a long passage. */
   readonly leastShare?: number;
 }
 
@@ -53,6 +57,13 @@ const COMMON_SHARE = 0.2;
 const LEAST_SHARE = 0.25;
 /** Least tokens in common: about half a screen. Less proves nothing. */
 const LEAST_TOKENS = 120;
+/**
+ * Below this share a pair needs one passage of {@link LEAST_TOKENS}. Independent solutions of a lab's part have up to 43 % in
+ * common, but in passages of at most 90 tokens (measured on each file of both solutions of twelve labs).
+ */
+const CLEAR_SHARE = 0.5;
+/** A submission is mostly common from this share of its hashes, if they are about as many as {@link LEAST_TOKENS} have. */
+const MOSTLY_COMMON = { share: 0.75, hashes: 20 };
 const MOST_PAIRS = 500;
 const MOST_PASSAGES = 12;
 
@@ -66,42 +77,85 @@ const MOST_PASSAGES = 12;
  * const { pairs } = findSimilar({ lab: 'raft', submissions });
  */
 export function findSimilar(options: SimilarOptions): Similar {
-  const { lab, submissions, past = [], reference } = options;
+  const { lab, submissions, past = [], reference, secondReference } = options;
   const { commonShare = COMMON_SHARE, leastShare = LEAST_SHARE } = options;
   const index = new SharedHashes(submissions, past, commonShare);
   const candidates: Candidate[] = [];
+  for (const [student, print] of [
+    ['', reference],
+    ['second', secondReference],
+  ] as const) {
+    if (print === undefined) continue;
+    for (const submission of submissions) {
+      // Do not ignore common code here: many students may have copied the same solution.
+      candidates.push(candidateOf(submission, { student, print }, 'reference', () => true));
+    }
+  }
   for (const [one, other, isPast] of index.pairs(leastShare)) {
     const from = isPast ? 'past' : 'class';
     candidates.push(candidateOf(one, other, from, (hash) => !index.isCommon(hash)));
   }
-  if (reference !== undefined) {
-    const solution: Compared = { student: '', print: reference };
-    for (const submission of submissions) {
-      // Do not ignore common code here: many students may have copied the same solution.
-      candidates.push(candidateOf(submission, solution, 'reference', () => true));
-    }
-  }
   const alike = candidates.filter((pair) => likeness(pair) >= leastShare);
   alike.sort((a, b) => likeness(b) - likeness(a));
-  const pairs: SimilarPair[] = [];
-  let examined = 0;
-  for (const pair of alike) {
-    if (pairs.length === MOST_PAIRS) break;
-    examined += 1;
-    const similarPair = similarPairOf(pair);
-    if (similarPair.tokens >= LEAST_TOKENS) pairs.push(similarPair);
-  }
+  const { pairs, leftOff } = listOf(alike, options.leastShare ?? CLEAR_SHARE);
+  const explained = new Set(
+    pairs.filter(({ other }) => other.from === 'reference').map(({ one }) => one.student),
+  );
   return {
     netsplitSimilar: 1,
     lab,
     class: submissions.length,
     past: past.length,
     pairs,
-    leftOff: alike.length - examined,
+    leftOff,
+    mostlyCommon: submissions
+      .filter(({ student, print }) => !explained.has(student) && isMostlyCommon(print, index))
+      .map(({ student }) => student),
     partial: submissions.flatMap(({ student, print }) =>
       print.partial.map((file) => ({ student, file })),
     ),
   };
+}
+
+/** Lists first the pairs that link new authors: forty copies of one solution make 780 pairs, which would hide all others. */
+function listOf(
+  alike: readonly Candidate[],
+  clearShare: number,
+): Pick<Similar, 'pairs' | 'leftOff'> {
+  const pairs: SimilarPair[] = [];
+  let leftOff = 0;
+  const tryToList = (candidate: Candidate): boolean => {
+    if (pairs.length === MOST_PAIRS) {
+      leftOff += 1;
+      return false;
+    }
+    const pair = similarPairOf(candidate);
+    const tokens =
+      likeness(candidate) >= clearShare ? pair.tokens : (pair.passages[0]?.tokens ?? 0);
+    if (tokens < LEAST_TOKENS) return false;
+    pairs.push(pair);
+    return true;
+  };
+  const links = new Map<string, string>();
+  const rootOf = (author: string): string => {
+    const next = links.get(author);
+    return next === undefined ? author : rootOf(next);
+  };
+  const linked: Candidate[] = [];
+  for (const candidate of alike) {
+    const one = rootOf(`class ${authorOf(candidate.one)}`);
+    const other = rootOf(`${candidate.from} ${authorOf(candidate.other)}`);
+    if (one === other) linked.push(candidate);
+    else if (tryToList(candidate)) links.set(other, one);
+  }
+  for (const candidate of linked) tryToList(candidate);
+  return { pairs, leftOff };
+}
+
+function isMostlyCommon(print: Fingerprint, index: SharedHashes): boolean {
+  const hashes = hashesOf(print);
+  const common = [...hashes].filter((hash) => index.isCommon(hash)).length;
+  return common >= Math.max(MOSTLY_COMMON.hashes, MOSTLY_COMMON.share * hashes.size);
 }
 
 /** A candidate pair. */

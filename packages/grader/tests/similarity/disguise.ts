@@ -5,7 +5,10 @@ import type { ComparedFile } from '../../src/index.ts';
 
 const LABS = fileURLToPath(new URL('../../../../labs', import.meta.url));
 
-export function filesOf(lab: string, folder: 'solution' | 'starter'): readonly ComparedFile[] {
+export function filesOf(
+  lab: string,
+  folder: 'solution' | 'another-solution' | 'starter',
+): readonly ComparedFile[] {
   const from = join(LABS, lab, folder);
   return readdirSync(from)
     .filter((name) => name.endsWith('.ts'))

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
   type Compared,
@@ -155,4 +156,35 @@ test('the order of submissions only changes the order within a pair', () => {
       )
       .sort();
   expect(shares(all.toReversed())).toEqual(shares(all));
+});
+
+test('an independent solution of one part is paired only if a share is asked for', () => {
+  const lab = 'transactions';
+  const part = filesOf(lab, 'another-solution').filter(({ path }) => path === 'two-phase.ts');
+  const submissions = [by('alice', part), by('bob', filesOf(lab, 'solution'))];
+  expect(findSimilar({ lab, submissions }).pairs).toEqual([]);
+  expect(findSimilar({ lab, submissions, leastShare: 0.25 }).pairs).toHaveLength(1);
+});
+
+test('many copies of one solution do not push another pair off the list', () => {
+  const { print } = by('', filesOf('first-contact', 'solution'));
+  const copies = Array.from({ length: 35 }, (_, at) => ({ student: `s${at}`, print }));
+  const submissions = [...copies, by('alice', original), by('bob', padded(original))];
+  const { pairs, leftOff } = findSimilar({ lab: LAB, submissions, commonShare: 1 });
+  expect(names(pairs)[34]).toBe('alice–bob');
+  expect(pairs.length + leftOff).toBe((35 * 34) / 2 + 1);
+});
+
+test('comments and docstrings do not hide a copy in Python', () => {
+  const text = readFileSync(
+    new URL('../../../languages/tests/first_contact.py', import.meta.url),
+    'utf8',
+  );
+  const copy = text
+    .replaceAll(/^ *def .*:\n/gm, '$&        """One step,\n        and more."""\n')
+    .replaceAll(')\n', ')  # it`s the next step\n');
+  const submissions = [text, copy].map((text, at) => by(`s${at}`, [{ path: 'node.py', text }]));
+  expect(findSimilar({ lab: LAB, submissions }).pairs).toMatchObject([
+    { one: { share: 1 }, other: { share: 1 } },
+  ]);
 });

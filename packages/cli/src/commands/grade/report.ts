@@ -117,7 +117,7 @@ export async function writeRoundReports(
   const similar = isCompared ? await similarPairs(store, round, named, lab) : undefined;
   const written = await writeReports(folder, book, {
     titles: titlesOf(lab),
-    similar,
+    ...similar,
     // The output of submitted code may name its author.
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(options.assignment === undefined ? {} : { assignment: options.assignment }),

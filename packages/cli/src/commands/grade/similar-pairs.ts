@@ -1,22 +1,22 @@
 import type { Lab } from '@netsplit/course';
 import type { ClassStore, ComparedFile, Gradebook, KeptRound, ShownPair } from '@netsplit/grader';
-import { givenFiles, solutionFiles } from './similar.ts';
+import { publicCodeOf } from './public-code.ts';
 
 /** The page of the class shows at most this many pairs. */
 const MOST_PAIRS = 50;
 
 /**
  * Compares the submissions of a round, for each student the hand-in that counts. Returns similar pairs with
- * their passages.
+ * their passages, and sentences about what they leave out.
  */
 export async function similarPairs(
   store: ClassStore,
   round: KeptRound,
   { students }: Gradebook,
   lab: Lab,
-): Promise<readonly ShownPair[]> {
-  const { findSimilar, fingerprintOf, gramsIn, shownPairs } = await import('@netsplit/grader');
-  const given = gramsIn(givenFiles(lab));
+): Promise<{ readonly similar: readonly ShownPair[]; readonly similarNotes: readonly string[] }> {
+  const { commonCodeNote, findSimilar, shownPairs } = await import('@netsplit/grader');
+  const code = await publicCodeOf(lab);
   const filesOf = new Map<string, readonly ComparedFile[]>();
   const submissions = [];
   for (const { student, attempt } of students) {
@@ -24,23 +24,35 @@ export async function similarPairs(
     const files = hash === '' ? undefined : (await store.submission(round, hash))?.files;
     if (files === undefined) continue;
     filesOf.set(student.id, files);
-    const print = fingerprintOf(files, given);
+    const print = await code.printOf(files);
     submissions.push({
       student: student.id,
       print,
       ...(student.group && { group: student.group }),
     });
   }
-  const solution = solutionFiles(lab);
   const found = findSimilar({
     lab: lab.name,
     submissions,
-    reference: fingerprintOf(solution, given),
+    ...code.references,
   });
   const names = new Map(students.map(({ student }) => [student.id, student.name]));
-  return shownPairs(
+  const nameOf = (student: string): string => names.get(student) ?? '';
+  const similar = shownPairs(
     found.pairs.slice(0, MOST_PAIRS),
-    ({ student, from }) => (from === 'reference' ? solution : filesOf.get(student)),
-    (student) => names.get(student) ?? '',
+    (side) => (side.from === 'reference' ? code.solutionOf(side) : filesOf.get(side.student)),
+    nameOf,
   );
+  const more = found.pairs.length + found.leftOff - similar.length;
+  const partial = new Set(found.partial.map(({ student }) => nameOf(student)));
+  const similarNotes = [
+    commonCodeNote(found.mostlyCommon?.map(nameOf)),
+    more === 0
+      ? undefined
+      : `Pairs that are not shown: ${more}. For a longer list: npx netsplit grade similar`,
+    partial.size === 0
+      ? undefined
+      : `These submissions could be compared only in part: ${[...partial].join('; ')}.`,
+  ].filter((note) => note !== undefined);
+  return { similar, similarNotes };
 }

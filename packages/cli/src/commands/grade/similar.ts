@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type {
   Compared,
@@ -8,6 +8,7 @@ import type {
   Similar,
   SimilarPair,
   SimilarSide,
+  Student,
 } from '@netsplit/grader';
 import { type Command, InvalidArgumentError } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -15,8 +16,11 @@ import { formatDuration } from '../../terminal/duration.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { writeResult } from '../../workspace/write-result.ts';
+import { readRules } from './gradebook.ts';
+import { type PublicCode, publicCodeOf } from './public-code.ts';
 
 interface SimilarityOptions {
+  readonly roster?: string;
   readonly lab?: string;
   readonly past?: readonly string[];
   readonly least?: number;
@@ -32,10 +36,14 @@ export function defineSimilar(grade: Command, context: Context, finish: Finish):
     .description('Find submissions that are alike, and show the passages side by side.')
     .argument('<folder...>', 'folders of submissions, as netsplit grade takes them')
     .option('--lab <lab>', 'the lab that they are solutions of')
-    .option('--past <path...>', 'past terms: folders of submissions, or files that --keep made')
+    .option('--roster <file>', 'the students and their teams: members of a team are not paired')
+    .option(
+      '--past <path...>',
+      'past terms: folders or archives of submissions, or files that --keep made',
+    )
     .option(
       '--least <percent>',
-      'list pairs of which at least one has so much in common (default 25)',
+      'list pairs of which at least one has so much in common (default 50, or 25 with a long passage)',
       shareOf,
     )
     .option('--out <file>', 'a page with the passages side by side (default similar.html)')
@@ -62,19 +70,26 @@ export function defineSimilar(grade: Command, context: Context, finish: Finish):
 async function similar(
   folders: readonly string[],
   options: SimilarityOptions,
-  { desk, terminal }: Context,
+  context: Context,
 ): Promise<ExitCode> {
+  const { desk, terminal } = context;
   if (options.lab === undefined) throw new UsageError('Name the lab.', 'For one: --lab raft');
   const lab = desk.lab(options.lab);
-  const { findSimilar, fingerprintOf, fingerprintsText, gramsIn, similarPage } =
+  const { commonCodeNote, findSimilar, fingerprintsText, similarPage } =
     await import('@netsplit/grader');
   const began = performance.now();
-  const given = gramsIn(givenFiles(lab));
-  const collected = new Collected(lab, given, (words) => terminal.status(words));
+  const code = await publicCodeOf(lab);
+  // `--out` names a page here, and no folder with rules.
+  const { roster } = await readRules({ ...options, out: undefined }, context);
+  const collected = new Collected(lab, code, (words) => terminal.status(words));
   const inCwd = (path: string): string => resolve(desk.cwd, path);
-  const submissions: Compared[] = [];
-  for (const folder of folders)
-    submissions.push(...(await collected.folder(inCwd(folder), 'class')));
+  if (options.keep !== undefined && options.past?.map(inCwd).includes(inCwd(options.keep))) {
+    throw new UsageError(
+      `--keep would overwrite the past term in ${options.keep}.`,
+      'Give each term a file of its own.',
+    );
+  }
+  const submissions = await collected.folders(folders.map(inCwd), undefined, roster);
   const past: Compared[] = [];
   for (const path of options.past ?? []) past.push(...(await collected.past(inCwd(path))));
   terminal.status('comparing');
@@ -82,7 +97,7 @@ async function similar(
     lab: lab.name,
     submissions,
     past,
-    reference: fingerprintOf(collected.reference(), given),
+    ...code.references,
     ...(options.least === undefined ? {} : { leastShare: options.least }),
   });
   terminal.clearStatus();
@@ -94,6 +109,8 @@ async function similar(
     writeResult(inCwd(options.keep), fingerprintsText(lab.name, term, submissions));
   }
   say(found, terminal);
+  const common = commonCodeNote(found.mostlyCommon);
+  if (common !== undefined) terminal.say(terminal.colours.yellow(common));
   terminal.say(
     `\n${desk.shown(page)} has the passages side by side. (${formatDuration(performance.now() - began)})`,
   );
@@ -105,27 +122,24 @@ async function similar(
 class Collected {
   readonly refused: { readonly path: string; readonly why: string }[] = [];
   readonly #lab: Lab;
-  readonly #given: ReadonlySet<number>;
+  readonly #code: PublicCode;
   readonly #status: (words: string) => void;
   readonly #files = new Map<string, readonly ComparedFile[]>();
 
-  constructor(lab: Lab, given: ReadonlySet<number>, status: (words: string) => void) {
+  constructor(lab: Lab, code: PublicCode, status: (words: string) => void) {
     this.#lab = lab;
-    this.#given = given;
+    this.#code = code;
     this.#status = status;
   }
 
-  readonly filesOf: FilesOfSide = (side) => this.#files.get(keyOf(side));
-
-  reference(): readonly ComparedFile[] {
-    const files = solutionFiles(this.#lab);
-    this.#files.set(keyOf({ student: '', from: 'reference' }), files);
-    return files;
-  }
+  readonly filesOf: FilesOfSide = (side) =>
+    side.from === 'reference' ? this.#code.solutionOf(side) : this.#files.get(keyOf(side));
 
   async past(path: string): Promise<readonly Compared[]> {
     if (!existsSync(path)) throw new InputError(`There is no ${path}.`);
-    if (statSync(path).isDirectory()) return this.folder(path, 'past');
+    if (statSync(path).isDirectory() || /\.(zip|tar|tgz|tar\.gz)$/i.test(path)) {
+      return this.folders([path], basename(path));
+    }
     const { FingerprintsUnreadable, readFingerprints } = await import('@netsplit/grader');
     try {
       return readFingerprints(path, this.#lab.name);
@@ -135,11 +149,34 @@ class Collected {
     }
   }
 
-  async folder(folder: string, from: 'class' | 'past'): Promise<readonly Compared[]> {
-    if (!existsSync(folder)) throw new InputError(`There is no ${folder}.`);
-    const { findClass, fingerprintOf, IntakeRefused, takeIn } = await import('@netsplit/grader');
-    const term = from === 'past' ? { term: basename(folder) } : {};
-    const found = await findClass([folder], this.#lab.name);
+  /** @param pastTerm undefined for this class */
+  async folders(
+    folders: readonly string[],
+    pastTerm: string | undefined,
+    roster: readonly Student[] = [],
+  ): Promise<readonly Compared[]> {
+    const missing = folders.find((folder) => !existsSync(folder));
+    if (missing !== undefined) throw new InputError(`There is no ${missing}.`);
+    const { attribute, findClass, IntakeRefused, takeIn } = await import('@netsplit/grader');
+    const from = pastTerm === undefined ? 'class' : 'past';
+    const term = pastTerm === undefined ? {} : { term: pastTerm };
+    const found = await findClass(folders, this.#lab.name);
+    const { parties } = attribute(
+      found.submissions.map(({ name, who, path }) => ({
+        student: name,
+        who,
+        path,
+        attempt: 1,
+        submission: '',
+      })),
+      roster,
+    );
+    // A team goes by its first member: next term, another team may have its name.
+    const authors = new Map(
+      parties.flatMap(({ members, handIns }) =>
+        handIns.map(({ path }) => [path, members[0]?.id] as const),
+      ),
+    );
     const compared: Compared[] = [];
     // Code that several students handed in together is no copy.
     const together = new Map<string, (typeof found.submissions)[number]>();
@@ -148,12 +185,17 @@ class Collected {
       const name = before === undefined ? one.name : `${before.name}, ${one.name}`;
       together.set(one.path, { ...one, name });
     }
-    for (const [at, { path, name: student, pieces }] of [...together.values()].entries()) {
+    const all = [...together.values()];
+    for (const [at, one] of all.entries()) {
+      const { path, name, pieces } = one;
+      const theirs = all.filter((other) => other.name === name);
+      const student = one === theirs.at(-1) ? name : `${name} (hand-in ${theirs.indexOf(one) + 1})`;
+      const group = authors.get(path) ?? name;
       this.#status(`reading ${at + 1} of ${together.size}`);
       try {
         const { files } = await takeIn(pieces ?? path, this.#lab.name);
         this.#files.set(keyOf({ student, from, ...term }), files);
-        compared.push({ student, ...term, print: fingerprintOf(files, this.#given) });
+        compared.push({ student, group, ...term, print: await this.#code.printOf(files) });
       } catch (error) {
         if (!(error instanceof IntakeRefused)) throw error;
         this.refused.push({ path, why: error.message });
@@ -166,32 +208,6 @@ class Collected {
 
 function keyOf({ student, from, term }: Omit<SimilarSide, 'share'>): string {
   return JSON.stringify([from, term ?? '', student]);
-}
-
-/** Files that all students get. Code from them does not count as copied. */
-export function givenFiles({ dir }: Lab): readonly ComparedFile[] {
-  return ['contract.ts', 'given.ts', 'given', 'starter'].flatMap((name) =>
-    sources(join(dir, name)),
-  );
-}
-
-/** The lab's own solution, which everybody can read. */
-export function solutionFiles({ dir }: Lab): readonly ComparedFile[] {
-  return sources(join(dir, 'solution'));
-}
-
-function sources(path: string): readonly ComparedFile[] {
-  if (!existsSync(path)) return [];
-  if (!statSync(path).isDirectory()) {
-    return [{ path: basename(path), text: readFileSync(path, 'utf8') }];
-  }
-  return readdirSync(path, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts'))
-    .sort()
-    .map((name) => ({
-      path: name.replaceAll('\\', '/'),
-      text: readFileSync(join(path, name), 'utf8'),
-    }));
 }
 
 const MOST_SAID = 20;
@@ -211,7 +227,7 @@ function say({ pairs, partial, ...found }: Similar, terminal: Context['terminal'
 function line({ one, other, passages }: SimilarPair): string {
   const whose =
     other.from === 'reference'
-      ? 'the lab’s own solution'
+      ? `the lab’s ${other.student || 'own'} solution`
       : `${other.student}${other.term === undefined ? '' : ` (${other.term})`}`;
   const [longest] = passages;
   const where =
