@@ -1,3 +1,5 @@
+import type { HandIn } from '../class/records.ts';
+import { attribute } from '../gradebook/attribution.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { pointsText } from '../gradebook/points.ts';
 import type { Student } from '../gradebook/roster.ts';
@@ -47,13 +49,22 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */
 function disagreement({ student, partners, attempts, attempt }: StudentGrade): string | undefined {
-  const readable = attempts
-    .map(({ handIn }) => handIn)
-    .filter(({ submission }) => submission !== '');
-  const latest = new Map(readable.map((handIn) => [handIn.student, handIn.submission]));
+  if (partners.length === 0 || attempt === undefined) return undefined;
+  const handIns = attempts.map(({ handIn }) => handIn);
+  const { parties } = attribute(
+    handIns,
+    [student, ...partners].map(({ group: _group, ...single }) => single),
+  );
+  const senderOf = (handIn: HandIn): Student | undefined =>
+    parties.find((party) => party.handIns.includes(handIn))?.members[0];
+  const readable = handIns.filter(({ submission }) => submission !== '');
+  const latest = new Map(
+    readable.map((handIn) => [senderOf(handIn) ?? handIn.student, handIn.submission]),
+  );
   const { size } = new Set(latest.values());
-  if (partners.length === 0 || attempt === undefined || size < 2) return undefined;
-  return `the group "${student.group}" has different code from ${size} members, and that of ${attempt.handIn.student} counts for all`;
+  if (size < 2) return undefined;
+  const sender = senderOf(attempt.handIn)?.name ?? attempt.handIn.student;
+  return `the group "${student.group}" has different code from ${size} members, and that of ${sender} counts for all`;
 }
 
 /** A better hand-in may have come after the decision. */

@@ -223,13 +223,20 @@ it.each(['refused', 'not-loaded'] as const)('follows up a student whose code was
   expect(followUps(all)).toMatchObject([{ why: 'It is Go. (0 points)' }]);
 });
 
+it('does not take two files of one partner for two partners', () => {
+  const all = book({
+    roster: [ada, bob].map((student) => ({ ...student, group: 'Monday' })),
+    handIns: [handIn('ada'), handIn('final', { belongsTo: 'ada' })],
+  });
+  expect(JSON.stringify(followUps(all))).not.toContain('different code');
+});
+
 it('follows up partners who handed in different code', () => {
   const all = aClass({
     roster: [ada, bob].map((student) => ({ ...student, group: 'Monday' })),
     rubric: { counts: 'last' },
   });
-  const why =
-    'the group "Monday" has different code from 2 members, and that of bob counts for all';
+  const why = `the group "Monday" has different code from 2 members, and that of ${bob.name} counts for all`;
   expect(followUps(all)).toMatchObject([{ why }, { why }]);
 });
 
