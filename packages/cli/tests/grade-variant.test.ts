@@ -44,6 +44,17 @@ describe.each([
     expect(stdout).toContain(REFUSAL);
   });
 
+  test('is reported by --dry-run only if it names other tests', async () => {
+    const { stdout } = await typed(
+      { dir: ROOT },
+      'grade',
+      classWith(undefined),
+      '--dry-run',
+      ...OPTIONS,
+    );
+    expect(stdout.includes('other tests than these (ada)')).toBe('labHash' in content);
+  });
+
   test('is graded if it names no variant', async () => {
     const ended = await typed(
       { dir: ROOT },

@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
 import { labHash } from '@netsplit/harness';
-import { handedOutLabHash } from '@netsplit/harness/host';
 import { type CrewEvent, runCrew } from './crew.ts';
 import type { Handed, LeftOut } from '../intake/class-files.ts';
 import { variantProblem } from '../intake/variant.ts';
 import { findClass, takeInHandIn } from './hand-ins.ts';
 import type { Job } from './attempts.ts';
+import { otherTestsCheck } from './other-tests.ts';
 import { GradingQueue, type RoundProgress } from './queue.ts';
 import type { ClassStore, FoundHandIn, KeptHandIn, KeptRound } from './store.ts';
 
@@ -98,14 +98,13 @@ async function takeInClass(
     for (const { path, why } of found.leftOut) onEvent({ kind: 'left-out', path, why });
     const before = await store.handIns(round);
     const differing: KeptHandIn[] = [];
-    const ours = [labHash(labDir), handedOutLabHash(labDir)];
+    const hadOtherTests = otherTestsCheck(labDir);
     for (const handedIn of found.submissions) {
       if (signal?.aborted === true) break;
       const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant);
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
       const handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
-      const { labHash: theirs } = taken.submission?.manifest ?? {};
-      if (theirs !== undefined && !ours.includes(theirs)) differing.push(handIn);
+      if (hadOtherTests(taken)) differing.push(handIn);
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }

@@ -2,6 +2,7 @@ import type { RoundOptions } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
+import { otherTestsWarning } from './progress.ts';
 
 /** At most this many students without a hand-in are named. */
 const MOST_MISSING = 12;
@@ -14,8 +15,15 @@ export async function dryRun(
   context: Context,
 ): Promise<ExitCode> {
   const { terminal, desk } = context;
-  const { attribute, examineJail, findClass, takeInHandIn, termsOf, variantProblem } =
-    await import('@netsplit/grader');
+  const {
+    attribute,
+    examineJail,
+    findClass,
+    otherTestsCheck,
+    takeInHandIn,
+    termsOf,
+    variantProblem,
+  } = await import('@netsplit/grader');
   const { roster } = await readRules(options, context);
   const { tests } = await termsOf(wanted);
   const found = [];
@@ -61,6 +69,8 @@ export async function dryRun(
   if (roster === undefined) {
     terminal.say(yellow('There is no roster: save the platform’s as roster.csv in the results.'));
   }
+  const otherTests = found.filter(otherTestsCheck(wanted.labDir)).map(({ student }) => student);
+  if (otherTests.length > 0) terminal.say(yellow(otherTestsWarning(otherTests)));
   const codes = new Set(found.flatMap(({ submission }) => submission?.hash ?? [])).size;
   const failing =
     wanted.host === 'direct' ? [] : (await examineJail()).filter(({ holds }) => !holds);
@@ -85,6 +95,7 @@ export async function dryRun(
       unclaimed: unclaimed.get(path),
     })),
     leftOut: inside.leftOut,
+    otherTests,
     canJail: failing.length === 0,
   });
   return ExitCode.ok;

@@ -127,14 +127,9 @@ export class ClassProgress {
       case 'left-out':
         this.#terminal.aside(`left out  ${event.path}: ${event.why}`);
         return;
-      case 'other-tests': {
-        const names = event.handIns.slice(0, MOST_NAMES).map(({ student }) => student);
-        const more = event.handIns.length > MOST_NAMES ? ', …' : '';
-        this.#terminal.aside(
-          `${event.handIns.length} handed in code that was tested with other tests than these (${names.join(', ')}${more}). If that is not meant, stop, and grade with the course that was handed out.`,
-        );
+      case 'other-tests':
+        this.#terminal.aside(otherTestsWarning(event.handIns.map(({ student }) => student)));
         return;
-      }
       case 'graded': {
         const { job, passed, tests, ms } = event;
         if (!this.#isLive) {
@@ -208,6 +203,12 @@ export class ClassProgress {
     const [first = submission.slice(0, 12), ...others] = this.#students.get(submission) ?? [];
     return others.length === 0 ? first : `${first} and ${others.length} with the same code`;
   }
+}
+
+export function otherTestsWarning(students: readonly string[]): string {
+  const names = students.slice(0, MOST_NAMES).join(', ');
+  const more = students.length > MOST_NAMES ? ', …' : '';
+  return `${students.length} handed in code that was tested with other tests than these (${names}${more}). If that is not meant, stop, and grade with the course that was handed out.`;
 }
 
 type IntakeEvent = Extract<ClassEvent, { kind: 'left-out' | 'other-tests' }>;

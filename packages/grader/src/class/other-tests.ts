@@ -1,0 +1,12 @@
+import { labHash } from '@netsplit/harness';
+import { handedOutLabHash } from '@netsplit/harness/host';
+import type { FoundHandIn } from './store.ts';
+
+/** Returns a check whether the student of a hand-in had other tests than this lab has. */
+export function otherTestsCheck(labDir: string): (handIn: FoundHandIn) => boolean {
+  const ours = [labHash(labDir), handedOutLabHash(labDir)];
+  return ({ submission }) => {
+    const theirs = submission?.manifest?.labHash;
+    return theirs !== undefined && !ours.includes(theirs);
+  };
+}
