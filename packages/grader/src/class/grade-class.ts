@@ -7,6 +7,7 @@ import { findClass, takeInHandIn } from './hand-ins.ts';
 import type { Job } from './attempts.ts';
 import { otherTestsCheck } from './other-tests.ts';
 import { GradingQueue, type RoundProgress } from './queue.ts';
+import { repeatedCode } from './repeated-code.ts';
 import type { ClassStore, FoundHandIn, KeptHandIn, KeptRound } from './store.ts';
 
 /** An event of a submission, with the progress of its round. */
@@ -94,16 +95,28 @@ async function takeInClass(
   const { lab } = round.round;
   const found = await findClass(paths, lab);
   try {
-    await store.leaveOut(round, found.leftOut);
-    for (const { path, why } of found.leftOut) onEvent({ kind: 'left-out', path, why });
+    const leaveOut = async (files: readonly LeftOut[]): Promise<void> => {
+      await store.leaveOut(round, files);
+      for (const { path, why } of files) onEvent({ kind: 'left-out', path, why });
+    };
+    await leaveOut(found.leftOut);
     const before = await store.handIns(round);
+    const kept = new Map(before.map((handIn) => [handIn.id, handIn]));
+    const lastOf = new Map(found.submissions.map((handedIn) => [handedIn.name, handedIn]));
     const differing: KeptHandIn[] = [];
     const hadOtherTests = otherTestsCheck(labDir);
     for (const handedIn of found.submissions) {
       if (signal?.aborted === true) break;
       const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant);
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
-      const handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
+      let handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
+      kept.set(handIn.id, handIn);
+      if (lastOf.get(handedIn.name) === handedIn) {
+        const theirs = [...kept.values()].filter(({ student }) => student === taken.student);
+        const { after, why } = repeatedCode(taken.path, handIn, theirs) ?? {};
+        if (after !== undefined) handIn = await store.addHandIn(round, taken, after);
+        if (why !== undefined) await leaveOut([{ path: taken.path, why }]);
+      }
       if (hadOtherTests(taken)) differing.push(handIn);
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });

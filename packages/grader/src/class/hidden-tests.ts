@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, mkdirSync, realpathSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
 import type { LabTest } from '@netsplit/harness';
 import { importLabFile } from '@netsplit/harness/host';
-import { build } from 'esbuild';
+import { build, transform } from 'esbuild';
 
 /** The instructor's hidden tests cannot be used; the message gives the reason. */
 export class HiddenTestsUnusable extends Error {
@@ -17,6 +17,26 @@ export class HiddenTestsUnusable extends Error {
  * @throws {HiddenTestsUnusable}
  */
 export async function bundleHidden(folder: string): Promise<string> {
+  return bundle(folder);
+}
+
+/** Bundles the hidden tests of a round again. Returns the kept module if its code is the same, so that its hash stays. */
+export async function rebundleHidden(folder: string, kept: string | undefined): Promise<string> {
+  const fresh = await bundle(folder);
+  if (kept === undefined || fresh === kept) return fresh;
+  // In older rounds, the module names its files from the working folder.
+  const isSame =
+    (await withoutComments(fresh)) === (await withoutComments(kept)) ||
+    (await bundle(folder, process.cwd())) === kept;
+  return isSame ? kept : fresh;
+}
+
+async function withoutComments(code: string): Promise<string> {
+  return (await transform(code, { minifyWhitespace: true })).code;
+}
+
+/** @param base the module names its files from this folder; default that of the tests */
+async function bundle(folder: string, base?: string): Promise<string> {
   const entry =
     existsSync(folder) && statSync(folder).isDirectory() ? join(folder, 'index.ts') : folder;
   if (!existsSync(entry)) {
@@ -26,7 +46,8 @@ export async function bundleHidden(folder: string): Promise<string> {
   }
   try {
     const { outputFiles } = await build({
-      entryPoints: [entry],
+      entryPoints: [resolve(entry)],
+      absWorkingDir: base ?? dirname(realpathSync(entry)),
       bundle: true,
       write: false,
       format: 'esm',

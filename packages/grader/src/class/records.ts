@@ -54,6 +54,8 @@ export const handInSchema = z.object({
   files: z.array(z.string()).optional(),
   /** ISO 8601; undefined if unknown. */
   handedInAt: z.string().optional(),
+  /** The times that tables have given it, the newest entry last. A later table may list only a later hand-in. */
+  listedTimes: z.array(z.string()).optional(),
   /** The platform marks it as late, without a time. */
   isLate: z.boolean().optional(),
   /** Counts the student's hand-ins, from 1. */

@@ -1,6 +1,6 @@
 import { labHash, type LabTest } from '@netsplit/harness';
 import type { Language } from '@netsplit/languages/language';
-import { bundleHidden, HiddenTestsUnusable, loadHidden } from './hidden-tests.ts';
+import { HiddenTestsUnusable, loadHidden, rebundleHidden } from './hidden-tests.ts';
 import type { Round } from './records.ts';
 import { commitTo, drawSeeds } from './seeds.ts';
 import { type ClassStore, type KeptRound, now } from './store.ts';
@@ -124,7 +124,10 @@ export async function termsOf(
   { labDir, tests: all, only, hidden: folder }: RoundOptions,
   kept?: KeptRound,
 ): Promise<RoundTerms> {
-  const hidden = folder === undefined ? kept?.settings.hidden : await bundleHidden(folder);
+  const hidden =
+    folder === undefined
+      ? kept?.settings.hidden
+      : await rebundleHidden(folder, kept?.settings.hidden);
   const hiddenTests = hidden === undefined ? [] : await loadHidden(hidden, labDir);
   const ids =
     only ?? kept?.round.tests.filter(({ isHidden }) => !isHidden).map(({ id }) => id) ?? [];

@@ -122,15 +122,19 @@ export class ClassStore {
   /**
    * Keeps a hand-in. If it is the same as the student's existing one, that one is returned; else it is the
    * student's next attempt.
+   *
+   * @param after the attempt after which the student handed in earlier code again
    */
   async addHandIn(
     { id: round, round: { name } }: KeptRound,
     found: FoundHandIn,
+    after?: number,
   ): Promise<KeptHandIn> {
     const { submission, digest, ...rest } = found;
     const hash = submission?.hash ?? '';
     // Where times are known, the same code at another time is another hand-in.
-    const key = `${hash === '' ? digest : hash} ${found.handedInAt ?? ''}`;
+    const when = found.handedInAt ?? (after === undefined ? '' : `after ${after}`);
+    const key = `${hash === '' ? digest : hash} ${when}`;
     return this.database.transaction(async (sql) => {
       // Lock the count of the student's attempts.
       await sql.query('select id from netsplit.round where id = $1 for update', [round]);
@@ -222,6 +226,32 @@ export class ClassStore {
         details: { handIns: changed.map(({ id }) => id), isTakenBack: belongsTo === undefined },
       });
       return true;
+    });
+  }
+
+  /** Keeps the times that a gradebook has for hand-ins without a time of their own. */
+  async rememberTimes({ id: round }: KeptRound, timed: readonly HandIn[]): Promise<void> {
+    const times = new Map(
+      timed.map(({ student, attempt, handedInAt }) => [`${attempt} ${student}`, handedInAt]),
+    );
+    await this.database.transaction(async (sql) => {
+      const rows = await sql.query(
+        'select id, record from netsplit.hand_in where round = $1 order by id for update',
+        [round],
+      );
+      for (const { id, ...handIn } of rows.map(handInOf)) {
+        const { student, attempt, handedInAt, listedTimes = [] } = handIn;
+        const time = times.get(`${attempt} ${student}`);
+        if (handedInAt !== undefined || time === undefined || time === listedTimes.at(-1)) continue;
+        const record: HandIn = {
+          ...handIn,
+          listedTimes: [...listedTimes.filter((other) => other !== time), time],
+        };
+        await sql.query('update netsplit.hand_in set record = $2 where id = $1', [
+          id,
+          JSON.stringify(record),
+        ]);
+      }
     });
   }
 

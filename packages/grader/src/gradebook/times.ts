@@ -1,3 +1,4 @@
+import type { HandIn } from '../class/records.ts';
 import type { HandInFact } from './hand-in-facts.ts';
 import { inOrder, type Party } from './attribution.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
@@ -50,9 +51,29 @@ export function withTimes(
     }
   }
   return {
-    parties: [...timed.values()].map((party) => ({ ...party, handIns: inOrder(party.handIns) })),
+    parties: [...timed.values()].map((party) => ({
+      ...party,
+      handIns: inOrder(withEarlierTimes(party.handIns)),
+    })),
     unused,
   };
+}
+
+/** Exports list only a student's latest hand-in. An earlier one keeps its time from an earlier table. */
+function withEarlierTimes(handIns: readonly HandIn[]): readonly HandIn[] {
+  const timed: HandIn[] = [];
+  let nextMs = -Infinity;
+  for (const handIn of handIns.toReversed()) {
+    const { listedTimes = [] } = handIn;
+    // A table that came before the next hand-in has given that one's time to this one, too.
+    const handedInAt =
+      handIn.handedInAt ??
+      listedTimes.findLast((time) => Date.parse(time) < nextMs) ??
+      listedTimes.find((time) => Date.parse(time) === nextMs);
+    timed.unshift(handedInAt === undefined ? handIn : { ...handIn, handedInAt });
+    if (handedInAt !== undefined) nextMs = Date.parse(handedInAt);
+  }
+  return timed;
 }
 
 /** The place of a student's own latest hand-in, or else of the group's. */

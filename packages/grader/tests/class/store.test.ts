@@ -1,18 +1,22 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import {
+  bundleHidden,
   checkAudit,
   ClassStore,
   commitmentOf,
   commitTo,
   type Database,
   drawSeeds,
+  gradeClass,
   GradingQueue,
   type KeptRound,
   openEmbedded,
+  termsOf,
 } from '@netsplit/grader';
+import { book } from '../gradebook/a-class.ts';
 import { aRound, aSubmission, aVerdict } from './a-class.ts';
 
 let folder: string;
@@ -253,5 +257,94 @@ describe('the audit log', () => {
     expect(changed[0]).toBe(`Entry ${length} was changed.`);
     const missing = await past('delete from netsplit.audit where number = 2');
     expect(missing[0]).toBe('Entry 2 is missing: entry 3 follows.');
+  });
+});
+
+describe('a round that goes on', () => {
+  const labDir = resolve(import.meta.dirname, '../../../../labs/first-contact');
+
+  function write(name: string, text: string): string {
+    mkdirSync(join(folder, name), { recursive: true });
+    writeFileSync(join(folder, name, 'index.ts'), text);
+    return join(folder, name);
+  }
+
+  /** Takes in a folder without grading it. @returns the student's code in each hand-in */
+  async function takeIn(round: KeptRound, name: string): Promise<string> {
+    const stop = new AbortController();
+    const { handIns } = await gradeClass({
+      store,
+      round,
+      labDir,
+      jobs: 0,
+      paths: [join(folder, name)],
+      signal: stop.signal,
+      onEvent: ({ kind }) => {
+        if (kind === 'progress') stop.abort();
+      },
+    });
+    const codes = await Promise.all(
+      handIns.map(({ submission }) => store.submission(round, submission)),
+    );
+    return codes.map((code) => code?.files[0]?.text).join('');
+  }
+
+  test('earlier code that replaces later code is a new hand-in, once', async () => {
+    const round = await begin('back');
+    write('back/ada', 'A');
+    await takeIn(round, 'back');
+    write('back/ada', 'B');
+    await takeIn(round, 'back');
+    write('back/ada', 'A');
+    expect(await takeIn(round, 'back')).toBe('ABA');
+    expect(await takeIn(round, 'back')).toBe('ABA');
+    write('back/ada (1)', 'B');
+    expect(await takeIn(round, 'back')).toBe('ABAB');
+    expect(await takeIn(round, 'back')).toBe('ABAB');
+  });
+
+  test('a new download does not undo a hand-in by mail, and is reported', async () => {
+    const round = await begin('mail');
+    for (const [name, code] of Object.entries({ first: 'A', mail: 'B', second: 'A' })) {
+      write(`${name}/ada`, code);
+      await takeIn(round, name);
+    }
+    expect(await takeIn(round, 'first')).toBe('AB');
+    expect(await store.leftOut(round)).toMatchObject([{ path: join(folder, 'second/ada') }]);
+  });
+
+  test('an earlier hand-in keeps its time when the table has only the latest', async () => {
+    const round = await begin('times');
+    const [early, late] = ['2026-10-03T00:00:00.000Z', '2026-10-09T00:00:00.000Z'];
+    const timesWith = async (handedInAt: string): Promise<unknown> => {
+      const { students } = book({
+        handIns: await store.handIns(round),
+        facts: [{ name: 'ada', handedInAt }],
+      });
+      const timed = students.flatMap(({ attempts }) => attempts.map((attempt) => attempt.handIn));
+      await store.rememberTimes(round, timed);
+      return timed.map((one) => one.handedInAt);
+    };
+    await handIn(round, 'ada', 'A');
+    await timesWith(early);
+    // The new table may come before the new hand-in.
+    expect(await timesWith(late)).toEqual([late]);
+    await handIn(round, 'ada', 'B');
+    expect(await timesWith(late)).toEqual([early, late]);
+  });
+
+  test('hidden tests are the same from any working folder', async () => {
+    const hidden = write('hidden', 'export const tests = [];');
+    const code = await bundleHidden(hidden);
+    expect(code).toMatch(/^\/\/ index\.ts\n/);
+    const settings = {
+      host: 'jail',
+      hidden: code.replace('index.ts', '../mine/index.ts'),
+    } as const;
+    const kept = await store.beginRound(aRound('hidden'), settings, commitTo([7]));
+    const options = { name: 'hidden', lab: 'first-contact', labDir, tests: [], hidden };
+    expect((await termsOf(options, kept)).hidden).toBe(settings.hidden);
+    write('hidden', 'export const tests = [].slice();');
+    expect((await termsOf(options, kept)).hidden).not.toBe(settings.hidden);
   });
 });

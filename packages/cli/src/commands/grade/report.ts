@@ -105,6 +105,12 @@ export async function writeRoundReports(
   const rules = await readRules(options, context);
   const whose = await storeNamedStudents(store, round, rules, options, context);
   const named = await gradebookFor(store, round, rules, lab, context);
+  if (rules.facts.length > 0) {
+    await store.rememberTimes(
+      round,
+      named.students.flatMap(({ attempts }) => attempts.map(({ handIn }) => handIn)),
+    );
+  }
   const received = await writeHandInTables(store, round, named, whose, options, context);
   const isAnonymous = options.anonymous === true;
   const book = isAnonymous ? anonymised(named, secretOf(options, desk.cwd)) : named;
