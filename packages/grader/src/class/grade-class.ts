@@ -97,7 +97,8 @@ async function takeInClass(
   try {
     const leaveOut = async (files: readonly LeftOut[]): Promise<void> => {
       await store.leaveOut(round, files);
-      for (const { path, why } of files) onEvent({ kind: 'left-out', path, why });
+      for (const { path, why } of files.filter(({ isUsual }) => isUsual !== true))
+        onEvent({ kind: 'left-out', path, why });
     };
     await leaveOut(found.leftOut);
     const before = await store.handIns(round);

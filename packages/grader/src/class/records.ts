@@ -34,6 +34,8 @@ export const roundSchema = z.object({
 export const platformStudentSchema = z.object({
   canvasId: z.string().optional(),
   moodleParticipant: z.string().optional(),
+  /** No roster has this number; it tells namesakes apart. */
+  brightspaceId: z.string().optional(),
   /** The university's student number, as on Gradescope. */
   sid: z.string().optional(),
   email: z.string().optional(),
@@ -54,6 +56,8 @@ export const handInSchema = z.object({
   files: z.array(z.string()).optional(),
   /** ISO 8601; undefined if unknown. */
   handedInAt: z.string().optional(),
+  /** The platform's time if it names no zone: `2026-10-05T22:10:00`. The rubric's zone applies. */
+  localTime: z.string().optional(),
   /** The times that tables have given it, the newest entry last. A later table may list only a later hand-in. */
   listedTimes: z.array(z.string()).optional(),
   /** The platform marks it as late, without a time. */

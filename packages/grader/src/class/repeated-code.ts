@@ -15,7 +15,7 @@ export function repeatedCode(
   theirs: readonly HandIn[],
 ): { readonly after?: number; readonly why?: string } | undefined {
   const latest = theirs.at(-1) ?? known;
-  const isTimed = known.handedInAt !== undefined;
+  const isTimed = (known.handedInAt ?? known.localTime) !== undefined;
   if (isTimed || known.submission === '' || known.submission === latest.submission)
     return undefined;
   if (

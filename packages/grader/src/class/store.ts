@@ -133,7 +133,8 @@ export class ClassStore {
     const { submission, digest, ...rest } = found;
     const hash = submission?.hash ?? '';
     // Where times are known, the same code at another time is another hand-in.
-    const when = found.handedInAt ?? (after === undefined ? '' : `after ${after}`);
+    const when =
+      found.handedInAt ?? found.localTime ?? (after === undefined ? '' : `after ${after}`);
     const key = `${hash === '' ? digest : hash} ${when}`;
     return this.database.transaction(async (sql) => {
       // Lock the count of the student's attempts.

@@ -54,6 +54,14 @@ export function attribute(
       });
       continue;
     }
+    if (belongsTo === undefined && roster !== undefined && hasNamesake(handIn, handIns)) {
+      unclaimed.push({
+        handIn,
+        why: 'several students of this name have handed in',
+        isDecided: false,
+      });
+      continue;
+    }
     const owners =
       belongsTo === undefined ? index.ownersOf(handIn) : index.find(belongsTo, undefined);
     const [members, other] = owners;
@@ -78,6 +86,18 @@ export function attribute(
   };
 }
 
+/** Hand-ins of Brightspace are matched by name alone, and the roster may have only one of two namesakes. */
+function hasNamesake({ who }: HandIn, all: readonly HandIn[]): boolean {
+  const { brightspaceId, name } = who ?? {};
+  if (brightspaceId === undefined) return false;
+  return all.some(
+    ({ who: other }) =>
+      other?.brightspaceId !== undefined &&
+      other.brightspaceId !== brightspaceId &&
+      other.name === name,
+  );
+}
+
 /** The value of `belongsTo` for a hand-in of no student. */
 export const NOBODY = 'nobody';
 
@@ -86,7 +106,7 @@ function withoutRoster(handIns: readonly HandIn[]): readonly Student[] {
   for (const { student, who } of handIns) {
     const key = keyOf(student);
     if (byId.has(key)) continue;
-    const { name = student, sid, ...known } = who ?? {};
+    const { name = student, sid, brightspaceId: _number, ...known } = who ?? {};
     byId.set(key, { ...known, id: student, name, ...(sid === undefined ? {} : { sisId: sid }) });
   }
   return [...byId.values()];
@@ -114,12 +134,17 @@ function onlyOnce(handIns: readonly HandIn[]): readonly HandIn[] {
   return [...byPlace.values()];
 }
 
+const CLOCKS: readonly ((handIn: HandIn) => number)[] = [
+  ({ handedInAt }) => Date.parse(handedInAt ?? ''),
+  ({ localTime }) => Date.parse(localTime === undefined ? '' : `${localTime}Z`),
+];
+
 /** Sorts hand-ins by time if all have a time, else by the number of the attempt. */
 export function inOrder(handIns: readonly HandIn[]): readonly HandIn[] {
-  const at = ({ handedInAt }: HandIn): number => Date.parse(handedInAt ?? '');
-  const areTimed = handIns.every((handIn) => !Number.isNaN(at(handIn)));
-  return handIns.toSorted((one, other) =>
-    areTimed ? at(one) - at(other) || one.attempt - other.attempt : one.attempt - other.attempt,
+  const clock = CLOCKS.find((timeOf) => handIns.every((handIn) => !Number.isNaN(timeOf(handIn))));
+  return handIns.toSorted(
+    (one, other) =>
+      (clock === undefined ? 0 : clock(one) - clock(other)) || one.attempt - other.attempt,
   );
 }
 

@@ -59,7 +59,7 @@ export function gradebookOf(input: GradebookInput): Gradebook {
   const rulings = rulingsOf(withCurrentIds(decisions, input.handIns, roster));
   const { unclaimed, ...attributed } = attribute(withFacts(input.handIns, facts), roster);
   const own = new Set(input.handIns.map(({ student }) => keyOf(student)));
-  const { parties, unused } = withTimes(attributed.parties, facts, own);
+  const { parties, unused } = withTimes(attributed.parties, facts, own, rubric.timeZone);
   const waiting = unclaimed.filter(({ isDecided }) => !isDecided).length;
   const grades = parties.flatMap((party) =>
     party.members.map((student) =>

@@ -30,9 +30,12 @@ export function withCurrentIds(
       }
     }
   }
+  // Older decisions have the # that Brightspace writes before a username.
+  const marked = new Map(roster.map(({ id }) => [`#${keyOf(id)}`, [id]]));
   for (const { id } of roster) owners.delete(keyOf(id));
   return decisions.map((decision) => {
-    const [id, other] = owners.get(keyOf(decision.student ?? '')) ?? [];
+    const then = keyOf(decision.student ?? '');
+    const [id, other] = owners.get(then) ?? marked.get(then) ?? [];
     return id === undefined || other !== undefined ? decision : { ...decision, student: id };
   });
 }

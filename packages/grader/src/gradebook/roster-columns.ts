@@ -1,7 +1,7 @@
 import { nearest } from '@netsplit/course';
 
 /**
- * Titles of the roster's columns: ours first, then those of Canvas, Moodle, Gradescope and
+ * Titles of the roster's columns: ours first, then those of Canvas, Moodle, Blackboard, Brightspace, Gradescope and
  * GitHub Classroom, also in other languages. In lower case, without accents.
  */
 export const COLUMNS = {
@@ -87,7 +87,7 @@ export const COLUMNS = {
   timeMultiplier: ['time multiplier'],
   lateDaysUsed: ['late days used'],
   canvasId: ['canvas', 'canvas id'],
-  sisId: ['sis user id', 'sis id'],
+  sisId: ['sis user id', 'sis id', 'orgdefinedid', 'org defined id'],
   login: [
     'login',
     'sis login id',

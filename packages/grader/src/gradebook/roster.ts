@@ -86,8 +86,15 @@ export function parseRoster(
       `"${title}" is read as the section; for students who hand in together, add a column "team"`,
     );
   }
+  const heads = new Set(head.cells.map(headOf));
   const lines = rows.flatMap((row) => {
-    const cells = cellsOf(row, columns);
+    // Brightspace writes # before numbers and usernames.
+    const plain = heads.has('end-of-line indicator')
+      ? row.cells.map((cell) => cell.replace(/^#(?!N\/A$)/, ''))
+      : row.cells;
+    const cells = cellsOf({ ...row, cells: plain }, columns);
+    // Blackboard exports the column "Student ID" even where a university leaves it empty.
+    if (heads.has('last access') && cells?.login !== undefined) cells.id ??= cells.login;
     const why = cells === undefined ? undefined : whyNoStudent(cells);
     if (why !== undefined && why !== '') note(`line ${row.line} is left out: ${why}`);
     return cells === undefined || why !== undefined ? [] : [{ cells, line: row.line }];

@@ -60,6 +60,7 @@ export class StudentIndex {
     }
     const owners = this.find(student, name ?? student);
     if (owners.length > 0 || name === undefined) return owners;
+    if (who.brightspaceId !== undefined) return this.#ofBrightspace(name);
     // For group hand-ins, older versions of Moodle put the group first: `Team 3-Ada Lovelace`.
     const parts = name.split('-');
     for (let at = 1; at < parts.length; at++) {
@@ -80,6 +81,18 @@ export class StudentIndex {
     }
     const [spelling = ''] = spellingsOf(called);
     return this.#likeNames.get(spelling);
+  }
+
+  /** The name may come with a group (`Team 3 - Ada Lovelace`), or after the username (`ada Ada Lovelace`). */
+  #ofBrightspace(name: string): readonly Members[] {
+    const [login = '', ...words] = name.split(' ');
+    const named = this.find(words.join(' '), undefined);
+    return [
+      ...new Set([
+        ...this.find(login, undefined).filter((members) => named.includes(members)),
+        ...name.split(' - ').flatMap((part) => this.find(part, undefined)),
+      ]),
+    ];
   }
 
   #byIdentifier(identifier: string): readonly Members[] {

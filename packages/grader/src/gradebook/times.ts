@@ -1,4 +1,5 @@
 import type { HandIn } from '../class/records.ts';
+import { isoOf } from '../intake/written-time.ts';
 import type { HandInFact } from './hand-in-facts.ts';
 import { inOrder, type Party } from './attribution.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
@@ -16,11 +17,13 @@ export interface UnusedTime {
  * its time a hand-in counts as in time.
  *
  * @param used names of hand-ins that have their times already
+ * @param timeZone the zone of a platform's local times, which count where the table has none
  */
 export function withTimes(
   parties: readonly Party[],
   facts: readonly HandInFact[],
   used: ReadonlySet<string>,
+  timeZone?: string,
 ): { readonly parties: readonly Party[]; readonly unused: readonly UnusedTime[] } {
   const index = new StudentIndex(parties.map(({ members }) => members));
   const timed = new Map(parties.map((party) => [party.members, party]));
@@ -53,10 +56,16 @@ export function withTimes(
   return {
     parties: [...timed.values()].map((party) => ({
       ...party,
-      handIns: inOrder(withEarlierTimes(party.handIns)),
+      handIns: inOrder(withEarlierTimes(party.handIns.map((handIn) => inZone(handIn, timeZone)))),
     })),
     unused,
   };
+}
+
+function inZone(handIn: HandIn, timeZone: string | undefined): HandIn {
+  if (handIn.handedInAt !== undefined || handIn.localTime === undefined) return handIn;
+  const handedInAt = isoOf(handIn.localTime, timeZone);
+  return handedInAt === undefined ? handIn : { ...handIn, handedInAt };
 }
 
 /** Exports list only a student's latest hand-in. An earlier one keeps its time from an earlier table. */

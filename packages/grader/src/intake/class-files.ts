@@ -11,6 +11,8 @@ export interface Handed {
   readonly path: string;
   /** ISO 8601 in UTC, from the platform. Dates in the student's own files prove nothing. */
   readonly handedInAt?: string;
+  /** The platform's time if it names no zone: `2026-10-05T22:10:00`. The rubric's zone applies. */
+  readonly localTime?: string;
   /** The platform marks it as late, without a time. */
   readonly isLate?: boolean;
   /** The files, if there are several or they are in an archive; else the file is at `path`. */
@@ -23,6 +25,8 @@ export interface Handed {
 export interface LeftOut {
   readonly path: string;
   readonly why: string;
+  /** Every hand-in comes with such a file, so only the table of all files names it. */
+  readonly isUsual?: boolean;
 }
 
 /** The files of a class: submissions, and ignored ones. */

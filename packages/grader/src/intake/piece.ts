@@ -40,3 +40,8 @@ export async function pieceOnDisk(path: string): Promise<Piece> {
     chunks: () => createReadStream(path),
   };
 }
+
+/** The same file or folder under the name that its student gave it. */
+export function renamed(piece: Piece, name: string): Piece {
+  return { ...piece, name, children: () => piece.children(), read: () => piece.read() };
+}

@@ -1,12 +1,21 @@
 import type { Handed, LeftOut, ClassFiles } from './class-files.ts';
 import { ARCHIVE, isSystemFile, numberedName } from './kinds.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
+import { isBlackboardName, sortBlackboard } from './platforms/blackboard.ts';
+import { isBrightspaceName, sortBrightspace } from './platforms/brightspace.ts';
 import { canvasFiles, isCanvasName, sortCanvas } from './platforms/canvas.ts';
 import { isGradescopeList, sortGradescope } from './platforms/gradescope.ts';
 import { isMoodleName, sortMoodle } from './platforms/moodle.ts';
 
 /** The origin of a folder of submissions. */
-export type ClassLayout = 'canvas' | 'moodle' | 'gradescope' | 'github-classroom' | 'folder';
+export type ClassLayout =
+  | 'canvas'
+  | 'moodle'
+  | 'blackboard'
+  | 'brightspace'
+  | 'gradescope'
+  | 'github-classroom'
+  | 'folder';
 
 /** The files of a class, with their origin. */
 export interface SortedClass extends ClassFiles {
@@ -14,7 +23,7 @@ export interface SortedClass extends ClassFiles {
 }
 
 /**
- * Finds the submissions in a folder: a download of Canvas, Moodle or Gradescope, clones of repositories named by their students, or an
+ * Finds the submissions in a folder: a download of a learning platform, clones of repositories named by their students, or an
  * archive or folder for each student. Every file belongs to a submission or is left out with a reason.
  */
 export async function findSubmissions(folder: string | Piece): Promise<SortedClass> {
@@ -24,12 +33,20 @@ export async function findSubmissions(folder: string | Piece): Promise<SortedCla
   if (pieces.some(({ name }) => isGradescopeList(name))) {
     return { layout: 'gradescope', ...(await sortGradescope(pieces)) };
   }
-  for (const { layout, filesOf, sort } of PLATFORMS) {
-    const named = new Set(filesOf(pieces));
-    if (named.size === 0) continue;
-    const sorted = await sort([...named]);
+  // A student may give a file a name of another platform's form, so the platform with the most names wins.
+  const [platform] = PLATFORMS.map((one) => ({
+    ...one,
+    named: new Set(one.filesOf(pieces)),
+  })).toSorted((one, other) => other.named.size - one.named.size);
+  if (platform !== undefined && platform.named.size > 0) {
+    const { layout, named, sort } = platform;
+    const others = pieces.filter((other) => !named.has(other));
+    const sorted = await sort([...named], others);
+    const taken = new Set(
+      sorted.submissions.flatMap((handed) => handed.pieces ?? []).map(({ path }) => path),
+    );
     const rest = sortFolder(
-      pieces.filter((other) => !named.has(other)),
+      others.filter(({ path }) => !taken.has(path)),
       undefined,
     );
     return {
@@ -46,12 +63,25 @@ export async function findSubmissions(folder: string | Piece): Promise<SortedCla
 const PLATFORMS: readonly {
   readonly layout: ClassLayout;
   readonly filesOf: (pieces: readonly Piece[]) => readonly Piece[];
-  readonly sort: (pieces: readonly Piece[]) => Promise<ClassFiles>;
+  readonly sort: (
+    pieces: readonly Piece[],
+    others: readonly Piece[],
+  ) => ClassFiles | Promise<ClassFiles>;
 }[] = [
   {
     layout: 'moodle',
     filesOf: (pieces) => pieces.filter(({ name }) => isMoodleName(name)),
     sort: sortMoodle,
+  },
+  {
+    layout: 'brightspace',
+    filesOf: (pieces) => pieces.filter(({ name }) => isBrightspaceName(name)),
+    sort: sortBrightspace,
+  },
+  {
+    layout: 'blackboard',
+    filesOf: (pieces) => pieces.filter(({ name }) => isBlackboardName(name)),
+    sort: sortBlackboard,
   },
   { layout: 'canvas', filesOf: canvasFiles, sort: sortCanvas },
 ];
@@ -59,7 +89,12 @@ const PLATFORMS: readonly {
 /** Whether a platform made this folder, by the names in it. */
 export function isPlatformDownload(pieces: readonly Piece[]): boolean {
   return pieces.some(
-    ({ name }) => isGradescopeList(name) || isMoodleName(name) || isCanvasName(name),
+    ({ name }) =>
+      isGradescopeList(name) ||
+      isMoodleName(name) ||
+      isCanvasName(name) ||
+      isBlackboardName(name) ||
+      isBrightspaceName(name),
   );
 }
 

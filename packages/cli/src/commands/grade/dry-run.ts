@@ -56,7 +56,7 @@ export async function dryRun(
     if (submission === undefined) terminal.say(yellow(`${name}: ${problem}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
   }
-  for (const { path, why } of inside.leftOut) {
+  for (const { path, why } of inside.leftOut.filter(({ isUsual }) => isUsual !== true)) {
     terminal.say(dim(`${desk.shown(path)} is ignored: ${why}.`));
   }
   const missing = matched.parties.filter(({ handIns: theirs }) => theirs.length === 0);

@@ -171,6 +171,17 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
+  const lacksZone = book.students.some(
+    ({ attempt }) =>
+      attempt?.handIn.localTime !== undefined && attempt.handIn.handedInAt === undefined,
+  );
+  if (lacksZone && book.rubric.dueAt !== undefined) {
+    terminal.say(
+      yellow(
+        'The times of the download name no zone, so its hand-ins count as in time. Add "timeZone" to rubric.json.',
+      ),
+    );
+  }
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
   for (const { decision, student } of book.rulings.overrides) {
     if (ids.has(student.trim().toLowerCase())) continue;

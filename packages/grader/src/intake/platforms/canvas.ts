@@ -1,7 +1,7 @@
 import type { PlatformStudent } from '../../class/records.ts';
 import type { Handed, ClassFiles } from '../class-files.ts';
 import { ARCHIVE } from '../kinds.ts';
-import type { Piece } from '../piece.ts';
+import { type Piece, renamed } from '../piece.ts';
 import { withOriginalNames } from './canvas-names.ts';
 
 /**
@@ -72,12 +72,7 @@ export async function sortCanvas(pieces: readonly Piece[]): Promise<ClassFiles> 
       file = piece.name,
     } = parseName(piece.name) ?? {};
     const known = byStudent.get(student);
-    const own = {
-      ...piece,
-      name: file,
-      children: () => piece.children(),
-      read: () => piece.read(),
-    };
+    const own = renamed(piece, file);
     byStudent.set(student, {
       name: student,
       ...(who === undefined ? {} : { who }),

@@ -1,6 +1,6 @@
 import type { PlatformStudent } from '../../class/records.ts';
 import type { Handed, ClassFiles } from '../class-files.ts';
-import type { Piece } from '../piece.ts';
+import { type Piece, renamed } from '../piece.ts';
 
 /**
  * `Ada Lovelace_657755_assignsubmission_file`: the name of a folder, or the beginning of each file's name. The number identifies
@@ -27,10 +27,7 @@ export async function sortMoodle(pieces: readonly Piece[]): Promise<ClassFiles> 
   for (const piece of pieces) {
     const [, name = '', moodleParticipant = '', , file = ''] = NAME.exec(piece.name) ?? [];
     const known = byStudent.get(moodleParticipant);
-    const own =
-      piece.kind === 'folder'
-        ? await piece.children()
-        : [{ ...piece, name: file, children: () => piece.children(), read: () => piece.read() }];
+    const own = piece.kind === 'folder' ? await piece.children() : [renamed(piece, file)];
     byStudent.set(moodleParticipant, {
       name: `${name}_${moodleParticipant}`,
       who: { moodleParticipant, name },
