@@ -16,6 +16,6 @@ export { PortTaken, type ServeOptions, type Viewer } from './server/serve.ts';
 export { serveViewer, type ViewerOptions } from './server/serve-trace.ts';
 export { type LiveOptions, serveLive } from './server/serve-live.ts';
 export type { LiveLab, Opening } from './live/lab.ts';
-export { freshCluster } from './live/opening.ts';
+export { freshCluster, NotRepeatable } from './live/opening.ts';
 export { linkedCode, type LinkedCode } from './live/fork-link.ts';
 export { TraceMissing, type TraceSource } from './server/trace-source.ts';

@@ -13,6 +13,9 @@ import {
 import type { LiveLab, Opening } from './lab.ts';
 import type { ForkView } from './protocol.ts';
 
+/** A live session cannot repeat the run of a test. The message says why. */
+export class NotRepeatable extends RangeError {}
+
 /** A recorded run of a scenario or a test, which a session repeats. */
 export interface Opened {
   readonly outline: Outline;
@@ -55,7 +58,12 @@ export async function scenarioOutline(
   return { outline, label: title, story, ...played, ...marked(reports[0]?.violation, title) };
 }
 
-/** Records a run of a test. @throws {RangeError} if the lab has no such test */
+/**
+ * Records a run of a test.
+ *
+ * @throws {RangeError} if the lab has no such test
+ * @throws {NotRepeatable} for a search, or if the test does not reach the cluster
+ */
 export async function testOutline(
   { tests }: LiveLab,
   subject: Subject,
@@ -63,6 +71,7 @@ export async function testOutline(
 ): Promise<Opened> {
   const test = tests.find((one) => one.id === id);
   if (test === undefined) throw new RangeError(`there is no test ${id}`);
+  if (test.kind === 'exhaustive') throw new NotRepeatable(`a search chose the events of ${id}`);
   let failure: LabFailure | undefined;
   const outline = await outlineOf(
     subject,
@@ -75,7 +84,12 @@ export async function testOutline(
       }
     },
     cluster,
-  );
+  ).catch((error: unknown) => {
+    if (!(error instanceof LabFailure || error instanceof RangeError)) throw error;
+    throw new NotRepeatable(`with this code, ${id} ends before the run that failed`, {
+      cause: error,
+    });
+  });
   const rule = test.property?.violates ?? test.title;
   const opened = { outline, label: `${id}: ${test.title}`, story: [] };
   // Since the trace was recorded, the code may have changed, and may now fail in another cluster of the test.

@@ -4,7 +4,7 @@ import { Branch } from './branch.ts';
 import { labelOf, liveChoiceOf } from './choices.ts';
 import { type LinkedFork, LinkRefused, readTree, type TreeEntry, writeTree } from './fork-link.ts';
 import type { LiveLab, Opening } from './lab.ts';
-import { scenarioOutline, testOutline } from './opening.ts';
+import { NotRepeatable, scenarioOutline, testOutline } from './opening.ts';
 import type { LiveChoice } from './protocol.ts';
 
 /** Most forks in a session. Readers could not tell more apart. */
@@ -146,10 +146,16 @@ export class RunTree {
 
   async #again(old: Branch, made: readonly Branch[]): Promise<Branch> {
     const opening = this.#openings.get(old.id);
-    if (opening !== undefined && old.beginning.isFixed === true) {
-      return this.#root(opening, old.id);
-    }
     const branch = new Branch(this.#subject, this.#laws, old.beginning);
+    if (opening !== undefined && old.beginning.isFixed === true) {
+      try {
+        return await this.#root(opening, old.id);
+      } catch (error) {
+        branch.repeat([{ do: 'run', forMs: 0 }]);
+        branch.leave([], error instanceof Error ? error.message : String(error));
+        return branch.asOpened();
+      }
+    }
     const hung = made.find(({ isHung }) => isHung);
     // After a handler did not return, skip the other branches: each would take two more seconds.
     if (hung === undefined) branch.repeat(old.wished);
@@ -197,6 +203,12 @@ export class RunTree {
     const begun = { id, label, spec, isFixed: game === undefined, story, game };
     const branch = new Branch(subject, this.#laws, begun);
     branch.run.follow(outline);
+    // An outline lacks the choices of a test's own scheduler. The violation would then mark an event of another run.
+    if (opening.kind === 'test' && branch.run.cluster.fingerprint !== outline.fingerprint) {
+      throw new NotRepeatable(
+        `the requests and faults of ${opening.id} alone do not repeat its run`,
+      );
+    }
     if (violation !== undefined) branch.mark(violation);
     return branch.asOpened();
   }

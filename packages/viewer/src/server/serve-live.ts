@@ -14,6 +14,7 @@ export interface LiveOptions extends ServeOptions {
  * Serves a session on a lab's code, in which the user runs the cluster by hand. It lasts until the viewer is closed.
  *
  * @throws {PortTaken}
+ * @throws {NotRepeatable} for a test whose run only its recording can show
  * @throws {RangeError} for a scenario or a test that the lab does not have
  */
 export async function serveLive({ lab, opening, ...options }: LiveOptions): Promise<Viewer> {

@@ -1,13 +1,13 @@
-import { readFileSync } from 'node:fs';
 import type { Lab } from '@netsplit/course';
 import type { Origin } from '@netsplit/harness';
 import type { LiveLab, Opening, ServeOptions, Viewer } from '@netsplit/viewer';
 import type { Context } from '../../command.ts';
 import { liveLab } from './live-lab.ts';
-import { codeSource } from '../../workspace/code-under-test.ts';
+import { codeSource, PROGRAM } from '../../workspace/code-under-test.ts';
 import { ensureOwnCode } from '../../workspace/own-code.ts';
 import { lacksReference, noReference } from '../../runs/recorded-scenario.ts';
 import { latestFailure } from '../../runs/latest-failure.ts';
+import { prepareFailure } from '../../runs/opened-failure.ts';
 import { type RunChoice, runToShow, traceOrLab } from '../../runs/run-to-show.ts';
 import { scenarioOf } from '../../runs/scenario-run.ts';
 import { InputError } from '../../errors.ts';
@@ -49,35 +49,28 @@ export async function serveView(
   }
   if (source === 'src') ensureOwnCode(lab);
   const live = await liveLab(lab, source, context.desk);
-  const { opening, title } = await openingOf(lab, live, wanted, context);
-  if ('file' in opening) {
-    return { viewer: await serveViewer({ trace: opening, ...serving }), title };
+  const { scenario, nodes, seed, solution } = wanted;
+  const isNewRun = (scenario ?? nodes ?? seed) !== undefined || solution === true;
+  const latest = isNewRun ? undefined : latestFailure(lab, context.desk);
+  if (latest !== undefined) {
+    const viewer = await serveFailure(latest, lab, live, serving, context);
+    return { viewer, title: context.desk.shown(latest) };
   }
+  const { opening, title } = await openingOf(lab, live, wanted, context);
   return { viewer: await serveLive({ lab: live, opening, ...serving }), title };
 }
 
-/**
- * Returns how a session begins: with the run in the options, else with the latest failure, else with the
- * first scenario.
- */
+/** Returns how a session begins: with the run in the options, else with the first scenario. */
 async function openingOf(
   lab: Lab,
   live: LiveLab,
-  { scenario, nodes, seed, solution }: RunOptions,
-  { terminal, desk }: Context,
-): Promise<{ opening: Opening | { readonly file: string }; title: string }> {
+  { scenario, nodes, seed }: RunOptions,
+  { terminal }: Context,
+): Promise<{ opening: Opening; title: string }> {
   const { freshCluster } = await import('@netsplit/viewer');
   if (nodes !== undefined || (seed !== undefined && scenario === undefined)) {
     const opening = await freshCluster(live, live.subject, { nodes, seed });
     return { opening, title: `${lab.manifest.title}, by hand` };
-  }
-  const latest = scenario === undefined && solution !== true ? latestFailure(lab, desk) : undefined;
-  if (latest !== undefined) {
-    const title = desk.shown(latest);
-    const opening = await failureOpening(latest, live);
-    if (opening === undefined) return { opening: { file: latest }, title };
-    terminal.say('The latest failure, run again on your code as it is now.');
-    return { opening, title };
   }
   const { id, title } = await scenarioOf(lab, scenario);
   if (scenario === undefined) {
@@ -86,13 +79,47 @@ async function openingOf(
   return { opening: { kind: 'scenario', id, ...(seed === undefined ? {} : { seed }) }, title };
 }
 
+/** Serves a failure as a live session if that can repeat its run, and else as it was recorded. */
+async function serveFailure(
+  file: string,
+  lab: Lab,
+  live: LiveLab,
+  serving: ServeOptions,
+  context: Context,
+): Promise<Viewer> {
+  const { NotRepeatable, serveLive, serveViewer } = await import('@netsplit/viewer');
+  const opening = await failureOpening(file, live);
+  let why = '';
+  if (opening !== undefined) {
+    try {
+      const viewer = await serveLive({ lab: live, opening, ...serving });
+      context.terminal.say('The latest failure, run again on your code as it is now.');
+      return viewer;
+    } catch (error) {
+      if (!(error instanceof NotRepeatable)) throw error;
+      why = ` You cannot act in it: ${error.message}.`;
+    }
+  }
+  context.terminal.say(`The latest failure, as it was recorded.${why}`);
+  await prepareFailure(lab, file, context);
+  return serveViewer({ trace: { file }, ...serving });
+}
+
 /**
- * The cluster of the test that left a trace; undefined if the trace does not come from a test of this lab.
+ * The cluster of the test that left a trace. Undefined if the trace does not come from a test of this lab, or if that ran with another
+ * limit of events or on a program that is not loaded.
  */
-async function failureOpening(file: string, { tests }: LiveLab): Promise<Opening | undefined> {
+async function failureOpening(
+  file: string,
+  { tests, subject }: LiveLab,
+): Promise<Opening | undefined> {
   const { readTrace } = await import('@netsplit/simulator');
-  const origin = readTrace(readFileSync(file, 'utf8')).trace?.header.origin as Origin | undefined;
-  if (origin?.kind !== 'test') return undefined;
+  const { traceLines } = await import('@netsplit/simulator/file');
+  const [firstLine = ''] = traceLines(file);
+  const header = readTrace(`${firstLine}\n`).trace?.header;
+  if (header?.subject?.startsWith(PROGRAM) === true && subject.name === 'src') return undefined;
+  const origin = header?.origin as Origin | undefined;
+  if (origin?.kind !== 'test' || origin.maxEvents !== undefined) return undefined;
   const { test: id, seed, case: scene, cluster } = origin;
   if (!tests.some((test) => test.id === id)) return undefined;
   return { kind: 'test', id, seed, cluster, ...(scene === undefined ? {} : { case: scene }) };
