@@ -1,4 +1,4 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import { type Fault, readSession, readTrace } from '@netsplit/simulator';
 import { describe, expect, it } from 'vitest';
 import { LiveHost } from '../src/live/host.ts';
@@ -18,13 +18,18 @@ class Desk {
   readonly host: LiveHost;
   readonly told: ServerWord[] = [];
 
-  private constructor(subject: Subject) {
-    this.lab = liveLab(subject);
+  private constructor(subject: Subject, tests: readonly LabTest[]) {
+    const lab = liveLab(subject);
+    this.lab = { ...lab, tests: [...lab.tests, ...tests] };
     this.host = new LiveHost(this.lab, (word) => this.told.push(word));
   }
 
-  static async open(opening: Opening, subject: Subject = forgetful): Promise<Desk> {
-    const desk = new Desk(subject);
+  static async open(
+    opening: Opening,
+    subject: Subject = forgetful,
+    ...tests: LabTest[]
+  ): Promise<Desk> {
+    const desk = new Desk(subject, tests);
     await desk.host.open(opening);
     return desk;
   }
@@ -67,6 +72,9 @@ class Desk {
     return this.told.findLast((word) => word.say === say);
   }
 }
+
+/** Waits until the session has loaded changed code. */
+const settled = (desk: Desk): Promise<unknown> => desk.say({ say: 'hello' });
 
 describe('the run of a scenario', () => {
   it('is there as it was, with its story, and is never changed', async () => {
@@ -223,6 +231,73 @@ describe('a choice', () => {
 });
 
 describe('the run of a failed test', () => {
+  const FAILED = { kind: 'test', id: 'A2', seed: 1, cluster: 0 } as const;
+  const about = { id: 'A2', title: 'it adds', reading: { work: 'a-paper', section: '1' } };
+  const nodes = { c1: 'client', s1: 'server' };
+  const doubled = labTest({
+    ...about,
+    run: async (code) => {
+      const cluster = code.cluster({ nodes, network: { delayMs: 5, duplicateProbability: 1 } });
+      cluster.request('c1', { kind: 'add' });
+      await cluster.runFor(5);
+      cluster.expect(cluster.outputs().length === 1, 's1 did not add exactly once');
+      await cluster.runFor(100);
+    },
+  });
+
+  it('is marked only with the violation of its report', async () => {
+    const desk = await Desk.open(FAILED, forgetful, doubled);
+    const { trace } = readTrace(desk.host.branches[0]?.text ?? '');
+    expect(trace?.violations).toMatchObject([{ message: 's1 did not add exactly once' }]);
+    expect(desk.fork('a').laws[0]?.status).toBe('broken');
+  });
+
+  it('warns when it is saved as a session that would pass', async () => {
+    const save = { say: 'save', fork: 'a', name: 'x' } as const;
+    expect(await (await Desk.open(FAILED, lazy, doubled)).say(save)).toMatchObject([
+      { tone: 'problem', text: expect.stringContaining('will not catch this failure') },
+    ]);
+    expect(await (await Desk.open(FAILED, forgetful, doubled)).say(save)).toMatchObject([
+      { tone: 'word' },
+    ]);
+  });
+
+  it('has a link to the same forks after the mistake is mended', async () => {
+    const desk = await Desk.open(FAILED, forgetful, doubled);
+    const { events } = desk.fork('a');
+    await desk.choose('a', events, { do: 'fault', fault: { kind: 'crash', atMs: 0, node: 'c1' } });
+    await desk.choose('b', events + 1, { do: 'fault', fault: { kind: 'heal', atMs: 0 } });
+    desk.lab.change(careful);
+    await settled(desk);
+    const other = await Desk.open(SCENARIO, careful, doubled);
+    await other.say({ say: 'hello', link: desk.host.link });
+    expect(other.forks).toEqual(desk.forks);
+    expect(other.host.link).toBe(desk.host.link);
+  });
+
+  it('says so if the test does not reach its cluster on new code', async () => {
+    const second = labTest({
+      ...about,
+      run: async (code) => {
+        for (const seed of [1, 2]) {
+          const cluster = code.cluster({ nodes, seed });
+          cluster.request('c1', { kind: 'add' });
+          await cluster.runFor(1);
+          cluster.expect(cluster.sent().length > 0, 'c1 sent nothing');
+        }
+      },
+    });
+    const desk = await Desk.open({ ...FAILED, cluster: 1 }, careful, second);
+    const before = desk.forks;
+    desk.lab.change(lazy);
+    await settled(desk);
+    expect(desk.last('told')).toMatchObject({ tone: 'problem' });
+    expect(desk.fork('a').misfit).toContain('A2 ends before');
+    desk.lab.change(careful);
+    await settled(desk);
+    expect(desk.forks).toEqual(before);
+  });
+
   it('is marked at the cause of a stall, with the findings of its report', async () => {
     const stalls = labTest({
       id: 'A2',
@@ -340,9 +415,13 @@ describe('a link', () => {
     '1!counter!aaaaaaaaaaaa!F7*1*1:',
     '1!counter!aaaaaaaaaaaa!Rsone-add:t!F0*x*0:t1',
     '1!counter!aaaaaaaaaaaa!Rnothing:',
+    '1!counter!aaaaaaaaaaaa!Rsone-a',
+    '1!counter!aaaaaaaaaaaa!Rsone-add:!F0*3*1.xyz:',
   ])('that is damaged (%s) is refused in words', async (link) => {
     const desk = await Desk.open(SCENARIO);
+    const before = desk.forks;
     const [word] = await desk.say({ say: 'hello', link });
+    expect(desk.forks).toEqual(before);
     expect(word).toMatchObject({ say: 'told', tone: 'problem' });
     expect(word?.say === 'told' && word.text).not.toContain('went wrong in Netsplit');
   });
@@ -360,8 +439,6 @@ describe('a link', () => {
 });
 
 describe('code that changes', () => {
-  const settled = (desk: Desk): Promise<unknown> => desk.say({ say: 'save', fork: 'a', name: 'x' });
-
   it('has all choices made again on it', async () => {
     const desk = await Desk.open(SCENARIO);
     await desk.say({ say: 'ask', fork: 'a', n: 3 });
@@ -398,6 +475,19 @@ describe('code that changes', () => {
     desk.lab.change(careful);
     await settled(desk);
     expect(desk.forks).toEqual(before);
+  });
+
+  it('keeps the choices that do not fit, in a saved file and after another step', async () => {
+    const desk = await Desk.open(SCENARIO, careful);
+    await desk.choose('a', 3, { do: 'drop', event: await desk.event('a', 3, 'message') });
+    const before = desk.fork('b');
+    desk.lab.change(lazy);
+    await desk.say({ say: 'save', fork: 'b', name: 'x' });
+    expect.soft(readSession(desk.lab.saved.get('x') ?? '').choices.at(-1)?.do).toBe('drop');
+    await desk.choose('b', 3, { do: 'run', forMs: 100, events: 1 });
+    desk.lab.change(careful);
+    await settled(desk);
+    expect(desk.fork('b')).toEqual(before);
   });
 
   it('that does not load leaves all as it was', async () => {

@@ -43,6 +43,7 @@ export class Branch {
   readonly #writer: TraceWriter;
   #text = '';
   #misfit: string | undefined;
+  #isMarked = false;
   #opened = 0;
   #left: readonly SessionChoice[] = [];
 
@@ -73,6 +74,12 @@ export class Branch {
     return this.#text;
   }
 
+  /** The choices that the branch began with. */
+  get firstChoices(): readonly SessionChoice[] {
+    const { choices } = this.run;
+    return choices.slice(0, choices.length - this.ownChoices.length);
+  }
+
   /** The choices made in this branch, without those that it began with. */
   get ownChoices(): readonly SessionChoice[] {
     const { origin } = this.beginning;
@@ -92,9 +99,28 @@ export class Branch {
     return this;
   }
 
-  /** Records a violation in the trace. Viewers open the trace at its event. */
+  /**
+   * Records the violation that ended a test or a scenario. Viewers open the trace at its event. It replaces the marks of broken laws,
+   * which would repeat it or lead away from it.
+   */
   mark(violation: NonNullable<Opened['violation']>): void {
+    this.#text = this.text.replace(/(?<=\n)\{"violation":[^\n]*\n/g, '');
     this.#writer.violation(violation);
+    this.#isMarked = true;
+  }
+
+  /** Whether the run failed by a check that only its test or scenario makes. */
+  get hasFailedWithoutLaw(): boolean {
+    return (
+      this.#isMarked &&
+      !this.isOver &&
+      this.run.laws.every(({ violation }) => violation === undefined)
+    );
+  }
+
+  /** Whether a choice can continue this branch. It cannot while choices wait for code that they fit. */
+  get isOpen(): boolean {
+    return this.beginning.isFixed !== true && this.#left.length === 0;
   }
 
   /** Whether a handler did not return. Detecting that takes two seconds. */
@@ -129,6 +155,14 @@ export class Branch {
     };
   }
 
+  /** The choices that a fork with this origin takes from this branch. */
+  sharedWith({ choices: count, cut }: Pick<Origin, 'choices' | 'cut'>): readonly SessionChoice[] {
+    const { choices } = this.run;
+    const next = choices[count];
+    const cutShort = cut !== undefined && next?.do === 'run' ? [{ ...next, events: cut }] : [];
+    return [...choices.slice(0, count), ...cutShort];
+  }
+
   /** All choices of the branch, including those that could not be repeated on the current code. */
   get wished(): readonly SessionChoice[] {
     return [...this.run.choices, ...this.#left];
@@ -160,6 +194,7 @@ export class Branch {
   choose(choice: Exclude<LiveChoice, { do: 'fork' }>): boolean {
     const has = this.run.choose(sessionChoiceOf(choice, this.run));
     this.#left = [];
+    this.#misfit = undefined;
     return has;
   }
 

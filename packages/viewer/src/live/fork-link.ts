@@ -1,3 +1,5 @@
+import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { type SessionChoice, sessionChoiceSchema } from '@netsplit/simulator';
 import type { Origin } from './branch.ts';
 import { ChoiceTextError, pack, readChoices, unpack, writeChoices } from './choice-text.ts';
 import { readLink } from '../model/link.ts';
@@ -22,6 +24,8 @@ export interface LinkedFork {
   /** The position of the parent's entry. */
   readonly parent: number;
   readonly origin: Omit<Origin, 'parent'>;
+  /** The rest of the fork's past, if its parent no longer has these choices. */
+  readonly earlier?: readonly SessionChoice[];
   readonly choices: readonly LinkedChoice[];
 }
 
@@ -40,6 +44,8 @@ export class LinkRefused extends Error {
 
 const VERSION = '1';
 const HASH_LENGTH = 12;
+const MOST_UNPACKED_BYTES = 4 * 1024 * 1024;
+const DAMAGED = 'this link is damaged: perhaps not all of it was copied';
 
 export function writeTree(tree: readonly TreeEntry[], { lab, codeHash }: LinkedCode): string {
   return [VERSION, lab, codeHash.slice(0, HASH_LENGTH), ...tree.map(entryText)].join('!');
@@ -85,20 +91,48 @@ function entryText(entry: TreeEntry): string {
   if (entry.kind === 'root') return `R${openingText(entry.opening)}:${choices}`;
   const { after, choices: count, cut } = entry.origin;
   const parts = [entry.parent, after, count, ...(cut === undefined ? [] : [cut])];
-  return `F${parts.join('*')}:${choices}`;
+  const { earlier = [] } = entry;
+  const past = earlier.length === 0 ? '' : `.${packEarlier(earlier)}`;
+  return `F${parts.join('*')}${past}:${choices}`;
 }
 
 function readEntry(text: string): TreeEntry {
   const [head = '', choiceText = ''] = text.slice(1).split(':');
   const choices = readChoices(choiceText).filter((choice) => choice.do !== 'fork');
   if (text.startsWith('R')) return { kind: 'root', opening: readOpening(head), choices };
-  const numbers = head.split('*').map(Number);
+  const [place = '', past] = head.split('.');
+  const numbers = place.split('*').map(Number);
   const [parent = -1, after = 0, count = 0, cut] = numbers;
   if (!text.startsWith('F') || numbers.some((one) => !Number.isSafeInteger(one) || one < 0)) {
-    throw new LinkRefused('this link is damaged: perhaps not all of it was copied');
+    throw new LinkRefused(DAMAGED);
   }
   const origin = { after, choices: count, ...(cut === undefined ? {} : { cut }) };
-  return { kind: 'fork', parent, origin, choices };
+  return {
+    kind: 'fork',
+    parent,
+    origin,
+    choices,
+    earlier: past === undefined ? [] : unpackEarlier(past),
+  };
+}
+
+/** A test may have made hundreds of choices, so they are compressed. */
+function packEarlier(choices: readonly SessionChoice[]): string {
+  return deflateRawSync(JSON.stringify(choices)).toString('base64url');
+}
+
+function unpackEarlier(text: string): readonly SessionChoice[] {
+  try {
+    const json = inflateRawSync(Buffer.from(text, 'base64url'), {
+      maxOutputLength: MOST_UNPACKED_BYTES,
+    });
+    const choices: unknown = JSON.parse(json.toString());
+    // Parsed choices have their fields in another order, and would give another link.
+    z.array(sessionChoiceSchema).parse(choices);
+    return choices as readonly SessionChoice[];
+  } catch {
+    throw new LinkRefused(DAMAGED);
+  }
 }
 
 const PLAIN_ID = /^[\w-]+$/;
@@ -133,5 +167,5 @@ function readOpening(text: string): Opening {
   if (text.startsWith('s')) return { kind: 'scenario', id: text.slice(1) };
   const read = openingSchema.safeParse(unpack(text.slice(1)));
   if (read.success) return read.data;
-  throw new LinkRefused('this link is damaged: perhaps not all of it was copied');
+  throw new LinkRefused(DAMAGED);
 }

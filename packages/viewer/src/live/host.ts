@@ -146,9 +146,14 @@ export class LiveHost {
         this.#search?.stop();
         return;
       case 'save': {
-        const saved = this.#tree.branch(word.fork).run.save(word.name);
+        const branch = this.#tree.branch(word.fork);
+        const saved = { ...branch.run.save(word.name), choices: branch.wished };
         const where = await this.#lab.save(word.name, `${JSON.stringify(saved, null, 2)}\n`);
-        reply({ say: 'told', tone: 'word', text: where });
+        reply(
+          branch.hasFailedWithoutLaw
+            ? { say: 'told', tone: 'problem', text: `${where} ${PASSES}` }
+            : { say: 'told', tone: 'word', text: where },
+        );
         return;
       }
       case 'begin': {
@@ -168,7 +173,7 @@ export class LiveHost {
 
   #choose(fork: string, n: number, choice: LiveChoice, reply: Reply): void {
     const from = this.#tree.branch(fork);
-    const isAtEnd = n >= from.events && !from.beginning.isFixed;
+    const isAtEnd = n >= from.events && from.isOpen;
     if (choice.do !== 'fork' && isAtEnd && !isInterference(choice)) {
       const sent = from.text.length;
       const has = from.choose(choice);
@@ -302,4 +307,6 @@ export class LiveHost {
   }
 }
 
+const PASSES =
+  'But it will not catch this failure: it checks only the rules under "Must hold", and this run breaks none.';
 const WAITS = 'It has to wait: its node is paused or busy, or its link is held.';

@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Law, lawsOf, ManualRun, type Subject } from '@netsplit/harness';
 import { idOf } from '../model/forks.ts';
-import { Branch } from './branch.ts';
+import { Branch, type Origin } from './branch.ts';
 import { labelOf, liveChoiceOf } from './choices.ts';
 import { type LinkedFork, LinkRefused, readTree, type TreeEntry, writeTree } from './fork-link.ts';
 import type { LiveLab, Opening } from './lab.ts';
@@ -112,6 +113,20 @@ export class RunTree {
   async follow(link: string): Promise<readonly Branch[]> {
     const { lab, codeHash } = this.#subject;
     const entries = readTree(link, { lab, codeHash });
+    const branches = [...this.#branches];
+    const openings = new Map(this.#openings);
+    try {
+      return await this.#openAll(entries);
+    } catch (error) {
+      // The pages still show the earlier runs.
+      this.#branches = branches;
+      this.#openings = openings;
+      this.#looks.clear();
+      throw error;
+    }
+  }
+
+  async #openAll(entries: readonly TreeEntry[]): Promise<readonly Branch[]> {
     // The link replaces a session in which no choice was made.
     if (this.#branches.every((branch) => branch.isUntouched)) {
       this.#branches = [];
@@ -167,21 +182,17 @@ export class RunTree {
     return branch.asOpened(old);
   }
 
-  #refork(parent: Branch | undefined, { origin, choices: own }: LinkedFork): Branch {
+  #refork(parent: Branch | undefined, { origin, earlier = [], choices: own }: LinkedFork): Branch {
     if (parent === undefined) throw new LinkRefused('this link is damaged: a fork has no parent');
-    const { after, choices: count, cut } = origin;
-    const shared = parent.run.choices.slice(0, count);
-    const cutShort = parent.run.choices[count];
     const [first] = own;
     const branch = new Branch(this.#subject, this.#laws, {
       id: this.#newId(),
-      label: labelOf(first ?? { do: 'fork' }, this.look(parent, after).pending()),
+      label: labelOf(first ?? { do: 'fork' }, this.look(parent, origin.after).pending()),
       spec: parent.beginning.spec,
       game: parent.beginning.game,
-      origin: { ...origin, parent: parent.id },
+      origin: { ...origin, parent: parent.id, choices: origin.choices + earlier.length },
     });
-    branch.repeat(shared);
-    if (cut !== undefined && cutShort?.do === 'run') branch.repeat([{ ...cutShort, events: cut }]);
+    branch.repeat([...parent.sharedWith(origin), ...earlier]);
     this.#branches.push(branch);
     return branch;
   }
@@ -218,13 +229,13 @@ export class RunTree {
       const choices = branch.ownChoices.map(liveChoiceOf);
       const { origin } = branch.beginning;
       const opening = this.#openings.get(branch.id);
-      if (origin === undefined && opening !== undefined) return { kind: 'root', opening, choices };
-      const parent = this.#branches.findIndex(({ id }) => id === origin?.parent);
-      const { after = 0, choices: count = 0, cut } = origin ?? {};
+      if (opening !== undefined) return { kind: 'root', opening, choices };
+      if (origin === undefined) throw new Error(`fork ${branch.id} has no beginning`);
+      const parent = this.branch(origin.parent);
       return {
         kind: 'fork',
-        parent,
-        origin: { after, choices: count, ...(cut === undefined ? {} : { cut }) },
+        parent: this.#branches.indexOf(parent),
+        ...linkedPast(branch, parent, origin),
         choices,
       };
     });
@@ -233,4 +244,18 @@ export class RunTree {
   #newId(): string {
     return idOf(this.#branches.length);
   }
+}
+
+/** Describes the past of a fork. On changed code a test may make other choices, while its forks keep theirs. */
+function linkedPast(
+  fork: Branch,
+  parent: Branch,
+  origin: Origin,
+): Pick<LinkedFork, 'origin' | 'earlier'> {
+  const past = fork.firstChoices;
+  if (isDeepStrictEqual(past, parent.sharedWith(origin))) return { origin };
+  const { choices } = parent.run;
+  let count = 0;
+  while (count < past.length && isDeepStrictEqual(past[count], choices[count])) count += 1;
+  return { origin: { after: origin.after, choices: count }, earlier: past.slice(count) };
 }

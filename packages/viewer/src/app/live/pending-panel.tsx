@@ -18,7 +18,10 @@ export function Pending({
   const list = live.pending.value;
   const events = list?.events ?? [];
   const n = live.n.value;
-  const isPast = !live.isAtEnd.value || live.fork.value?.isFixed === true;
+  const isPast =
+    !live.isAtEnd.value ||
+    live.fork.value?.isFixed === true ||
+    live.fork.value?.misfit !== undefined;
   // The list follows the cursor a moment later.
   const isBehind = list?.n !== n || list.fork !== live.fork.value?.id;
   return (
