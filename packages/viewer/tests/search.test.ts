@@ -1,7 +1,7 @@
 import { sentence } from '@netsplit/simulator/trace';
 import { describe, expect, it } from 'vitest';
 import { Matches, matchFrom, Search } from '../src/model/search.ts';
-import { asking, gossip, modelOf } from './trace-lines.ts';
+import { asking, gossip, modelOf, TraceLines } from './trace-lines.ts';
 
 function found(text: string, query: string): readonly number[] {
   const model = modelOf(text);
@@ -37,6 +37,22 @@ describe('the search', () => {
   ])('finds %s', (query, expected) => {
     expect(found(asking().text, query)).toEqual(expected);
   });
+
+  it.each(['becomes leader', 'got here'])(
+    'finds the words of a row, and printed text: %s',
+    (query) => {
+      const { text } = new TraceLines(['n1'])
+        .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['role'], 'follower']] })
+        .event({
+          node: 'n1',
+          kind: 'timer',
+          timer: 'election',
+          state: [[['role'], 'leader']],
+          effects: [{ do: 'log', text: 'got here' }],
+        });
+      expect(found(text, query)).toEqual([1]);
+    },
+  );
 
   it('has nothing to do for a query that says nothing', () => {
     const search = new Search(modelOf(asking().text));

@@ -113,6 +113,14 @@ describe('why', () => {
     ]);
   });
 
+  it('leads from a field to the event that shortened a list inside it', () => {
+    const { text } = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['log'], { entries: [1, 2] }]] })
+      .event({ node: 'n1', kind: 'timer', timer: 't', state: [[['log', 'entries', 'length'], 1]] })
+      .event({ node: 'n1', kind: 'timer', timer: 't' });
+    expect(whyChain(modelOf(text), 2, { node: 'n1', path: ['log'] })[1]?.at).toBe(1);
+  });
+
   it('names in each link a field that the event wrote, and only goes back', () => {
     const model = modelOf(gossip(500));
     let links = 0;

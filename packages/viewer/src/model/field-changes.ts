@@ -33,7 +33,7 @@ export function wrote(model: RunModel, at: number, field: FieldRef): boolean {
     const changed = changedField(path);
     // A change of the field or of a part of it. For a new length, the values are compared below.
     if (startsWith(changed, field.path) && path.at(-1) !== 'length') return true;
-    mayHave ||= startsWith(field.path, changed);
+    mayHave ||= startsWith(field.path, changed) || startsWith(changed, field.path);
   }
   if (!mayHave) return false;
   // A value that contains the field was written as a whole, so the field itself may be unchanged.

@@ -16,7 +16,7 @@ interface Term {
 }
 
 /**
- * Finds events by the words of their sentences, and by number, kind, changed fields and violations. All words
+ * Finds events by the words of their sentences, rows and printed texts, and by number, kind, changed fields and violations. All words
  * must match, in any order and in upper or lower case. A word with a prefix, such as `kind:timer`, `node:n1`
  * or `field:votedFor`, is looked for in that part only.
  */
@@ -75,7 +75,19 @@ export class Search {
     const violated = this.#model.trace.violations
       .filter(({ n }) => n === event.n)
       .map(({ rule, message }) => `${rule} ${message}`);
-    const text = [`#${event.n}`, event.kind, words, this.#fieldsOf(at), ...violated].join(' ');
+    const row = rowWords(event, this.#model.trace).text;
+    const printed = event.effects.flatMap((effect) =>
+      effect.do === 'log' || effect.do === 'note' ? [effect.text] : [],
+    );
+    const text = [
+      `#${event.n}`,
+      event.kind,
+      words,
+      row,
+      ...printed,
+      this.#fieldsOf(at),
+      ...violated,
+    ].join(' ');
     const lower = text.toLowerCase();
     this.#texts.set(at, lower);
     return lower;
