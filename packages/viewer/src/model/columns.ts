@@ -100,6 +100,7 @@ export function columnsOf(trace: Trace, laneOf: (node: string) => number): Colum
     const isKnown = cause !== NONE && cause < at && events[cause]?.n === causeNumber;
     columns.cause[at] = isKnown ? cause : NONE;
     columns.consequence[at] = event.cause[1];
+    if (isKnown && event.cause[1] === 0 && keepsCopy(events[cause])) linkCopy(at, cause, columns);
     // Events of the whole cluster have the lane NONE, which takes the first entry.
     const previous = lastOfLane[lane + 1] ?? NONE;
     columns.previous[at] = previous;
@@ -111,6 +112,19 @@ export function columnsOf(trace: Trace, laneOf: (node: string) => number): Colum
     if (at !== NONE) columns.marks[at] = (columns.marks[at] ?? 0) | MARK.violation;
   }
   return columns;
+}
+
+function keepsCopy(event: TraceEvent | undefined): boolean {
+  return (event?.kind === 'message' || event?.kind === 'drop') && event.again === true;
+}
+
+/** A trace names the earlier arrival as the cause of a copy that a person or a search made. This links the copy to the send instead. */
+function linkCopy(at: number, earlier: number, { cause, consequence, sends }: Columns): void {
+  const sent = cause[earlier] ?? NONE;
+  if (sent === NONE) return;
+  cause[at] = sent;
+  consequence[at] = consequence[earlier] ?? 0;
+  sends[sent] = (sends[sent] ?? 0) + 1;
 }
 
 /** Visits the events that are about one of some topics, in order. */

@@ -1,8 +1,10 @@
-import { isCrash, type Fault } from '@netsplit/simulator/trace';
+import { isCrash, type Fault, type TraceEffect } from '@netsplit/simulator/trace';
 import { KIND, NONE } from './columns.ts';
 import { cutsLink, type FaultSpan } from './fault-spans.ts';
 import { FATE } from './flights.ts';
 import type { RunModel } from './run-model.ts';
+
+type Send = Extract<TraceEffect, { readonly do: 'send' }>;
 
 /** A fault that contributed to an event, and how it did. */
 export interface FaultEvidence {
@@ -85,8 +87,10 @@ function behindTimer(model: RunModel, at: number): FaultEvidence | undefined {
   for (let flight = 0; flight < flights.count; flight++) {
     const sent = flights.sent[flight] ?? 0;
     if (sent >= at) break;
-    if (sent < set || flights.to[flight] !== lane || flights.fate[flight] !== FATE.dropped)
-      continue;
+    if (sent < set || flights.to[flight] !== lane) continue;
+    const losing = flights.fate[flight] === FATE.lost ? lossOf(model, flight) : undefined;
+    if (losing !== undefined) return losing;
+    if (flights.fate[flight] !== FATE.dropped) continue;
     const end = model.eventAt(flights.ended[flight] ?? NONE);
     const span = end?.kind === 'drop' ? cutting(model, end.from, end.node, sent) : undefined;
     if (span !== undefined)
@@ -109,41 +113,98 @@ function stateWord({ kind }: Fault): string {
 
 /** The fault that cut or slowed the link, or duplicated or changed the message. */
 function behindMessage(model: RunModel, at: number): FaultEvidence | undefined {
-  const { flights, columns } = model;
+  const { flights } = model;
   const flight = flights.endingAt[at] ?? NONE;
   const event = model.eventAt(at);
   if (flight === NONE || event === undefined || !('from' in event)) return undefined;
-  const sent = flights.sent[flight] ?? NONE;
-  if (columns.kind[at] === KIND.drop) {
+  if (event.kind === 'drop') {
+    if (event.why === 'hand') return undefined;
     const span = cutting(model, event.from, event.node, at);
-    return span === undefined ? undefined : { at: span.from, how: 'the link was cut' };
-  }
-  const effect = model.eventAt(sent)?.effects[flights.effect[flight] ?? 0];
-  const rule = effect?.do === 'send' ? effect.rule : undefined;
-  const touching = model.faults.findLast(({ fault, from, to }) => {
-    if (from > at || (to ?? Infinity) < sent) return false;
-    switch (fault.kind) {
-      case 'link':
-        return fault.from === event.from && fault.to === event.node;
-      case 'lie':
-      case 'rule':
-        return rule !== undefined && model.trace.faults.get(rule) === fault;
-      case 'hold': {
-        const isHeld = (fault.links ?? []).some(
-          ([one, other]) => one === event.from && other === event.node,
-        );
-        return isHeld || (fault.nodes ?? []).some((node) => node === event.node);
+    return (
+      span && {
+        at: span.from,
+        how: span.fault.kind === 'crash' ? `${event.node} was down` : 'the link was cut',
       }
-      case 'pause':
-      case 'slow':
-        return fault.node === event.node && event.arrived !== undefined;
-      default:
-        return false;
-    }
-  });
-  if (touching === undefined) return undefined;
-  if (touching.fault.kind === 'lie') return { at: touching.from, how: 'the message was a lie' };
-  return { at: touching.from, how: 'it held the message up on its way' };
+    );
+  }
+  const sent = flights.sent[flight] ?? NONE;
+  const send = sendOf(model, flight);
+  for (const span of model.faults.toReversed()) {
+    if (span.from > at || (span.to ?? Infinity) < sent) continue;
+    if (heldUp(model, span, at)) return { at: span.from, how: 'it held the message up on its way' };
+    const how = send && appliesTo(model, span, send, sent) ? changeBy(span.fault, send) : undefined;
+    if (how !== undefined) return { at: span.from, how };
+  }
+  return undefined;
+}
+
+function sendOf(model: RunModel, flight: number): Send | undefined {
+  const { sent, effect } = model.flights;
+  const send = model.eventAt(sent[flight] ?? NONE)?.effects[effect[flight] ?? 0];
+  return send?.do === 'send' ? send : undefined;
+}
+
+/** Whether a fault of a link, a rule or a lie applied to a message when it was sent. */
+function appliesTo(
+  model: RunModel,
+  { fault, from, to = Infinity }: FaultSpan,
+  send: Send,
+  sent: number,
+): boolean {
+  if (from > sent || to < sent) return false;
+  if (fault.kind === 'link')
+    return fault.from === model.eventAt(sent)?.node && fault.to === send.to;
+  return send.rule !== undefined && model.trace.faults.get(send.rule) === fault;
+}
+
+/** Says what a fault did to a message that arrived. Undefined if it did nothing. */
+function changeBy(fault: Fault, { copy, corrupted }: Send): string | undefined {
+  const duplicated = 'it duplicated the message';
+  if (fault.kind === 'lie') return 'the message was a lie';
+  if (fault.kind === 'rule' && fault.verdict === 'duplicate') return duplicated;
+  if (fault.kind === 'rule' && fault.verdict === 'delay') return 'it delayed the message';
+  if (fault.kind !== 'link') return undefined;
+  if (corrupted !== undefined && (fault.corruptProbability ?? 0) > 0)
+    return 'it corrupted the message';
+  if (copy !== undefined && (fault.duplicateProbability ?? 0) > 0) return duplicated;
+  return (fault.delayMs ?? fault.bytesPerSecond) === undefined
+    ? undefined
+    : 'it set the delay of the message';
+}
+
+/** Whether the message of an event had to wait for a fault: on its link, or at its node. */
+function heldUp(model: RunModel, { fault, to = Infinity }: FaultSpan, at: number): boolean {
+  const event = model.eventAt(at);
+  if (event?.kind !== 'message') return false;
+  const { from, node, t, arrived } = event;
+  if (fault.kind === 'pause' || fault.kind === 'slow')
+    return fault.node === node && arrived !== undefined;
+  // Held messages arrive at the moment when the hold ends.
+  if (fault.kind !== 'hold' || model.eventAt(to)?.t !== (arrived ?? t)) return false;
+  const { nodes = [], links = [] } = fault;
+  return (
+    nodes.includes(from) ||
+    nodes.includes(node) ||
+    links.some(([one, other]) => one === from && other === node)
+  );
+}
+
+/** The fault that lost a message when it was sent. */
+function lossOf(model: RunModel, flight: number): FaultEvidence | undefined {
+  const send = sendOf(model, flight);
+  if (send === undefined || send.copy !== undefined) return undefined;
+  const sent = model.flights.sent[flight] ?? NONE;
+  const span = model.faults.findLast(
+    (one) => loses(one.fault) && appliesTo(model, one, send, sent),
+  );
+  return span && { at: span.from, how: `what others sent to ${send.to} was lost meanwhile` };
+}
+
+function loses(fault: Fault): boolean {
+  if (fault.kind === 'rule') return fault.verdict === 'drop';
+  if (fault.kind === 'lie') return fault.how === 'silent';
+  if (fault.kind !== 'link') return false;
+  return (fault.lossProbability ?? 0) > 0 || (fault.burstLoss ?? fault.maxQueued) !== undefined;
 }
 
 /** The fault that cuts a link at an event. */

@@ -1,4 +1,5 @@
 import type { Fault } from '@netsplit/simulator/trace';
+import { KIND, type Columns } from './columns.ts';
 import { cutsLink, type FaultSpan } from './fault-spans.ts';
 import { groupsOf, groupWords, MOST_GROUPED_NODES } from './picture/groups.ts';
 
@@ -12,14 +13,12 @@ export interface FaultStretch {
 
 /**
  * Combines all lasting faults into stretches of a single line. Crashes are left out, because the nodes' lanes show them. Faults
- * that begin at the same time make one stretch.
- *
- * @param timeUs the time of an event, by its position
+ * that begin together make one stretch.
  */
 export function faultLineOf(
   spans: readonly FaultSpan[],
   nodes: readonly string[],
-  timeUs: (position: number) => number,
+  columns: Columns,
 ): readonly FaultStretch[] {
   const lasting = spans.filter(({ fault }) => fault.kind !== 'crash');
   // The positions of the events at which a fault begins or ends.
@@ -39,12 +38,20 @@ export function faultLineOf(
     if (last !== undefined && last.to === undefined) {
       if (last.label === label) continue;
       stretches.pop();
-      if (timeUs(last.from) === timeUs(border)) from = last.from;
+      if (areTogether(columns, last.from, border)) from = last.from;
       else stretches.push({ ...last, to: border });
     }
     if (label !== '') stretches.push({ label, from, to: undefined });
   }
   return stretches;
+}
+
+/** Whether no time passes between two events, and no message is due. In a run by hand, many may be due at one time. */
+function areTogether({ timeUs, kind }: Columns, first: number, second: number): boolean {
+  return (
+    timeUs[first] === timeUs[second] &&
+    kind.subarray(first, second).every((one) => one !== KIND.message && one !== KIND.drop)
+  );
 }
 
 /** The groups of the network first, then the other faults: `s1 alone · 2 rules`. */
@@ -67,7 +74,7 @@ function labelOf(active: readonly FaultSpan[], nodes: readonly string[]): string
 }
 
 /** Names the groups, and says if messages still pass between them in one direction. */
-function splitWords(faults: readonly Fault[], nodes: readonly string[]): string | undefined {
+export function splitWords(faults: readonly Fault[], nodes: readonly string[]): string | undefined {
   const groups = groupsOf(nodes, faults);
   const cuts = faults.filter(isCut);
   const passes = (from: string, to: string): boolean =>

@@ -48,6 +48,10 @@ export function faultSpansOf(
       if (crash !== undefined) begin(crash.index, crash.fault, at);
       waiting.delete(event.node);
     }
+    if (event.stopped !== undefined) {
+      // No fault of the plan took the node down, so the span gets an index that no fault has.
+      begin(-1 - at, { kind: 'crash', atMs: event.t / 1000, node: event.node }, at);
+    }
     if (event.kind === 'start') {
       for (const [index, span] of open) {
         const fault = spans[span]?.fault;

@@ -25,6 +25,9 @@ export interface Flights {
   readonly firstOf: Int32Array;
 }
 
+/** Stands for the consequence of a flight that is reserved for a copy. */
+const SPARE = -2;
+
 export function flightsOf(
   trace: Trace,
   columns: Columns,
@@ -67,6 +70,8 @@ export function flightsOf(
       begin(at, index, one.to, one.lost === true ? undefined : one.i);
       if (one.copy !== undefined) begin(at, index, one.to, one.copy);
     });
+    // The other flights are copies that were made on arrival. `endFlight` fills them in.
+    while (next < (firstOf[at + 1] ?? 0)) begin(at, 0, event.node, SPARE);
   });
   return flights;
 }
@@ -86,9 +91,26 @@ function endFlight(
   const end = flights.firstOf[cause + 1] ?? 0;
   while (flight < end && consequences[flight] !== columns.consequence[at]) flight += 1;
   if (flight === end) return;
+  if (flights.ended[flight] !== NONE) {
+    const original = flight;
+    while (flight < end && consequences[flight] !== SPARE) flight += 1;
+    if (flight === end) return;
+    consequences[flight] = NONE;
+    flights.to[flight] = flights.to[original] ?? NONE;
+    flights.effect[flight] = flights.effect[original] ?? 0;
+  }
   flights.ended[flight] = at;
   flights.endingAt[at] = flight;
   flights.fate[flight] = kind === KIND.drop ? FATE.dropped : FATE.delivered;
+}
+
+/** The flights of a send: the message and its copies. */
+export function flightsOfSend(flights: Flights, at: number, effect: number): readonly number[] {
+  const found: number[] = [];
+  for (let flight = flights.firstOf[at] ?? 0; flight < (flights.firstOf[at + 1] ?? 0); flight++) {
+    if (flights.effect[flight] === effect) found.push(flight);
+  }
+  return found;
 }
 
 /** The length of a message's line if no event shows its end, in units of the axis. */

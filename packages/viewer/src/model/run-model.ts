@@ -44,7 +44,7 @@ export class RunModel {
     this.faultLine = faultLineOf(
       this.faults,
       this.lanes.map(({ node }) => node),
-      (position) => this.columns.timeUs[position] ?? 0,
+      this.columns,
     );
     this.operations = operationsOf(trace, this.columns);
     this.timers = new ArmedTimers(timerSpansOf(trace, this.columns));

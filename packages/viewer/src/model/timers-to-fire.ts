@@ -1,3 +1,4 @@
+import { KIND } from './columns.ts';
 import type { RunModel } from './run-model.ts';
 import { formatMs } from './ticks.ts';
 
@@ -7,5 +8,28 @@ export function timersToFire(model: RunModel, at: number, node: string): readonl
   return model.timers
     .after(at)
     .filter((timer) => timer.node === node)
-    .map(({ name, dueMs }) => `${name} in ${formatMs(Math.max(0, dueMs * 1000 - nowUs))}`);
+    .map(({ name, dueMs, from }) => {
+      // A trace has only the due time that was expected when the timer was set.
+      if (hasClockChanged(model, node, from, at))
+        return `${name} (the clock has changed since it was set)`;
+      if (dueMs === Infinity) return `${name} (the clock stands still)`;
+      return `${name} in ${formatMs(Math.max(0, dueMs * 1000 - nowUs))}`;
+    });
+}
+
+/** Whether a fault of a node's clock began or ended between two positions. */
+function hasClockChanged(model: RunModel, node: string, from: number, to: number): boolean {
+  const kinds = model.columns.kind.subarray(0, to + 1);
+  for (
+    let at = kinds.indexOf(KIND.fault, from);
+    at !== -1;
+    at = kinds.indexOf(KIND.fault, at + 1)
+  ) {
+    const event = model.eventAt(at);
+    if (event?.node !== node) continue;
+    if (model.trace.faultOf(event)?.kind === 'clock') return true;
+    // A `resume` ends a fault of the clock, too.
+    if (model.faults.some((span) => span.to === at && span.fault.kind === 'clock')) return true;
+  }
+  return false;
 }

@@ -1,9 +1,10 @@
 import type { ClusterState, Fault } from '@netsplit/simulator/trace';
 import { NONE } from '../columns.ts';
+import { splitWords } from '../fault-line.ts';
 import { FATE, firstReaching } from '../flights.ts';
 import type { Layout, RunModel } from '../run-model.ts';
 import { drawingsAt, type Drawing } from './drawings.ts';
-import { groupsOf, groupWords, isLinked } from './groups.ts';
+import { isLinked, MOST_GROUPED_NODES } from './groups.ts';
 import { logOf, type NodeLog } from './log.ts';
 import { lostLately, type LostEntry } from './lost-entries.ts';
 import { roleOf, type Role } from './role.ts';
@@ -75,7 +76,7 @@ export function clusterAt(model: RunModel, layout: Layout, at: number): ClusterP
     nodes,
     links: names.length > MOST_LINKED_NODES ? [] : linksOf(names, faults),
     messages: messagesAt(model, layout, at),
-    cut: groupWords(groupsOf(names, faults)),
+    cut: names.length > MOST_GROUPED_NODES ? undefined : splitWords(faults, names),
     drawings: isRead ? drawingsAt(model, at, states) : [],
   };
 }
@@ -108,11 +109,11 @@ function messagesAt({ flights, columns }: RunModel, layout: Layout, at: number):
   const messages: PictureMessage[] = [];
   const now = columns.timeUs[at] ?? 0;
   const end = flights.firstOf[at + 1] ?? flights.count;
-  for (
-    let flight = firstReaching(layout.reach, layout.axis.at[at] ?? 0);
-    flight < end && messages.length < MOST_MESSAGES;
-    flight++
-  ) {
+  const firstDrawn = firstReaching(layout.reach, layout.axis.at[at] ?? 0);
+  // The line of a message that never arrives is short, but the message stays under way.
+  const firstFlying = flights.fate.indexOf(FATE.flying);
+  const first = firstFlying === NONE ? firstDrawn : Math.min(firstDrawn, firstFlying);
+  for (let flight = first; flight < end; flight++) {
     const sent = flights.sent[flight] ?? 0;
     const ended = flights.ended[flight] ?? NONE;
     const from = flights.from[flight] ?? NONE;
@@ -121,6 +122,8 @@ function messagesAt({ flights, columns }: RunModel, layout: Layout, at: number):
     if (from === NONE || to === NONE || isOver) continue;
     const fate = flights.fate[flight];
     if (fate === FATE.lost && sent !== at) continue;
+    // In a crowd, the message that ends here always has a place, and those that are sent here have places of their own.
+    if (ended !== at && messages.length >= (sent === at ? 2 : 1) * MOST_MESSAGES) continue;
     const begun = columns.timeUs[sent] ?? 0;
     const due = ended === NONE ? now : (columns.timeUs[ended] ?? now);
     messages.push({
