@@ -106,6 +106,33 @@ async function goTo(page: Page, n: number): Promise<void> {
 }
 
 describe('a live session in a browser', () => {
+  it('opens at the handler that failed, and does not go on searching after a refusal', async () => {
+    const throws = await loadSubject({ labDir: LAB, source: { mutant: 'a-second-reply-throws' } });
+    const { url } = await serve({ kind: 'test', id: 'A4', seed: 1, cluster: 1 }, labOf(throws));
+    const seen = await look(desk, url);
+    looks.push(seen);
+    const { page } = seen;
+    await page.locator('.plot').waitFor();
+    expect(await page.locator('.sentence').innerText()).toContain('its handler failed');
+    await page.getByRole('button', { name: 'Act by hand' }).click();
+    await page.getByRole('button', { name: 'Can any break?' }).click();
+    await page.getByText(/^the run is over|^there is nothing to search/).waitFor();
+    expect(await page.locator('.asking').count()).toBe(0);
+  });
+
+  it('lists both arrivals of a duplicated message at its send', async () => {
+    const page = await sit((await serve()).url);
+    await goTo(page, 4);
+    await page.keyboard.type('iy');
+    await expect.poll(() => number(page), PATIENT).toBe('#5');
+    await page.keyboard.press('ArrowRight');
+    await expect.poll(() => number(page), PATIENT).toBe('#6');
+    await page.keyboard.press('[');
+    await expect
+      .poll(() => page.locator('.effects').textContent())
+      .toMatch(/received #\d+received #/);
+  });
+
   it('shows what may happen next, and lets it happen: one more fork', async () => {
     const page = await sit((await serve()).url);
     await goTo(page, 4);

@@ -1,5 +1,6 @@
 import { headline, nameOf, type TraceEffect, type TraceEvent } from '@netsplit/simulator/trace';
 import { NONE } from '../model/columns.ts';
+import { FATE, flightsOfSend } from '../model/flights.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { formatMs } from '../model/ticks.ts';
 import { valueText } from '../model/value-text.ts';
@@ -34,7 +35,7 @@ export function EventDetail({ session }: { readonly session: Session }) {
       </p>
       <OtherRun session={session} event={event} />
       {violations.map((violation) => (
-        <ViolationBox key={violation.message} violation={violation} />
+        <ViolationBox key={violation.rule + violation.message} violation={violation} />
       ))}
       <div class="halves">
         {input !== undefined && (
@@ -94,7 +95,14 @@ function Effects({ session, model, event }: EffectsProps) {
       <ol class="effects">
         {event.effects.map((effect, index) => (
           <li key={index}>
-            <EffectLine session={session} effect={effect} end={endOf(model, at, index)} />
+            <EffectLine effect={effect} />
+            {effect.do === 'send' && (
+              <span class="fates">
+                {flightsOfSend(model.flights, at, index).map((flight) => (
+                  <Fate key={flight} session={session} model={model} flight={flight} />
+                ))}
+              </span>
+            )}
           </li>
         ))}
       </ol>
@@ -102,14 +110,7 @@ function Effects({ session, model, event }: EffectsProps) {
   );
 }
 
-interface EffectLineProps {
-  readonly session: Session;
-  readonly effect: TraceEffect;
-  /** The event at which the sent message arrived or was lost, if any. */
-  readonly end: TraceEvent | undefined;
-}
-
-function EffectLine({ session, effect, end }: EffectLineProps) {
+function EffectLine({ effect }: { readonly effect: TraceEffect }) {
   switch (effect.do) {
     case 'send':
       return (
@@ -119,15 +120,6 @@ function EffectLine({ session, effect, end }: EffectLineProps) {
             {nameOf(effect.message)} → {effect.to}
             <code>{valueText(effect.message)}</code>
           </span>
-          {end === undefined ? (
-            <em>
-              {effect.lost === true && effect.copy === undefined ? 'lost' : 'still on its way'}
-            </em>
-          ) : (
-            <button type="button" class="quiet" onClick={() => session.seekNumber(end.n)}>
-              {end.kind === 'drop' ? 'dropped' : 'received'} #{end.n}
-            </button>
-          )}
         </>
       );
     case 'timer':
@@ -185,6 +177,8 @@ function EffectLine({ session, effect, end }: EffectLineProps) {
             {effect.key}
             <code>{effect.value === undefined ? 'deleted' : valueText(effect.value)}</code>
           </span>
+          {effect.refused !== undefined && <em>failed</em>}
+          {effect.landed !== undefined && <em>misdirected</em>}
         </>
       );
     case 'sync':
@@ -212,11 +206,20 @@ function inputOf(event: TraceEvent): { title: string; value: unknown } | undefin
   }
 }
 
-/** The event at which the message of an event's effect arrived, or was lost. */
-function endOf(model: RunModel, at: number, effect: number): TraceEvent | undefined {
-  const { firstOf, ended, effect: effects } = model.flights;
-  for (let flight = firstOf[at] ?? 0; flight < (firstOf[at + 1] ?? 0); flight++) {
-    if (effects[flight] === effect) return model.eventAt(ended[flight] ?? NONE);
-  }
-  return undefined;
+interface FateProps {
+  readonly session: Session;
+  readonly model: RunModel;
+  readonly flight: number;
+}
+
+/** Says where a message, or a copy of it, arrived or was lost. */
+function Fate({ session, model, flight }: FateProps) {
+  const { ended, fate } = model.flights;
+  const end = model.eventAt(ended[flight] ?? NONE);
+  if (end === undefined) return <em>{fate[flight] === FATE.lost ? 'lost' : 'still on its way'}</em>;
+  return (
+    <button type="button" class="quiet" onClick={() => session.seekNumber(end.n)}>
+      {end.kind === 'drop' ? 'dropped' : 'received'} #{end.n}
+    </button>
+  );
 }

@@ -28,7 +28,7 @@ export function LiveNote({ live }: { readonly live: LiveSession }) {
   const note = live.isLost.value
     ? ({
         tone: 'problem',
-        text: 'The command behind this page does not answer. What is shown stays; start it again to go on.',
+        text: "The command behind this page does not answer. To go on with these runs, leave the code as it is and type: npx netsplit view '<the address of this page>'",
       } as const)
     : live.note.value;
   const { value: fork } = live.fork;

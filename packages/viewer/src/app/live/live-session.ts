@@ -129,8 +129,11 @@ export class LiveSession {
         this.#open.navigation.seekIn(word.fork, word.n);
         return;
       case 'told':
-        // Forget the position in a refused link.
-        if (word.tone === 'problem') this.#start = undefined;
+        if (word.tone === 'problem') {
+          // Forget the position in a refused link, and a refused search. A running search reports again.
+          this.#start = undefined;
+          this.asking.value = undefined;
+        }
         this.note.value = word;
         return;
       case 'editor-done':
@@ -243,7 +246,7 @@ export class LiveSession {
     const isByHand = view?.isFixed === false;
     this.#open.isLoading.value = false;
     const last = model.trace.events.at(-1)?.n ?? 1;
-    const first = model.violations.length > 0 ? model.trace.violations[0]?.n : 1;
+    const first = model.eventAt(model.opening)?.n;
     this.#open.navigation.seekIn(shown.id, n ?? (isByHand ? last : (first ?? 1)));
   }
 
