@@ -42,6 +42,21 @@ describe('a node’s log', () => {
     expect(padded?.entries).toMatchObject([{ index: 1, term: 1 }]);
   });
 
+  it.each<Parameters<typeof logOf>[0]>([
+    { log: [{ index: 8, term: 4 }] },
+    {
+      snapshotIndex: 7,
+      log: [
+        { index: 7, term: 3 },
+        { index: 8, term: 4 },
+      ],
+    },
+    { snapshot: { index: 7, term: 3 }, log: [{ term: 4 }] },
+    { log: [{ term: 4 }], snapshot: { lastIndex: 7 } },
+  ])('keeps the indexes of its entries after a snapshot: %j', (state) => {
+    expect(logOf(state)?.entries.at(-1)).toMatchObject({ index: 8, term: 4 });
+  });
+
   it('tells entries that change nothing from commands', () => {
     const log = logOf({
       log: [

@@ -24,6 +24,7 @@ export interface LogEntry {
 const TERM = /^(term|view|epoch|ballot)$/i;
 const COMMITTED = /^commit(ted)?(_?(index|length|number))?$/i;
 const COMPACTED = /^(snapshot|base|offset|last_?included)_?index$/i;
+const IN_SNAPSHOT = /^snapshot\.(last_?)?index$/i;
 const INDEX = /^(index|slot|position)$/i;
 const NAMING = /^(kind|type|op|command)$/i;
 const NO_OP = /^no[-_ ]?op$/i;
@@ -37,25 +38,27 @@ const MOST_ENTRIES = 12;
 export function logOf(state: EncodedFields): NodeLog | undefined {
   let list: readonly Encoded[] | undefined;
   let committed: number | undefined;
-  let compacted = 0;
-  const look = (fields: EncodedFields, depth: number): void => {
+  let compacted: number | undefined;
+  const look = (fields: EncodedFields, depth: number, owner: string): void => {
     for (const [name, value] of Object.entries(fields)) {
       if (typeof value === 'number') {
         if (COMMITTED.test(name)) committed ??= value;
         if (COMPACTED.test(name)) compacted = value;
+        else if (IN_SNAPSHOT.test(`${owner}.${name}`)) compacted ??= value;
       } else if (Array.isArray(value)) {
         const isEmptyLog = value.length === 0 && /log|entries/i.test(name);
         if ((isEmptyLog || isLog(value)) && (list ?? []).length === 0) list = value;
       } else if (isObject(value) && depth < DEEPEST) {
-        look(value, depth + 1);
+        look(value, depth + 1, name);
       }
     }
   };
-  look(state, 1);
+  look(state, 1, '');
   if (list === undefined) return undefined;
   // Some logs begin with an entry of term 0, so that the first real one has index 1.
   const isPadded = termOf(list[0]) === 0;
-  const before = compacted + (isPadded ? 0 : 1);
+  const own = isObject(list[0]) ? list[0]['index'] : undefined;
+  const before = typeof own === 'number' ? own : (compacted ?? 0) + (isPadded ? 0 : 1);
   const first = Math.max(isPadded ? 1 : 0, list.length - MOST_ENTRIES);
   const entries = list.slice(first).map((item, at) => ({
     index: before + first + at,
