@@ -30,6 +30,22 @@ describe('stepping in a terminal', () => {
   const { text } = asking();
   const count = traceOf(text).events.length;
 
+  it('goes to a match that comes late in a long run', async () => {
+    const lines = new TraceLines(['n1']);
+    for (let n = 1; n <= 1600; n++)
+      lines.event({ node: 'n1', kind: 'timer', timer: n === 1590 ? 'zz' : 't' });
+    const stepper = new Stepper(lines.read(), 1);
+    type(stepper, '/', 'z', 'z', 'Enter');
+    await expect.poll(() => stepper.searching.isDone.peek()).toBe(true);
+    expect(marked(stepper)).toBe(1590);
+  });
+
+  it('does not call a node down before its first start', () => {
+    const stepper = new Stepper(traceOf(text), 1);
+    type(stepper, 'Tab');
+    expect(shown(stepper).join()).toContain('not started');
+  });
+
   it('steps with the keys of the page', () => {
     const stepper = new Stepper(traceOf(text), 1);
     expect(marked(stepper)).toBe(1);

@@ -27,7 +27,8 @@ export function statePane(stepper: Stepper, rows: number): readonly Line[] {
     ...(explain.isOnlyChanged.peek() ? ['only what changed'] : []),
   ];
   if (after === undefined) return [title, [['The trace does not have this state.', 'faint']]];
-  if (after === null) return [title, [['down', 'fault']]];
+  if (after === null)
+    return [title, [model.isDown(node, event.n) ? ['down', 'fault'] : ['not started', 'faint']]];
   const before = node === event.node ? stateBefore(event, model.trace) : after;
   // A state with few fields would show almost nothing if they were folded, so they are open.
   const isOpen = (path: string): boolean | undefined =>

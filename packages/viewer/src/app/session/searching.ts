@@ -1,4 +1,4 @@
-import { computed, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import type { RunModel } from '../../model/run-model.ts';
 import { Matches, matchFrom, Search } from '../../model/search.ts';
 import type { Actions } from './actions.ts';
@@ -28,6 +28,8 @@ export class Searching {
   readonly actions: Actions;
   /** The reader has not visited a match of this search yet. */
   #isNew = true;
+  /** The first move of a search, while it waits for more matches. */
+  #waiting: { readonly by: 1 | -1; readonly at: number } | undefined;
   readonly #runs: Runs;
   readonly #navigation: Navigation;
   readonly #searches = new WeakMap<RunModel, Search>();
@@ -56,10 +58,14 @@ export class Searching {
   go(by: 1 | -1): void {
     const order = this.#order.peek();
     const at = this.#navigation.cursor.peek();
+    const headlines = this.#headlines.peek();
+    const isKnown = this.isDone.peek() || (by === 1 && (headlines.at(-1) ?? at) > at);
+    // A reader who asks a second time gets the best match so far.
+    this.#waiting = this.#isNew && !isKnown && this.#waiting === undefined ? { by, at } : undefined;
+    if (this.#waiting !== undefined) return;
     // A new search starts at the first match, even if the cursor is already on another match.
     const here = this.#isNew ? -1 : order.indexOf(at);
     this.#isNew = false;
-    const headlines = this.#headlines.peek();
     const to =
       here === -1
         ? matchFrom(headlines.length > 0 ? headlines : order, at, by)
@@ -69,6 +75,7 @@ export class Searching {
 
   #start(): void {
     clearTimeout(this.#timer);
+    this.#waiting = undefined;
     const model = this.#runs.model.peek();
     const matcher = model && this.#searchOf(model).matcher(this.query.peek());
     this.found.value = [];
@@ -86,7 +93,11 @@ export class Searching {
         this.#headlines.value = [...this.#headlines.peek(), ...headlines];
       }
       this.isDone.value = !isMore;
-      if (isMore) this.#timer = setTimeout(look);
+      const waiting = this.#waiting;
+      this.#waiting = undefined;
+      if (waiting?.at === this.#navigation.cursor.peek()) this.go(waiting.by);
+      // In a batch, so that a screen is drawn after the cursor has moved.
+      if (isMore) this.#timer = setTimeout(() => batch(look));
     };
     look();
   }
