@@ -12,6 +12,8 @@ export const LIMITS = {
   heartbeatMs: 1000,
   /** A connection ends after so many heartbeats without a sign of life. A count, so that a laptop may sleep. */
   silentBeats: 30,
+  /** A node that is killed after so many may have hung. Most runs are shorter than `silentBeats`. */
+  suspectBeats: 5,
   /** Frames, events and messages of one node between two heartbeats. */
   workPerBeat: 200_000,
   /** Connections to one port that have not sent a valid request yet. */
@@ -28,6 +30,8 @@ export const LIMITS = {
   traceBytes: 64 * MB,
   /** The run ends when the acts that the checks need have this size as JSON. */
   historyBytes: 128 * MB,
+  /** The latest messages, with which the rules explain a violation. */
+  messageBytes: 32 * MB,
 };
 
 export type Limits = Readonly<typeof LIMITS>;

@@ -87,7 +87,7 @@ export class RealCluster implements RealClient {
     this.say = say;
     this.outcome = new Promise((resolve) => (this.#settle = resolve));
     this.#port = new NodePort(limits, say);
-    this.#judge = new Judge(lab, this);
+    this.#judge = new Judge(lab, this, limits.messageBytes);
     this.#judge.record({ rule: NODES_RUN, kind: 'holds' });
     this.#watch = lab.watch(say, (status) => (this.status = status));
     const roles = code.nodes.map(({ id, role }) => ({ id, role }));

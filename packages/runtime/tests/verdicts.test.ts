@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RealLab } from '@netsplit/harness';
 import { expect, it } from 'vitest';
@@ -11,6 +12,46 @@ function codeWith(lab: string, className: string, size: number, body: string) {
   const edited = new Map([[join(labDir(lab), 'starter/index.ts'), text]]);
   return loadLabCode({ labDir: labDir(lab), source: 'starter', edited, size });
 }
+
+/** A lab's reference with one mistake. */
+function referenceWith(lab: string, file: string, right: string, wrong: string) {
+  const path = join(labDir(lab), 'solution', file);
+  const edited = new Map([[path, readFileSync(path, 'utf8').replace(right, wrong)]]);
+  return loadLabCode({ labDir: labDir(lab), source: 'solution', edited });
+}
+
+it('a sharded store that gives a wrong result fails', async () => {
+  const cluster = await simulated(
+    await referenceWith('sharded-store', 'client.ts', 'result: message.result', "result: ''"),
+  );
+  await cluster.store?.put('x', '1');
+  expect(await objections(cluster)).toMatchObject([
+    { kind: 'violated', why: expect.stringContaining('No order of the commands gives that') },
+  ]);
+});
+
+it('servers of Raft that lose a committed entry fail, and the verdict names the cause', async () => {
+  const cluster = await simulated(
+    await codeWith(
+      'raft',
+      'Server',
+      3,
+      `onRequest(id, { command }) {
+      const term = this.id === 's1' ? 1 : 2;
+      const entries = [{ kind: 'command', term, command }];
+      this.output('elected', { term });
+      this.broadcast({ kind: 'AppendEntries', term, prevLogIndex: 0, prevLogTerm: 0, entries });
+      this.output('applied', { index: 1, term, command, result: '' });
+    }`,
+    ),
+  );
+  for (const key of ['s1', 's2'])
+    await cluster.ask(key, { kind: 'propose', command: { kind: 'get', key } });
+  expect((await objections(cluster)).slice(0, 2)).toMatchObject([
+    { kind: 'violated', why: expect.stringContaining('no follower had acknowledged that index') },
+    { kind: 'violated', rule: 'no two servers apply different entries at the same index' },
+  ]);
+});
 
 it('an error in a handler ends the run, and names its line', async () => {
   const cluster = await real(
@@ -60,5 +101,22 @@ it('a check that needs more than a real cluster has is undecided', () => {
   const judge = new Judge({ invariants: [], checks }, { nodes: [], nodesOf: () => [], nowMs: 0 });
   expect(judge.finish()).toMatchObject([
     { kind: 'undecided', why: 'a real cluster has no `spec`' },
+  ]);
+});
+
+it('a verdict says so if its rule has seen only the latest messages', () => {
+  const checks: RealLab['checks'] = [
+    {
+      rule: 'a rule',
+      check: (cluster) => void cluster.expect(false, `${cluster.sent().length} sent`),
+    },
+  ];
+  const running = { nodes: [], nodesOf: () => [], nowMs: 0 };
+  const judge = new Judge({ invariants: [], checks }, running, 35_000);
+  const message = 'x'.repeat(10_000);
+  for (const event of [1, 2, 3, 4])
+    judge.observe({ kind: 'sent', event, atMs: 0, node: 'a', to: 'b', message, lost: false });
+  expect(judge.finish()).toMatchObject([
+    { why: '2 sent (this explanation knows no message before #3)' },
   ]);
 });

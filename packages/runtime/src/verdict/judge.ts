@@ -1,5 +1,7 @@
-import type { Cluster, Observer, Operation, RealLab } from '@netsplit/harness';
-import { type Act, messageOf, type NodeId } from '@netsplit/simulator';
+import type { Cluster, Observer, RealLab } from '@netsplit/harness';
+import { type Act, messageOf } from '@netsplit/simulator';
+import { LIMITS } from '../limits.ts';
+import { History } from './history.ts';
 
 /** The result of one rule. */
 export type Verdict = { readonly rule: string } & (
@@ -17,29 +19,32 @@ class Violated extends Error {
 
 /** Applies the rules of a lab's tests to the acts of a real cluster. */
 export class Judge {
-  /** The size of the kept acts as JSON. */
-  historyBytes = 0;
   hasViolation = false;
   readonly #rules: Rules;
   readonly #cluster: Cluster;
   readonly #observers: readonly (readonly [rule: string, Observer])[];
-  readonly #acts: Act[] = [];
-  readonly #operations = new Map<string, Operation>();
+  readonly #history: History;
   readonly #verdicts = new Map<string, Verdict>();
   #event = 0;
 
-  constructor(rules: Rules, running: Pick<Cluster, 'nodes' | 'nodesOf' | 'nowMs'>) {
+  constructor(
+    rules: Rules,
+    running: Pick<Cluster, 'nodes' | 'nodesOf' | 'nowMs'>,
+    mostMessageBytes = LIMITS.messageBytes,
+  ) {
     this.#rules = rules;
-    const operations = this.#operations;
+    const history = new History(mostMessageBytes);
+    this.#history = history;
     const readable: Partial<Cluster> = {
       nodes: running.nodes,
       nodesOf: (role) => running.nodesOf(role),
-      acts: this.#acts,
+      acts: history.acts,
+      ...history.queries,
       get nowMs() {
         return running.nowMs;
       },
       get operations() {
-        return [...operations.values()];
+        return history.operations;
       },
       expect: (condition, sentence, at) => {
         if (!condition) throw Object.assign(new Violated(sentence), { event: this.#eventOf(at) });
@@ -57,15 +62,17 @@ export class Judge {
     }
     this.#observers = rules.invariants.map(({ rule, watch }) => [
       rule,
-      watch((why, at) => {
-        this.record({ rule, kind: 'violated', why, event: at?.event ?? this.#event });
-      }, this.#cluster),
+      watch((why, at) => this.#recordViolation(rule, why, at?.event), this.#cluster),
     ]);
+  }
+
+  get historyBytes(): number {
+    return this.#history.bytes;
   }
 
   observe(act: Act): void {
     this.#event = act.event;
-    if (!('message' in act)) this.#keep(act);
+    this.#history.add(act);
     for (const [rule, observer] of this.#observers) this.#apply(rule, () => observer(act));
   }
 
@@ -94,32 +101,22 @@ export class Judge {
     } catch (error) {
       const why = messageOf(error);
       if (!(error instanceof Violated)) return this.record({ rule, kind: 'undecided', why });
-      this.record({ rule, kind: 'violated', why, event: error.event ?? this.#event });
+      this.#recordViolation(rule, why, error.event);
     }
   }
 
-  #keep(act: Act): void {
-    this.#acts.push(act);
-    this.historyBytes += JSON.stringify(act).length;
-    if (act.kind === 'requested') {
-      const { id, node, request, atMs: invokedAtMs } = act;
-      const open = { answered: false, abandoned: false, wantsAnswer: true };
-      this.#operations.set(id, { id, node, request, invokedAtMs, ...open });
-    } else if (act.kind === 'responded') {
-      const answer = { answered: true, response: act.response, answeredAtMs: act.atMs };
-      Object.assign(this.#operations.get(act.id) ?? {}, answer);
-    } else if (act.kind === 'crashed') this.#abandon(act.node);
-  }
-
-  #abandon(node: NodeId): void {
-    for (const one of this.#operations.values()) {
-      if (one.node === node && !one.answered) Object.assign(one, { abandoned: true });
-    }
+  #recordViolation(rule: string, sentence: string, event = this.#event): void {
+    const { messagesFrom } = this.#history;
+    const gap =
+      messagesFrom === 0 ? '' : ` (this explanation knows no message before #${messagesFrom})`;
+    this.record({ rule, kind: 'violated', why: sentence + gap, event });
   }
 
   /** The event of an act, or of the answer to an operation. */
   #eventOf(evidence: unknown): number | undefined {
     const { event, id } = Object(evidence) as { event?: number; id?: string };
-    return event ?? this.#acts.find((act) => act.kind === 'responded' && act.id === id)?.event;
+    return (
+      event ?? this.#history.acts.find((act) => act.kind === 'responded' && act.id === id)?.event
+    );
   }
 }
