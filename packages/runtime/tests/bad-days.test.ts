@@ -127,3 +127,20 @@ it('the run goes on when the trace cannot be written', async () => {
   expect(await call(cluster, 'n1', ['id'])).toEqual(['n1']);
   expect(cluster.said).toEqual(['the disk is full. The run and its checks go on']);
 });
+
+it('a node that hangs when the run ends leaves the run undecided', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const cluster = await real(await probes(1));
+  void call(cluster, 'n1', ['hang']);
+  vi.advanceTimersByTime(6 * LIMITS.heartbeatMs);
+  expect(await objections(cluster)).toMatchObject([
+    { kind: 'undecided', why: expect.stringContaining('silent for 5 s') },
+  ]);
+});
+
+it('a crash is recorded before its restart, however short it is', async () => {
+  const cluster = await real(await probes(1));
+  await reboot(cluster, 'n1');
+  expect(cluster.said).toEqual(['n1 is down: killed by SIGKILL', 'n1 restarts']);
+});

@@ -44,6 +44,11 @@ export class Connection {
     if (this.#orderBytes > this.#limits.frameBytes / 2) this.#flush();
   }
 
+  /** Drops the node if it seems to hang. A kill would hide that. */
+  endIfSilent(): void {
+    if (this.#silentBeats > this.#limits.suspectBeats) this.end(this.#silence());
+  }
+
   end(offence?: string): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
@@ -59,11 +64,14 @@ export class Connection {
   }
 
   #beat(): void {
-    const { silentBeats, heartbeatMs } = this.#limits;
     this.#work = 0;
-    if (++this.#silentBeats <= silentBeats) return this.#socket.ping();
-    const seconds = (silentBeats * heartbeatMs) / 1000;
-    this.end(`it was silent for ${seconds} s (a stopped process, or a handler that never returns)`);
+    if (++this.#silentBeats <= this.#limits.silentBeats) this.#socket.ping();
+    else this.end(this.#silence());
+  }
+
+  #silence(): string {
+    const seconds = ((this.#silentBeats - 1) * this.#limits.heartbeatMs) / 1000;
+    return `it was silent for ${seconds} s (a stopped process, or a handler that never returns)`;
   }
 
   #count(work: number): void {

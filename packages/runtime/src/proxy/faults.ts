@@ -94,6 +94,10 @@ export class Faults {
 
   #begin(fault: Fault): void {
     const { links, nodes } = this.#options;
+    if (fault.kind === 'restart') {
+      void nodes.get(fault.node)?.restart(() => this.#record(fault, this.#count++, 'begin'));
+      return;
+    }
     const index = fault.kind === 'crash' ? -1 : this.#count++;
     if (fault.kind !== 'crash') this.#record(fault, index, 'begin');
     if ('forMs' in fault && fault.forMs !== undefined) {
@@ -108,8 +112,7 @@ export class Faults {
     if (fault.kind === 'crash') {
       this.#latestCrash.set(node.id, fault);
       void node.kill();
-    } else if (fault.kind === 'restart') void node.restart();
-    else if (fault.kind === 'clock') node.conditions.clockOffsetMs += fault.jumpMs ?? 0;
+    } else if (fault.kind === 'clock') node.conditions.clockOffsetMs += fault.jumpMs ?? 0;
     else if (fault.kind === 'pause' || fault.kind === 'disk-full') this.#lasting.add(fault);
     else for (const one of this.#lasting) if (one.node === node.id) this.#lasting.delete(one);
     this.#sendConditions(node.id);

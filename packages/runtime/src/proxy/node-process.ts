@@ -79,6 +79,7 @@ export class NodeProcess {
 
   /** Sends SIGKILL. Steps that have not arrived yet are lost. */
   kill(why = KILLED): void {
+    this.#connection?.endIfSilent();
     this.#ending ??= { why, isAbnormal: false };
     this.#child.kill('SIGKILL');
     this.#connection?.end();

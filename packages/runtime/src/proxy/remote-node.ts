@@ -74,11 +74,12 @@ export class RemoteNode {
     recorder.act({ kind: 'started', ...life });
   }
 
-  /** Starts the node again if it is down. A later kill cancels the restart. */
-  async restart(): Promise<void> {
+  /** Starts the node again if it is down. A later kill cancels the restart. `announce` runs after the crash is recorded. */
+  async restart(announce: () => void): Promise<void> {
     const kills = this.#kills;
     if (this.#process?.isKilled === true) await this.#gone;
     if (kills !== this.#kills) return;
+    announce();
     if (this.#process !== undefined) await this.#process.connected;
     else if (await this.spawn()) this.start();
   }
