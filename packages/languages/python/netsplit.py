@@ -197,13 +197,20 @@ class _Output:
     def flush(self):
         pass
 
+    def isatty(self):
+        return False
+
+    def reconfigure(self, **settings):
+        pass
+
     def end_line(self):
         if self._line:
             self.write("\n")
 
 
 # What is printed before `run` goes to the error output.
-_channel, sys.stdout = sys.stdout, _Output()
+_output = _Output()
+_channel, sys.stdout = sys.stdout, _output
 
 
 def _read_lines():
@@ -407,7 +414,7 @@ def _error(error):
 
 def run(roles, functions=None):
     """Host the nodes. `roles` has a class for each role of the lab; `functions` has what the lab's contract names."""
-    output, nodes = sys.stdout, {}
+    output, nodes = _output, {}
     # Netsplit ends a program that does not answer with SIGABRT: this prints where it was.
     faulthandler.enable()
     if sys.breakpointhook is sys.__breakpointhook__:

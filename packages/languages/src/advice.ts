@@ -30,6 +30,13 @@ const SELF: Words = { python: 'self', go: 'n', rust: 'self' };
 const METHOD =
   /\bthis\.(?:disk\.)?(send|broadcast|setTimer|cancelTimer|respond|output|note|now|peers|random|write|read|delete|sync|keys)\b/g;
 
+/** Explains Python's error about a module that the student may well have installed. */
+export function withImportAdvice(error: string): string {
+  return /^ModuleNotFoundError: /m.test(error)
+    ? `${error}\nAs in grading, a folder has only the standard library and its own files.`
+    : error;
+}
+
 /** Replaces the TypeScript names in a hint or advice with those of a language's library. */
 export function adviceIn(language: Language | undefined, advice: string): string {
   if (language === undefined) return advice;

@@ -36,7 +36,10 @@ export function programIn(folder: string): {
  *
  * @throws {ProgramFailed} with the compiler's messages
  */
-export function runnable({ command, cwd }: ProcessOptions): {
+export function runnable(
+  { command, cwd }: ProcessOptions,
+  isDebugged = false,
+): {
   readonly command: string;
   readonly codeHash?: string;
 } {
@@ -48,8 +51,12 @@ export function runnable({ command, cwd }: ProcessOptions): {
     hash.update(JSON.stringify([path, readFileSync(join(folder, path), 'utf8')]));
   const codeHash = hash.digest('hex');
   const { tool, main, title, compile } = LANGUAGES[language];
+  // -S leaves out installed packages, as the grader does. A debugger may be such a package.
   if (compile === undefined)
-    return { command: `${tool} -B ${quoted(join(folder, main))}`, codeHash };
+    return {
+      command: `${tool} ${isDebugged ? '-B' : '-S -B'} ${quoted(join(folder, main))}`,
+      codeHash,
+    };
 
   const builds = join(folder, '.netsplit', 'builds');
   const executable = join(builds, `node-${codeHash.slice(0, 16)}`);

@@ -59,5 +59,8 @@ export function languageOf(paths: readonly string[]): Language | undefined {
 
 /** Whether a path in a program's folder is its source. Builds, virtual environments and hidden files are not. */
 export function isSourceOf(language: Language, path: string): boolean {
-  return LANGUAGES[language].sources.test(path) && !/^(target|venv)\/|(^|\/)\./.test(path);
+  return (
+    LANGUAGES[language].sources.test(path) &&
+    !/^(target|venv)\/|(^|\/)(\.|site-packages\/)/.test(path)
+  );
 }

@@ -3,6 +3,7 @@ import { closeSync, fstatSync, mkdtempSync, openSync, readSync, rmSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makePipes } from '@netsplit/harness/pipes';
+import { withImportAdvice } from './advice.ts';
 import { ProgramFailed } from './program-failed.ts';
 import type { ProgramProcess } from './program.ts';
 import { Watchman } from './watchman.ts';
@@ -62,7 +63,9 @@ export function startProcess({ command, cwd, limitMs = LIMIT_MS }: ProcessOption
       }
       return new ProgramFailed(
         `The program (${command}) ended instead of answering ${asked}` +
-          (said === '' ? '. It has to answer lines until its input ends.' : `:\n${said}`),
+          (said === ''
+            ? '. It has to answer lines until its input ends.'
+            : `:\n${withImportAdvice(said)}`),
       );
     },
     close: () => {

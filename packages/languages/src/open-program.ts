@@ -53,7 +53,7 @@ export function openProgram(
     isTogether = false,
     isOneProcess = false,
   } = options;
-  const { command, codeHash = codeHashOf(command, cwd) } = runnable(options);
+  const { command, codeHash = codeHashOf(command, cwd) } = runnable(options, isOneProcess);
   // The nodes of a folder are apart, as in grading. Any other command may take seconds to start.
   const slots =
     command === options.command || isOneProcess ? undefined : new ProcessSlots(MOST_NODES_APART);

@@ -8,7 +8,7 @@ import {
 } from '@netsplit/harness';
 import { createValueCodec, messageOf, NodeError } from '@netsplit/simulator';
 import type { NodeContext } from '@netsplit/simulator/host';
-import { adviceIn } from './advice.ts';
+import { adviceIn, withImportAdvice } from './advice.ts';
 import type { Language } from './language.ts';
 import { ProgramFailed, ThrownByProgram } from './program-failed.ts';
 import { type NodeSettings, ProgramNode, type ProgramNodes } from './program-node.ts';
@@ -101,7 +101,10 @@ function hostingOf(host: ProgramHost, search: NodeSettings['search']): Hosting {
     define: () => (whereItHung === '' ? undefined : { excerpt: whereItHung }),
     explain: (thrown) =>
       thrown instanceof ThrownByProgram
-        ? { message: thrown.message, ...(thrown.trace !== undefined && { excerpt: thrown.trace }) }
+        ? {
+            message: withImportAdvice(thrown.message),
+            ...(thrown.trace !== undefined && { excerpt: thrown.trace }),
+          }
         : { message: messageOf(thrown) },
   };
 }
