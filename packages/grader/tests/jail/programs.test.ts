@@ -104,6 +104,11 @@ describe('the intake', () => {
     expect(ignored.toSorted()).toEqual([`${lab}-go/plot.py`, 'raft-go/node.go']);
   });
 
+  test('leaves out the packages of a virtual environment with any name', async () => {
+    const folder = folderWith({ 'node.py': '', 'env/lib/python3.11/site-packages/six.py': '' });
+    expect((await takeIn(folder, lab)).files).toEqual([{ path: 'node.py', text: '' }]);
+  });
+
   test('prefers a packed solution in TypeScript to a script beside it', async () => {
     const folder = folderWith({ 'node.py': '' });
     await create({ file: join(folder, 'mine.tar'), cwd: folderWith({ 'index.ts': '' }) }, [
@@ -147,6 +152,12 @@ describe.skipIf(!canGrade('python'))('a program in the jail', () => {
     const { status, message } = await grade(folder, { tests: [search] });
     expect(status).toBe('failed');
     expect(message).toContain('cannot copy its nodes');
+  });
+
+  test('that ends at its start is shown its error', async () => {
+    const { status, message } = await grade(folderWith({ 'node.py': 'open("debug.log", "w")' }));
+    expect(status).toBe('failed');
+    expect(message).toMatch(/node.py", line 1.*Read-only file system: 'debug.log'/s);
   });
 
   test('shares no variable between nodes, or across a crash', async () => {

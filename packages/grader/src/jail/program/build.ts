@@ -116,17 +116,21 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
     // Without a status and without a limit that was exceeded, a signal has ended the jail: Ctrl-C, say.
     if (!pid || (status === null && error === undefined))
       throw new JailUnavailable('The compiler’s jail did not run to its end.');
-    // The messages quote the submission, and may reach a terminal.
-    const said = stderr
-      .toString('utf8', 0, MOST_MESSAGE_CHARACTERS)
-      .replace(/[^\P{Cc}\n]/gu, ' ')
-      .trim();
+    const said = printable(stderr.subarray(0, MOST_MESSAGE_CHARACTERS));
     return error === undefined && said !== ''
       ? said
       : 'The compiler exceeded its limit of time, memory or output.';
   } finally {
     for (const fd of fds) closeSync(fd);
   }
+}
+
+/** Removes control characters from a text that a submission can choose, because it may reach a terminal. */
+export function printable(output: Buffer): string {
+  return output
+    .toString()
+    .replace(/[^\P{Cc}\n]/gu, ' ')
+    .trim();
 }
 
 /**

@@ -10,15 +10,12 @@ import {
   programSubject,
 } from '@netsplit/languages';
 import type { NodeContext } from '@netsplit/simulator/host';
-import { jailCommand } from '../confinement.ts';
 import { JailEnded, type WhyEnded } from '../jail-ended.ts';
 import { type JailLimits, mostBytes } from '../limits.ts';
 import { MOST_FRAME_BYTES } from '../protocol.ts';
-import { unnamedFile } from '../unnamed-file.ts';
 import { Warden } from '../warden/warden.ts';
-import { type BuiltProgram, PROGRAM_MIB } from './build.ts';
-import { systemCallFilter } from './system-calls.ts';
-import { environment, mountsOf } from './toolchain.ts';
+import type { BuiltProgram } from './build.ts';
+import { errorAtStart, launchOf } from './launch.ts';
 
 interface ProgramJailOptions {
   readonly built: BuiltProgram;
@@ -51,7 +48,7 @@ export class JailedProgram {
   #waitedMs = 0;
   #budgetFromMs = 0;
 
-  /** @throws {JailEnded} if the program does not answer its first line */
+  /** @throws {JailEnded | ProgramFailed} if the program does not answer its first line */
   constructor(options: ProgramJailOptions) {
     this.#options = options;
     const { built, codeHash, contract, limits, keepsOutput } = options;
@@ -69,7 +66,11 @@ export class JailedProgram {
     try {
       this.copies = this.#process(0).program.hello.copies;
     } catch (error) {
-      throw this.#ended ?? error;
+      const said = this.#ended?.why === 'exit' ? errorAtStart(built, limits) : '';
+      if (said === '') throw this.#ended ?? error;
+      throw new ProgramFailed(
+        `The program ended at its start. In grading, it has only the standard library, and no files to read or write.\n${said}`,
+      );
     }
   }
 
@@ -118,27 +119,18 @@ export class JailedProgram {
 
   #start(): ProgramProcess {
     const { built, limits, wardenScript } = this.#options;
-    const { toolchain, content } = built;
-    const files = [systemCallFilter(), content].map(unnamedFile);
+    const launch = launchOf(built, limits);
     const { toChild, fromChild } = makePipes();
     const warden = new Warden(wardenScript, {
-      ...jailCommand({ ...limits, fileMiB: PROGRAM_MIB }, [
-        ...mountsOf(toolchain),
-        ...environment({ PYTHONHASHSEED: '0', GOMAXPROCS: '1' }),
-        ...'--seccomp 3 --perms 0555 --ro-bind-data 4 /program --remount-ro / --chdir /'.split(' '),
-        // -S leaves out installed packages, so that a verdict does not depend on the machine.
-        ...(toolchain.language === 'python' ? [toolchain.tool, '-S', '-B'] : []),
-        '/program',
-      ]),
+      ...launch,
       standard: [toChild.read, fromChild.write],
-      fds: files,
       eventCpuMs: limits.eventCpuMs,
       eventWallMs: limits.eventWallMs,
       memory: { usedKiB: this.#memory, mostKiB: limits.heapMiB * 1024 },
     });
     warden.started();
     this.#wardens.push(warden);
-    for (const fd of [toChild.read, fromChild.write, ...files]) closeSync(fd);
+    for (const fd of [toChild.read, fromChild.write, ...launch.fds]) closeSync(fd);
     let waitingSinceMs: number | undefined;
     const countWait = (): void => {
       if (waitingSinceMs !== undefined) this.#waitedMs += performance.now() - waitingSinceMs;
