@@ -108,7 +108,10 @@ it('a verdict says so if its rule has seen only the latest messages', () => {
   const checks: RealLab['checks'] = [
     {
       rule: 'a rule',
-      check: (cluster) => void cluster.expect(false, `${cluster.sent().length} sent`),
+      check: (cluster) => {
+        cluster.expect(false, `${cluster.sent().length} sent`);
+        return undefined;
+      },
     },
   ];
   const running = { nodes: [], nodesOf: () => [], nowMs: 0 };
