@@ -65,7 +65,7 @@ export async function bundleService(file: string, names: readonly string[]): Pro
         supported: { 'async-await': false, 'async-generator': false, 'for-await': false },
       },
     );
-    const script = `(($globals, ${GIVEN}) => { 'use strict'; const { ${names.join(', ')} } = $globals; ${code}\nreturn $main(); })`;
+    const script = `(($globals, ${GIVEN}) => { 'use strict'; const { ${names.join(', ')} } = $globals; ${corrected(code)}\nreturn $main(); })`;
     return { script, map };
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
@@ -75,6 +75,20 @@ export async function bundleService(file: string, names: readonly string[]): Pro
     );
     throw new ServiceError(messages.join('\n'), { cause: error });
   }
+}
+
+/** Corrects two places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
+function corrected(code: string): string {
+  return (
+    code
+      // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
+      .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
+      // A `for await` in an outer loop would throw the error of an earlier round again.
+      .replaceAll(
+        /, (more\d*), (temp\d*), (error\d*); \1 = !/g,
+        ', $1 = false, $2, $3 = void 0; $1 = !',
+      )
+  );
 }
 
 /** Takes modules of Node.js from the service's world. */
