@@ -44,9 +44,9 @@ const COUNTER = `
   import { createServer } from 'node:http';
   let count = 0;
   createServer(async (request, response) => {
-    if (request.url === '/slow') await new Promise((resolve) => setTimeout(resolve, 300));
     let by = '';
     for await (const chunk of request) by += chunk;
+    if (request.url === '/slow') await new Promise((resolve) => setTimeout(resolve, 300));
     count += Number(by);
     response.writeHead(201, { 'Content-Type': 'application/json' });
     response.end(JSON.stringify({ count }));
@@ -139,4 +139,14 @@ test('bodies arrive as they were sent, and a trace shows JSON as values', async 
   const told = acts.flatMap((act) => (act.kind === 'delivered' ? [brief(act.message)] : []));
   expect(told).toContain('POST /(json {a 1})');
   expect(told).toContain('200(body "{ \\"a\\": 1 }")');
+});
+
+test('a client’s headers arrive in lower case, and it learns of a destroyed connection', async () => {
+  const service = await serviceOf(`
+    import { createServer } from 'node:http';
+    createServer(({ headers }, response) => headers.key ? response.end(headers.key) : response.destroy()).listen(80);
+  `);
+  const { ask } = running(service);
+  expect(ask('n1', { path: '/', headers: { Key: 'a' } })).toEqual({ status: 200, body: 'a' });
+  expect(ask('n1', { path: '/' })).toEqual({ status: 0, body: 'ECONNRESET' });
 });

@@ -7,20 +7,31 @@ export interface Abortable {
 /**
  * A wait that a signal ends with an `AbortError`, as in `node:timers/promises` and `node:events`.
  *
- * @param begin returns the function that gives the wait up
+ * @param begin returns the function that cleans up when the wait is over. It must not end the wait at once
  */
 export function abortable<T>(
-  { signal }: Abortable,
+  options: Abortable,
   begin: (resolve: (value: T) => void, reject: (reason: unknown) => void) => () => void,
 ): SimulatedPromise<T> {
   return new SimulatedPromise<T>((resolve, reject) => {
-    if (signal?.aborted === true) throw abortError(signal);
-    const giveUp = begin(resolve, reject);
-    signal?.addEventListener('abort', () => {
-      giveUp();
-      reject(abortError(signal));
-    });
+    if (options.signal?.aborted === true) throw abortError(options.signal);
+    const ending =
+      <Value>(settle: (value: Value) => void) =>
+      (value: Value) => {
+        for (const stop of stops) stop();
+        settle(value);
+      };
+    const stops = [begin(ending(resolve), ending(reject)), onAbort(options, ending(reject))];
   });
+}
+
+/** Calls `fail` when the signal aborts, or at once if it has. Returns a function that stops listening. */
+export function onAbort({ signal }: Abortable, fail: (error: Error) => void): () => void {
+  if (!signal) return () => {};
+  const abort = () => fail(abortError(signal));
+  if (signal.aborted) abort();
+  else signal.addEventListener('abort', abort);
+  return () => signal.removeEventListener('abort', abort);
 }
 
 function abortError(signal: AbortSignal): Error {

@@ -16,12 +16,14 @@ export class Connections {
   /** Identifies this run of the service. It is different after each restart. */
   readonly #run: string;
   #count = 0;
+  #freePort = 49_152;
 
   constructor(context: NodeContext, timers: Timers) {
     this.#context = context;
     this.#run = (context.draw() % 36 ** 4).toString(36);
     this.#wire = {
-      send: (to, packet) => context.send(to, messageOf(packet)),
+      send: (to, packet) =>
+        context.send(to, messageOf(to === context.id ? toOtherEnd(packet) : packet)),
       resendAfter: (delayMs, resend) => timers.set('resend', resend, delayMs),
       flushLater: (connection) => this.#unsent.add(connection),
       forget: ({ stream }, last) => {
@@ -42,6 +44,11 @@ export class Connections {
     this.#open.set(stream, connection);
     if (peer === undefined) jobs.addTick(() => connection.breakOff('ENOTFOUND', 'getaddrinfo'));
     return connection;
+  }
+
+  /** The port for a server that asks for this one. With 0 or none, it gets a free one. */
+  portFor(wanted: number): number {
+    return wanted || this.#freePort++;
   }
 
   /** @returns whether the port was free */
@@ -77,4 +84,9 @@ export class Connections {
     for (const connection of this.#unsent) connection.flush();
     this.#unsent.clear();
   }
+}
+
+/** A service that connects to itself has both ends of the stream, so they need different names. */
+function toOtherEnd({ stream, ...rest }: Packet): Packet {
+  return { stream: stream.endsWith("'") ? stream.slice(0, -1) : `${stream}'`, ...rest };
 }

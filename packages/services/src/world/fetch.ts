@@ -1,34 +1,51 @@
+import { STATUS_CODES } from 'node:http';
 import { bodyOf, bytesOf } from './body.ts';
-import type { HttpResponse } from './http-data.ts';
+import type { HttpRequest, HttpResponse } from './http-data.ts';
 import type { HttpClient } from './http-client.ts';
-import { headersOf, methodOf } from './http-message.ts';
+import { headersOf } from './http-message.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import type { Timers } from './timers.ts';
 
 /** The response of `fetch`. Its methods return promises of the simulation. */
 class Response {
   readonly status: number;
-  readonly statusText = '';
+  readonly statusText: string;
   readonly headers: Headers;
   readonly url: string;
-  readonly redirected = false;
+  readonly redirected: boolean;
   readonly type = 'basic';
   bodyUsed = false;
-  readonly #bytes: Buffer;
+  readonly #message: HttpResponse;
 
-  constructor(url: string, { status, headers, body }: HttpResponse) {
+  constructor(url: string, message: HttpResponse, redirected: boolean) {
+    const { status, headers } = message;
     this.url = url;
     this.status = status;
     this.headers = new Headers(headers);
-    this.#bytes = bytesOf(body);
+    this.statusText = STATUS_CODES[status] ?? '';
+    this.redirected = redirected;
+    this.#message = message;
   }
 
   get ok(): boolean {
     return this.status >= 200 && this.status < 300;
   }
 
-  get body(): never {
-    throw new NotSimulated('response.body', 'take text(), json() or arrayBuffer()');
+  /** It can only be cancelled. */
+  get body(): object {
+    const refuse = (): never => {
+      throw new NotSimulated('response.body', 'take text(), json() or arrayBuffer()');
+    };
+    const readers = ['getReader', 'pipeThrough', 'pipeTo', 'tee', 'values', Symbol.asyncIterator];
+    return {
+      ...Object.fromEntries(readers.map((name) => [name, refuse] as const)),
+      cancel: () => this.#read(() => {}),
+    };
+  }
+
+  clone(): Response {
+    if (this.bodyUsed) throw new TypeError('Response.clone: Body has already been consumed.');
+    return new Response(this.url, this.#message, this.redirected);
   }
 
   text(): SimulatedPromise<string> {
@@ -51,7 +68,7 @@ class Response {
     return new SimulatedPromise<T>((resolve) => {
       if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
       this.bodyUsed = true;
-      resolve(as(this.#bytes));
+      resolve(as(bytesOf(this.#message.body)));
     });
   }
 }
@@ -60,52 +77,91 @@ export interface FetchOptions {
   readonly method?: string;
   readonly headers?: unknown;
   readonly body?: unknown;
+  readonly redirect?: 'follow' | 'manual' | 'error';
   readonly signal?: AbortSignal | null;
 }
 
 type Fetch = (target: string | URL, options?: FetchOptions) => SimulatedPromise<object>;
 
+const REDIRECTS = new Set([301, 302, 303, 307, 308]);
+const MOST_REDIRECTS = 20;
+
 /** `fetch` between the services of the cluster. */
 export function fetchOver(client: HttpClient): Fetch {
   return (target: string | URL, options: FetchOptions = {}): SimulatedPromise<Response> =>
     new SimulatedPromise((resolve, reject) => {
-      const { signal, method, body } = options;
-      const url = new URL(target);
+      const { signal, redirect = 'follow' } = options;
       if (signal?.aborted === true) throw signal.reason;
-      if (body !== undefined && body !== null && !isComplete(body)) {
-        throw new NotSimulated('a body that is a stream or a form', 'give a text or bytes');
-      }
-      const data = body === undefined || body === null ? undefined : bodyOf(bytesIn(body));
-      const request = {
-        method: methodOf({ path: '', method: method ?? 'GET' }),
-        path: `${url.pathname}${url.search}`,
-        ...(options.headers === undefined ? {} : { headers: headersOf(options.headers) }),
-        ...(data === undefined ? {} : { body: data }),
-      };
-      const giveUp = client.ask(url, request, {
-        response: (response) => {
-          signal?.removeEventListener('abort', abort);
-          resolve(new Response(url.href, response));
-        },
-        error: (cause) => {
-          signal?.removeEventListener('abort', abort);
-          reject(new TypeError('fetch failed', { cause }));
-        },
-      });
-      function abort(): void {
+      let giveUp: () => void;
+      const abort = (): void => {
         giveUp();
         reject(signal?.reason);
-      }
+      };
+      const fail = (cause: Error): void => {
+        signal?.removeEventListener('abort', abort);
+        reject(new TypeError('fetch failed', { cause }));
+      };
+      const ask = (url: URL, content: Content, redirects: number): void => {
+        const take = (response: HttpResponse): void => {
+          const location = response.headers?.['location'];
+          if (!REDIRECTS.has(response.status) || location === undefined || redirect === 'manual') {
+            signal?.removeEventListener('abort', abort);
+            resolve(new Response(url.href, response, redirects > 0));
+          } else if (redirect === 'error') fail(new Error('unexpected redirect'));
+          else if (redirects === MOST_REDIRECTS) fail(new Error('redirect count exceeded'));
+          else if (!URL.canParse(location, url.href)) fail(new TypeError('Invalid URL'));
+          else {
+            const next = new URL(location, url);
+            ask(
+              next,
+              afterRedirect(content, response.status, next.origin === url.origin),
+              redirects + 1,
+            );
+          }
+        };
+        const request = { ...content, path: `${url.pathname}${url.search}` };
+        giveUp = client.ask(url, request, { response: take, error: fail });
+      };
+      ask(new URL(target), contentOf(options), 0);
       signal?.addEventListener('abort', abort, { once: true });
     });
 }
 
-function isComplete(body: unknown): body is string | Uint8Array | URLSearchParams {
-  return typeof body === 'string' || ArrayBuffer.isView(body) || body instanceof URLSearchParams;
+type Content = Omit<HttpRequest, 'path'>;
+
+function contentOf({ method: given = 'GET', headers, body }: FetchOptions): Content {
+  const method = given.toUpperCase();
+  const { host: _, ...own } = headersOf(headers);
+  if (body === undefined || body === null) return { method, headers: own };
+  if (method === 'GET' || method === 'HEAD')
+    throw new TypeError('Request with GET/HEAD method cannot have body.');
+  if (!isComplete(body))
+    throw new NotSimulated('a body that is a stream or a form', 'give a text or bytes');
+  if (ArrayBuffer.isView(body)) return { method, headers: own, body: bodyOf(body) };
+  const type = typeof body === 'string' ? 'text/plain' : 'application/x-www-form-urlencoded';
+  return {
+    method,
+    headers: { 'content-type': `${type};charset=UTF-8`, ...own },
+    body: String(body),
+  };
 }
 
-function bytesIn(body: string | Uint8Array | URLSearchParams): string | Uint8Array {
-  return body instanceof URLSearchParams ? String(body) : body;
+/** Some redirects turn a request into a GET, and credentials stay with their origin. */
+function afterRedirect(content: Content, status: number, isSameOrigin: boolean): Content {
+  const becomesGet =
+    status === 303 ? content.method !== 'HEAD' : status < 303 && content.method === 'POST';
+  const isDropped = (name: string): boolean =>
+    name.startsWith('content-')
+      ? becomesGet
+      : !isSameOrigin && ['authorization', 'proxy-authorization', 'cookie'].includes(name);
+  const headers = Object.fromEntries(
+    Object.entries(content.headers ?? {}).filter(([name]) => !isDropped(name)),
+  );
+  return becomesGet ? { method: 'GET', headers } : { ...content, headers };
+}
+
+function isComplete(body: unknown): body is string | Uint8Array | URLSearchParams {
+  return typeof body === 'string' || ArrayBuffer.isView(body) || body instanceof URLSearchParams;
 }
 
 /** `AbortSignal`, whose time-outs take virtual time. */

@@ -1,11 +1,15 @@
-import { EventEmitter } from 'node:events';
-import { bodyOf } from './body.ts';
+import type { RequestOptions } from 'node:http';
+import { isIPv6 } from 'node:net';
+import { urlToHttpOptions } from 'node:url';
+import { onAbort } from './abortable.ts';
+import { callbackIn } from './chunk.ts';
 import { type Connection, connectionError } from './connection.ts';
 import type { Connections } from './connections.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
-import { headersOf, IncomingMessage } from './http-message.ts';
+import { headersOf, HttpSocket, IncomingMessage } from './http-message.ts';
 import { jobs } from './jobs.ts';
-import type { Timers } from './timers.ts';
+import { OutgoingMessage } from './outgoing-message.ts';
+import type { Timeout, Timers } from './timers.ts';
 
 interface Answer {
   response(response: HttpResponse): void;
@@ -58,87 +62,89 @@ export class HttpClient {
         end(() => answer.error(error));
       },
     });
-    connection.send(request);
+    connection.send({ ...request, headers: { host: url.host, ...request.headers } });
     return () => end(() => connection.destroy());
   }
 }
 
 /** `http.request` and `http.get`. */
 export function requestsOver(client: HttpClient, timers: Timers): object {
-  class ClientRequest extends EventEmitter {
-    destroyed = false;
+  class ClientRequest extends OutgoingMessage {
+    readonly method: string;
+    readonly path: string;
     readonly #url: URL;
-    readonly #method: string | undefined;
-    readonly #headers: Record<string, string>;
-    readonly #chunks: Buffer[] = [];
     #giveUp = () => {};
+    #timeout: Timeout | undefined;
+    #isAnswered = false;
 
     constructor(...args: unknown[]) {
       super();
-      const options = Object.assign(
-        {},
-        ...args.filter((one) => typeof one === 'object' && !(one instanceof URL)),
-      ) as Record<string, unknown>;
       const [first] = args;
-      const { hostname, host, port = 80, path = '/', method, headers, timeout } = options;
-      const address = typeof first === 'string' || first instanceof URL ? String(first) : undefined;
+      const hasUrl = typeof first === 'string' || first instanceof URL;
+      const options = Object.assign(
+        hasUrl ? urlToHttpOptions(new URL(first)) : {},
+        ...args.slice(hasUrl ? 1 : 0).filter((one) => typeof one === 'object'),
+      ) as RequestOptions;
+      const { protocol, hostname, host, port, path, method, headers, timeout } = options;
+      const name = hostname || host || 'localhost';
       this.#url = new URL(
-        address ?? `http://${String(hostname ?? host)}:${String(port)}${String(path)}`,
+        `${protocol ?? 'http:'}//${isIPv6(name) ? `[${name}]` : name}:${port ?? ''}`,
       );
-      this.#method = method as string | undefined;
-      this.#headers = headersOf(headers);
-      const listener = args.find((one) => typeof one === 'function');
-      if (listener !== undefined) this.once('response', listener as () => void);
-      if (typeof timeout === 'number') this.setTimeout(timeout);
-    }
-
-    setHeader(name: string, value: unknown): this {
-      this.#headers[name.toLowerCase()] = String(value);
-      return this;
+      this.path = path || '/';
+      this.method = (method || 'GET').toUpperCase();
+      for (const header of Object.entries(headersOf(headers))) this.setHeader(...header);
+      const listener = callbackIn(args);
+      if (listener !== undefined) this.once('response', listener);
+      if (timeout !== undefined) this.setTimeout(timeout);
+      this.once(
+        'close',
+        onAbort(options, (error) => this.destroy(error)),
+      );
     }
 
     setTimeout(ms: number, listener?: () => void): this {
       if (listener !== undefined) this.once('timeout', listener);
-      const timeout = timers.set('timeout', () => this.emit('timeout'), ms);
-      this.once('close', () => timeout.close());
+      this.#timeout?.close();
+      if (ms > 0 && !this.destroyed)
+        this.#timeout = timers.set('timeout', () => this.emit('timeout'), ms);
       return this;
     }
 
-    write(chunk: string | Uint8Array): boolean {
-      this.#chunks.push(Buffer.from(chunk as string));
-      return true;
-    }
-
-    end(chunk?: unknown): this {
-      if (typeof chunk === 'string' || chunk instanceof Uint8Array) this.write(chunk);
-      const { pathname, search, hostname } = this.#url;
-      const request = {
-        ...(this.#method === undefined ? {} : { method: this.#method }),
-        path: `${pathname}${search}`,
-        headers: this.#headers,
-        ...(this.#chunks.length === 0 ? {} : { body: bodyOf(Buffer.concat(this.#chunks)) }),
-      };
-      this.#giveUp = client.ask(this.#url, request, {
-        response: (response) => {
-          this.emit('response', new IncomingMessage(hostname, response));
-          this.emit('close');
-        },
-        error: (error) => this.#fail(error),
-      });
-      return this;
+    abort(): void {
+      this.destroy();
     }
 
     destroy(error?: Error): this {
       if (this.destroyed) return this;
+      this.destroyed = true;
       this.#giveUp();
-      jobs.addTick(() => this.#fail(error ?? connectionError('ECONNRESET', 'socket hang up')));
+      this.#timeout?.close();
+      const failure =
+        error ?? (this.#isAnswered ? undefined : connectionError('ECONNRESET', 'socket hang up'));
+      jobs.addTick(() => {
+        if (failure !== undefined) this.emit('error', failure);
+        this.emit('close');
+      });
       return this;
     }
 
-    #fail(error: Error): void {
-      this.destroyed = true;
-      this.emit('error', error);
-      this.emit('close');
+    protected transmit(content: Pick<HttpRequest, 'body'>): void {
+      const request = {
+        method: this.method,
+        path: this.path,
+        headers: this.getHeaders(),
+        ...content,
+      };
+      this.#giveUp = client.ask(this.#url, request, {
+        response: (message) => {
+          const response = new IncomingMessage(new HttpSocket(this.#url.hostname), message);
+          this.#isAnswered = true;
+          this.#timeout?.close();
+          for (const last of ['end', 'close']) response.once(last, () => this.destroy());
+          if (!this.emit('response', response)) response.resume();
+        },
+        error: (error) => this.destroy(error),
+      });
     }
   }
 

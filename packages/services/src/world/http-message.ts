@@ -1,83 +1,87 @@
 import { EventEmitter } from 'node:events';
+import { STATUS_CODES } from 'node:http';
 import { bytesOf } from './body.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { jobs } from './jobs.ts';
-import { SimulatedPromise } from './promise.ts';
+import { Readable } from './readable.ts';
+
+/** The part of a connection that an HTTP message shows. */
+export class HttpSocket extends EventEmitter {
+  destroyed = false;
+  readonly remoteAddress: string;
+  readonly #hangUp: () => void;
+
+  constructor(remoteAddress: string, hangUp = () => {}) {
+    super();
+    this.remoteAddress = remoteAddress;
+    this.#hangUp = hangUp;
+  }
+
+  destroy(): this {
+    if (this.destroyed) return this;
+    this.destroyed = true;
+    this.#hangUp();
+    jobs.addTick(() => this.emit('close'));
+    return this;
+  }
+}
 
 /** An incoming HTTP message: a request at a server, a response at a client. Its body arrives when the service reads it. */
-export class IncomingMessage extends EventEmitter {
+export class IncomingMessage extends Readable {
   readonly httpVersion = '1.1';
+  readonly complete = true;
   readonly headers: Readonly<Record<string, string>>;
   readonly method: string | undefined;
   readonly url: string | undefined;
   readonly statusCode: number | undefined;
-  readonly socket: { readonly remoteAddress: string };
-  complete = false;
-  readonly #body: Buffer;
-  #encoding: BufferEncoding | undefined;
-  #flows = false;
+  readonly statusMessage: string | undefined;
+  readonly socket: HttpSocket;
 
-  constructor(from: string, message: HttpRequest | HttpResponse) {
+  constructor(socket: HttpSocket, message: HttpRequest | HttpResponse) {
     super();
-    this.headers = message.headers ?? {};
-    this.socket = { remoteAddress: from };
-    this.#body = bytesOf(message.body);
+    const body = bytesOf(message.body);
+    this.headers = {
+      ...(body.length > 0 && { 'content-length': String(body.length) }),
+      ...headersOf(message.headers),
+    };
+    this.socket = socket;
+    this.push(body);
+    this.push(null);
     if ('path' in message) {
       this.url = message.path;
       this.method = methodOf(message);
-    } else this.statusCode = message.status;
+    } else {
+      this.statusCode = message.status;
+      this.statusMessage = STATUS_CODES[message.status];
+    }
   }
 
   get connection() {
     return this.socket;
   }
 
-  override on(name: string, listener: (...args: never[]) => void): this {
-    super.on(name, listener as (...args: unknown[]) => void);
-    if (name === 'data') this.resume();
+  destroy(error?: Error): this {
+    if (this.readable) this.socket.destroy();
+    this.#close(error);
     return this;
   }
 
-  override addListener(name: string, listener: (...args: never[]) => void): this {
-    return this.on(name, listener);
+  protected afterEnd(): void {
+    this.#close();
   }
 
-  setEncoding(encoding: BufferEncoding): this {
-    this.#encoding = encoding;
-    return this;
+  /** The service can still answer, as it does when a body is too long. */
+  protected override afterLoop(): void {
+    this.#close();
   }
 
-  resume(): this {
-    if (this.#flows) return this;
-    this.#flows = true;
+  #close(error?: Error): void {
+    if (this.destroyed) return;
+    this.markDestroyed(error);
     jobs.addTick(() => {
-      if (this.#body.length > 0) this.emit('data', this.#chunk());
-      this.complete = true;
-      this.emit('end');
+      if (error !== undefined && this.listenerCount('error') > 0) this.emit('error', error);
+      this.emit('close');
     });
-    return this;
-  }
-
-  destroy(): this {
-    return this;
-  }
-
-  [Symbol.asyncIterator]() {
-    this.#flows = true;
-    let chunks = this.#body.length > 0 ? [this.#chunk()] : [];
-    const next = () => {
-      const [value] = chunks;
-      chunks = [];
-      this.complete ||= value === undefined;
-      return SimulatedPromise.resolve(
-        value === undefined ? { done: true, value } : { done: false, value },
-      );
-    };
-    return { next, return: () => SimulatedPromise.resolve({ done: true, value: undefined }) };
-  }
-
-  #chunk(): Buffer | string {
-    return this.#encoding === undefined ? this.#body : this.#body.toString(this.#encoding);
   }
 }
 

@@ -1,88 +1,13 @@
 import { EventEmitter } from 'node:events';
-import { bodyOf } from './body.ts';
-import { connectionError } from './connection.ts';
+import { type Connection, connectionError } from './connection.ts';
 import type { Connections } from './connections.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
-import { headersOf, IncomingMessage } from './http-message.ts';
+import { HttpSocket, IncomingMessage } from './http-message.ts';
 import { jobs } from './jobs.ts';
 import { targetOf } from './net.ts';
+import { ServerResponse } from './server-response.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
-
-/** A server's response. It is sent as a whole when the service ends it. */
-export class ServerResponse extends EventEmitter {
-  statusCode = 200;
-  statusMessage = '';
-  headersSent = false;
-  writableEnded = false;
-  readonly #answer: (response: HttpResponse) => void;
-  readonly #headers: Record<string, string> = {};
-  readonly #chunks: Buffer[] = [];
-
-  constructor(answer: (response: HttpResponse) => void) {
-    super();
-    this.#answer = answer;
-  }
-
-  get finished(): boolean {
-    return this.writableEnded;
-  }
-
-  setHeader(name: string, value: unknown): this {
-    this.#headers[name.toLowerCase()] = String(value);
-    return this;
-  }
-
-  getHeader(name: string): string | undefined {
-    return this.#headers[name.toLowerCase()];
-  }
-
-  getHeaders(): Readonly<Record<string, string>> {
-    return this.#headers;
-  }
-
-  hasHeader(name: string): boolean {
-    return this.getHeader(name) !== undefined;
-  }
-
-  removeHeader(name: string): void {
-    delete this.#headers[name.toLowerCase()];
-  }
-
-  writeHead(status: number, ...rest: unknown[]): this {
-    this.statusCode = status;
-    Object.assign(this.#headers, headersOf(rest.find((one) => typeof one === 'object')));
-    this.headersSent = true;
-    return this;
-  }
-
-  write(chunk: string | Uint8Array): boolean {
-    this.headersSent = true;
-    this.#chunks.push(Buffer.from(chunk as string));
-    return true;
-  }
-
-  end(...args: unknown[]): this {
-    if (this.writableEnded) return this;
-    const [chunk] = args;
-    if (typeof chunk === 'string' || chunk instanceof Uint8Array) this.write(chunk);
-    this.writableEnded = true;
-    this.headersSent = true;
-    const hasHeaders = Object.keys(this.#headers).length > 0;
-    this.#answer({
-      status: this.statusCode,
-      ...(hasHeaders ? { headers: { ...this.#headers } } : {}),
-      ...(this.#chunks.length === 0 ? {} : { body: bodyOf(Buffer.concat(this.#chunks)) }),
-    });
-    const callback = args.find((one) => typeof one === 'function') as (() => void) | undefined;
-    if (callback !== undefined) this.once('finish', callback);
-    jobs.addTick(() => {
-      this.emit('finish');
-      this.emit('close');
-    });
-    return this;
-  }
-}
 
 /** The HTTP servers of one service, by their ports. */
 export class HttpServers {
@@ -111,7 +36,7 @@ export class HttpServers {
   ): boolean {
     const [first] = this.#servers.values();
     const server = request.port === undefined ? first : this.#servers.get(request.port);
-    server?.take('client', request, answer);
+    server?.take(request, answer);
     return server !== undefined;
   }
 }
@@ -122,6 +47,8 @@ class HttpServer extends EventEmitter {
   keepAliveTimeout = 5000;
   readonly #connections: Connections;
   readonly #servers: Map<number, HttpServer>;
+  /** Open connection → whether a request on it waits for its response. */
+  readonly #isBusy = new Map<HttpSocket, boolean>();
   #port = 0;
 
   constructor(connections: Connections, servers: Map<number, HttpServer>) {
@@ -130,36 +57,59 @@ class HttpServer extends EventEmitter {
     this.#servers = servers;
   }
 
-  take(from: string, request: HttpRequest, answer: (response: HttpResponse) => void) {
-    const incoming = new IncomingMessage(from, request);
-    const response = new ServerResponse(answer);
+  #serve(socket: HttpSocket, request: HttpRequest, answer: (response: HttpResponse) => void): void {
+    const headers = { host: `localhost:${this.#port}`, ...request.headers };
+    const incoming = new IncomingMessage(socket, { ...request, headers });
+    this.#isBusy.set(socket, true);
+    const response = new ServerResponse(incoming, (answered) => {
+      this.#isBusy.set(socket, false);
+      answer(answered);
+      if (!this.listening) socket.destroy();
+    });
     this.emit('request', incoming, response);
-    return { incoming, response };
+  }
+
+  /** Takes a request of a test's client, which has a connection of its own. */
+  take(request: HttpRequest, answer: (response: HttpResponse) => void): void {
+    let outcome: HttpResponse = { status: 0, body: 'ECONNRESET' };
+    const socket = this.#open('client', () => answer(outcome));
+    this.#serve(socket, request, (response) => {
+      outcome = response;
+      socket.destroy();
+    });
+  }
+
+  #accept(connection: Connection): void {
+    const socket = this.#open(connection.peer, () => connection.end());
+    connection.listen({
+      part: (part) => {
+        if (!socket.destroyed)
+          this.#serve(socket, part as HttpRequest, (response) => connection.send(response));
+      },
+      ended: () => socket.destroy(),
+      broken: () => socket.destroy(),
+    });
+  }
+
+  #open(peer: string, hangUp: () => void): HttpSocket {
+    const socket = new HttpSocket(peer, () => {
+      hangUp();
+      this.#isBusy.delete(socket);
+      this.#closeIfDone();
+    });
+    this.#isBusy.set(socket, false);
+    return socket;
+  }
+
+  #closeIfDone(): void {
+    if (!this.listening && this.#isBusy.size === 0) jobs.addTick(() => this.emit('close'));
   }
 
   listen(...args: unknown[]): this {
-    const { port, listener } = targetOf(args);
+    const { port: wanted, listener } = targetOf(args);
+    const port = this.#connections.portFor(wanted);
     if (listener !== undefined) this.once('listening', listener);
-    this.listening = this.#connections.listen(port, (connection) => {
-      let current: ReturnType<HttpServer['take']> | undefined;
-      const abandon = () => {
-        if (current?.response.writableEnded !== false) return;
-        current.incoming.emit('aborted');
-        current.incoming.emit('close');
-        current.response.emit('close');
-      };
-      connection.listen({
-        part: (part) => {
-          const answer = (response: HttpResponse) => connection.send(response);
-          current = this.take(connection.peer, part as HttpRequest, answer);
-        },
-        ended: () => {
-          abandon();
-          connection.end();
-        },
-        broken: abandon,
-      });
-    });
+    this.listening = this.#connections.listen(port, (connection) => this.#accept(connection));
     if (this.listening) {
       this.#port = port;
       this.#servers.set(port, this);
@@ -180,11 +130,18 @@ class HttpServer extends EventEmitter {
     this.#servers.delete(this.#port);
     this.listening = false;
     if (callback !== undefined) this.once('close', callback);
-    jobs.addTick(() => this.emit('close'));
+    this.#closeIfDone();
+    this.closeIdleConnections();
     return this;
   }
 
-  closeAllConnections(): void {}
+  closeIdleConnections(): void {
+    for (const [socket, isBusy] of this.#isBusy) if (!isBusy) socket.destroy();
+  }
+
+  closeAllConnections(): void {
+    for (const socket of this.#isBusy.keys()) socket.destroy();
+  }
 
   setTimeout(): this {
     return this;

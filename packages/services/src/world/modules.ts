@@ -1,6 +1,8 @@
-import events from 'node:events';
 import util from 'node:util';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
+import { eventsModule } from './events.ts';
+import { jobs } from './jobs.ts';
+import { Steps } from './steps.ts';
 import type { Timers } from './timers.ts';
 import { type Abortable, abortable } from './abortable.ts';
 
@@ -49,19 +51,31 @@ export function moduleFor(name: string, world: Parts): unknown {
   const { setTimeout, setInterval, setImmediate, clearTimeout } = globals;
   switch (name) {
     case 'timers':
-      return { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval: clearTimeout };
+      return {
+        setTimeout,
+        setInterval,
+        setImmediate,
+        clearTimeout,
+        clearInterval: clearTimeout,
+        clearImmediate: clearTimeout,
+      };
     case 'timers/promises': {
-      const wait = (delayMs?: number, value?: unknown, options: Abortable = {}) =>
-        abortable(options, (resolve) => {
-          const timer = timers.set('timeout', () => resolve(value), delayMs);
-          return () => timer.close();
-        });
-      const waitImmediate = (value: unknown) => wait(0, value);
+      const waiting =
+        (kind: 'timeout' | 'immediate') =>
+        (delayMs?: number, value?: unknown, options: Abortable = {}) =>
+          abortable(options, (resolve) => {
+            const timer = timers.set(kind, () => resolve(value), delayMs);
+            return () => timer.close();
+          });
+      const wait = waiting('timeout');
+      const waitImmediate = (value: unknown, options?: Abortable) =>
+        waiting('immediate')(0, value, options);
       const every = (delayMs?: number, value?: unknown, options?: Abortable) => ({
-        [Symbol.asyncIterator]: () => ({
-          next: () => wait(delayMs, { done: false, value }, options),
-          return: () => SimulatedPromise.resolve({ done: true, value: undefined }),
-        }),
+        [Symbol.asyncIterator]: () =>
+          new Steps((steps) => {
+            const timer = timers.set('interval', () => steps.add(value), delayMs);
+            return () => timer.close();
+          }, options),
       });
       return {
         setTimeout: wait,
@@ -74,13 +88,15 @@ export function moduleFor(name: string, world: Parts): unknown {
       };
     }
     case 'events':
-      // The module is the class itself.
-      return new Proxy(events, {
-        get: (target, member) =>
-          member === 'once' ? once : (Reflect.get(target, member) as unknown),
-      });
+      return eventsModule;
     case 'util':
-      return { ...util, promisify: promisifyWith(timers, setTimeout) };
+      return {
+        ...util,
+        callbackify,
+        promisify: Object.assign(promisifyWith(timers, setTimeout), {
+          custom: util.promisify.custom,
+        }),
+      };
     case 'os':
       return {
         hostname: () => world.id,
@@ -127,20 +143,14 @@ function absent(name: string): Members {
   return Object.create(members) as Members;
 }
 
-function once(
-  emitter: events.EventEmitter,
-  name: string,
-  options: Abortable = {},
-): SimulatedPromise<unknown[]> {
-  return abortable(options, (resolve, reject) => {
-    const arrived = (...args: unknown[]) => {
-      emitter.off('error', reject);
-      resolve(args);
-    };
-    emitter.once(name, arrived);
-    if (name !== 'error') emitter.once('error', reject);
-    return () => emitter.off(name, arrived).off('error', reject);
-  });
+function callbackify(call: (...args: unknown[]) => PromiseLike<unknown>) {
+  return function callingBack(this: unknown, ...args: unknown[]): void {
+    const tell = args.pop() as (error: unknown, value?: unknown) => void;
+    call.apply(this, args).then(
+      (value) => jobs.addTick(() => tell(null, value)),
+      (error: unknown) => jobs.addTick(() => tell(error)),
+    );
+  };
 }
 
 /** `promisify(setTimeout)` takes the delay first, as in Node.js. */
@@ -149,14 +159,13 @@ function promisifyWith(timers: Timers, setTimeout: unknown) {
     call === setTimeout
       ? (delayMs: number, value?: unknown) =>
           new SimulatedPromise((resolve) => timers.set('timeout', () => resolve(value), delayMs))
-      : promisify(call);
+      : ((Reflect.get(call, util.promisify.custom) as unknown) ?? promisify(call));
 }
 
 function promisify(call: (...args: unknown[]) => unknown) {
   return function promised(this: unknown, ...args: unknown[]) {
     return new SimulatedPromise((resolve, reject) => {
-      const done = (error: unknown, value: unknown) =>
-        error === null || error === undefined ? resolve(value) : reject(error);
+      const done = (error: unknown, value: unknown) => (error ? reject(error) : resolve(value));
       call.call(this, ...args, done);
     });
   };

@@ -1,96 +1,137 @@
 import { EventEmitter } from 'node:events';
+import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { bodyOf, bytesOf } from './body.ts';
-import { chunksOf } from './chunks.ts';
+import { type Abortable, onAbort } from './abortable.ts';
+import { callbackIn, chunkIn, type Done, hasChunk } from './chunk.ts';
+import { codedError } from './coded-error.ts';
 import { type Connection, connectionError } from './connection.ts';
 import type { Connections } from './connections.ts';
 import type { Body } from './http-data.ts';
 import { jobs } from './jobs.ts';
+import { Readable } from './readable.ts';
 import type { Timeout, Timers } from './timers.ts';
 
 type Listener = (...args: unknown[]) => void;
 
+interface SocketOptions extends Abortable {
+  readonly allowHalfOpen?: boolean;
+  readonly timeout?: number;
+}
+
 /** Replaces `node:net`: streams of bytes to other services. */
 export function netOf(connections: Connections, timers: Timers): object {
-  class Socket extends EventEmitter {
+  class Socket extends Readable {
+    allowHalfOpen: boolean;
     connecting = false;
-    destroyed = false;
-    readyState = 'closed';
+    writableEnded = false;
     remoteAddress: string | undefined;
     remotePort: number | undefined;
     bytesRead = 0;
     bytesWritten = 0;
     #connection: Connection | undefined;
-    #encoding: BufferEncoding | undefined;
-    #unread: Buffer[] = [];
-    #isPaused = false;
-    #hasEnded = false;
-    #idleMs = 0;
+    /** Callbacks of writes that wait for the connection. */
+    readonly #waiting: Done[] = [];
+    #idleMs: number;
     #idle: Timeout | undefined;
+
+    constructor(given?: unknown) {
+      super();
+      const options = Object(given) as SocketOptions;
+      this.allowHalfOpen = options.allowHalfOpen ?? false;
+      this.#idleMs = options.timeout ?? 0;
+      this.once(
+        'close',
+        onAbort(options, (error) => jobs.addTick(() => this.destroy(error))),
+      );
+    }
+
+    get writable(): boolean {
+      return !this.destroyed && !this.writableEnded;
+    }
+
+    get readyState(): string {
+      if (this.connecting) return 'opening';
+      if (this.readable) return this.writable ? 'open' : 'readOnly';
+      return this.writable ? 'writeOnly' : 'closed';
+    }
 
     connect(...args: unknown[]): this {
       const { host, port, listener } = targetOf(args);
       if (listener !== undefined) this.once('connect', listener);
+      this.reopen();
+      this.writableEnded = false;
       this.connecting = true;
       this.adopt(connections.open(host, port), host, port);
+      this.#touch();
       return this;
     }
 
-    adopt(connection: Connection, host: string, port?: number): void {
+    adopt(connection: Connection, host: string, port: number): void {
       this.#connection = connection;
       this.remoteAddress = host;
       this.remotePort = port;
-      this.readyState = this.connecting ? 'opening' : 'open';
       connection.listen({
         opened: () => {
           this.connecting = false;
-          this.readyState = 'open';
+          this.#touch();
+          for (const action of this.#waiting.splice(0)) jobs.addTick(action);
           this.emit('connect');
           this.emit('ready');
         },
         part: (part) => this.#take(bytesOf(part as Body)),
-        ended: () => {
-          this.emit('end');
-          if (!this.#hasEnded) this.end();
-          this.#close();
-        },
+        ended: () => this.#take(null),
         broken: (error) => this.destroy(error),
       });
     }
 
-    write(data: string | Uint8Array, ...rest: unknown[]): boolean {
-      if (this.destroyed || this.#hasEnded) {
-        this.destroy(connectionError('EPIPE', 'write'));
+    write(...args: unknown[]): boolean {
+      const bytes = chunkIn(args);
+      const callback = callbackIn(args);
+      const error = this.#whyNotWritable();
+      if (callback !== undefined) this.#whenConnected((failure = error) => callback(failure));
+      if (error !== undefined) {
+        this.destroy(error);
         return false;
       }
-      const [encoding] = rest;
-      const isEncoded = typeof data === 'string' && typeof encoding === 'string';
-      const bytes = isEncoded ? Buffer.from(data, encoding as BufferEncoding) : data;
-      this.bytesWritten += Buffer.byteLength(bytes);
+      this.bytesWritten += bytes.length;
       this.#connection?.send(bodyOf(bytes));
       this.#touch();
-      const callback = rest.find((one) => typeof one === 'function') as (() => void) | undefined;
-      if (callback !== undefined) jobs.addTick(callback);
       return true;
     }
 
-    end(data?: unknown): this {
-      if (this.#hasEnded) return this;
-      if (typeof data === 'string' || data instanceof Uint8Array) this.write(data);
-      this.#hasEnded = true;
+    end(...args: unknown[]): this {
+      if (hasChunk(args)) this.write(chunkIn(args));
+      const callback = callbackIn(args);
+      if (callback !== undefined) this.#whenConnected(callback);
+      if (!this.writable) return this;
+      this.writableEnded = true;
       this.#connection?.end();
-      return this;
+      this.#whenConnected((error) => error ?? this.emit('finish'));
+      return this.readableEnded ? this.destroy() : this;
     }
 
+    /** As in TCP, the peer still gets what was written, and then the end. Only its further data is answered with a reset. */
     destroy(error?: Error): this {
       if (this.destroyed) return this;
-      this.#connection?.destroy();
-      this.#close(error);
+      const connection = this.#connection;
+      connection?.listen({ part: () => connection.destroy(), ended() {}, broken() {} });
+      if (this.connecting) connection?.destroy();
+      else connection?.end();
+      this.connecting = false;
+      this.markDestroyed(error);
+      for (const action of this.#waiting.splice(0))
+        jobs.addTick(() => action(error ?? this.#whyNotWritable()));
+      this.#idle?.close();
+      jobs.addTick(() => {
+        if (error !== undefined) this.emit('error', error);
+        this.emit('close', error !== undefined);
+      });
       return this;
     }
 
-    setEncoding(encoding: BufferEncoding): this {
-      this.#encoding = encoding;
-      return this;
+    resetAndDestroy(): this {
+      this.#connection?.destroy();
+      return this.destroy();
     }
 
     setTimeout(ms: number, listener?: () => void): this {
@@ -100,16 +141,9 @@ export function netOf(connections: Connections, timers: Timers): object {
       return this;
     }
 
-    pause(): this {
-      this.#isPaused = true;
-      return this;
-    }
+    cork(): void {}
 
-    resume(): this {
-      this.#isPaused = false;
-      for (const bytes of this.#unread.splice(0)) this.#take(bytes);
-      return this;
-    }
+    uncork(): void {}
 
     setNoDelay(): this {
       return this;
@@ -127,18 +161,30 @@ export function netOf(connections: Connections, timers: Timers): object {
       return this;
     }
 
-    [Symbol.asyncIterator]() {
-      return chunksOf(this);
+    protected afterEnd(): void {
+      if (this.writableEnded) this.destroy();
+      else if (!this.allowHalfOpen) this.end();
     }
 
-    #take(bytes: Buffer): void {
+    #take(bytes: Buffer | null): void {
       this.#touch();
-      if (this.#isPaused) {
-        this.#unread.push(bytes);
-        return;
-      }
-      this.bytesRead += bytes.length;
-      this.emit('data', this.#encoding === undefined ? bytes : bytes.toString(this.#encoding));
+      this.bytesRead += bytes?.length ?? 0;
+      this.push(bytes);
+      this.flow();
+    }
+
+    #whenConnected(action: Done): void {
+      if (this.connecting) this.#waiting.push(action);
+      else jobs.addTick(action);
+    }
+
+    #whyNotWritable(): Error | undefined {
+      if (this.writable) return undefined;
+      if (!this.writableEnded)
+        return codedError('ERR_STREAM_DESTROYED', 'Cannot call write after a stream was destroyed');
+      return this.readableEnded
+        ? connectionError('EPIPE', 'write')
+        : codedError('ERR_STREAM_WRITE_AFTER_END', 'write after end');
     }
 
     #touch(): void {
@@ -146,36 +192,33 @@ export function netOf(connections: Connections, timers: Timers): object {
       if (this.#idleMs <= 0 || this.destroyed) return;
       this.#idle = timers.set('timeout', () => this.emit('timeout'), this.#idleMs);
     }
-
-    #close(error?: Error): void {
-      if (this.destroyed) return;
-      this.destroyed = true;
-      this.readyState = 'closed';
-      this.#idle?.close();
-      jobs.addTick(() => {
-        if (error !== undefined) this.emit('error', error);
-        this.emit('close', error !== undefined);
-      });
-    }
   }
 
   class Server extends EventEmitter {
     listening = false;
     #port = 0;
+    #sockets = 0;
+    readonly #allowHalfOpen: boolean | undefined;
 
     constructor(...args: unknown[]) {
       super();
+      this.#allowHalfOpen = (Object(args[0]) as SocketOptions).allowHalfOpen;
       const listener = args.find((one) => typeof one === 'function');
       if (listener !== undefined) this.on('connection', listener as Listener);
     }
 
     listen(...args: unknown[]): this {
-      const { port, listener } = targetOf(args);
+      const { port: wanted, listener } = targetOf(args);
+      const port = connections.portFor(wanted);
       if (listener !== undefined) this.once('listening', listener);
       this.#port = port;
       const isFree = connections.listen(port, (connection) => {
-        const socket = new Socket();
-        socket.adopt(connection, connection.peer);
+        const socket = new Socket({ allowHalfOpen: this.#allowHalfOpen });
+        socket.adopt(connection, connection.peer, connections.portFor(0));
+        this.#sockets += 1;
+        socket.once('close', () => {
+          if (--this.#sockets === 0 && !this.listening) jobs.addTick(() => this.emit('close'));
+        });
         this.emit('connection', socket);
       });
       jobs.addTick(() => {
@@ -194,7 +237,7 @@ export function netOf(connections: Connections, timers: Timers): object {
       connections.close(this.#port);
       this.listening = false;
       if (callback !== undefined) this.once('close', callback);
-      jobs.addTick(() => this.emit('close'));
+      if (this.#sockets === 0) jobs.addTick(() => this.emit('close'));
       return this;
     }
 
@@ -207,14 +250,16 @@ export function netOf(connections: Connections, timers: Timers): object {
     }
   }
 
-  const connect = (...args: unknown[]) => new Socket().connect(...args);
+  const connect = (...args: unknown[]) => new Socket(args[0]).connect(...args);
   return {
     Socket,
     Server,
     connect,
     createConnection: connect,
     createServer: (...args: unknown[]) => new Server(...args),
-    isIP: () => 0,
+    isIP,
+    isIPv4,
+    isIPv6,
   };
 }
 

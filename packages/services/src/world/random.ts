@@ -18,10 +18,7 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = draw();
     return view;
   };
-  const randomBytes = (size: number, callback?: (error: null, bytes: Buffer) => void) => {
-    const bytes = fill(Buffer.alloc(size));
-    return callback === undefined ? bytes : callback(null, bytes);
-  };
+  const randomBytes = withOptionalCallback((size: number) => fill(Buffer.alloc(size)));
   const randomUUID = () => {
     const bytes = fill(Buffer.alloc(16));
     bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
@@ -39,7 +36,13 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
       throw new NotSimulated('crypto.subtle', 'take createHash of node:crypto');
     },
   };
-  const own = { randomBytes, randomUUID, randomInt, randomFillSync: fill, webcrypto };
+  const own = {
+    randomBytes,
+    randomUUID,
+    randomInt: withOptionalCallback(randomInt),
+    randomFillSync: fill,
+    webcrypto,
+  };
   return { ...crypto, ...DERIVATIONS, ...own, getRandomValues: fill };
 }
 
@@ -56,4 +59,11 @@ function withCallback(compute: (...args: never[]) => unknown) {
     const result = compute(...(args as never[]));
     jobs.add(() => callback(null, result));
   };
+}
+
+function withOptionalCallback(compute: (...args: never[]) => unknown) {
+  return (...args: unknown[]): unknown =>
+    typeof args.at(-1) === 'function'
+      ? withCallback(compute)(...args)
+      : compute(...(args as never[]));
 }

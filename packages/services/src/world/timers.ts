@@ -9,6 +9,7 @@ export class Timeout {
   readonly callback: Callback;
   readonly delayMs: number;
   readonly isRepeated: boolean;
+  isCleared = false;
 
   constructor(
     timers: Timers,
@@ -37,7 +38,7 @@ export class Timeout {
   }
 
   refresh(): this {
-    this.#timers.start(this);
+    if (!this.isCleared) this.#timers.start(this);
     return this;
   }
 
@@ -96,8 +97,9 @@ export class Timers {
       which instanceof Timeout
         ? which
         : [...this.#pending.values()].find((one) => one[Symbol.toPrimitive]() === number);
-    if (timeout === undefined || !this.#pending.delete(timeout.name)) return;
-    this.#context.cancelTimer(timeout.name);
+    if (timeout === undefined) return;
+    timeout.isCleared = true;
+    if (this.#pending.delete(timeout.name)) this.#context.cancelTimer(timeout.name);
   }
 
   fire(name: string): void {

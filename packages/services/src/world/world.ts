@@ -1,12 +1,13 @@
-import { format } from 'node:util';
+import { METHODS, STATUS_CODES } from 'node:http';
 import type { NodeContext } from '@netsplit/simulator';
 import { dateOn, performanceOn } from './clock.ts';
 import { Connections } from './connections.ts';
+import { consoleOf } from './console.ts';
 import { abortSignalOn, fetchOver } from './fetch.ts';
 import { HereOf } from './here.ts';
 import { HttpClient, requestsOver } from './http-client.ts';
 import { IncomingMessage } from './http-message.ts';
-import { HttpServers, ServerResponse } from './http-server.ts';
+import { HttpServers } from './http-server.ts';
 import { jobs } from './jobs.ts';
 import { moduleFor } from './modules.ts';
 import { netOf } from './net.ts';
@@ -14,6 +15,7 @@ import { isPacket } from './packet-message.ts';
 import { processOf } from './process.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { cryptoWith, mathWith } from './random.ts';
+import { ServerResponse } from './server-response.ts';
 import { Timers } from './timers.ts';
 
 type Callback = (...args: unknown[]) => unknown;
@@ -44,7 +46,11 @@ export class World {
       createServer: (...args: unknown[]) => this.#servers.create(...args),
       IncomingMessage,
       ServerResponse,
-      Agent: class Agent {},
+      METHODS,
+      STATUS_CODES,
+      Agent: class Agent {
+        destroy(): void {}
+      },
       globalAgent: {},
     };
     this.globals = globalsOf(context, env, this, client);
@@ -85,7 +91,6 @@ function globalsOf(
 ) {
   const now = () => context.now();
   const clearTimeout = (which: unknown) => timers.clear(which);
-  const print = (...args: unknown[]) => context.log(format(...args));
   const own = {
     Promise: SimulatedPromise,
     queueMicrotask: (callback: () => void) => jobs.add(callback),
@@ -105,7 +110,7 @@ function globalsOf(
     fetch: fetchOver(client),
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, env),
-    console: { log: print, info: print, warn: print, error: print, debug: print, trace: print },
+    console: consoleOf(context),
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),
     BroadcastChannel: refused('BroadcastChannel'),

@@ -1,0 +1,96 @@
+import { EventEmitter } from 'node:events';
+import { validateHeaderName, validateHeaderValue } from 'node:http';
+import { bodyOf } from './body.ts';
+import { callbackIn, chunkIn, hasChunk } from './chunk.ts';
+import { codedError } from './coded-error.ts';
+import type { Body } from './http-data.ts';
+import { jobs } from './jobs.ts';
+
+/** A client's request or a server's response. It is sent as a whole when the service ends it, and refuses what Node.js refuses. */
+export abstract class OutgoingMessage extends EventEmitter {
+  destroyed = false;
+  headersSent = false;
+  writableEnded = false;
+  readonly #headers: Record<string, string> = {};
+  readonly #chunks: Buffer[] = [];
+
+  protected abstract transmit(content: { readonly body?: Body }): void;
+
+  get finished(): boolean {
+    return this.writableEnded;
+  }
+
+  get writableFinished(): boolean {
+    return this.writableEnded;
+  }
+
+  setHeader(name: string, value: unknown): this {
+    this.expectNoHeadersSent('set');
+    validateHeaderName(name);
+    validateHeaderValue(name, value as string);
+    this.#headers[name.toLowerCase()] = String(value);
+    return this;
+  }
+
+  getHeader(name: string): string | undefined {
+    return this.#headers[name.toLowerCase()];
+  }
+
+  getHeaders(): Readonly<Record<string, string>> {
+    return { ...this.#headers };
+  }
+
+  hasHeader(name: string): boolean {
+    return this.getHeader(name) !== undefined;
+  }
+
+  removeHeader(name: string): void {
+    this.expectNoHeadersSent('remove');
+    delete this.#headers[name.toLowerCase()];
+  }
+
+  flushHeaders(): void {
+    this.headersSent = true;
+  }
+
+  write(...args: unknown[]): boolean {
+    const bytes = chunkIn(args);
+    const callback = callbackIn(args);
+    if (this.writableEnded) {
+      const error = codedError('ERR_STREAM_WRITE_AFTER_END', 'write after end');
+      if (callback !== undefined) jobs.addTick(() => callback(error));
+      if (!this.destroyed) jobs.addTick(() => this.emit('error', error));
+      return false;
+    }
+    this.flushHeaders();
+    this.#chunks.push(bytes);
+    if (callback !== undefined) jobs.addTick(callback);
+    return true;
+  }
+
+  end(...args: unknown[]): this {
+    if (hasChunk(args) || (args[0] === '' && !this.writableEnded)) this.write(chunkIn(args));
+    if (this.writableEnded) return this;
+    this.flushHeaders();
+    this.writableEnded = true;
+    if (this.destroyed) return this;
+    const callback = callbackIn(args);
+    if (callback !== undefined) this.once('finish', callback);
+    jobs.addTick(() => this.emit('finish'));
+    // The receiver reads no more bytes than the header announces.
+    const bytes = Buffer.concat(this.#chunks).subarray(
+      0,
+      Number(this.getHeader('content-length') ?? Infinity),
+    );
+    this.transmit(this.#chunks.length === 0 ? {} : { body: bodyOf(bytes) });
+    return this;
+  }
+
+  protected expectNoHeadersSent(verb: string): void {
+    if (!this.headersSent) return;
+    throw codedError(
+      'ERR_HTTP_HEADERS_SENT',
+      `Cannot ${verb} headers after they are sent to the client`,
+    );
+  }
+}

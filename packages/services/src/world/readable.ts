@@ -1,0 +1,130 @@
+import { EventEmitter } from 'node:events';
+import { StringDecoder } from 'node:string_decoder';
+import { codedError } from './coded-error.ts';
+import { jobs } from './jobs.ts';
+import { NotSimulated, SimulatedPromise } from './promise.ts';
+
+interface Writable {
+  write(chunk: unknown): unknown;
+  end(): unknown;
+}
+
+/** The reading side of a socket or of an HTTP message. As in Node.js, data waits until somebody reads it. */
+export abstract class Readable extends EventEmitter {
+  destroyed = false;
+  errored: Error | null = null;
+  readableEnded = false;
+  /** Null until the first reader or pause. */
+  readableFlowing: boolean | null = null;
+  #unread: Buffer[] = [];
+  #hasAll = false;
+  #decoder: StringDecoder | undefined;
+  /** Continues a `for await` that waits for data. */
+  #wake: (() => void) | undefined;
+
+  abstract destroy(error?: Error): this;
+
+  /** Called after the event `end`. */
+  protected abstract afterEnd(): void;
+
+  get readable(): boolean {
+    return !this.destroyed && !this.readableEnded;
+  }
+
+  override on(name: string, listener: (...args: never[]) => void): this {
+    if (name === 'readable')
+      throw new NotSimulated('the event readable', 'listen for data, or use for await');
+    super.on(name, listener as (...args: unknown[]) => void);
+    if (name === 'data' && this.readableFlowing !== false) this.resume();
+    return this;
+  }
+
+  override addListener(name: string, listener: (...args: never[]) => void): this {
+    return this.on(name, listener);
+  }
+
+  setEncoding(encoding: BufferEncoding): this {
+    this.#decoder = new StringDecoder(encoding);
+    return this;
+  }
+
+  pause(): this {
+    this.readableFlowing = false;
+    return this;
+  }
+
+  resume(): this {
+    this.readableFlowing = true;
+    jobs.addTick(() => this.flow());
+    return this;
+  }
+
+  pipe<Target extends Writable>(target: Target, { end = true } = {}): Target {
+    this.on('data', (chunk) => target.write(chunk)).resume();
+    if (end && this.readableEnded) jobs.addTick(() => target.end());
+    else if (end) this.once('end', () => target.end());
+    return target;
+  }
+
+  [Symbol.asyncIterator]() {
+    type Step = IteratorResult<unknown, undefined>;
+    // The loop throws the error instead.
+    this.pause().on('error', () => {});
+    const leave = (): Step => {
+      this.afterLoop();
+      return { done: true, value: undefined };
+    };
+    const step = (): Step | PromiseLike<Step> => {
+      const value = this.#take();
+      if (value !== undefined) return { done: false, value };
+      this.flow();
+      if (this.readableEnded) return leave();
+      if (this.destroyed)
+        throw this.errored ?? codedError('ERR_STREAM_PREMATURE_CLOSE', 'Premature close');
+      return new SimulatedPromise<void>((resolve) => (this.#wake = resolve)).then(step);
+    };
+    return { next: () => SimulatedPromise.try(step), return: () => SimulatedPromise.try(leave) };
+  }
+
+  /** Called when a `for await` is over. */
+  protected afterLoop(): void {
+    this.destroy();
+  }
+
+  /** Adds bytes, or the end with null. `flow` passes them on. */
+  protected push(bytes: Buffer | null): void {
+    if (bytes === null) this.#hasAll = true;
+    else if (bytes.length > 0) this.#unread.push(bytes);
+  }
+
+  protected flow(): void {
+    this.#wake?.();
+    while (this.readableFlowing === true && this.#take() !== undefined);
+    if (!this.#hasAll || this.#unread.length > 0 || !this.readable) return;
+    this.readableEnded = true;
+    this.emit('end');
+    this.afterEnd();
+  }
+
+  protected markDestroyed(error?: Error): void {
+    this.destroyed = true;
+    this.errored = error ?? null;
+    this.#unread = [];
+    this.#wake?.();
+  }
+
+  protected reopen(): void {
+    this.destroyed = this.readableEnded = this.#hasAll = false;
+    this.errored = null;
+  }
+
+  /** Emits and returns the next chunk, if there is one. */
+  #take(): Buffer | string | undefined {
+    const bytes = this.#unread.shift();
+    if (bytes === undefined) return undefined;
+    const chunk = this.#decoder?.write(bytes) ?? bytes;
+    if (chunk.length === 0) return this.#take();
+    this.emit('data', chunk);
+    return chunk;
+  }
+}

@@ -1,0 +1,78 @@
+import { connectionError } from './connection.ts';
+import { codedError } from './coded-error.ts';
+import type { HttpResponse } from './http-data.ts';
+import { headersOf, type HttpSocket, type IncomingMessage } from './http-message.ts';
+import { jobs } from './jobs.ts';
+import { OutgoingMessage } from './outgoing-message.ts';
+
+/** A server's response to one request. */
+export class ServerResponse extends OutgoingMessage {
+  statusCode = 200;
+  statusMessage = '';
+  readonly req: IncomingMessage;
+  readonly socket: HttpSocket;
+  readonly #answer: (response: HttpResponse) => void;
+  #sentStatus = 0;
+
+  constructor(request: IncomingMessage, answer: (response: HttpResponse) => void) {
+    super();
+    this.req = request;
+    this.socket = request.socket;
+    this.#answer = answer;
+    this.socket.on('close', this.#abandon);
+  }
+
+  writeHead(status: number, ...rest: unknown[]): this {
+    this.expectNoHeadersSent('write');
+    const code = Math.trunc(status);
+    if (!(code >= 100 && code <= 999))
+      throw codedError(
+        'ERR_HTTP_INVALID_STATUS_CODE',
+        `Invalid status code: ${status}`,
+        RangeError,
+      );
+    const headers = headersOf(rest.find((one) => typeof one === 'object'));
+    for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
+    this.statusCode = this.#sentStatus = code;
+    this.headersSent = true;
+    return this;
+  }
+
+  override flushHeaders(): void {
+    if (!this.headersSent) this.writeHead(this.statusCode);
+  }
+
+  destroy(): this {
+    if (!this.destroyed) this.socket.destroy();
+    return this;
+  }
+
+  protected transmit(content: Pick<HttpResponse, 'body'>): void {
+    if (this.socket.destroyed) return;
+    const status = this.#sentStatus;
+    const headers = this.getHeaders();
+    const hasBody = this.req.method !== 'HEAD' && status !== 204 && status !== 304;
+    this.socket.off('close', this.#abandon);
+    this.#answer({
+      status,
+      ...(Object.keys(headers).length > 0 && { headers }),
+      ...(hasBody && content),
+    });
+    jobs.addTick(() => {
+      // Node.js drops a body that nobody reads.
+      if (this.req.readableFlowing === null) this.req.resume();
+      this.#close();
+    });
+  }
+
+  readonly #abandon = (): void => {
+    if (this.req.readable) this.req.emit('aborted');
+    this.req.destroy(connectionError('ECONNRESET', 'aborted'));
+    this.#close();
+  };
+
+  #close(): void {
+    this.destroyed = true;
+    this.emit('close');
+  }
+}

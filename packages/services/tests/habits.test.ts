@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import type { Service } from '../src/index.ts';
+import { PRELUDE } from './habits/habit.ts';
+import { HTTP } from './habits/http.ts';
+import { SOCKETS } from './habits/sockets.ts';
+import { WAITING } from './habits/waiting.ts';
+import { running, serviceOf } from './service-in.ts';
+
+const HABITS = [...HTTP, ...SOCKETS, ...WAITING];
+
+/** One bundle serves all tests. */
+let service: Service | undefined;
+
+test.each(HABITS)('as in Node.js, %s', async (name, _body, result) => {
+  service ??= await serviceOf(`${PRELUDE}
+    import { here } from '@netsplit/services/here';
+    const habits = { ${HABITS.map(([key, body]) => `async '${key}'() { ${body}; return seen; }`).join()} };
+    here.onRequest((name) => habits[name]().catch((error) => error.code ?? error.name));
+  `);
+  expect(running(service, { count: 1 }).ask('n1', name)).toEqual(result);
+});

@@ -1,0 +1,215 @@
+import type { Habit } from './habit.ts';
+
+export const HTTP: readonly Habit[] = [
+  ['a service calls itself', `return text(await serve((q, r) => r.end('me')));`, 'me'],
+  ['port 0 is a free port', `return (await serve()) === (await serve());`, false],
+  [
+    'a second writeHead throws',
+    `await text(await serve((q, r) => { r.end(); try { r.writeHead(500); } catch (e) { seen.push(e.code); } }));`,
+    ['ERR_HTTP_HEADERS_SENT'],
+  ],
+  [
+    'a late setHeader throws',
+    `await text(await serve((q, r) => { r.write('a'); try { r.setHeader('a', 1); } catch (e) { seen.push(e.code); } r.end(); }));`,
+    ['ERR_HTTP_HEADERS_SENT'],
+  ],
+  [
+    'a late status is not sent',
+    `return (await fetch(await serve((q, r) => { r.write('a'); r.statusCode = 500; r.end(); }))).status;`,
+    200,
+  ],
+  [
+    'a second end with data is an error',
+    `await text(await serve((q, r) => { r.on('error', (e) => seen.push(e.code)); r.end('a'); r.end('b'); }));`,
+    ['ERR_STREAM_WRITE_AFTER_END'],
+  ],
+  [
+    'a later end with data is ignored',
+    `await text(await serve(async (q, r) => { r.on('error', see('error')); r.end('a');
+     await sleep(9); r.end('b'); }));
+     await sleep(40);`,
+    [],
+  ],
+  [
+    'a number is no body',
+    `return text(await serve((q, r) => { try { r.end(7); } catch (e) { r.end(e.code); } }));`,
+    'ERR_INVALID_ARG_TYPE',
+  ],
+  [
+    'an undefined status throws',
+    `return text(await serve((q, r) => { try { r.writeHead(undefined).end(); } catch (e) { r.end(e.code); } }));`,
+    'ERR_HTTP_INVALID_STATUS_CODE',
+  ],
+  [
+    '204 and HEAD have no body',
+    `const url = await serve((q, r) => r.writeHead(q.method === 'GET' ? 204 : 200).end('a'));
+     return [await text(url), await text(url, { method: 'HEAD' })];`,
+    ['', ''],
+  ],
+  [
+    'a short content-length cuts the body',
+    `return read(await answer(http.get(await serve((q, r) => r.setHeader('content-length', 2).end('éa'))).on('error', () => {})));`,
+    'é',
+  ],
+  [
+    'a request has a host and a length',
+    `return text(await serve((q, r) => r.end(q.headers.host.split(':')[0] + ' ' + q.headers['content-length'])), { method: 'PUT', body: 'é' });`,
+    '127.0.0.1 2',
+  ],
+  [
+    'a form has its type',
+    `return text(await serve((q, r) => r.end(q.headers['content-type'])), { method: 'PUT', body: new URLSearchParams('a=1') });`,
+    'application/x-www-form-urlencoded;charset=UTF-8',
+  ],
+  [
+    'fetch refuses a GET with a body',
+    `return text(await serve((q, r) => r.end()), { body: 'a' });`,
+    'TypeError',
+  ],
+  [
+    'fetch follows redirects',
+    `const url = await serve(async (q, r) => q.url === '/' ? r.end(q.method + await read(q)) : r.writeHead(+q.url.slice(1), { location: '/' }).end());
+     for (const status of [302, 307]) seen.push(await text(url + '/' + status, { method: 'POST', body: 'a' })); seen.push((await fetch(url + '/307', { redirect: 'manual' })).status);`,
+    ['GET', 'POSTa', 307],
+  ],
+  [
+    'fetch gives up a circle of redirects',
+    `return text(await serve((q, r) => r.writeHead(307, { location: '/' }).end()));`,
+    'TypeError',
+  ],
+  [
+    'a response has a status text and clones',
+    `const r = await fetch(await serve((q, r) => r.writeHead(404).end('a')));
+     return [r.statusText, await r.clone().text(), await r.text(), http.STATUS_CODES[503]];`,
+    ['Not Found', 'a', 'a', 'Service Unavailable'],
+  ],
+  [
+    'a body can be cancelled',
+    `await (await fetch(await serve((q, r) => r.end('a')))).body?.cancel();`,
+    [],
+  ],
+  [
+    'a destroyed response fails the fetch',
+    `return text(await serve((q, r) => r.destroy()));`,
+    'TypeError',
+  ],
+  [
+    'a destroyed request fails the fetch',
+    `return text(await serve((q) => q.destroy()));`,
+    'TypeError',
+  ],
+  [
+    'a destroyed socket fails the fetch',
+    `return text(await serve((q) => q.socket.destroy()));`,
+    'TypeError',
+  ],
+  [
+    'a closed server serves no more',
+    `const s = http.createServer((q, r) => r.end('a'));
+     const url = 'http://' + host + ':' + await listen(s);
+     await text(url); s.close();
+     await sleep(20);
+     return text(url);`,
+    'TypeError',
+  ],
+  [
+    'close waits for open requests',
+    `const s = http.createServer(async (q, r) => { s.close(see('closed'));
+     await sleep(9); seen.push('end'); r.end(); }); http.get({ host, port: await listen(s), agent: false });
+     await once(s, 'close');`,
+    ['end', 'closed'],
+  ],
+  [
+    'options override a URL',
+    `return read(await answer(http.get(await serve((q, r) => r.end(q.url)), { path: '/a' })));`,
+    '/a',
+  ],
+  [
+    'a request is sent once',
+    `await answer(http.get(await serve((q, r) => r.end(String(seen.push(1))))).end());
+     await sleep(30);`,
+    [1],
+  ],
+  [
+    'a signal aborts a request',
+    `await answer(http.get(await serve(() => {}), { signal: AbortSignal.timeout(20) }));`,
+    'ABORT_ERR',
+  ],
+  [
+    'a finished request is destroyed quietly',
+    `const q = http.get(await serve((q, r) => r.end()));
+     await read(await answer(q)); q.on('error', see('error')).destroy();
+     await sleep(9);`,
+    [],
+  ],
+  [
+    'a request fails once',
+    `const q = http.get(await serve(() => {})).on('error', see('error')); q.destroy(); q.destroy();
+     await sleep(30);`,
+    ['error'],
+  ],
+  [
+    'a timeout of 0 is none',
+    `await answer(http.get(await serve((q, r) => setTimeout(() => r.end(), 9)), { timeout: 0 }).on('timeout', see('timeout')));`,
+    [],
+  ],
+  [
+    'a request closes after its response ends',
+    `await once(http.get(await serve((q, r) => r.end('a')), (r) => r.on('data', see('data')).on('end', see('end'))), 'close');
+     return [...seen];`,
+    ['data', 'end'],
+  ],
+  [
+    'a proxy pipes bodies',
+    `const url = await serve((q, r) => q.pipe(r));
+     return text(await serve((q, r) => q.pipe(http.request(url, { method: 'PUT' }, (a) => a.pipe(r)))), { method: 'PUT', body: 'a' });`,
+    'a',
+  ],
+  [
+    'a body is read once',
+    `return text(await serve(async (q, r) => r.end(await read(q) + await read(q))), { method: 'PUT', body: 'a' });`,
+    'a',
+  ],
+  [
+    'a handler answers after it left the body',
+    `return text(await serve(async (q, r) => { for await (const _ of q) break; r.end('long'); }), { method: 'PUT', body: 'a' });`,
+    'long',
+  ],
+  [
+    'a request closes when its body is read',
+    `await text(await serve(async (q, r) => { await read(q.on('close', see('close')));
+     await sleep(9); seen.push('end'); r.end(); }), { method: 'PUT', body: 'a' });`,
+    ['close', 'end'],
+  ],
+  [
+    'a handler sees its client leave',
+    `let left;
+     const gone = new Promise((done) => (left = done));
+     const c = http.get(await serve((q, r) => { q.on('close', see('request')); r.on('close', see('response')).on('close', left); c.destroy(); })).on('error', () => {});
+     await gone;
+     await sleep(9);`,
+    ['response', 'request'],
+  ],
+  [
+    'a body is lost when its client has left',
+    `return new Promise(async (done) => { const c = http.request(await serve(async (q) => { c.destroy();
+     await sleep(90); done(read(q)); }), { method: 'PUT' }).on('error', () => {}).end('a'); });`,
+    'ECONNRESET',
+  ],
+  [
+    'a body waits for a late reader',
+    `return text(await serve(async (q, r) => { await sleep(9); q.on('data', () => {}).on('end', () => r.end('read')); }));`,
+    'read',
+  ],
+  [
+    'a handler reads after it has answered',
+    `await text(await serve(async (q, r) => { r.end(); seen.push(await read(q)); }), { method: 'PUT', body: 'a' });`,
+    ['a'],
+  ],
+  [
+    'a redirect to another origin drops credentials',
+    `const location = await serve((q, r) => r.end(typeof q.headers.authorization));
+     return text(await serve((q, r) => r.writeHead(307, { location }).end()), { headers: { authorization: 'a' } });`,
+    'undefined',
+  ],
+];

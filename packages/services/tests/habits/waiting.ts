@@ -1,0 +1,106 @@
+import type { Habit } from './habit.ts';
+
+export const WAITING: readonly Habit[] = [
+  [
+    'refresh leaves a cleared timer alone',
+    `const timer = setTimeout(see('fired'), 1); clearTimeout(timer); timer.refresh();
+     await sleep(20);`,
+    [],
+  ],
+  [
+    'a callback has its timer as this',
+    `setInterval(function () { seen.push(1); clearInterval(this); }, 1); await sleep(30);`,
+    [1],
+  ],
+  [
+    'timers of one delay keep their order',
+    `for (const n of [1, 2, 3, 4]) setTimeout(see(n), 5); await sleep(30);`,
+    [1, 2, 3, 4],
+  ],
+  [
+    'immediates keep their order',
+    `turn().then(see(1)); setImmediate(see(2)); timers.clearImmediate(setImmediate(see(3)));
+     await sleep(20);`,
+    [1, 2],
+  ],
+  [
+    'an interval ticks while its loop works',
+    `const from = Date.now();
+     for await (const _ of every(200)) { if (seen.push(1) === 3) break;
+     await sleep(150); } return Math.round((Date.now() - from) / 200);`,
+    3,
+  ],
+  [
+    'a sleep leaves no listener',
+    `const { signal } = new AbortController();
+     await sleep(1, 0, { signal });
+     return events.getEventListeners(signal, 'abort').length;`,
+    0,
+  ],
+  [
+    'once waits for a signal',
+    `setTimeout(() => {}, 50); return (await once(AbortSignal.timeout(5), 'abort'))[0].type;`,
+    'abort',
+  ],
+  [
+    'on iterates over events',
+    `const e = new EventEmitter(); setTimeout(() => { e.emit('x', 1); e.emit('x', 2); }, 1);
+     for await (const [n] of events.on(e, 'x')) if (seen.push(n) === 2) break;`,
+    [1, 2],
+  ],
+  [
+    'promisify takes a custom function',
+    `return util.promisify(Object.assign(() => {}, { [util.promisify.custom]: async () => 1 }))();`,
+    1,
+  ],
+  [
+    'callbackify calls back',
+    `return new Promise((done) => util.callbackify(async () => 1)((_, n) => done(n)));`,
+    1,
+  ],
+  [
+    'random numbers call back later',
+    `crypto.randomBytes(1, see('bytes')); seen.push('first');
+     await sleep(30); seen.push(await util.promisify(crypto.randomInt)(1));`,
+    ['first', 'bytes', 0],
+  ],
+  [
+    'the console has all methods',
+    `console.time('a'); console.assert(true); console.table([]); console.timeEnd('a');`,
+    [],
+  ],
+  [
+    'a generator finishes its finally block',
+    `async function* g() { try { yield 1; } finally { await 0; seen.push('released'); } } for await (const _ of g()) break;`,
+    ['released'],
+  ],
+  [
+    'a delegating generator ends',
+    `async function* g() { try { yield 1; } finally { await 0; seen.push(1); } } async function* h() { try { yield* g(); seen.push(0); } finally { await 0; seen.push(2); } } for await (const _ of h()) break;`,
+    [1, 2],
+  ],
+  [
+    'a retried loop forgets its error',
+    `for (const n of [1, 2]) try { for await (const _ of [0]) if (n === 1) throw n; seen.push('ok'); } catch { seen.push('failed'); }`,
+    ['failed', 'ok'],
+  ],
+  [
+    'await takes one turn',
+    `const run = async (n) => { await 0; seen.push(n);
+     return Promise.resolve(); }; run(1).then(see(5));
+     await Promise.resolve().then(see(2)).then(see(3)).then(see(4)).then(see(6)).then(see(7));`,
+    [1, 2, 3, 4, 5, 6, 7],
+  ],
+  [
+    'a generator queues calls of next',
+    `const g = (async function* () { await sleep(5); yield 1; yield 2; })();
+     return (await Promise.all([g.next(), g.next()])).map(({ value }) => value);`,
+    [1, 2],
+  ],
+  [
+    'for await waits for promises in a list',
+    `for await (const n of [sleep(5, 1), 2]) seen.push(n);`,
+    [1, 2],
+  ],
+  ['a dynamic import works', `return (await import('node:path')).sep;`, '/'],
+];
