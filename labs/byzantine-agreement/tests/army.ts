@@ -73,7 +73,7 @@ export function armyRules(advice: string): readonly Invariant<Generals>[] {
         report(...traced(cluster, sentence, act));
       };
     },
-    { advice },
+    { isTimed: true, advice },
   );
   const agreement = invariant<Generals>(
     'IC1: all loyal lieutenants obey the same order',
@@ -94,7 +94,7 @@ export function armyRules(advice: string): readonly Invariant<Generals>[] {
         decided.set(node, data.order);
       };
     },
-    { advice },
+    { isTimed: true, advice },
   );
   return [followsCommander, agreement, onlyOwnersSign()];
 }

@@ -176,6 +176,7 @@ const certificatesGoRoundForAWhile = invariant<AntiEntropy>(
     }
   },
   {
+    isTimed: true,
     advice:
       'Put a certificate aside when ACTIVE_MS have passed since its activation, also one that arrives after that. A dormant certificate is in no checksum, no digest and no update.',
   },

@@ -149,6 +149,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
     };
   },
   {
+    isTimed: true,
     advice:
       'Judge each contact once, when the next cycle begins. With feedback, a useful contact sets the counter back to 0. A contact that was not answered in its cycle was of no use, and an answer to an earlier contact, or about another rumour, says nothing of this one. To hear the rumour from others changes nothing.',
   },

@@ -135,7 +135,7 @@ export const viewRules = [
   viewsFollowEachOther,
   aViewIsAcknowledged,
   whoHasTheStateServes,
-  silenceDecides,
+  { ...silenceDecides, isTimed: true },
 ];
 
 const REPORT_COUNTS =

@@ -130,7 +130,10 @@ export const whoHearsNobodyStands = invariant<Raft>(
   'a server that hears no leader, and gives no vote, stands for election',
   (report, cluster) =>
     watchWaiting((act, of) => {
-      for (const node of serversOf(cluster)) {
+      const servers = serversOf(cluster);
+      // A single server stands and leads without a message.
+      if (servers.length === 1) return;
+      for (const node of servers) {
         const server = of(node);
         const waitedMs = act.atMs - (server.reset?.atMs ?? 0);
         if (waitedMs <= ELECTION_TIMEOUT_MAX_MS + SLACK_MS || !cluster.isUp(node)) continue;
@@ -142,7 +145,7 @@ export const whoHearsNobodyStands = invariant<Raft>(
         );
       }
     }),
-  { advice: `${RESET_ONLY} ${DRAW_AT_MOST}` },
+  { isTimed: true, advice: `${RESET_ONLY} ${DRAW_AT_MOST}` },
 );
 
 /** Blames one event only if a pending timer shows it. A server that counts ticks shows none. */

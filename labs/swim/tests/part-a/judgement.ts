@@ -84,6 +84,7 @@ export const everyProbeIsJudged = invariant<Swim>(
     };
   },
   {
+    isTimed: true,
     advice:
       'When the period is over, ask whether an ack came for this very probe: under its number, and about the member that you pinged. Your own pings and those for others need numbers from one count, or the ack for another ends your own probe.',
   },

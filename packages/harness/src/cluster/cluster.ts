@@ -230,6 +230,8 @@ export interface Invariant<P extends Protocol = Protocol> {
   readonly rule: string;
   /** The rule holds only if no part of the network is cut off for longer than this, in virtual ms. */
   readonly longestCutMs?: number;
+  /** The rule holds only if timers and messages come when they are due. */
+  readonly isTimed?: boolean;
   /** Advice for a broken rule, in every test that checks it. Default: the advice of the test, if the test is a property. */
   readonly advice?: string;
   /** Called once for each cluster. Returns a function that gets each act, with state for this cluster alone. */

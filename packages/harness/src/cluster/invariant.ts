@@ -12,6 +12,7 @@ import { isAssertion } from '../contract/condition.ts';
  *
  * @param options.longestCutMs the rule holds only if no part of the network is cut off for longer. This matters in runs by hand:
  *   the lab's tests draw no longer cuts
+ * @param options.isTimed the rule holds only if timers and messages come when they are due. By hand, they can be held back
  * @param options.advice for a broken rule
  * @example
  * const mutualExclusion = invariant<Mutex>(
@@ -31,7 +32,7 @@ import { isAssertion } from '../contract/condition.ts';
 export function invariant<P extends Protocol>(
   rule: string,
   watch: (report: Report<P>, cluster: Cluster<P>) => Observer<P>,
-  options: Pick<Invariant, 'longestCutMs' | 'advice'> = {},
+  options: Pick<Invariant, 'longestCutMs' | 'isTimed' | 'advice'> = {},
 ): Invariant<P> {
   return { ...options, rule, watch };
 }

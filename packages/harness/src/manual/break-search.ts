@@ -1,7 +1,9 @@
 import { ManualScheduler, makeChoice, type SessionChoice } from '@netsplit/simulator';
 import type { Cluster } from '../cluster/cluster.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
-import type { Law } from './laws.ts';
+import { factsOf } from './facts.ts';
+import { type Interference, interferenceOf } from './interference.ts';
+import { type Law, whyNotApplicable } from './laws.ts';
 import type { ManualRun } from './manual-run.ts';
 import { type BreakBounds, choicesIn, type Step } from './steps.ts';
 
@@ -36,11 +38,12 @@ interface SearchState {
   readonly steps: readonly Step[];
   /** The events that each node has seen since the start; `*` has lost and copied messages and crashes. */
   readonly seen: ReadonlyMap<string, string>;
+  readonly interference: readonly Interference[];
 }
 
 /**
  * Searches for a run from here that breaks a law. It tries all orders of the pending events, breadth first, and therefore
- * finds the shortest run.
+ * finds the shortest run. A law counts only in the runs that it applies to.
  *
  * Two runs count as one state if every node has seen the same events in the same order. Clock readings are ignored.
  */
@@ -49,7 +52,7 @@ export class BreakSearch {
   readonly #laws: readonly Law[];
   readonly #bounds: Required<BreakBounds>;
   readonly #known = new Set<string>();
-  #level: SearchState[] = [{ steps: [], seen: new Map() }];
+  #level: SearchState[];
   #next: SearchState[] = [];
   #at = 0;
   #depth = 0;
@@ -63,6 +66,7 @@ export class BreakSearch {
     if (run.end !== undefined) throw new RangeError(`the run is over: ${run.end.sentence}`);
     this.#base = run.cluster;
     this.#laws = laws;
+    this.#level = [{ steps: [], seen: new Map(), interference: run.interference }];
     const { depth = 8, states = 20_000, drops = 1, duplicates = 1, crashes = 1 } = bounds;
     this.#bounds = { depth, states, drops, duplicates, crashes };
   }
@@ -112,24 +116,31 @@ export class BreakSearch {
       for (const choice of choices) makeChoice(parent, scheduler, choice, 1);
     }
     for (const step of choicesIn(parent, place.steps, this.#bounds)) {
+      const added = step.choices.flatMap((choice) => interferenceOf(choice, parent));
+      if (added.includes('overtaking')) continue;
       const seen = after(place.seen, step);
       const key = keyOf(seen);
       if (this.#known.has(key)) continue;
       this.#known.add(key);
-      const steps = [...place.steps, step];
-      if (!this.#holds(parent, step, steps)) return;
-      this.#next.push({ steps, seen });
+      const next = {
+        steps: [...place.steps, step],
+        seen,
+        interference: [...place.interference, ...added],
+      };
+      if (!this.#holds(parent, step, next)) return;
+      this.#next.push(next);
       if (this.#known.size >= this.#bounds.states) return this.#finish('states');
     }
   }
 
-  #holds(parent: Cluster, { choices }: Step, steps: readonly Step[]): boolean {
+  #holds(parent: Cluster, { choices }: Step, { steps, interference }: SearchState): boolean {
     const broken: { law: Law }[] = [];
     const scheduler = new ManualScheduler();
     const invariants = this.#laws.map((law) => ({
       ...law.invariant,
       watch: (report: Parameters<typeof law.invariant.watch>[0], cluster: Cluster) => {
         const observer = law.invariant.watch((sentence, at) => {
+          if (whyNotApplicable(law, factsOf(cluster, interference)) !== undefined) return;
           broken.push({ law });
           report(sentence, at);
         }, cluster);

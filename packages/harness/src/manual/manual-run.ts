@@ -16,8 +16,9 @@ import type { Subject } from '../subject/subject.ts';
 import type { Invariant } from '../cluster/cluster.ts';
 import { invariantObserver } from '../cluster/invariant.ts';
 import { isHang, Violated, type Violation } from '../contract/violation.ts';
-import { type Harm, harmsIn } from '../hunt/harm.ts';
-import { type FactsSoFar, kindOf, type Law, longestCutMs, whyNotApplicable } from './laws.ts';
+import { factsOf } from './facts.ts';
+import { type Interference, interferenceOf } from './interference.ts';
+import { type Law, whyNotApplicable } from './laws.ts';
 import type { ManualSpec, Outline } from './outline.ts';
 
 /** The state of a law in a run. */
@@ -57,7 +58,7 @@ export class ManualRun {
   readonly #broken = new Map<Law, Violation>();
   /** Laws that threw an error in this run. */
   readonly #inapplicable = new Set<Law>();
-  #choosing: SessionChoice | undefined;
+  #interference: readonly Interference[] = [];
   #end: Violation | undefined;
 
   /**
@@ -85,6 +86,11 @@ export class ManualRun {
     return this.#made.map(({ choice }) => choice);
   }
 
+  /** The effects of the choices that limit which laws apply. */
+  get interference(): readonly Interference[] {
+    return this.#interference;
+  }
+
   /** The failure of the code under test that ended the run. */
   get end(): Violation | undefined {
     return this.#end;
@@ -97,7 +103,7 @@ export class ManualRun {
       if (violation !== undefined) return { law, violation };
       const notAsked = this.#inapplicable.has(law)
         ? `${law.tests.join(' and ')} never has such a run`
-        : whyNotApplicable(law, this.#facts());
+        : whyNotApplicable(law, factsOf(this.cluster, this.#interference));
       return notAsked === undefined ? { law } : { law, notAsked };
     });
   }
@@ -125,16 +131,18 @@ export class ManualRun {
     }
     const before = this.cluster.eventCount;
     let has = true;
-    this.#choosing = choice;
+    const earlier = this.#interference;
+    this.#interference = [...new Set([...earlier, ...interferenceOf(choice, this.cluster)])];
     try {
       has = makeChoice(this.cluster, this.#scheduler, choice, number);
     } catch (thrown) {
-      if (!(thrown instanceof Violated)) throw asMisfit(thrown, number);
+      if (!(thrown instanceof Violated)) {
+        this.#interference = earlier;
+        throw asMisfit(thrown, number);
+      }
       this.#end = thrown.violation;
       // A handler that throws ends its trace by itself. One that was stopped could not.
       if (isHang(this.#end)) this.cluster.close('a node failed');
-    } finally {
-      this.#choosing = undefined;
     }
     this.#made.push({ choice, before, after: this.cluster.eventCount });
     return has;
@@ -206,7 +214,10 @@ export class ManualRun {
     return {
       rule: 'the laws of the lab',
       watch: (_report, cluster) => {
-        const roles = { ...NO_FACTS, roles: new Set(Object.values(this.spec.nodes)) };
+        const roles = factsOf(
+          { spec: { nodes: this.spec.nodes }, operations: [], faults: [], nowMs: 0 },
+          [],
+        );
         // Skip laws about roles that this cluster does not have.
         const applicable = this.#laws.filter((law) => whyNotApplicable(law, roles) === undefined);
         const observers = applicable.map((law) => {
@@ -230,45 +241,16 @@ export class ManualRun {
     };
   }
 
-  /** The roles, requests and faults of the run so far. */
-  #facts(): FactsSoFar {
-    const { nodes, network = {} } = this.spec;
-    const { operations, faults, nowMs } = this.cluster;
-    const byHand = [...this.choices, ...(this.#choosing === undefined ? [] : [this.#choosing])];
-    return {
-      roles: new Set(Object.values(nodes)),
-      requests: new Set(operations.map(({ request }) => kindOf(request))),
-      harms: new Set([
-        ...harmsIn({ network: fixedDelays(network), faults }),
-        ...byHand.flatMap(harmOf),
-      ]),
-      longestCutMs: longestCutMs(faults, nowMs),
-    };
-  }
-
   #break(law: Law, violation: Violation): void {
-    if (this.#broken.has(law) || whyNotApplicable(law, this.#facts()) !== undefined) return;
+    if (
+      this.#broken.has(law) ||
+      whyNotApplicable(law, factsOf(this.cluster, this.#interference)) !== undefined
+    )
+      return;
     this.#broken.set(law, violation);
     const { event: n = this.cluster.eventCount, sentence: message } = violation;
     this.#writer?.violation({ n, rule: law.rule, message, reading: law.reading });
   }
-}
-
-const NO_FACTS: FactsSoFar = {
-  roles: new Set(),
-  requests: new Set(),
-  harms: new Set(),
-  longestCutMs: 0,
-};
-
-/** A different order of messages is no fault while none is late: delays differ on the default network, too. */
-function fixedDelays(network: NonNullable<ManualSpec['network']>): typeof network {
-  return { ...network, delayMs: 0 };
-}
-
-function harmOf({ do: what }: SessionChoice): readonly Harm[] {
-  if (what === 'drop') return ['loss'];
-  return what === 'duplicate' ? ['duplication'] : [];
 }
 
 /** Refuses an impossible choice: an unknown node, an invalid fault, a request that is not JSON. */

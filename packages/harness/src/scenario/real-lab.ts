@@ -53,7 +53,7 @@ export interface RealCheck<P extends Protocol = Protocol> {
   readonly rule: string;
   /**
    * Reports a violation with `cluster.expect`. Besides that, the cluster has only `nodes`, `nodesOf`, `nowMs`, `operations`,
-   * and `acts` without those of messages.
+   * `acts`, `outputs`, `sent`, `delivered` and `responses`. Of messages, it keeps only the latest.
    *
    * @returns the reason why this run cannot decide the rule; undefined if the rule holds
    */

@@ -185,7 +185,11 @@ export type ServerWord =
       readonly mayAct: boolean;
       readonly scenarios: readonly { readonly id: string; readonly title: string }[];
       /** Example requests to the nodes of each role. */
-      readonly requests: readonly { readonly role: string; readonly request: unknown }[];
+      readonly requests: readonly {
+        readonly role: string;
+        readonly request: unknown;
+        readonly named?: readonly string[];
+      }[];
     }
   | { readonly say: 'forks'; readonly forks: readonly ForkView[]; readonly link: string }
   /** Text of a fork's trace from an offset, without the end line. */

@@ -1,4 +1,5 @@
 import { useSignal } from '@preact/signals';
+import { suggestedRequests } from '../../model/suggested-requests.ts';
 import { cutOff } from './live-actions.ts';
 import type { LiveSession } from './live-session.ts';
 
@@ -72,7 +73,7 @@ function Ask({ live }: { readonly live: LiveSession }) {
   const askable = nodes.filter(({ role }) => samples.some((sample) => sample.role === role));
   const chosen = askable.find(({ id }) => id === node.value) ?? askable[0];
   if (chosen === undefined) return null;
-  const own = samples.filter(({ role }) => role === chosen.role).map(textOf);
+  const own = suggestedRequests(samples, chosen, nodes);
   const request = text.value !== undefined && isJson(text.value) ? text.value : own[0];
   return (
     <form
@@ -118,10 +119,6 @@ function Ask({ live }: { readonly live: LiveSession }) {
       </datalist>
     </form>
   );
-}
-
-function textOf({ request }: { readonly request: unknown }): string {
-  return JSON.stringify(request);
 }
 
 function isJson(text: string): boolean {
