@@ -42,6 +42,7 @@ describe('sessions that a student saved', () => {
     lab.write('sessions/lost.json', session([LOST, FIRES]));
     const { stdout, exitCode } = await typed(lab, 'test');
     expect(stdout).toMatch(/Your sessions\n +✓ the word is lost/);
+    expect(stdout).toContain('No rule of the lab applies');
     expect(exitCode).toBe(0);
     // Who asks for a part wants that part only.
     expect((await typed(lab, 'test', 'A')).stdout).not.toContain('Your sessions');

@@ -52,6 +52,9 @@ export async function runSavedSessions(
   return verdicts;
 }
 
+const UNCHECKED =
+  'No rule of the lab applies to this whole run. It shows only that your code does not throw.';
+
 async function runFile(
   path: string,
   subject: Subject,
@@ -79,7 +82,10 @@ async function runFile(
       result = other;
       seed = ` (with the seed ${saved.seed}+${more})`;
     }
-    if (result.kind === 'held') return { file, title, status: 'passed' };
+    if (result.kind === 'held') {
+      const isChecked = result.run.laws.some(({ notAsked }) => notAsked === undefined);
+      return { file, title, status: 'passed', ...(!isChecked && { why: UNCHECKED }) };
+    }
     if (result.kind === 'misfit') {
       return {
         file,
