@@ -54,6 +54,12 @@ test('raft: a single server breaks no law', async () => {
   expect(brokenIn(run)).toEqual([]);
 });
 
+test('sharded-store: the laws still apply after a group has joined', async () => {
+  const run = await runOf('sharded-store', 'C9');
+  run.choose({ do: 'request', node: 'm1', request: { kind: 'join', groups: ['g1'] } });
+  expect(run.laws.map(({ notAsked }) => notAsked)).toEqual([undefined, undefined, undefined]);
+});
+
 test('a search does not blame generals for an order that it has held back', async () => {
   const run = await runOf('byzantine-agreement', 'B7');
   run.choose({ do: 'run', forMs: 0 });

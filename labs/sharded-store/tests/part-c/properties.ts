@@ -61,6 +61,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
     maxFaults: 6,
   }),
   invariants,
+  preparedRequests: PLANS.flat(),
   prepare: (cluster, { seed }) => {
     const plan = PLANS[seed % PLANS.length] ?? [];
     for (const [at, change] of plan.entries()) {

@@ -55,12 +55,14 @@ export function whyNotApplicable(
     return 'it depends on time, and an event was made late by hand';
   }
   let why: string | undefined;
-  for (const scope of scopes) {
+  for (const [at, scope] of scopes.entries()) {
     const difference = differenceFromScope(scope, facts);
     if (difference === undefined) return undefined;
-    why ??= difference;
+    // A test with the run's roles gives the better reason.
+    const hasRoles = [...facts.roles].every((role) => scope.roles.has(role));
+    if (why === undefined || hasRoles) why = `${tests[at]} ${difference}`;
   }
-  return why === undefined ? undefined : `${tests.join(' and ')} ${why}`;
+  return why;
 }
 
 function differenceFromScope(scope: RunFacts, facts: RunFacts): string | undefined {
@@ -78,11 +80,10 @@ function differenceFromScope(scope: RunFacts, facts: RunFacts): string | undefin
 
 function scopeOf(test: LabTest): RunFacts {
   const cases = sampleCases(test);
+  const drawn = cases.flatMap(({ operations }) => operations.map(({ request }) => request));
   return {
     roles: new Set(cases.flatMap(({ nodes }) => Object.values(nodes))),
-    requests: new Set(
-      cases.flatMap(({ operations }) => operations.map(({ request }) => kindOf(request))),
-    ),
+    requests: new Set([...drawn, ...(test.property?.preparedRequests ?? [])].map(kindOf)),
     harms: new Set(cases.flatMap(harmsIn)),
     crashed: new Set(cases.flatMap(({ nodes, faults }) => crashedRoles(nodes, faults))),
   };

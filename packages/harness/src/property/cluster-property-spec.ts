@@ -16,6 +16,8 @@ export interface ClusterPropertySpec<P extends Protocol>
   readonly invariants?: readonly Invariant<P>[];
   /** Called before the case begins. */
   prepare?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
+  /** The requests that `prepare` may make. A run by hand is held to the invariants only if the property has its kinds of request. */
+  readonly preparedRequests?: readonly P['request'][];
   /** Called at the end of a run, to check the whole run. Without `liveness` nothing has healed, and faults may still last. */
   check?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
   /** A goal that must be reached after the case, when the network has healed and nodes have restarted. */

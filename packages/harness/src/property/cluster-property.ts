@@ -49,6 +49,7 @@ export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P
     scene: true,
     invariants: true,
     prepare: true,
+    preparedRequests: true,
     check: true,
     liveness: true,
     needs: true,
@@ -77,9 +78,10 @@ export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P
 }
 
 function faceOf<P extends Protocol>(spec: ClusterPropertySpec<P>): PropertyFace {
-  const { violates, invariants = [], liveness, scene } = spec;
+  const { violates, invariants = [], liveness, scene, preparedRequests = [] } = spec;
   return {
     violates,
+    preparedRequests,
     rules: [
       ...invariants.map(({ rule }) => rule),
       ...(liveness === undefined

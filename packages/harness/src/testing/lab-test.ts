@@ -44,6 +44,8 @@ export interface PropertyFace {
   readonly rules: readonly string[];
   /** Checked after every event of a run. */
   readonly invariants: readonly Invariant[];
+  /** Requests that a run may have besides those of its case. */
+  readonly preparedRequests?: readonly unknown[];
   /** The cases, with faults drawn from the given set. */
   casesUnder(set: FaultSetName): Arbitrary<SceneCase>;
 }
