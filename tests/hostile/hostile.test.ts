@@ -191,7 +191,7 @@ describe('code that got out of its realm', () => {
       const create = vm.createContext;
       vm.createContext = (...args) => {
         const context = create(...args);
-        vm.runInContext('Math', context).shared = new Map();
+        vm.runInContext('Math.shared = new Map()', context);
         return context;
       };
     }`;
