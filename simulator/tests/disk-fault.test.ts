@@ -140,6 +140,17 @@ describe('a crash that reorders writes', () => {
     expect(outcomes.size).toBe(7);
   });
 
+  test.each([
+    ['first', 80, ['', 'a', 'ab', 'abc', 'abcd', 'abd']],
+    ['second', 30, ['a', 'ab', 'abc', 'abcd', 'abd']],
+  ])('lets no write overtake a sync, if it strikes during the %s one', (_, syncMs, possible) => {
+    const writes: Writes = [['a', 1], null, ['b', 2], null, ['c', 3], ['d', 4]];
+    const outcomes = DRAWS.map((draw) =>
+      Object.keys(written(writes, [crash('reordered', draw)], { syncMs }).found ?? {}).join(''),
+    );
+    expect([...new Set(outcomes)].toSorted()).toEqual(possible);
+  });
+
   test('reports the surviving writes in the trace', () => {
     const { told } = written(
       [

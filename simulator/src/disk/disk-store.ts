@@ -4,6 +4,8 @@ import type { Damaged } from './damage.ts';
 export interface Write {
   readonly key: string;
   readonly value: unknown;
+  /** The node had called a sync just before. So this write cannot survive without all earlier ones. */
+  readonly followsSync?: true;
 }
 
 /**
@@ -32,6 +34,8 @@ export class DiskStore {
   #before = 0;
   /** A sync is under way. */
   #isSyncing = false;
+  /** Since its last write, the node has called a sync that has not ended. */
+  #isFenced = false;
   /** The maps are shared with a fork, and have to be copied before a change. */
   #isShared = false;
 
@@ -43,7 +47,8 @@ export class DiskStore {
   /** `undefined` deletes the key. */
   write(key: string, value: unknown): void {
     this.#own();
-    this.#unsynced.push({ key, value });
+    this.#unsynced.push(this.#isFenced ? { key, value, followsSync: true } : { key, value });
+    this.#isFenced = false;
     put(this.#written, key, value);
     if (this.#unsynced.length > 2 * MOST_UNSYNCED && !this.#isSyncing) this.#writeBack();
   }
@@ -62,9 +67,15 @@ export class DiskStore {
     return this.#before + this.#unsynced.length;
   }
 
+  /** The node has called a sync that waits for an earlier one. Later writes must not overtake it. */
+  fence(): void {
+    this.#isFenced = true;
+  }
+
   /** Begins a sync. @returns the number of writes it makes safe, for {@link synced} */
   beginSync(): number {
     this.#isSyncing = true;
+    this.#isFenced = true;
     return this.writeCount;
   }
 
@@ -72,6 +83,7 @@ export class DiskStore {
   synced(safe: number): void {
     this.#own();
     this.#isSyncing = false;
+    this.#isFenced = false;
     this.#synced = this.#writtenBack ?? this.#synced;
     this.#writtenBack = undefined;
     for (const { key, value } of this.#unsynced.splice(0, safe - this.#before)) {
@@ -86,7 +98,7 @@ export class DiskStore {
     const old = this.#written.get(key);
     this.#written.set(key, value);
     const at = this.#unsynced.findLastIndex((write) => write.key === key);
-    if (at >= 0) this.#unsynced[at] = { key, value };
+    if (at >= 0) this.#unsynced[at] = { ...this.#unsynced[at], key, value };
     else {
       for (const stored of [this.#synced, this.#writtenBack]) {
         if (stored?.get(key) === old) stored?.set(key, value);
@@ -100,6 +112,7 @@ export class DiskStore {
    */
   crash(leaves: 'kept' | 'synced' | 'wiped'): void {
     this.#isSyncing = false;
+    this.#isFenced = false;
     if (leaves === 'kept') return;
     this.#leave(leaves === 'wiped' ? new Map<string, unknown>() : this.#synced);
   }
@@ -108,6 +121,7 @@ export class DiskStore {
   crashKeeping(survivors: readonly Write[]): void {
     this.#own();
     this.#isSyncing = false;
+    this.#isFenced = false;
     const left = this.#writtenBack ?? this.#synced;
     for (const { key, value } of survivors) put(left, key, value);
     this.#leave(left);
@@ -123,6 +137,7 @@ export class DiskStore {
     fork.#unsynced = this.#unsynced;
     fork.#before = this.#before;
     fork.#isSyncing = this.#isSyncing;
+    fork.#isFenced = this.#isFenced;
     fork.#isShared = true;
     this.#isShared = true;
     return fork;

@@ -121,13 +121,16 @@ function tearAtCrash(kernel: KernelApi, node: ClusterNode, fault: FaultOf<'crash
   };
 }
 
-/** Each write survives or is lost independently. The survivors keep their order. */
+/** Each write survives or is lost independently, but none overtakes a sync. The survivors keep their order. */
 function reorderAtCrash(kernel: KernelApi, node: ClusterNode, fault: FaultOf<'crash'>): DiskRecord {
   const draw = drawsOf(kernel, node, fault);
   const { unsynced } = node.disk;
   // The last write draws first. Its fate then stays the same when a shrunk plan has fewer earlier
   // writes.
   const fates = unsynced.map(() => draw(2) === 1).toReversed();
+  const firstLost = fates.indexOf(false);
+  const fence = unsynced.findIndex(({ followsSync }, at) => followsSync === true && at > firstLost);
+  if (firstLost !== -1 && fence !== -1) fates.fill(false, fence);
   for (const survives of fates) kernel.fingerprint.mix(survives ? 1 : 0);
   const survivors = unsynced.filter((_, at) => fates[at]);
   const lost = unsynced.filter((_, at) => !fates[at]);

@@ -265,7 +265,10 @@ export class NodeEffects implements NodeContext {
     const kernel = this.#kernel;
     const node = this.#node();
     if (!admits(node)) return;
-    if (node.barrier !== undefined) return wait(node, { do: 'sync' });
+    if (node.barrier !== undefined) {
+      node.disk.fence();
+      return wait(node, { do: 'sync' });
+    }
     kernel.fingerprint.mix(CODE.sync);
     raiseBarrier(kernel, node);
     const i = this.#self.barrier?.done.index;
