@@ -58,6 +58,8 @@ class Diagram {
       this.#drawArrival(event);
       for (const effect of event.effects) this.#drawEffect(event, effect);
       if (event.crashedAfter !== undefined) this.#note(event.node, `${event.node} crashed`);
+      if (event.stopped !== undefined)
+        this.#note(event.node, `${event.node} stopped: ${event.stopped}`);
       if (event.error !== undefined) this.#note(event.node, `its handler failed: ${event.error}`);
     }
     const hasClient = events.some(

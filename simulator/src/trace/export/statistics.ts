@@ -12,7 +12,7 @@ import { eventsIn, type TraceWindow } from './window.ts';
 /** Counts of messages by fate. `sent + copies` equals `delivered + lost + dropped + underWay`. */
 export interface MessageFigures {
   readonly sent: number;
-  /** Duplicates made by the network. */
+  /** Duplicates made by the network, by hand or by a search. */
   readonly copies: number;
   /** The size of the sent bodies as JSON in UTF-8, without copies. */
   readonly bytes: number;

@@ -29,6 +29,13 @@ export interface Measured {
 }
 
 type Send = Extract<TraceEffect, { readonly do: 'send' }>;
+type Request = Extract<TraceEvent, { readonly kind: 'request' }>;
+
+/** A message under way. */
+interface Flight {
+  readonly tally: MessageTally;
+  readonly sinceUs: number;
+}
 
 interface Operation {
   readonly tally: OperationTally;
@@ -64,6 +71,8 @@ class Measuring implements Measured {
   readonly #open = new Map<string, Operation>();
   /** The operation that caused each event, by position from the start of the range. */
   readonly #origins: (Operation | undefined)[] = [];
+  /** The copies that a scheduler made, by the number of the arrival that left them under way. */
+  readonly #repeated = new Map<number, Flight>();
   /** Cached sizes: all messages of a broadcast share one body. */
   readonly #bytes = new WeakMap<object, number>();
 
@@ -79,13 +88,15 @@ class Measuring implements Measured {
     const cause = this.#trace.positionOf(event.cause[0]);
     const isKnown = cause >= this.#range.first && cause < at;
     let origin = isKnown ? this.#origins[cause - this.#range.first] : undefined;
-    if (event.kind === 'request' && isWithin) origin = this.#invoke(event);
+    if (event.kind === 'request') {
+      origin = this.#retry(event) ?? (isWithin ? this.#invoke(event) : undefined);
+    }
     this.#origins.push(origin);
     if (event.kind === 'message' || event.kind === 'drop') this.#end(event, cause);
     for (const effect of event.effects) {
       if (effect.do === 'respond') this.#answer(effect.id, event);
-      if (effect.do !== 'send' || !isWithin) continue;
-      this.#send(effect);
+      if (effect.do !== 'send') continue;
+      if (isWithin) this.#send(effect);
       if (origin !== undefined) {
         const { messages } = origin.tally;
         messages[origin.at] = (messages[origin.at] ?? 0) + 1;
@@ -93,19 +104,19 @@ class Measuring implements Measured {
     }
   }
 
-  #invoke(event: Extract<TraceEvent, { readonly kind: 'request' }>): Operation {
-    const known =
-      event.operation === undefined ? undefined : this.#byOperation.get(event.operation);
-    if (known !== undefined) {
-      // A retry of the same operation.
-      this.#open.set(event.id, known);
-      return known;
-    }
+  /** Adds a request to the operation that it retries. Undefined if it retries none of the range. */
+  #retry({ id, operation }: Request): Operation | undefined {
+    const known = operation === undefined ? undefined : this.#byOperation.get(operation);
+    if (known !== undefined) this.#open.set(id, known);
+    return known;
+  }
+
+  #invoke(event: Request): Operation {
     const kind = groupOf(event.request);
     const tally = this.operations.get(kind) ?? { latenciesMs: [], messages: [] };
     this.operations.set(kind, tally);
     const at = tally.messages.push(0) - 1;
-    const operation = { tally, at, sinceUs: event.t, isAnswered: false };
+    const operation = { tally, at, sinceUs: event.arrived ?? event.t, isAnswered: false };
     this.#open.set(event.id, operation);
     if (event.operation !== undefined) this.#byOperation.set(event.operation, operation);
     return operation;
@@ -136,18 +147,28 @@ class Measuring implements Measured {
       if (this.#origins.length <= this.#range.end - this.#range.first) this.refused += 1;
       return;
     }
-    if (cause < this.#range.first || cause >= this.#range.end) return;
-    const sender = this.#trace.events[cause];
-    const [, index] = event.cause;
+    const [sentBy, index] = event.cause;
+    const flight =
+      (index === 0 ? this.#repeated.get(sentBy) : undefined) ?? this.#flightOf(cause, index);
+    if (flight === undefined) return;
+    const { tally, sinceUs } = flight;
+    if (event.again === true) {
+      tally.copies += 1;
+      this.#repeated.set(event.n, flight);
+    } else tally.underWay -= 1;
+    if (event.kind === 'drop') tally.dropped.push(event.why);
+    else tally.latenciesMs.push(((event.arrived ?? event.t) - sinceUs) / 1000);
+  }
+
+  /** A message that the event at position `at` sent. Undefined outside the range. */
+  #flightOf(at: number, index: number): Flight | undefined {
+    if (at < this.#range.first || at >= this.#range.end) return undefined;
+    const sender = this.#trace.events[at];
     const send = sender?.effects.find(
       (effect): effect is Send =>
         effect.do === 'send' && (effect.i === index || effect.copy === index),
     );
-    if (sender === undefined || send === undefined) return;
-    const tally = this.#tallyOf(send);
-    tally.underWay -= 1;
-    if (event.kind === 'drop') tally.dropped.push(event.why);
-    else tally.latenciesMs.push(((event.arrived ?? event.t) - sender.t) / 1000);
+    return sender && send && { tally: this.#tallyOf(send), sinceUs: sender.t };
   }
 
   #tallyOf({ message }: Send): MessageTally {
