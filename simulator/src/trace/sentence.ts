@@ -2,6 +2,7 @@ import { changeSentence, changesOf, type StateChange } from './changes.ts';
 import { leavesCopy } from './copies.ts';
 import { diskWords } from './disk-words.ts';
 import { faultSentence } from './fault-sentence.ts';
+import { overlapWords } from './overlap-words.ts';
 import { requestWords } from './request-words.ts';
 import { onlySteers } from './steering.ts';
 import type { Trace, TraceEffect, TraceEvent } from './trace.ts';
@@ -82,7 +83,8 @@ export function headline(event: TraceEvent, trace: Trace): string {
       return `${lost(event)}: ${lossOf(event.why, node)}`;
     case 'fault': {
       const fault = trace.faultOf(event);
-      return fault === undefined ? 'a fault' : faultSentence(fault, event.phase);
+      if (fault === undefined) return 'a fault';
+      return overlapWords(event, trace) ?? faultSentence(fault, event.phase);
     }
   }
 }
