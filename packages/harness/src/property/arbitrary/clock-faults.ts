@@ -5,7 +5,7 @@ import { duration, moment } from './moment.ts';
 import { choice, nodesOfRoles, pick } from './pick.ts';
 import { expectRanges } from './expect-ranges.ts';
 
-/** Faults of clocks. If none of the three kinds is given, all of them are drawn. */
+/** Faults of clocks. If none of the three kinds is given, all of them are drawn; `freeze: false` alone leaves the other two. */
 export interface ClockFaultOptions {
   /** Only nodes of these roles; default: any. */
   readonly roles?: readonly string[];
@@ -34,7 +34,8 @@ export function clockFaults(options: ClockFaultOptions = {}): FaultArbitrary {
   });
   const hasNoKind =
     options.jumpMs === undefined && options.driftPpm === undefined && options.freeze !== true;
-  const { jumpMs, driftPpm, freeze } = hasNoKind ? ALL_KINDS : options;
+  const { jumpMs, driftPpm } = hasNoKind ? USUAL_RANGES : options;
+  const { freeze = hasNoKind } = options;
   return {
     kind: 'clock fault',
     roles: options.roles,
@@ -43,7 +44,7 @@ export function clockFaults(options: ClockFaultOptions = {}): FaultArbitrary {
       const wrong: Arbitrary<ClockFault>[] = [
         ...(driftPpm ? [fc.record({ driftPpm: within(driftPpm), forMs })] : []),
         ...(jumpMs ? [fc.record({ jumpMs: within(jumpMs) })] : []),
-        ...(freeze === true ? [fc.record({ frozen: fc.constant(true as const), forMs })] : []),
+        ...(freeze ? [fc.record({ frozen: fc.constant(true as const), forMs })] : []),
       ];
       return fc
         .record({ atMs: moment(withinMs), wrong: fc.oneof(...wrong), node: choice() })
@@ -55,7 +56,7 @@ export function clockFaults(options: ClockFaultOptions = {}): FaultArbitrary {
   };
 }
 
-const ALL_KINDS = { driftPpm: [-200_000, 200_000], jumpMs: [-500, 500], freeze: true } as const;
+const USUAL_RANGES = { driftPpm: [-200_000, 200_000], jumpMs: [-500, 500] } as const;
 
 function within([min, max]: Range): Arbitrary<number> {
   return fc.integer({ min, max });

@@ -1,4 +1,4 @@
-import { expectOptions, type OptionNames } from '@netsplit/simulator/parts';
+import { expectOptions, type OptionNames, warnOnce } from '@netsplit/simulator/parts';
 
 /** The numeric options of scenes and faults that are no ranges. */
 const SINGLE_NUMBERS = new Set([
@@ -18,10 +18,19 @@ export function expectRanges<Options extends object>(
 ): void {
   expectOptions(owner, given, known);
   for (const [name, value] of Object.entries(given)) {
+    if (name.endsWith('Probability') && roundsToZero(value)) {
+      warnOnce(
+        `${name} of ${owner} is always 0, because it is drawn in hundredths: let its range reach 0.01`,
+      );
+    }
     if (typeof value !== 'number' || SINGLE_NUMBERS.has(name) || !Object.hasOwn(known, name))
       continue;
     throw new RangeError(
       `${name} of ${owner} is a single number: a range is written [${value}, ${value}]`,
     );
   }
+}
+
+function roundsToZero(range: unknown): boolean {
+  return Array.isArray(range) && range[1] > 0 && Math.round(range[1] * 100) === 0;
 }
