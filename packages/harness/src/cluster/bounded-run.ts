@@ -121,7 +121,8 @@ export class BoundedRun {
   #endOf(withinMs: number): { readonly untilMs: number; readonly askedMs: number } {
     const { bounds, simulation } = this.#cluster;
     const { nowMs } = simulation;
-    const askedMs = nowMs + withinMs;
+    // A test that waits until a moment may find that slower code has passed it.
+    const askedMs = nowMs + Math.max(0, withinMs);
     return { untilMs: Math.max(nowMs, Math.min(askedMs, bounds.maxVirtualMs)), askedMs };
   }
 

@@ -51,7 +51,7 @@ export interface Cluster<P extends Protocol = Protocol> {
   /** A client sends a request to a node: now, or at a later moment. */
   request(node: NodeId, request: P['request'], options?: { atMs?: number }): Operation<P>;
 
-  /** Advances virtual time. */
+  /** Advances virtual time. A negative `ms` counts as 0. */
   runFor(ms: number): Promise<void>;
 
   /**

@@ -197,7 +197,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     throw new Violated(
       {
         kind: 'stalled',
-        sentence: `this did not happen within ${Math.round(options.withinMs)} ms: ${options.what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
+        sentence: `this did not happen within ${Math.max(0, Math.round(options.withinMs))} ms: ${options.what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
         goal: options.what,
         withinMs: options.withinMs,
         waiting: describeWaiting(this, this.#simulation.pending(), {
