@@ -55,6 +55,11 @@ export class BoundedRun {
     this.#cluster = cluster;
   }
 
+  /** The violation that ended the run, if an invariant reported one. */
+  get violation(): Violation | undefined {
+    return this.#violation;
+  }
+
   /** Ends the run where it stands. The first violation is the one that counts. */
   end(violation: Violation): void {
     this.#violation ??= violation;

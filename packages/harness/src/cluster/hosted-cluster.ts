@@ -152,6 +152,12 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     return [...(this.spec.faults ?? []), ...this.#injected];
   }
 
+  /** The rule of the first invariant that broke. */
+  get brokenRule(): string | undefined {
+    const { violation } = this.#run;
+    return violation?.kind === 'invariant' ? violation.rule : undefined;
+  }
+
   nodesOf(role: string): readonly NodeId[] {
     let nodes = this.#nodesOf.get(role);
     if (nodes === undefined) {

@@ -1,4 +1,5 @@
 import { ReplayDivergence, type Fault } from '@netsplit/simulator';
+import { warnOnce } from '@netsplit/simulator/parts';
 import { CallLog } from '../subject/call-log.ts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -6,6 +7,7 @@ import { SubjectError } from '../subject/problem.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
+import { HostedCluster } from '../cluster/hosted-cluster.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
@@ -68,6 +70,7 @@ export class TestExecution {
     this.#callLog = new CallLog();
     try {
       await run();
+      this.#warnOfBrokenRules();
       this.#close('the test passed');
     } catch (thrown) {
       this.#close('the test failed', thrown);
@@ -105,6 +108,16 @@ export class TestExecution {
       faults: this.#faults,
       fingerprint: this.#fingerprint,
     };
+  }
+
+  /** A test may mean to catch a broken invariant, so this does not fail it. */
+  #warnOfBrokenRules(): void {
+    for (const cluster of this.#open) {
+      if (!(cluster instanceof HostedCluster) || cluster.brokenRule === undefined) continue;
+      warnOnce(
+        `the test "${this.#test.title}" passed although its run broke the rule "${cluster.brokenRule}": does it catch the error of runFor or runUntil, or lack an await?`,
+      );
+    }
   }
 
   /** Adds up the totals of the clusters and ends their recordings. The failing cluster's has the violation. */
