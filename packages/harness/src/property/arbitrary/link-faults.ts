@@ -18,7 +18,7 @@ export interface LinkFaultOptions {
   readonly delayMs?: Range;
   /** The shapes of its delays; default: uniform. */
   readonly delayShapes?: readonly DelayShape[];
-  /** No delay with a tail is longer. Default: twenty times the most of `delayMs`. */
+  /** No log-normal or Pareto delay is longer. Default: twenty times the most of `delayMs`. */
   readonly longestMs?: number;
   readonly lossProbability?: Range;
   readonly burstLoss?: BurstRanges;

@@ -15,7 +15,7 @@ export interface NetworkRanges {
   readonly delayMs?: Range;
   /** Each case has delays of one of these shapes. Default: uniform. */
   readonly delayShapes?: readonly DelayShape[];
-  /** No delay with a tail is longer. Default: twenty times the most of `delayMs`. */
+  /** No log-normal or Pareto delay is longer. Default: twenty times the most of `delayMs`. */
   readonly longestMs?: number;
   /** Default: none is lost. */
   readonly lossProbability?: Range;
