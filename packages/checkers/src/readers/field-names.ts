@@ -47,11 +47,18 @@ const TIMES: readonly string[] = ['time', 'invokedAt', 'returnedAt'];
  * Translates the titles of a table's columns, or the fields of a JSON object, to the names of this package.
  * Capitals, blanks, underscores and units do not matter. An unknown title stays as it is, and each name is
  * used once.
+ *
+ * @param isFoundAFlag `found` is no output, and gets the name `isFound`
  */
-export function fieldNames(titles: readonly string[]): readonly string[] {
+export function fieldNames(titles: readonly string[], isFoundAFlag = false): readonly string[] {
   const named = titles.map((title) => title.trim());
   const isNamed = titles.map(() => false);
   const letters = titles.map((title) => title.toLowerCase().replaceAll(/[^a-z]/g, ''));
+  const give = (at: number, name: string): void => {
+    named[at] = name;
+    isNamed[at] = true;
+  };
+  if (isFoundAFlag && letters.includes('found')) give(letters.indexOf('found'), 'isFound');
   for (const [name, aliases] of Object.entries<readonly string[]>(NAMES)) {
     const ranks = letters.map((text, at) => {
       if (isNamed[at] === true) return Infinity;
@@ -61,12 +68,12 @@ export function fieldNames(titles: readonly string[]): readonly string[] {
       return found < 0 ? Infinity : found;
     });
     const best = Math.min(...ranks);
-    if (best === Infinity) continue;
-    const at = ranks.indexOf(best);
-    named[at] = name;
-    isNamed[at] = true;
+    if (best !== Infinity) give(ranks.indexOf(best), name);
   }
-  return named;
+  // Beside `invoked`, and without another end, `returned` is a time.
+  const returned = letters.indexOf('returned');
+  if (returned < 0 || !letters.includes('invoked') || named.includes('returnedAt')) return named;
+  return fieldNames(titles.with(returned, 'returnedAt'), isFoundAFlag);
 }
 
 /** The titles that are recognised for a field, for error messages. */

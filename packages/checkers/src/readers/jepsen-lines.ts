@@ -7,14 +7,16 @@ import { HistoryFileError } from './problem.ts';
  * An operation as Jepsen prints it, after any prefix of its logger: process, type, function, value, error.
  */
 const OPERATION =
-  /(?:^|\bjepsen\.util\b.*?\s)(:?\w[\w-]*)\s+:([\w-]+)\s+(:?[^\s:][^\s]*)(?:\s+(\S.*))?$/;
+  /(?:^|\bjepsen\.(?:util|print)\b.*?\s)(:?\w[\w-]*)\s+:([\w-]+)\s+(:?[^\s:][^\s]*)(?:\s+(\S.*))?$/;
 /** The beginning of the logger's other messages. */
 const OTHER_MESSAGE =
-  /^(?:\S+\s+){0,3}(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b(?!.*\bjepsen\.util\b.*?\s:?\w[\w-]*\s+:)/;
+  /^(?:\S+\s+){0,3}(?:TRACE|DEBUG|INFO|WARN|ERROR|FATAL)\b(?!.*\bjepsen\.(?:util|print)\b.*?\s:?\w[\w-]*\s+:)/;
 
 /** Whether a line is one of Jepsen's. */
 export function isJepsenLine(line: string): boolean {
-  return /\bjepsen\.util\b/.test(line) || /^:?[\w-]+\s+:(invoke|ok|fail|info)\s/.test(line);
+  return (
+    /\bjepsen\.(?:util|print)\b/.test(line) || /^:?[\w-]+\s+:(invoke|ok|fail|info)\s/.test(line)
+  );
 }
 
 /**
@@ -22,7 +24,7 @@ export function isJepsenLine(line: string): boolean {
  *
  *     0	:invoke	:write	3
  *     INFO  jepsen.util - 0	:ok	:write	3
- *     INFO [2026-03-01 00:02:07,906] jepsen worker 1 - jepsen.util 1	:invoke	:read	nil
+ *     INFO [2026-03-01 00:02:07,906] jepsen worker 1 - jepsen.print 1	:invoke	:read	nil
  *
  * Other messages of the logger are skipped, with the lines that belong to them, and counted in a note.
  *
@@ -53,7 +55,7 @@ export function readJepsenLines(text: string): EventLog {
     const reader = new EdnReader(rest, line);
     const value = reader.next()?.value ?? null;
     const event = eventOfJepsen(line, {
-      process: Number(process),
+      process: Number.isNaN(Number(process)) ? process : Number(process),
       type: `:${type}`,
       f: nameOf(f),
       value,

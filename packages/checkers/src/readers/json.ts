@@ -1,10 +1,11 @@
-import { type History, HistoryError, type Operation, validateHistory } from '../history.ts';
+import { HistoryError, type Operation, validateHistory } from '../history.ts';
+import { answerOf, fieldLike, withFoundDecided } from './answer.ts';
 import { elementsOf } from './json-elements.ts';
 import { type EventLog, eventOf, inOrder, timeIn } from './event.ts';
 import { fieldNames } from './field-names.ts';
 import { HistoryFileError } from './problem.ts';
 import { type Fields, inputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
-import { areKeyed, wholeOperations } from './whole-operations.ts';
+import { areKeyed, type WholeOperations, wholeOperations } from './whole-operations.ts';
 
 /**
  * Reads a history in JSON: an array, or one document after the other. Either of operations,
@@ -24,16 +25,19 @@ import { areKeyed, wholeOperations } from './whole-operations.ts';
  *
  * @throws {HistoryFileError} for anything but operations and events in JSON
  */
-export function readJson(
-  text: string,
-  model: Vocabulary,
-): EventLog | { readonly history: History; readonly isKeyed: boolean } {
+export function readJson(text: string, model: Vocabulary): EventLog | WholeOperations {
   const elements = elementsOf(text).map(({ line, value }) => ({
     line,
     record: recordOf(line, value),
   }));
   const isFlat = elements.every(({ record }) => !isObject(record['input']));
-  const renamed = isFlat && model !== 'own' ? elements.map(withKnownNames) : elements;
+  const renamed =
+    isFlat && model !== 'own'
+      ? withFoundDecided(
+          (isFlag) => elements.map((element) => withKnownNames(element, isFlag)),
+          ({ record }) => record,
+        )
+      : elements;
   if (renamed.some(({ record }) => 'type' in record)) {
     const events = renamed.flatMap(({ line, record }) => eventOf(line, record) ?? []);
     // Only Jepsen numbers its events.
@@ -48,7 +52,8 @@ export function readJson(
     elements.map(({ line, record }) => ({ line, key: (record['input'] as Fields)?.['key'] })),
     model,
   );
-  const operations = elements.map(({ line, record }, index) => ({
+  const plain = model === 'own' ? elements : withPlainOutputs(elements);
+  const operations = plain.map(({ line, record }, index) => ({
     id: index + 1,
     ...operationOf(line, record, model, isKeyed),
   }));
@@ -67,8 +72,8 @@ interface Located {
   readonly record: Fields;
 }
 
-function withKnownNames({ line, record }: Located): Located {
-  const names = fieldNames(Object.keys(record));
+function withKnownNames({ line, record }: Located, isFoundAFlag = false): Located {
+  const names = fieldNames(Object.keys(record), isFoundAFlag);
   const fields = Object.values(record).map((value, at) => [names[at], value]);
   return { line, record: Object.fromEntries(fields) as Fields };
 }
@@ -78,10 +83,23 @@ function withPlainValues(record: Fields): Fields {
   const plain = { ...record };
   for (const name of ['value', 'output']) {
     const field = record[name];
-    if (isObject(field)) plain[name] = field['value'];
+    if (isObject(field)) plain[name] = fieldLike(field, /^value$/i);
     if (plain[name] === null && name === 'output') delete plain[name];
   }
   return plain;
+}
+
+/** Unwraps outputs such as `{"Value": 1}`, unless the operations write objects. */
+function withPlainOutputs(elements: readonly Located[]): readonly Located[] {
+  const writesObjects = elements.some(
+    ({ record: { input } }) => isObject(input) && Object.values(input).some(isObject),
+  );
+  if (writesObjects) return elements;
+  return elements.map(({ line, record }) => {
+    const { output } = record;
+    const isWrapped = isObject(output) && Object.keys(output).join() === 'Value';
+    return { line, record: isWrapped ? { ...record, output: output['Value'] } : record };
+  });
 }
 
 function isObject(value: unknown): value is Fields {
@@ -131,12 +149,9 @@ function operationOf(
   ) {
     throw new HistoryFileError(line, `it does not say its output: null for nothing`);
   }
-  return {
-    ...common,
-    outcome,
-    returnedAt,
-    ...(outcome === 'ok' ? { output: output ?? null } : {}),
-  };
+  if (outcome === 'fail') return { ...common, outcome, returnedAt };
+  const answer = model === 'own' ? output : answerOf(line, String(input['kind']), { output });
+  return { ...common, outcome, returnedAt, output: answer };
 }
 
 function meaningOf(line: number, input: Fields, model: Vocabulary): Fields {

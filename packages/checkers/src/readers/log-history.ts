@@ -1,6 +1,7 @@
 import type { History } from '../history.ts';
 import type { ModelName } from '../models/index.ts';
 import { textOf } from '../value.ts';
+import { answerOf } from './answer.ts';
 import type { EventLog, LogEvent } from './event.ts';
 import { quoted } from './lines.ts';
 import { type Ending, type Entry, pair } from './pairing.ts';
@@ -10,7 +11,6 @@ import {
   hasKind,
   inputOf,
   kindsOf,
-  outputOf,
   returnsValue,
   type Vocabulary,
 } from './vocabulary.ts';
@@ -52,10 +52,25 @@ export function historyOfLog(
   const isKeyed = hasField || isPaired;
   const failedCas = asked ?? (log.isJepsen ? 'not-done' : 'mismatch');
   const reading = { model, isKeyed, isPaired, failedCas, isJepsen: log.isJepsen };
-  const entries = log.events.map((event) => entryOf(event, reading));
-  const hasFailed = log.events.some(({ f, type }) => f === 'cas' && type === 'fail');
+  const events = withNamedEnds(log.events);
+  const entries = events.map((event) => entryOf(event, reading));
+  const hasFailed = events.some(({ f, type }) => f === 'cas' && type === 'fail');
   const history = pair(entries, log.times);
   return { history, isKeyed, ...(hasFailed && model !== 'own' ? { failedCas } : {}) };
+}
+
+interface NamedEvent extends LogEvent {
+  /** The log does not name the operation here, so the event need not repeat its input. */
+  readonly isBare?: boolean;
+}
+
+/** Gives an end that does not name its operation the name of its beginning. */
+function withNamedEnds(events: readonly LogEvent[]): readonly NamedEvent[] {
+  const begun = new Map<LogEvent['process'], string>();
+  return events.map((event) => {
+    if (event.type === 'invoke') begun.set(event.process, event.f);
+    return event.f === '' ? { ...event, f: begun.get(event.process) ?? '', isBare: true } : event;
+  });
 }
 
 /**
@@ -92,12 +107,12 @@ interface Reading {
   readonly isJepsen: boolean;
 }
 
-function entryOf(event: LogEvent, reading: Reading): Entry {
-  const { line, process, type, f } = event;
+function entryOf(event: NamedEvent, reading: Reading): Entry {
+  const { line, process, type, f, isBare = false } = event;
   const { model, isPaired } = reading;
   const fields = isPaired ? split(event) : event.fields;
   const key = fields['key'] === undefined ? '' : ` ${textOf(fields['key'])}`;
-  const invocation = f === '' ? '' : `${reading.isJepsen ? ':' : ''}${f}${key}`;
+  const invocation = isBare ? '' : `${reading.isJepsen ? ':' : ''}${f}${key}`;
   if (type === 'invoke') {
     return {
       line,
@@ -109,7 +124,7 @@ function entryOf(event: LogEvent, reading: Reading): Entry {
     };
   }
   const repeats =
-    type === 'ok' && reading.isJepsen && model !== 'own' && f !== '' && !returnsValue(f);
+    type === 'ok' && reading.isJepsen && model !== 'own' && !isBare && !returnsValue(f);
   const hasValue = fields['value'] !== undefined && fields['value'] !== null;
   return {
     line,
@@ -117,7 +132,7 @@ function entryOf(event: LogEvent, reading: Reading): Entry {
     type,
     invocation,
     input: repeats && hasValue ? meaningOf(event, fields, reading) : undefined,
-    ending: endingOf(f, type, fields, reading),
+    ending: endingOf(event, type, fields, reading),
   };
 }
 
@@ -171,7 +186,7 @@ function adviceFor(f: string, model: ModelName): string {
 }
 
 function endingOf(
-  f: string,
+  { line, f }: LogEvent,
   type: 'ok' | 'fail' | 'info',
   fields: Fields,
   { model, failedCas }: Reading,
@@ -184,5 +199,5 @@ function endingOf(
   if (model === 'own') {
     return { outcome: 'ok', output: fields['output'] ?? fields['value'] ?? null };
   }
-  return { outcome: 'ok', output: outputOf(f, fields) };
+  return { outcome: 'ok', output: answerOf(line, f, fields) };
 }

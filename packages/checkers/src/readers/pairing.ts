@@ -65,7 +65,9 @@ export function pair(entries: readonly Entry[], times?: readonly number[]): Oper
 
 function expectSame(entry: Entry, begun: Entry): void {
   const { process, line, invocation, input } = entry;
-  if (invocation !== '' && invocation !== begun.invocation) {
+  // An end may leave out the key.
+  const fits = invocation === begun.invocation || begun.invocation.startsWith(`${invocation} `);
+  if (invocation !== '' && !fits) {
     throw new HistoryFileError(
       line,
       `process ${process} ends ${invocation}, but began ${begun.invocation} in line ${begun.line}`,

@@ -1,4 +1,4 @@
-import { type History, HistoryError, validateHistory } from '../history.ts';
+import { type History, HistoryError, type Operation, validateHistory } from '../history.ts';
 import type { KvInput } from '../models/kv.ts';
 import type { RegisterInput } from '../models/register.ts';
 import type { Value } from '../value.ts';
@@ -14,6 +14,7 @@ import { looksLikeTable, readTable } from './table.ts';
 import { readTraceHistory } from './trace.ts';
 import type { Meaning } from './trace-operations.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import type { WholeOperations } from './whole-operations.ts';
 
 /** Formats of history files. `kv-log` is an older name of `edn`. */
 export type HistoryFormat = 'trace' | 'json' | 'jepsen' | 'edn' | 'csv' | 'kv-log';
@@ -62,17 +63,27 @@ export function readHistoryFile(
   if ('history' in read) {
     validate(read.history);
     return {
-      history: read.history,
+      history:
+        options.failedCas === 'mismatch' && model !== 'own' && format !== 'trace'
+          ? read.history.map(asMismatch)
+          : read.history,
       format,
-      isKeyed: read.isKeyed ?? false,
-      notes: notesOn(read.history),
+      isKeyed: read.isKeyed,
+      notes: [...(read.notes ?? []), ...notesOn(read.history)],
     };
   }
   const log = historyOfLog(read, model, options.failedCas);
   return { ...log, format, notes: [...read.notes, ...notesOn(log.history)] };
 }
 
-function notesOn(history: History): string[] {
+function asMismatch(operation: Operation): Operation {
+  const isFailedCas =
+    operation.outcome === 'fail' && (operation.input as RegisterInput).kind === 'cas';
+  return isFailedCas ? { ...operation, outcome: 'ok', output: false } : operation;
+}
+
+/** Warns of a history in which nothing succeeded. */
+export function notesOn(history: readonly Pick<Operation, 'outcome'>[]): string[] {
   const hasSuccess = history.some(({ outcome }) => outcome === 'ok');
   return hasSuccess
     ? []
@@ -105,10 +116,10 @@ function sourceOf(
   format: HistoryFormat,
   model: Vocabulary,
   meaning?: Meaning,
-): EventLog | { readonly history: History; readonly isKeyed?: boolean } {
+): EventLog | WholeOperations {
   switch (format) {
     case 'trace':
-      return { history: readTraceHistory(text, model, meaning) };
+      return { history: readTraceHistory(text, model, meaning), isKeyed: false };
     case 'json':
       return readJson(text, model);
     case 'jepsen':

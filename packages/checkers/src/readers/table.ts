@@ -1,4 +1,5 @@
 import { CsvError, parse } from 'csv-parse/sync';
+import { withFoundDecided } from './answer.ts';
 import { type EventLog, eventOf, inOrder } from './event.ts';
 import { aliasesOf, fieldNames } from './field-names.ts';
 import { isEntryType } from './pairing.ts';
@@ -37,7 +38,10 @@ export function looksLikeTable(text: string): boolean {
  * @throws {HistoryFileError} for a missing column or a row that cannot be read
  */
 export function readTable(text: string, model: Vocabulary): EventLog | WholeOperations {
-  const rows = rowsOf(text);
+  const rows = withFoundDecided(
+    (isFlag) => rowsOf(text, isFlag && model !== 'own'),
+    ({ cells }) => cells,
+  );
   if (rows.length === 0) {
     throw new HistoryFileError(1, 'the table has the names of its columns and no rows');
   }
@@ -63,7 +67,7 @@ export function readTable(text: string, model: Vocabulary): EventLog | WholeOper
   return wholeOperations(record, model);
 }
 
-function rowsOf(text: string): Row[] {
+function rowsOf(text: string, isFoundAFlag: boolean): Row[] {
   const above = Math.max(0, headIn(text));
   const head = text.split('\n', above + 1)[above] ?? '';
   try {
@@ -75,7 +79,7 @@ function rowsOf(text: string): Row[] {
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
       delimiter: separatorOf(head),
-      columns: (titles: string[]) => [...fieldNames(titles)],
+      columns: (titles: string[]) => [...fieldNames(titles, isFoundAFlag)],
     }) as unknown as { record: Record<string, string>; info: { lines: number } }[];
     return records.map(({ record, info }) => ({ cells: record, line: info.lines }));
   } catch (error) {

@@ -3,7 +3,7 @@ import type { Value } from '../value.ts';
 import { nameOf } from './edn.ts';
 import type { LogEvent } from './event.ts';
 import { HistoryFileError } from './problem.ts';
-import { type HistoryFormat, readEvents } from './read.ts';
+import { type HistoryFormat, notesOn, readEvents } from './read.ts';
 
 /** A history of transactions, with notes on what was skipped in its file. */
 export interface TransactionFile {
@@ -29,8 +29,8 @@ export function readTransactions(
 ): TransactionFile {
   const { events, times, notes, format: found } = readEvents(source, format);
   const isWhole = events.some(({ type }) => type === 'invoke');
-  const transactions = isWhole ? pair(events, times) : events.map((event) => ended(event));
-  return { transactions, format: found, notes };
+  const transactions = isWhole ? pair(events, times) : named(events.map((event) => ended(event)));
+  return { transactions, format: found, notes: [...notes, ...notesOn(transactions)] };
 }
 
 function pair(events: readonly LogEvent[], times: readonly number[] | undefined): Transaction[] {

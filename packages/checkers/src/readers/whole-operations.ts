@@ -1,7 +1,8 @@
 import type { Operation } from '../history.ts';
+import { answerOf, hasTrouble, isAnswer, isOk } from './answer.ts';
 import { timeIn } from './event.ts';
 import { HistoryFileError } from './problem.ts';
-import { type Fields, inputOf, outputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
+import { type Fields, inputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
 
 /** An operation with its beginning and its end in one record. The fields have the names of `fieldNames`. */
 export interface Row {
@@ -13,6 +14,7 @@ export interface Row {
 export interface WholeOperations {
   readonly history: readonly Operation[];
   readonly isKeyed: boolean;
+  readonly notes?: readonly string[];
 }
 
 /**
@@ -33,7 +35,17 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
       endIn(fields['output']) !== undefined,
   );
   const history = rows.map((row, index) => operationOf(row, index + 1, model, isMixed, isKeyed));
-  return { history, isKeyed };
+  const unsure = rows.filter(({ fields }) => isUnsure(fields, model, isMixed));
+  if (unsure[0] === undefined) return { history, isKeyed };
+  const note = `an operation with an error or without success counts as unknown (${unsure.length} in all, the first in line ${unsure[0].line}): a field outcome can say ok or fail`;
+  return { history, isKeyed, notes: [note] };
+}
+
+/** An operation that went wrong may have taken effect. A user's own model gets all fields, and decides itself. */
+function isUnsure(fields: Fields, model: Vocabulary, isMixed: boolean): boolean {
+  const hasOutcome =
+    (fields['outcome'] ?? '') !== '' || (isMixed && endIn(fields['output']) !== undefined);
+  return model !== 'own' && !hasOutcome && hasTrouble(kindIn(fields), fields);
 }
 
 /**
@@ -77,6 +89,7 @@ function operationOf(
     );
   }
   const common = { id, process, input, invokedAt };
+  if (isUnsure(fields, model, isMixed)) return { ...common, outcome: 'info' };
   const mixed = isMixed ? endIn(fields['output']) : undefined;
   const outcome = mixed ?? outcomeOf(String(fields['outcome'] ?? ''));
   if (outcome === undefined) {
@@ -98,10 +111,11 @@ function operationOf(
   if (outcome === 'info' || returnedAt === undefined) return { ...common, outcome: 'info' };
   if (returnedAt < invokedAt) throw new HistoryFileError(line, 'it returned before it was invoked');
   if (outcome === 'fail') return { ...common, outcome, returnedAt };
-  const { value } = fields;
+  const { value, isFound } = fields;
   const output = mixed === undefined ? fields['output'] : undefined;
-  const returned = model === 'own' ? (output ?? null) : outputOf(kind, { value: output ?? value });
-  return { ...common, outcome, returnedAt, output: returned };
+  if (model === 'own') return { ...common, outcome, returnedAt, output: output ?? null };
+  const said = { value, isFound, output: isAnswer(output, kind, model) ? output : undefined };
+  return { ...common, outcome, returnedAt, output: answerOf(line, kind, said) };
 }
 
 function kindIn(fields: Fields): string {
@@ -115,7 +129,7 @@ function outcomeOf(said: string): Operation['outcome'] | undefined {
 /** Reads the outcome from a text that contains nothing else. */
 function endIn(said: unknown): Operation['outcome'] | undefined {
   if (typeof said !== 'string') return undefined;
-  if (/^(ok|success|succeeded|done)$/i.test(said)) return 'ok';
+  if (isOk(said)) return 'ok';
   if (/^(fail|failed)$/i.test(said)) return 'fail';
   return /^(info|unknown|timeout|timed.?out|open)$/i.test(said) ? 'info' : undefined;
 }

@@ -1,0 +1,75 @@
+// Finds an operation's answer among the fields of an event or a row.
+
+import type { ModelName } from '../models/index.ts';
+import { HistoryFileError } from './problem.ts';
+import { type Fields, returnsValue } from './vocabulary.ts';
+
+/**
+ * The output of an operation that succeeded.
+ *
+ * @throws {HistoryFileError} for a `contains` without an answer
+ */
+export function answerOf(line: number, kind: string, fields: Fields): unknown {
+  const { output, value, isFound } = fields;
+  if (returnsValue(kind)) return truthIn(isFound) === false ? null : (output ?? value ?? null);
+  const answer = truthIn(output) ?? (isOk(output) ? undefined : output);
+  if (kind !== 'contains') return answer ?? (kind === 'cas' ? true : null);
+  const isIn = truthIn(answer ?? isFound);
+  if (isIn !== undefined) return isIn;
+  throw new HistoryFileError(line, 'contains does not say its output: true or false');
+}
+
+/** Whether the model reads this output. A table's column of results may also hold a revision, or a status. */
+export function isAnswer(output: unknown, kind: string, model: ModelName): boolean {
+  if (returnsValue(kind)) return true;
+  if (model === 'counter') return typeof output === 'number';
+  return (kind === 'cas' || model === 'set' || model === 'lock') && truthIn(output) !== undefined;
+}
+
+/** Whether a field such as `ok` or `error` says that an operation went wrong. */
+export function hasTrouble(kind: string, fields: Fields): boolean {
+  const error = String(fieldLike(fields, /^err(or)?$/i) ?? '');
+  if (returnsValue(kind) && MISSING_KEY.test(error)) return false;
+  return !NO_ERROR.test(error) || truthIn(fieldLike(fields, /^(ok|success)$/i)) === false;
+}
+
+const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;
+const MISSING_KEY = /^(err)?.?(no.?(such.?)?key|(key.?)?(not.?found|does.?not.?exist))$/i;
+
+/**
+ * Reads records whose field `found` has one of two meanings: whether a read found its key, or the value that it found.
+ *
+ * @param read names that field `isFound` if `isFlag` is set
+ */
+export function withFoundDecided<Item>(
+  read: (isFlag: boolean) => Item[],
+  fieldsOf: (item: Item) => Fields,
+): Item[] {
+  const items = read(true);
+  const records = items.map(fieldsOf);
+  if (!records.some((fields) => 'isFound' in fields)) return items;
+  const isFlag =
+    records.every(({ isFound }) => (isFound ?? '') === '' || truthIn(isFound) !== undefined) &&
+    (records.every(({ value }) => truthIn(value) === undefined) || records.some(hasBoth));
+  return isFlag ? items : read(false);
+}
+
+function hasBoth({ f, value, isFound }: Fields): boolean {
+  return returnsValue(String(f).toLowerCase()) && truthIn(isFound) === true && Boolean(value);
+}
+
+export function fieldLike(fields: Fields, pattern: RegExp): unknown {
+  const name = Object.keys(fields).find((one) => pattern.test(one));
+  return name === undefined ? undefined : fields[name];
+}
+
+/** Spreadsheets write `TRUE`, and Python `True`. */
+function truthIn(value: unknown): boolean | undefined {
+  if (typeof value === 'boolean') return value;
+  if (typeof value !== 'string' || !/^(true|false)$/i.test(value)) return undefined;
+  return value.toLowerCase() === 'true';
+}
+
+export function isOk(said: unknown): boolean {
+  return typeof said === 'string' && /^(ok|success|succeeded|done)$/i.test(said);
+}
