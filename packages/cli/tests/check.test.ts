@@ -1,3 +1,4 @@
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -351,4 +352,26 @@ INFO  jepsen.util - 1	:ok	:read	1
       ],
     });
   });
+});
+
+test.each(['causal', 'read-your-writes'])('--initial applies to %s', async (consistency) => {
+  const exitCodeOf = async (rows: string): Promise<number> => {
+    const { lab, paths } = withFiles({ 'run.csv': `client,op,value,start,end\n${rows}` });
+    const options = ['--model', 'register', '--initial', '0', '--consistency', consistency];
+    return (await typed(lab, 'check', ...paths, ...options)).exitCode;
+  };
+  expect(await exitCodeOf('a,read,0,1,2\na,write,1,3,4')).toBe(0);
+  expect(await exitCodeOf('a,write,1,1,2\na,read,0,3,4')).toBe(1);
+  expect(await exitCodeOf('a,read,0,1,2\na,write,0,3,4')).toBe(2);
+});
+
+test.skipIf(process.platform === 'win32')('reads all of a history from a pipe', async () => {
+  const { lab } = withFiles({ 'stale.log': STALE });
+  execFileSync('mkfifo', ['pipe'], { cwd: lab.dir });
+  // A second reader gets an empty text, and does not wait for ever.
+  const script = 'cat stale.log > pipe; sleep 2; : > pipe';
+  const writer = spawn('sh', ['-c', script], { cwd: lab.dir, stdio: 'ignore' });
+  const { stdout } = await typed(lab, 'check', `${lab.dir}/pipe`, '--model', 'cas-register');
+  writer.kill();
+  expect(stdout).toMatch(/^not linearizable .* 4 operations/);
 });

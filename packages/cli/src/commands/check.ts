@@ -21,6 +21,7 @@ import { type Command, Option } from 'commander';
 import { documentOf } from './check/document.ts';
 import { exitCodeOf, type Judged, judgeEach } from './check/each-file.ts';
 import { historyIn } from './check/history.ts';
+import { checkFrom } from './check/initial-value.ts';
 import { checkIsolationOf } from './check/isolation.ts';
 import { meaningIn } from './check/meaning.ts';
 import { checkModel } from './check/model.ts';
@@ -196,16 +197,18 @@ function verdictOf(result: Result): Judged['verdict'] {
 }
 
 function decide(history: History, model: Model, options: CheckOptions): Result {
-  switch (options.consistency) {
+  const { consistency } = options;
+  const initial = options.initial === undefined ? null : model.initial();
+  switch (consistency) {
     case 'linearizable':
       return checkLinearizability(history, model, options);
     case 'sequential':
       return checkSequentialConsistency(history, model, options);
     case 'causal':
-      return checkCausalConsistency(history);
+      return checkFrom(initial, history, checkCausalConsistency);
     case 'convergence':
       return checkConvergence(history, options.quietTime ?? 0);
     default:
-      return checkSessionGuarantee(history, options.consistency);
+      return checkFrom(initial, history, (each) => checkSessionGuarantee(each, consistency));
   }
 }

@@ -1,4 +1,4 @@
-import { closeSync, existsSync, openSync, readSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Meaning, Vocabulary } from '@netsplit/checkers';
 import type { Context } from '../../command.ts';
@@ -29,6 +29,8 @@ export async function meaningIn(
 /** The first characters of a file. Empty if it cannot be read: reading the history will report why. */
 function beginningOf(file: string): string {
   try {
+    // A pipe gives its bytes only once, and the history needs them.
+    if (!statSync(file).isFile()) return '';
     const descriptor = openSync(file, 'r');
     try {
       const bytes = Buffer.alloc(BEGINNING);
