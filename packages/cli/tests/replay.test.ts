@@ -146,3 +146,31 @@ describe('netsplit replay', () => {
     expect(own.exitCode).toBe(3);
   });
 });
+
+describe('a failure that only the fields of a node show', () => {
+  async function failed(): Promise<LoneLab> {
+    const lab = new LoneLab();
+    const asked = "const asked = cluster.request('c1', 'hello');";
+    const looked = `${asked} await cluster.runFor(0);
+      cluster.expect(!('junk' in cluster.inspect('c1')), 'c1 keeps junk');`;
+    lab.write('tests/index.ts', lab.read('tests/index.ts').replace(asked, looked));
+    lab.write('src/index.ts', lab.read('solution/index.ts').replace("'';", "''; junk = 1;"));
+    expect((await typed(lab, 'test', 'A1')).stdout).toContain('c1 keeps junk');
+    return lab;
+  }
+
+  test('gets the verdict of the changed code, whose run goes on after the recording', async () => {
+    const lab = await failed();
+    lab.solve();
+    const { stdout } = await typed(lab, 'replay', 'A1');
+    expect(stdout).not.toContain('failed again');
+    expect(stdout).toContain(
+      'This run no longer fails. The test decides: npx netsplit test echo A1',
+    );
+    lab.write(
+      'src/index.ts',
+      lab.read('src/index.ts').replace('this.send(from, word)', "throw new Error('late')"),
+    );
+    expect((await typed(lab, 'replay', 'A1')).stdout).toMatch(/It failed again: .*late/);
+  });
+});

@@ -159,7 +159,7 @@ async function replayTrace(
   const runs = { recorded: trace, now, subject, labWord: desk.wordFor(lab), traceWord };
   say(outcome, runs, { terminal });
   if (property !== undefined) sayProperty(property, runs, { terminal });
-  else if (outcome.kind === 'different') sayTestDecides(runs, { terminal });
+  else sayTestDecides(outcome, runs, { terminal });
   terminal.answer({
     trace: file,
     lab: lab.name,
@@ -241,23 +241,30 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   if (is !== undefined && is !== was) terminal.say(`  now       ${is}`);
   if (recorded.header.codeHash === subject.codeHash) {
     terminal.say(
-      'The code seems to be the same as then. So it may depend on something outside the simulation, such as the time or random numbers of this machine.',
+      'The code seems to be the same as then. So the lab has changed, or the code depends on something outside the simulation, such as the time or random numbers of this machine.',
     );
   }
 }
 
 const timeOf = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
 
-/** Says what a run that went another way means for its test. */
-function sayTestDecides(runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {
+/** Says what the run of changed code means for its test. */
+function sayTestDecides(
+  outcome: Replay,
+  runs: Runs,
+  { terminal }: Pick<Context, 'terminal'>,
+): void {
   const { recorded, subject, labWord } = runs;
   const { codeHash, subject: code } = recorded.header;
   const test = testOf(recorded);
   if (test === undefined || codeHash === subject.codeHash) return;
   if (code !== 'src' || subject.name !== 'src') return;
-  terminal.say(
-    `Another run is neither right nor wrong. The test decides: npx netsplit test ${labWord} ${test}`,
-  );
+  if (outcome.kind === 'same' && outcome.violation !== undefined) return;
+  const meaning =
+    outcome.kind === 'same'
+      ? 'This run no longer fails.'
+      : 'Another run is neither right nor wrong.';
+  terminal.say(`${meaning} The test decides: npx netsplit test ${labWord} ${test}`);
 }
 
 /** Says whether the steps of a counterexample still break its property. */

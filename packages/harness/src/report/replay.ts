@@ -95,21 +95,10 @@ async function replayOnce(
 
   let violation: Violation | undefined;
   let divergence: ReplayDivergence | undefined;
+  const playedSeed = recorded.header.seed;
   try {
     if (origin.kind === 'test') {
-      const test = tests.find(({ id }) => id === origin.test);
-      if (test === undefined) throw new NotReplayable(`there is no test ${origin.test} here`);
-      const { seed, case: scene, maxEvents, states } = origin;
-      await test.run(subject, {
-        seed,
-        runs: 1,
-        case: scene,
-        maxEvents,
-        states,
-        recorder,
-        scheduler,
-        playedSeed: recorded.header.seed,
-      });
+      violation = await testAgain(origin, subject, tests, { recorder, scheduler, playedSeed });
     } else if (origin.kind === 'exploration') {
       await playAgain(origin, subject, tests, { recorder, scheduler });
     } else {
@@ -139,6 +128,14 @@ async function replayOnce(
     const why = 'The search finds another failure now, whose run begins in the same way.';
     return { kind: 'different', event: outcome.events + 1, field: '', why, text: outcome.text };
   }
+  if (
+    outcome.kind === 'same' &&
+    origin.kind === 'test' &&
+    !isSearch &&
+    mayGoOn(recorded, subject, violation)
+  ) {
+    return { ...outcome, violation: await testAgain(origin, subject, tests, { playedSeed }) };
+  }
   if (outcome.kind === 'different' || origin.kind !== 'exploration') return outcome;
   if (violation?.kind === 'code') return outcome;
   // A replay does not evaluate the property. If all states are the same, the violation is, too; if not, it is unknown. It is also
@@ -148,6 +145,37 @@ async function replayOnce(
   return isSame && origin.broken.kind !== 'sometimes'
     ? outcome
     : { ...outcome, violation: undefined };
+}
+
+/** Runs the recorded case of a test, and returns its violation. */
+async function testAgain(
+  { test: id, seed, case: scene, maxEvents, states }: Extract<Origin, { kind: 'test' }>,
+  subject: Subject,
+  tests: readonly LabTest[],
+  options: Pick<RunOptions, 'recorder' | 'scheduler' | 'playedSeed'>,
+): Promise<Violation | undefined> {
+  const test = tests.find((one) => one.id === id);
+  if (test === undefined) throw new NotReplayable(`there is no test ${id} here`);
+  try {
+    await test.run(subject, { seed, runs: 1, case: scene, maxEvents, states, ...options });
+    return undefined;
+  } catch (thrown) {
+    if (thrown instanceof LabFailure) return thrown.violation;
+    throw thrown;
+  }
+}
+
+/**
+ * Whether changed code may have got past the recorded failure. A replay has no events after that, so the test would judge a
+ * cluster that stands still.
+ */
+function mayGoOn(
+  { header, violations }: Trace,
+  subject: Subject,
+  now: Violation | undefined,
+): boolean {
+  if (header.codeHash === subject.codeHash || now?.kind === 'code') return false;
+  return now === undefined || now.sentence !== violations[0]?.message;
 }
 
 /** A replay stops after the recorded events, also if the search has planned further steps. */
