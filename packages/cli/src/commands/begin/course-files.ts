@@ -41,8 +41,8 @@ export function writeCourse(course: string, folder: string, backup: string): Wri
   const replaced: string[] = [];
   for (const path of new Set([...Object.keys(next), ...Object.keys(last)])) {
     const file = join(folder, path);
-    const found = existsSync(file) ? readFileSync(file, 'utf8') : undefined;
-    const hash = found === undefined ? undefined : hashOf(found);
+    const found = existsSync(file) ? readFileSync(file) : undefined;
+    const hash = found === undefined ? undefined : hashOf(found.toString());
     if (hash === next[path]) continue;
     if (found !== undefined && hash !== last[path]) {
       // Keep files that the course no longer has if the student changed them.
@@ -67,9 +67,9 @@ export function writeCourse(course: string, folder: string, backup: string): Wri
 const listOf = (folder: string): CourseList['files'] =>
   (readJson(join(folder, LIST)) as CourseList).files;
 
-function write(file: string, text: string): void {
+function write(file: string, content: string | Uint8Array): void {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, text);
+  writeFileSync(file, content);
 }
 
 /** Hashes a text as the build of the package does, with the line ends of a checkout on Windows made equal. */

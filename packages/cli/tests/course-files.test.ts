@@ -1,0 +1,14 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { writeCourse } from '../src/commands/begin/course-files.ts';
+import { LoneLab } from './lone-lab.ts';
+
+test('an update keeps the bytes of a changed file that is not UTF-8', () => {
+  const [course, own] = [new LoneLab(), new LoneLab()];
+  course.write('netsplit-course.json', '{"netsplitCourse":1,"files":{"README.md":"0"}}');
+  course.write('README.md', 'new');
+  const notes = Buffer.from('Größe prüfen', 'latin1');
+  writeFileSync(`${own.dir}/README.md`, notes);
+  writeCourse(course.dir, own.dir, `${own.dir}/backup`);
+  expect(readFileSync(`${own.dir}/backup/README.md`)).toEqual(notes);
+});
