@@ -185,3 +185,24 @@ test('step opens a trace whose lab has a damaged lab.json', async () => {
   const trace = `${lab.dir}/.netsplit/failures/echo-A1.trace.ndjson`;
   expect(await typed(new LoneLab(), 'step', trace)).toMatchObject({ exitCode: 0 });
 });
+
+test('step does not open an older failure for one that has no trace', async () => {
+  const lab = await failed();
+  lab.write(
+    'src/index.ts',
+    lab.read('src/index.ts').replace('export class Server', 'class Server'),
+  );
+  expect((await typed(lab, 'test', 'A1')).exitCode).toBe(1);
+  expect((await typed(lab, 'step', 'A1')).trouble?.message).toMatch(/A1 fails .*Server/);
+});
+
+test('step does not open the failure of a lab with a longer name', async () => {
+  const lab = await failed();
+  const trace = lab.read('.netsplit/failures/echo-A1.trace.ndjson');
+  await typed(lab, 'step');
+  lab.write(
+    '.netsplit/failures/echo-twice-A1.trace.ndjson',
+    trace.replace('"lab":"echo"', '"lab":"echo-twice"'),
+  );
+  expect((await asked(lab, 'step')).title).toContain('echo-A1');
+});

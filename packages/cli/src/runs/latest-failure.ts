@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
+import { traceLines } from '@netsplit/simulator/file';
 import { type Desk, failuresOf } from '../workspace/desk.ts';
 
 /** The newest trace of a test that still fails, or else of any test. */
@@ -9,10 +10,18 @@ export function latestFailure(lab: Lab, desk: Desk): string | undefined {
   if (!existsSync(folder)) return undefined;
   const files = readdirSync(folder)
     .filter((name) => name.startsWith(`${lab.name}-`) && name.endsWith('.ndjson'))
+    .filter((name) => !isOfLongerName(lab, folder, name))
     .map((name) => join(folder, name))
     .toSorted((one, other) => statSync(other).mtimeMs - statSync(one).mtimeMs);
   const mended = mendedFailures(lab, desk);
   return files.find((file) => !mended.has(file)) ?? files[0];
+}
+
+/** The traces of a lab `raft-kv` also begin with `raft-`. */
+function isOfLongerName(lab: Lab, folder: string, name: string): boolean {
+  if (!name.includes('-', lab.name.length + 1)) return false;
+  const [header = ''] = traceLines(join(folder, name));
+  return header.includes(`"lab":"${lab.name}-`);
 }
 
 /** The traces whose tests have passed since they were recorded. */

@@ -9,7 +9,7 @@ import { ownCode } from '../workspace/own-code.ts';
 /**
  * Runs a test again that has failed without a trace, as a side failure does. Does nothing for other tests.
  *
- * @throws {InputError} if the test has passed, passes now, or fails in a function
+ * @throws {InputError} if the test has passed, passes now, or fails without a trace again
  */
 export async function recordIfFailed(
   lab: Lab,
@@ -20,6 +20,7 @@ export async function recordIfFailed(
   if (verdict?.status === 'passed')
     throw new InputError(`${id} passed in its last run, and has no recorded failure.`);
   if (verdict === undefined || verdict.trace !== undefined || !existsSync(ownCode(lab))) return;
+  if (verdict.isOfSrc === false) return;
   const { DEFAULT_RUNS, loadSubject, runTests } = await import('@netsplit/harness');
   const [tests, subject] = await Promise.all([
     loadTests(lab),
@@ -44,6 +45,12 @@ export async function recordIfFailed(
     throw new InputError(
       `${id} fails in a call of your functions. No cluster has failed, so there is no trace.`,
       `To see the statements of that call: ${result.failure.lines}`,
+    );
+  }
+  if (result?.failure !== undefined && file === undefined) {
+    throw new InputError(
+      `${id} fails without a trace: ${result.failure.traceProblem ?? result.failure.violation.sentence}`,
+      `For its report: npx netsplit test ${labWord} ${id} --seed ${verdict.seed}`,
     );
   }
   if (result?.status !== 'passed') return;

@@ -202,7 +202,8 @@ function keepVerdict(
   try {
     desk.progressOf(lab).record(lab.name, { [result.id]: verdict });
     // The trace of an older failure must not pass for this one.
-    if (result.failure?.isBrief === true) rmSync(failureFile(lab, result.id), { force: true });
+    if (result.status === 'failed' && (trace ?? result.failure?.traceProblem) === undefined)
+      rmSync(failureFile(lab, result.id), { force: true });
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     terminal.noticeOnce(
