@@ -174,3 +174,19 @@ describe('a failure that only the fields of a node show', () => {
     expect((await typed(lab, 'replay', 'A1')).stdout).toMatch(/It failed again: .*late/);
   });
 });
+
+test('a run that reached its limit of events fails again for that reason', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  lab.write(
+    'scenarios/index.ts',
+    lab.read('scenarios/index.ts').replace('{ nodes', '{ maxEvents: 4, nodes'),
+  );
+  const trace = `${lab.dir}/run.trace`;
+  await typed(lab, 'test', 'A1', '--max-events', '4');
+  await typed(lab, 'simulate', '.', '--trace', trace);
+  for (const run of ['A1', trace])
+    expect
+      .soft(await asked(lab, 'replay', run))
+      .toMatchObject({ same: true, violation: { kind: 'runaway' } });
+});

@@ -1,10 +1,9 @@
 import {
-  choiceOf,
   compareTraces,
   pictureOf,
   readTrace,
   ReplayDivergence,
-  ReplayScheduler,
+  type ReplayScheduler,
   Trace,
   TraceText,
   TraceWriter,
@@ -20,6 +19,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { Origin } from './record.ts';
+import { schedulerOf } from './replay-scheduler.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Violation } from '../contract/violation.ts';
 
@@ -87,11 +87,7 @@ async function replayOnce(
       ? new TraceWriter(text, aboutOf(recorded.header), { withState })
       : undefined;
   const scheduler = (ordinal: number): ReplayScheduler | undefined =>
-    ordinal === cluster
-      ? new ReplayScheduler(
-          recorded.events.map((event) => choiceOf(event as Parameters<typeof choiceOf>[0])),
-        )
-      : undefined;
+    ordinal === cluster ? schedulerOf(recorded) : undefined;
 
   let violation: Violation | undefined;
   let divergence: ReplayDivergence | undefined;
