@@ -59,11 +59,12 @@ test.skipIf(process.platform === 'win32')(
 );
 
 test.skipIf(process.platform === 'win32')(
-  '--watch runs a program again when it changes, and not because of the traces of its failures',
+  '--watch runs a program again when it changes, and not because of its log or its traces',
   async () => {
     const lab = new LoneLab();
     const program = (response: string): string => `
       import { createInterface } from 'node:readline';
+      (await import('node:fs')).appendFileSync('debug.log', 'started');
       for await (const text of createInterface({ input: process.stdin })) {
         const { type, id } = JSON.parse(text);
         const effects = type === 'request' ? [{ do: 'respond', id, response: ${response} }] : [];

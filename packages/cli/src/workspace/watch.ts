@@ -123,9 +123,12 @@ function identityOf(folder: string): string | undefined {
   return stat && `${stat.ino} ${stat.birthtimeMs}`;
 }
 
-/** Whether a file or folder holds no code: what tools keep, such as the traces of failures, which each run writes. */
+/** Whether a file or folder holds no code: what tools keep, such as logs and the traces of failures, which each run writes. */
 const isOfTools = (name: string): boolean =>
-  name.startsWith('.') || name === 'node_modules' || name === '__pycache__';
+  name.startsWith('.') ||
+  name.endsWith('.log') ||
+  name === 'node_modules' ||
+  name === '__pycache__';
 
 function foldersIn(folder: string): readonly string[] {
   if (!existsSync(folder)) return [];
