@@ -44,3 +44,14 @@ test.each(NAMES)(
     }
   },
 );
+
+test('figure-8 of raft ends as (e) for a leader that sends its no-op with the old entry', async () => {
+  const labDir = join(LABS, 'raft');
+  const { figure8 } = (await import(join(labDir, 'scenarios/figures.ts'))) as { figure8: Scenario };
+  const { violation, story } = await figure8.run(
+    await loadSubject({ labDir, source: 'another-solution' }),
+    {},
+  );
+  expect(violation).toBeUndefined();
+  expect(story.findLast(({ missing }) => missing !== true)?.say).toContain('ends here as (e)');
+});

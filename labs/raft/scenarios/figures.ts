@@ -43,7 +43,7 @@ export const figure8: Scenario = scenario<Raft>({
     },
     {
       when: (act) => act.kind === 'delivered' && act.node === 's1' && act.from === 's3',
-      say: 's1 knows that a majority has it, and does not commit it: it was made in an earlier term. Here the run could go on as (e): one entry of the present term behind it, on a majority, and both would be safe.',
+      say: 's1 knows that a majority has it. That alone does not commit it: it was made in an earlier term. If s1 has sent an entry of its present term along, the run ends here as (e): s5 can no longer win.',
     },
     {
       when: elected('s5'),
@@ -69,7 +69,10 @@ export const figure8: Scenario = scenario<Raft>({
     await replicate(five, 's5', rival, []);
     await crown(five, 's1', ['s2', 's3']);
     await until(five, gets('s3', old), 's3 gets the entry of s1');
+    const last = five.delivered(gets('s3', old)).at(-1)?.message;
     await untilAcknowledged(five, 's1', 's3');
+    // A leader may send its no-op in the same message.
+    if (last?.kind === 'AppendEntries' && last.entries.at(-1)?.term === last.term) return;
     await crown(five, 's5', ['s3', 's4']);
     await agree(five, 's5', put('after all'), ['s3', 's4', 's5']);
   },
