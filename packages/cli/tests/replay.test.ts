@@ -48,6 +48,14 @@ describe('netsplit replay', () => {
     expect(stdout).toMatch(/31.*\n {2}in both {3}c1 was asked.*\n(?! {2}now)/);
   });
 
+  test('repeats a trace of an earlier simulator, and names its revision if the run differs', async () => {
+    const { lab, trace, lines } = await recorded();
+    lab.write('run.trace', `${lines.join('\n').replace(/,"revision":\d+/, '')}\n`);
+    expect(await asked(lab, 'replay', trace)).toMatchObject({ same: true });
+    lab.write('src/index.ts', lab.read('src/index.ts').replace('(word, 30)', '(word, 31)'));
+    expect((await typed(lab, 'replay', trace)).stdout).toContain('Revision 1 of the simulator');
+  });
+
   test('names the first event that goes another way, recorded and now, with exit code 1', async () => {
     const { lab, trace } = await recorded();
     lab.write(

@@ -7,6 +7,7 @@ import type { Encoded } from '../state/encode.ts';
 import type { Patch } from '../state/patch.ts';
 import { TrackedFields } from '../state/tracked-fields.ts';
 import { EventLine } from '../trace/event-line.ts';
+import { SIMULATOR_REVISION } from '../trace/revision.ts';
 import type { TraceWriter } from '../trace/writer.ts';
 import type { DiskRecord, KernelApi } from './kernel-api.ts';
 
@@ -156,6 +157,7 @@ export class Recording {
       })),
       ...rest,
       faults: this.#plan,
+      revision: SIMULATOR_REVISION,
     });
   }
 

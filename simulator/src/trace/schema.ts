@@ -54,6 +54,8 @@ export const headerSchema = z.object({
   /** What to draw of the nodes: `pictureOf` reads it. */
   picture: z.unknown().optional(),
   faults: faultPlanSchema,
+  /** The revision of the simulator that made the run. Default 1. */
+  revision: count.optional(),
 });
 
 /** The effects of a handler, in order. `i` is the index of the pending event that the effect caused. */

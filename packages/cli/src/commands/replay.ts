@@ -239,9 +239,15 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   // A sentence leaves out details, such as timers.
   if (was !== undefined) terminal.say(`  ${was === is ? 'in both ' : 'recorded'}  ${was}`);
   if (is !== undefined && is !== was) terminal.say(`  now       ${is}`);
+  const [made, present] = [recorded, now ?? recorded].map(({ header }) => header.revision ?? 1);
+  if (made !== present) {
+    terminal.say(
+      `Revision ${made} of the simulator made this trace, and this is revision ${present}. That changes a few runs.`,
+    );
+  }
   if (recorded.header.codeHash === subject.codeHash) {
     terminal.say(
-      'The code seems to be the same as then. So the lab has changed, or the code depends on something outside the simulation, such as the time or random numbers of this machine.',
+      'The code seems to be the same as then. So the lab or Netsplit has changed, or the code depends on something outside the simulation, such as the time or random numbers of this machine.',
     );
   }
 }
