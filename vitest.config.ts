@@ -50,14 +50,29 @@ const UNAFFECTED = Object.entries(SLOW_IN_BASE)
   .filter(([folder]) => !hasChanged(`${folder}/`, 'simulator/', 'package-lock.json'))
   .flatMap(([folder, names]) => names.map((name) => `${folder}/tests/${name}.test.ts`));
 
-/** The tests of some workspaces. Their files share processes: loading and optimizing hundreds of modules takes longer than most files run. */
-function testsOf(name: string, folders: readonly string[]): TestProjectInlineConfiguration {
+/** The tests of workspaces that `npm test` leaves out: those of instructors' and authors' tools and of other languages, and the slowest of the rest. */
+const THOROUGH = [
+  'packages/{grader,handout,languages,maelstrom,runtime}/tests/**/*',
+  'packages/cli/tests/{autograder,bin,grade*,lab-bundle,new-mutant,outside-lab,record,survivors}',
+  'packages/cli/tests/{*-failure*,command-line,diagnosis,threads/share-out,watch}',
+  'packages/harness/tests/{fault-arbitraries,swarm,test-program}',
+  ...Object.entries(SLOW_IN_BASE).map(([folder, names]) => `${folder}/tests/{${names.join()}}`),
+].map((pattern) => `${pattern}.test.ts`);
+
+const testsIn = (folder: string): string => `${folder}/tests/**/*.test.ts`;
+
+/** Some tests of workspaces. Their files share processes: loading and optimizing hundreds of modules takes longer than most files run. */
+function testsOf(
+  name: string,
+  include: string[],
+  except: readonly string[] = [],
+): TestProjectInlineConfiguration {
   return {
     test: {
       ...SHARED,
       name,
-      include: folders.map((folder) => `${folder}/tests/**/*.test.ts`),
-      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES, ...UNAFFECTED].map(
+      include,
+      exclude: [OTHER_SOLUTIONS, MOCKED, ...REFERENCES, ...UNAFFECTED, ...except].map(
         (pattern) => `**/${pattern}`,
       ),
       isolate: false,
@@ -68,17 +83,20 @@ function testsOf(name: string, folders: readonly string[]): TestProjectInlineCon
   };
 }
 
-/** One project for all workspaces, unless the command asks for one of them: `vitest --project @netsplit/x`. */
+/** Two projects for all workspaces, unless the command asks for one of them: `vitest --project @netsplit/x`. */
 function workspaces(): TestProjectInlineConfiguration[] {
   const folders = ['simulator', 'docs', ...foldersIn('packages'), ...foldersIn('labs')].filter(
     (folder) => existsSync(join(ROOT, folder, 'package.json')),
   );
   if (!process.argv.some((word) => /^(--project=)?@netsplit\//.test(word))) {
-    return [testsOf('workspaces', folders)];
+    return [
+      testsOf('workspaces', folders.map(testsIn), THOROUGH),
+      testsOf('end-to-end:packages', THOROUGH),
+    ];
   }
   return folders.map((folder) => {
     const manifest = readFileSync(join(ROOT, folder, 'package.json'), 'utf8');
-    return testsOf((JSON.parse(manifest) as { name: string }).name, [folder]);
+    return testsOf((JSON.parse(manifest) as { name: string }).name, [testsIn(folder)]);
   });
 }
 

@@ -32,9 +32,9 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - name: Install, then the tests of all packages and labs
+      - name: Install, then the quick tests of packages, and all labs
         run: npm test
-      - name: The rest (course, grading, browser, package, site)
+      - name: The rest (slow tests of packages, course, grading, browser, package, site)
         if: ${{ !cancelled() }}
         run: npm run test:end-to-end
       - name: The course, as a newcomer sees it
