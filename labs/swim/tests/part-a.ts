@@ -276,7 +276,8 @@ const aLateAckIsNotAnother = labTest<Swim>({
         Math.max(ack?.event ?? 0, other?.event ?? 0) || probe,
       );
     }
-    await expectErrandsForgotten(subject);
+    // In some runs m3 takes m2 for failed before m1 asks, and need not ping it.
+    for (let seed = 0; seed < 8; seed++) await expectErrandsForgotten(subject, seed);
   },
 });
 
@@ -284,8 +285,9 @@ const aLateAckIsNotAnother = labTest<Swim>({
 const LONG_GONE_PERIODS = 5;
 
 /** An ack reaches a proxy long after the probe was judged. By then the proxy must have forgotten the errand. */
-async function expectErrandsForgotten(subject: Subject<Swim>): Promise<void> {
+async function expectErrandsForgotten(subject: Subject<Swim>, seed: number): Promise<void> {
   const cluster = group(subject, 3, {
+    seed,
     faults: [
       {
         kind: 'cut',

@@ -1,6 +1,6 @@
 // Every failed probe has to lead to a report.
 
-import { invariant } from '@netsplit/harness';
+import { type Act, invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { nodeOf, PERIOD_MS } from '../../given.ts';
@@ -13,6 +13,8 @@ interface OpenProbe {
   readonly sentMs: number;
   /** Messages that the member may have taken for the ack. */
   readonly lookalikes: string[];
+  /** The prober's first new belief about another member since the ping. */
+  news?: Act<Swim>;
 }
 
 interface Prober {
@@ -25,6 +27,9 @@ interface Prober {
   /** Node → when the last probe of it began. Another ping to it in the same period is part of that probe. */
   readonly beganMs: Map<NodeId, number>;
 }
+
+const KEEP_THE_PROBE =
+  'Keep the probe until its own ack comes or the period is over, and then judge it. An ack or news about another member does not end it.';
 
 /**
  * The counterpart of `noReportWithoutAReason`. If a member's belief about its target changes during the probe, the member
@@ -39,10 +44,17 @@ export const everyProbeIsJudged = invariant<Swim>(
       for (const [name, { open }] of probers) {
         const [first] = open;
         if (first === undefined || atMs <= first.sentMs + PERIOD_MS + 1) continue;
-        const { numbers, to, sentMs, lookalikes } = first;
-        report(
-          `${name} probed ${to} at ${sentMs} ms with number ${[...numbers].join(' or ')}, no ack of ${to} under that number came within a period, and ${name} has not reported it${lookalikes.length === 0 ? '' : `. These do not answer the probe: ${lookalikes.join(', ')}`}`,
-        );
+        const { numbers, to, sentMs, lookalikes, news } = first;
+        const sentence = `${name} probed ${to} at ${sentMs} ms with number ${[...numbers].join(' or ')}, no ack of ${to} under that number came within a period, and ${name} has not reported it`;
+        if (lookalikes.length > 0)
+          report(`${sentence}. These do not answer the probe: ${lookalikes.join(', ')}`);
+        else if (news === undefined) report(sentence, act, KEEP_THE_PROBE);
+        else
+          report(
+            `${sentence}. Meanwhile it got news of another member (#${news.event})`,
+            news,
+            KEEP_THE_PROBE,
+          );
       }
       if (act.kind === 'crashed') probers.delete(node);
       if (act.kind === 'started') {
@@ -54,6 +66,7 @@ export const everyProbeIsJudged = invariant<Swim>(
       if (act.kind === 'output') {
         const other = nodeOf(act.data.member);
         prober.open = prober.open.filter(({ to }) => to !== other);
+        if (event !== prober.ownEvent) for (const probe of prober.open) probe.news ??= act;
         if (isBad(act.data.state)) prober.reported.add(other);
         else prober.reported.delete(other);
       }
