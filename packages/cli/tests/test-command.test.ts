@@ -320,3 +320,24 @@ describe('a lab is called solved', () => {
 test('--session says so if there is no session to run', async () => {
   expect((await typed(new LoneLab(), 'test', '--session')).stderr).toContain('no saved session');
 });
+
+test('a saved session is not held to the rule of a part that the student has not reached', async () => {
+  const lab = labWithProperty();
+  lab.solve();
+  const never = "invariants: [{ rule: 'of B', watch: (report) => () => report('not yet') }],";
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace('needs: [],', `$& ${never}`));
+  const session = {
+    netsplitSession: 1,
+    seed: '1',
+    nodes: [{ id: 's1', role: 'server' }],
+    faults: [],
+    choices: [{ do: 'run', forMs: 0 }],
+    events: 1,
+    fingerprint: '0123456789abcdef',
+  };
+  lab.write('sessions/start.json', JSON.stringify(session));
+  await typed(lab, 'test', 'A');
+  expect((await typed(lab, 'test', '--session')).stdout).toContain('✓ start');
+  await typed(lab, 'test', 'B');
+  expect((await typed(lab, 'test', '--session')).stdout).toContain('The rule: of B');
+});

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import { type Lab, laterParts } from '@netsplit/course';
 import type { LabTest, Law, Subject } from '@netsplit/harness';
 import type { Desk } from '../workspace/desk.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -44,7 +44,8 @@ export async function runSavedSessions(
   );
   if (files.length === 0) return [];
   const { lawsOf } = await import('@netsplit/harness');
-  const laws = lawsOf(tests);
+  const later = subject.name === 'solution' ? [] : laterParts(lab, desk.progressOf(lab).read());
+  const laws = lawsOf(tests, later);
   const verdicts: SessionVerdict[] = [];
   for (const name of files.toSorted()) {
     verdicts.push(await runFile(join(folder, name), subject, laws, desk, repeat));

@@ -14,12 +14,22 @@ export interface Law {
   readonly invariant: Invariant;
   /** The roles, requests and faults of runs that the law applies to: an entry for each of its tests. */
   readonly scopes: readonly RunFacts[];
+  /** The first part that has this rule, if the student has reached none that has it. The law then applies to no run. */
+  readonly laterPart?: string;
 }
 
-/** The invariants of a lab's properties, each once, in the order of the tests. */
-export function lawsOf(tests: readonly LabTest[]): readonly Law[] {
+/**
+ * The invariants of a lab's properties, each once, in the order of the tests.
+ *
+ * @param laterParts parts that the student has not reached. Right code of earlier parts may break their rules
+ */
+export function lawsOf(
+  tests: readonly LabTest[],
+  laterParts: readonly string[] = [],
+): readonly Law[] {
   const laws = new Map<string, Law>();
-  for (const test of tests) {
+  const isLater = ({ part }: LabTest): boolean => laterParts.includes(part);
+  for (const test of [...tests.filter((one) => !isLater(one)), ...tests.filter(isLater)]) {
     const { id, reading, property } = test;
     const { invariants = [] } = property ?? {};
     if (invariants.length === 0) continue;
@@ -27,12 +37,14 @@ export function lawsOf(tests: readonly LabTest[]): readonly Law[] {
     for (const invariant of invariants) {
       const { rule } = invariant;
       const known = laws.get(rule);
+      if (isLater(test) && known !== undefined) continue;
       laws.set(rule, {
         rule,
         tests: [...(known?.tests ?? []), id],
         reading: known?.reading ?? reading,
         invariant: known?.invariant ?? invariant,
         scopes: [...(known?.scopes ?? []), scope],
+        ...(isLater(test) && { laterPart: test.part }),
       });
     }
   }
@@ -41,9 +53,11 @@ export function lawsOf(tests: readonly LabTest[]): readonly Law[] {
 
 /** The reason why a law does not apply to a run; undefined if it applies. */
 export function whyNotApplicable(
-  { scopes, tests, invariant }: Law,
+  { scopes, tests, invariant, laterPart }: Law,
   facts: FactsSoFar,
 ): string | undefined {
+  if (laterPart !== undefined)
+    return `it belongs to part ${laterPart}, which your tests have not reached`;
   const { longestCutMs = Infinity } = invariant;
   if (facts.longestCutMs > longestCutMs) {
     return `${tests.join(' and ')} cuts nobody off for longer than ${longestCutMs} ms`;

@@ -6,6 +6,8 @@ export interface LiveLab {
   readonly subject: Subject;
   readonly scenarios: readonly Scenario[];
   readonly tests: readonly LabTest[];
+  /** Parts that the student has not reached. Their rules are not checked. */
+  readonly laterParts?: readonly string[];
   /** Loads the current code. @throws {Error} with a readable reason if the code cannot be loaded */
   reload(): Promise<Subject>;
   /** Calls `changed` whenever the code was saved, until the returned function is called. */

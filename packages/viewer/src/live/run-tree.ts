@@ -29,7 +29,7 @@ export class RunTree {
   constructor(lab: LiveLab) {
     this.#lab = lab;
     this.#subject = lab.subject;
-    this.#laws = lawsOf(lab.tests);
+    this.#laws = lawsOf(lab.tests, lab.laterParts);
   }
 
   /** The code that runs. */

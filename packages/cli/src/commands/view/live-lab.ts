@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import { type Lab, laterParts } from '@netsplit/course';
 import type { Subject } from '@netsplit/harness';
 import type { LiveLab } from '@netsplit/viewer';
 import { type CodeSource, folderOf, loadCode } from '../../workspace/code-under-test.ts';
@@ -34,6 +34,7 @@ export async function liveLab(lab: Lab, source: CodeSource, desk: Desk): Promise
     subject: first.subject,
     scenarios,
     tests,
+    laterParts: source === 'solution' ? [] : laterParts(lab, desk.progressOf(lab).read()),
     reload,
     watch: (changed) => {
       let timer: NodeJS.Timeout | undefined;
