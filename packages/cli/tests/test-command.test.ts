@@ -282,6 +282,15 @@ describe('a lab is called solved', () => {
     expect((await typed(lab, 'test', ...failing)).stdout).toContain('is solved');
   });
 
+  test('not after one case has passed with the options that failed', async () => {
+    const lab = labWithProperty();
+    lab.solve();
+    await typed(lab, 'test', 'B1', '--faults', 'lite', '--max-events', '1');
+    await typed(lab, 'test', 'B1', '--faults', 'lite', '--runs', '1');
+    expect.soft((await typed(lab, 'test')).stdout).toContain('B1 --seed 1 --faults lite');
+    expect((await typed(lab, 'test', 'B1', '--faults', 'lite')).stdout).toContain('is solved');
+  });
+
   test('not while another seed or a saved session fails', async () => {
     const lab = new LoneLab();
     lab.solve();

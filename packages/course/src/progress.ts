@@ -19,7 +19,7 @@ const verdictSchema = z.looseObject({
   isOfSrc: z.boolean().optional(),
   /** Whether the test had fewer or easier cases than usual. */
   isEased: z.boolean().optional(),
-  /** The options that gave the test further or other cases, as typed: `--faults harsh`. */
+  /** The options that gave the test other cases than usual, as typed: `--faults harsh`. */
   options: z.string().optional(),
   /** The time, in ISO 8601. */
   at: z.string(),
@@ -137,10 +137,19 @@ export class ProgressFile {
       const before = progress.labs[lab] ?? { tests: {}, hints: {} };
       const tests = { ...before.tests };
       for (const [id, { passedSeeds = [], ...verdict }] of Object.entries(verdicts)) {
-        if (saysLess(verdict, tests[id])) continue;
+        const earlier = tests[id];
+        const seeds = seedsWith(verdict, passedSeeds, earlier);
+        if (earlier !== undefined && saysLess(verdict, earlier)) {
+          // It still clears a failure that had the same options.
+          if (
+            verdict.options !== undefined &&
+            earlier.seeds?.[verdict.seed]?.options === verdict.options
+          )
+            tests[id] = { ...earlier, seeds };
+          continue;
+        }
         const solvedAt =
-          tests[id]?.solvedAt ?? (verdict.status === 'passed' ? verdict.at : undefined);
-        const seeds = seedsWith(verdict, passedSeeds, tests[id]);
+          earlier?.solvedAt ?? (verdict.status === 'passed' ? verdict.at : undefined);
         tests[id] = { ...verdict, ...(solvedAt !== undefined && { solvedAt }), seeds };
       }
       return { ...progress, lastLab: lab, labs: { ...progress.labs, [lab]: { ...before, tests } } };
@@ -181,14 +190,12 @@ export class ProgressFile {
 }
 
 /** A success with easier cases does not replace what the usual ones showed of the same code. */
-function saysLess(verdict: TestVerdict, before: TestProgress | undefined): boolean {
+function saysLess(verdict: TestVerdict, before: TestProgress): boolean {
   return (
     verdict.isEased === true &&
     verdict.status === 'passed' &&
-    before?.codeHash === verdict.codeHash &&
-    before.isEased !== true &&
-    // The same options have failed before, and only they can clear that failure.
-    (verdict.options === undefined || before.seeds?.[verdict.seed]?.options !== verdict.options)
+    before.codeHash === verdict.codeHash &&
+    before.isEased !== true
   );
 }
 

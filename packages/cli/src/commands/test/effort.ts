@@ -15,7 +15,7 @@ export function effortOf(
     ? runs < usualRuns || faultSet === 'lite'
     : explored?.isShortened === true;
   const options = [
-    isProperty && runs > usualRuns && `--runs ${runs}`,
+    isProperty && runs !== usualRuns && `--runs ${runs}`,
     isProperty && faultSet !== 'swarm' && `--faults ${faultSet}`,
     kind === 'exhaustive' && states !== undefined && `--states ${states}`,
     twice === true && '--twice',
