@@ -1,6 +1,6 @@
 // By hand, a student can do things that no test does. A law must not blame right code for those.
 
-import { BreakSearch, lawsOf, ManualRun, outlineOf } from '@netsplit/harness';
+import { BreakSearch, lawsOf, ManualRun, outlineOf, sampleRequests } from '@netsplit/harness';
 import { expect, test } from 'vitest';
 import { editedReference, testsOf } from './edited-reference.ts';
 
@@ -106,4 +106,11 @@ test('swim: a period that begins between two milliseconds is a whole period', as
   run.choose({ do: 'run', forMs: 3000 });
   expect(run.cluster.outputs().at(-1)?.data).toMatchObject({ member: 'm2', state: 'suspect' });
   expect(brokenIn(run)).toEqual([]);
+});
+
+test('a sample request lists the nodes that it names', async () => {
+  const samples = sampleRequests(await testsOf('lamport-clocks'));
+  expect(samples.find(({ request }) => JSON.stringify(request).includes('"p2"'))?.named).toContain(
+    'p2',
+  );
 });
