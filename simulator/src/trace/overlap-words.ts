@@ -6,7 +6,7 @@ import type { Trace, TraceEvent } from './trace.ts';
 /** For each trace: the words by the number of their event. */
 const known = new WeakMap<Trace, ReadonlyMap<number, string>>();
 
-/** What the event of a fault really did. Undefined if the fault's usual sentence is true. */
+/** The sentence for the event of a fault that overlaps another. Undefined if the fault's usual sentence is true. */
 export function overlapWords({ n }: TraceEvent, trace: Trace): string | undefined {
   let words = known.get(trace);
   if (words === undefined) {

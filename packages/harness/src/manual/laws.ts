@@ -19,7 +19,7 @@ export interface Law {
 }
 
 /**
- * The invariants of a lab's properties, each once, in the order of the tests.
+ * The invariants of a lab's properties, each once, in the order of the tests. Those of `laterParts` come last.
  *
  * @param laterParts parts that the student has not reached. Right code of earlier parts may break their rules
  */
