@@ -65,7 +65,10 @@ test('a search does not blame generals for an order that it has held back', asyn
   run.choose({ do: 'run', forMs: 0 });
   run.choose({ do: 'request', node: 'g1', request: { kind: 'command', order: 'attack' } });
   run.choose({ do: 'run', forMs: 0 });
-  expect(searched(run, 3)).toMatchObject({ kind: 'holds' });
+  expect(searched(run, 3)).toMatchObject({
+    kind: 'holds',
+    excused: { rule: expect.stringMatching(/^IC/) },
+  });
 });
 
 test('a crash of the view service, which no test has, breaks no law', async () => {

@@ -31,6 +31,8 @@ export type BreakAnswer =
       readonly depth: number;
       /** The reason for the end: every state was seen, or a bound was reached. */
       readonly ended: 'all' | 'depth' | 'states' | 'stopped';
+      /** The first law that broke in a run to which it does not apply. */
+      readonly excused?: Law;
     };
 
 /** A state, as the steps that lead there. */
@@ -56,6 +58,7 @@ export class BreakSearch {
   #next: SearchState[] = [];
   #at = 0;
   #depth = 0;
+  #excused: Law | undefined;
   #answer: BreakAnswer | undefined;
 
   /**
@@ -140,7 +143,10 @@ export class BreakSearch {
       ...law.invariant,
       watch: (report: Parameters<typeof law.invariant.watch>[0], cluster: Cluster) => {
         const observer = law.invariant.watch((sentence, at) => {
-          if (whyNotApplicable(law, factsOf(cluster, interference)) !== undefined) return;
+          if (whyNotApplicable(law, factsOf(cluster, interference)) !== undefined) {
+            this.#excused ??= law;
+            return;
+          }
           broken.push({ law });
           report(sentence, at);
         }, cluster);
@@ -174,7 +180,13 @@ export class BreakSearch {
   }
 
   #finish(ended: 'all' | 'depth' | 'states' | 'stopped'): void {
-    this.#answer ??= { kind: 'holds', states: this.#known.size, depth: this.#depth, ended };
+    this.#answer ??= {
+      kind: 'holds',
+      states: this.#known.size,
+      depth: this.#depth,
+      ended,
+      ...(this.#excused && { excused: this.#excused }),
+    };
   }
 }
 

@@ -37,8 +37,12 @@ export function answerText(
     return `Yes, ${steps} step${steps === 1 ? '' : 's'} after #${n}: ${answer.violation.sentence}. It is the shortest way, of ${states} looked at (${admitted}).`;
   }
   const what = laws.length === 1 ? 'it does not break' : `none of ${laws.length} laws breaks`;
+  const except =
+    answer.excused === undefined
+      ? ''
+      : ` That leaves out runs which a law does not cover, such as those with late events: "${answer.excused.rule}" breaks in one.`;
   if (answer.ended === 'all') {
-    return `No: ${what} in any of the ${states} that can come after #${n} (${admitted}).`;
+    return `No: ${what} in any of the ${states} that can come after #${n} (${admitted}).${except}`;
   }
   const why = {
     depth: '',
@@ -48,7 +52,7 @@ export function answerText(
         ? ' Then the search ran out of time.'
         : ' Then the search was stopped.',
   }[answer.ended];
-  return `Not within ${answer.depth} step${answer.depth === 1 ? '' : 's'} after #${n}: ${what} in all ${states} (${admitted}).${why} Later steps were not searched.`;
+  return `Not within ${answer.depth} step${answer.depth === 1 ? '' : 's'} after #${n}: ${what} in all ${states} (${admitted}).${except}${why} Later steps were not searched.`;
 }
 
 function withHarm({ drops, duplicates, crashes }: Required<BreakBounds>): string {
