@@ -310,3 +310,9 @@ async function thrownBy(running: Promise<unknown>): Promise<LabFailure> {
   if (thrown instanceof LabFailure) return thrown;
   throw thrown;
 }
+
+test('a request for a time that has passed is invoked now', async () => {
+  const cluster = subjectOf(counter).cluster({ nodes: { c1: 'client', s1: 'server' } });
+  await cluster.runFor(100);
+  expect(cluster.request('c1', { kind: 'add' }, { atMs: 20 }).invokedAtMs).toBe(100);
+});

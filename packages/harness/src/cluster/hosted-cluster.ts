@@ -178,7 +178,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   request(node: NodeId, request: P['request'], options: { atMs?: number } = {}): Operation<P> {
     this.#outside?.({ kind: 'request', node, request, ...options }, this);
     const id = this.#simulation.request(node, request, options);
-    const operation = this.#operations.invoke(id, node, request, options.atMs ?? this.nowMs);
+    const invokedAtMs = Math.max(options.atMs ?? 0, this.nowMs);
+    const operation = this.#operations.invoke(id, node, request, invokedAtMs);
     this.#requests.push({ operation, after: this.#acts.length });
     return operation;
   }
