@@ -204,6 +204,15 @@ describe('a bounded queue', () => {
     expect(heard.map(({ n }) => n)).toEqual([0, 1, 3, 4, 6, 7, 9]);
   });
 
+  test('bounds the wait on a narrow link, because a message that it drops uses no bandwidth', () => {
+    const narrow = { delayMs: 0, bytesPerSecond: 1000 };
+    const [alone] = heardOf(1, narrow);
+    const heard = heardOf(1000, { ...narrow, maxQueued: 2 }, { everyMs: 1 });
+    // Message n is sent at n ms. Its number has up to two more digits than that of the first.
+    const longestMs = Math.max(...heard.map(({ n, atMs }) => atMs - n));
+    expect(longestMs).toBeLessThanOrEqual(2 * ((alone?.atMs ?? 0) + 2));
+  });
+
   test('counts messages that a fault holds', () => {
     const faults: Fault[] = [{ kind: 'hold', atMs: 0, links: [['n1', 'n2']], forMs: 95 }];
     const heard = heardOf(10, { delayMs: 1, maxQueued: 3 }, { faults, everyMs: 10 });

@@ -221,7 +221,7 @@ export class Network {
 
   #departUs(link: Link, from: number, to: number, message: unknown, nowUs: number): number {
     const { bytesPerSecond } = link;
-    if (bytesPerSecond === undefined) return nowUs;
+    if (bytesPerSecond === undefined || !this.hasRoom(link, from, to)) return nowUs;
     const memory = this.#memories.of(from, to);
     const passageUs = Math.ceil((utf8Length(JSON.stringify(message)) * 1_000_000) / bytesPerSecond);
     memory.passedByUs = Math.max(nowUs, memory.passedByUs) + passageUs;

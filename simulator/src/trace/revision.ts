@@ -3,5 +3,6 @@
  *
  * 1. Traces without a revision.
  * 2. In a crash with `disk: 'reordered'`, no write overtakes a slow sync.
+ * 3. A message that meets a full queue uses no bandwidth. A property restarts all nodes that recover before it checks its goal.
  */
-export const SIMULATOR_REVISION = 2;
+export const SIMULATOR_REVISION = 3;

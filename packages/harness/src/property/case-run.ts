@@ -1,4 +1,4 @@
-import type { Fault } from '@netsplit/simulator';
+import type { Fault, NodeId } from '@netsplit/simulator';
 import type { SceneCase } from './arbitrary/scene.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -22,7 +22,7 @@ export async function runCase<P extends Protocol>(
     const { goal, withinMs, what } = liveness;
     cluster.heal();
     resumeAll(cluster, faults);
-    if (!spec.scene.crashStop) restartAll(cluster);
+    await restartAll(cluster, spec.scene.crashStop ? faults.flatMap(stoppedBy) : []);
     await cluster.runUntil(() => withoutSentence(goal(cluster, scene)), {
       withinMs,
       what,
@@ -81,6 +81,17 @@ function isLasting(fault: Fault): boolean {
   }
 }
 
-function restartAll<P extends Protocol>(cluster: Cluster<P>): void {
-  for (const node of cluster.nodes) if (!cluster.isUp(node)) cluster.restart(node);
+/** The node that this fault crashes for good, if any. */
+function stoppedBy(fault: Fault): NodeId[] {
+  return fault.kind === 'crash' && fault.forMs === undefined ? [fault.node] : [];
+}
+
+/** Restarts the nodes that are down, and lets them start: a goal that holds without them must also hold with them. */
+async function restartAll<P extends Protocol>(
+  cluster: Cluster<P>,
+  except: readonly NodeId[],
+): Promise<void> {
+  const down = cluster.nodes.filter((node) => !cluster.isUp(node) && !except.includes(node));
+  for (const node of down) cluster.restart(node);
+  if (down.length > 0) await cluster.runFor(0);
 }

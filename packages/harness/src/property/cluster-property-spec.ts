@@ -37,7 +37,7 @@ export type CompletePropertySpec<P extends Protocol> = ClusterPropertySpec<P> &
 
 /** A goal that must be reached once the faults are over. */
 export interface Liveness<P extends Protocol = Protocol> {
-  /** Checked just before the healing, and after every event from then on. The run ends when it holds. */
+  /** Checked at the healing, once crashed nodes have restarted, and after every later event. The run ends when it holds. */
   goal(cluster: Cluster<P>, scene: SceneCase<P>): boolean;
   /** Virtual milliseconds after healing. */
   readonly withinMs: number;

@@ -14,10 +14,7 @@ export interface CrashOptions {
   readonly roles?: readonly string[];
   /** How long a node stays down; default: from 1 ms to as long as the case runs. */
   readonly forMs?: Range;
-  /**
-   * `false`: crash-stop. The node stays down, unless a later crash of it recovers. The healing of such a scene restarts no node at
-   * all: other crashes end only after their `forMs`. Default true.
-   */
+  /** `false`: crash-stop. The node stays down, also at the healing, unless a later crash of it recovers. Default true. */
   readonly recover?: boolean;
   /**
    * Some crashes happen inside a handler, after its k-th effect, with k up to this. Default: none. A crash that has not

@@ -65,7 +65,7 @@ export interface Scene<P extends Protocol = Protocol> {
   readonly cases: Arbitrary<SceneCase<P>>;
   /** The same cases with faults drawn from another set. */
   casesUnder(set: FaultSetName): Arbitrary<SceneCase<P>>;
-  /** A node that crashed stays down for good. */
+  /** The healing does not restart a node whose crash has no `forMs`. */
   readonly crashStop: boolean;
 }
 
