@@ -130,11 +130,18 @@ describe('the server of a live session', () => {
     await line.until(isWord('pending'));
   });
 
+  it('reads the link of a long session', async () => {
+    const line = new Line((await serve()).url);
+    await line.until(isWord('session'));
+    line.say({ say: 'hello', link: `1!elsewhere!0!${'x'.repeat(200_000)}` });
+    expect((await line.until(isWord('told'))).text).toContain('about the lab elsewhere');
+  });
+
   it('lets a page go that sends too much at once, or too often; the others stay', async () => {
     const { url } = await serve();
     const [long, often, quiet] = [new Line(url), new Line(url), new Line(url)];
     for (const line of [long, often, quiet]) await line.until(isWord('session'));
-    long.say('x'.repeat(70_000));
+    long.say('x'.repeat(1_100_000));
     expect(await long.end()).toBe(1009);
     for (let word = 0; word < 400; word++) often.say({ say: 'pending', fork: 'a', n: 1 });
     expect(await often.end()).toBe(1008);

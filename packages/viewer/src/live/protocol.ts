@@ -7,7 +7,7 @@ import * as z from 'zod';
  */
 
 /** Longest message from a page, in bytes. Only requests to a node and links can be long. */
-export const LONGEST_FRAME = 64 * 1024;
+export const LONGEST_FRAME = 1024 * 1024;
 /** Most messages per second from a page. A held key repeats about thirty times per second. */
 export const FRAMES_A_SECOND = 60;
 /** Longest run for a single message, in virtual milliseconds, because a student's node may be slow. */

@@ -10,6 +10,11 @@ import { LiveSession } from './live-session.ts';
 const FIRST_DELAY_MS = 1500;
 const LONGEST_DELAY_MS = 30_000;
 
+/** A WebSocket's status code (RFC 6455, section 7.4.1). */
+const MESSAGE_TOO_BIG = 1009;
+const TOO_LONG =
+  'this link or request is longer than the 1 MB that the server reads: share a long session as a saved file';
+
 /**
  * Connects to the page's server. Loads the trace, and reloads it when its file changes, or joins a live session.
  * Reconnects if the connection is lost.
@@ -60,8 +65,9 @@ export function connect(session: Session): void {
           live?.hear(word);
       }
     });
-    socket.addEventListener('close', () => {
+    socket.addEventListener('close', ({ code }) => {
       live?.lose();
+      if (code === MESSAGE_TOO_BIG) live?.hear({ say: 'told', tone: 'problem', text: TOO_LONG });
       if (session.model.peek() === undefined && live === undefined) {
         session.fail('the command that opened this page does not answer: is it still running?');
       }
