@@ -12,3 +12,4 @@ export {
   type OptionNames,
   warnOnce,
 } from './value/slips.ts';
+export { SIMULATOR_REVISION } from './trace/revision.ts';

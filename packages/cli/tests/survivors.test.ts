@@ -32,6 +32,15 @@ test('mistakes that all tests pass are told, recorded and judged until the solut
     labs: [{ lab: 'echo', caught, allowed: record.survivors.length, open: 0 }],
   });
 
+  // "wrong" clears nothing, and a program whose runs differ is not the same.
+  for (const verdict of ['wrong', 'same program']) {
+    const survivors = record.survivors.map((one) => ({ ...one, verdict, differs: [] }));
+    lab.write('mutants/survivors.json', JSON.stringify({ ...record, survivors }));
+    const refuted = await typed(lab, 'verify', '.', '--survivors');
+    expect(refuted.stdout).toContain('solution/index.ts:17 a timer is not cancelled');
+    expect(refuted.exitCode).toBe(1);
+  }
+
   // A caught mistake that the record lists as a survivor, as after a new test.
   const source = lab.read('solution/index.ts');
   const silent = mutationsOf('index.ts', source).find(

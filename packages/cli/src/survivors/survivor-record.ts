@@ -115,7 +115,9 @@ export function mergedRecord(record: SurvivorRecord, sweep: Sweep): SurvivorReco
   };
 }
 
-/** Whether a maintainer has said why it may survive. */
-export function isJudged({ verdict, reason = '' }: Survivor): boolean {
-  return verdict !== undefined && reason.trim() !== '';
+/** Whether a maintainer has said why it may survive. A run that differs refutes the verdict `same program`. */
+export function isJudged({ verdict, reason = '', differs }: Survivor): boolean {
+  const said = verdict?.trim().toLowerCase();
+  const isCleared = said === 'allowed' || (said === 'same program' && differs.length === 0);
+  return isCleared && reason.trim() !== '';
 }

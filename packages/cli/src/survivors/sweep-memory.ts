@@ -1,9 +1,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Trial } from '@netsplit/harness/mutation';
+import { SIMULATOR_REVISION } from '@netsplit/simulator/parts';
 import type { MutationResult } from './try-mutation.ts';
 
-/** A trial, with the version of the solution and the test that it was made with. */
+/** A trial, with the version of the solution, the test and the simulator that it was made with. */
 type KeptTrial = Trial & { readonly of: string };
 
 interface Line {
@@ -81,7 +82,7 @@ export class SweepMemory {
   }
 
   #versionOf({ test }: Trial): string {
-    return `${this.#solution} ${this.#versions.get(test)}`;
+    return `${this.#solution} ${this.#versions.get(test)} ${SIMULATOR_REVISION}`;
   }
 }
 

@@ -76,6 +76,7 @@ export async function verifySurvivors(
       else terminal.aside(notMerged(lab));
     }
     if (isFresh || isKept || only !== undefined) held.push(tallyOf(lab.name, record));
+    for (const one of record.survivors) if (!isJudged(one)) judged.delete(idOf(one));
     sayFindings(lab.name, sweep, judged, only !== undefined, terminal);
   }
   const tallies = records.map(({ lab, record }) => tallyOf(lab, record));
