@@ -66,7 +66,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--only <list>',
-      'with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
+      'with --record alone: run these tests again on every mutant; with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
     )
     .option(
       '--seed <n>',
@@ -104,7 +104,7 @@ async function verify(
     const how = { jobs, seed, record, sample, runs: options.runs, only: options.only?.split(',') };
     return verifySurvivors(labs, how, terminal);
   }
-  if (record) return recordAll(labs, jobs, terminal);
+  if (record) return recordAll(labs, { jobs, again: options.only?.split(',') ?? [] }, terminal);
   const catalogue = desk.soundReadings().works;
   const found: Verification[] = [];
   const onStep = (what: string): void => terminal.status(what);

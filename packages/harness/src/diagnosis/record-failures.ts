@@ -52,6 +52,7 @@ export type FoundFailures = Omit<MutantFailures, 'of'>;
  * Brings a lab's table up to date. Runs all tests on new and changed mutants, and on the others only the tests whose modules
  * have changed. If only the sentences of a test have changed, it runs only on the code that failed it.
  *
+ * @param options.again the ids of tests that run on all mutants although they have not changed
  * @param options.onMutant called before the tests of a mutant run or, with `share`, when its result arrives
  * @param options.share runs the due tests, for example in other threads, and yields the results in any order. By default the
  *   mutants are run one after another in this thread
@@ -60,12 +61,13 @@ export type FoundFailures = Omit<MutantFailures, 'of'>;
 export async function recordFailures(options: {
   readonly labDir: string;
   readonly tests: readonly LabTest[];
+  readonly again?: readonly string[];
   readonly onMutant?: (name: string, index: number, count: number) => void;
   readonly share?: (
     due: readonly DueCode[],
   ) => AsyncIterable<readonly [index: number, found: FoundFailures]>;
 }): Promise<readonly string[]> {
-  const { tests, onMutant } = options;
+  const { tests, onMutant, again = [] } = options;
   const labDir = resolve(options.labDir);
   const [names, table, stale, hashed] = await Promise.all([
     listMutants(labDir),
@@ -73,14 +75,14 @@ export async function recordFailures(options: {
     staleMutants(labDir),
     hashOfTests(labDir),
   ]);
-  if (stale.length === 0) return [];
+  const outdated = [STARTER, ...names].filter((name) => again.length > 0 || stale.includes(name));
+  if (stale.length + outdated.length === 0) return [];
   const { version, logic } = await versionWithLogic(labDir, tests);
   const allLogic = { ...table.logic, ...logic };
   const checks: CheckCache = new Map();
   const due: DueCode[] = [];
   const hashes: string[] = [];
-  for (const name of [STARTER, ...names]) {
-    if (!stale.includes(name)) continue;
+  for (const name of outdated) {
     const source = name === STARTER ? 'starter' : { mutant: name };
     const code = await codeOf({ labDir, source, checks });
     const known = name === STARTER ? table.starter : table.mutants[name];
@@ -93,8 +95,8 @@ export async function recordFailures(options: {
     due.push({
       name,
       source,
-      tests: tests.map(({ id }) => id).filter(isDue),
-      reworded: reworded.filter(isDue),
+      tests: tests.map(({ id }) => id).filter((id) => isDue(id) || again.includes(id)),
+      reworded: reworded.filter((id) => isDue(id) && !again.includes(id)),
       ...(changed !== undefined && known !== undefined && { known }),
     });
   }

@@ -1,4 +1,5 @@
 import type { Lab } from '@netsplit/course';
+import { InputError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { prepare, type RecordData } from '../../threads/record-mutant.ts';
@@ -14,16 +15,20 @@ const MANY_MUTANTS = 20;
 /** Updates each lab's `mutants/failures.json`, from which hunts and diagnoses are made. */
 export async function recordAll(
   labs: readonly Lab[],
-  jobs: number,
+  { jobs, again }: { readonly jobs: number; readonly again: readonly string[] },
   terminal: Terminal,
 ): Promise<ExitCode> {
   const { listMutants, recordFailures } = await import('@netsplit/harness');
   const done: { lab: string; recorded: readonly string[]; uncaught: readonly Uncaught[] }[] = [];
   for (const lab of labs) {
     terminal.status(`${lab.name}: looking for changes`);
+    const tests = await loadTests(lab);
+    const unknown = again.find((id) => !tests.some((test) => test.id === id));
+    if (unknown !== undefined) throw new InputError(`${lab.name} has no test "${unknown}".`);
     const recorded = await recordFailures({
       labDir: lab.dir,
-      tests: await loadTests(lab),
+      tests,
+      again,
       onMutant: (name, index, count) =>
         terminal.status(`${lab.name}: ${index + 1} of ${count}, ${name}`),
       share: async function* (due) {
