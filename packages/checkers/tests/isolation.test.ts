@@ -156,6 +156,7 @@ describe('isolation', () => {
     ['unwritten-read', 'read-uncommitted', 'x:1', 'x~7', 'x~8'],
     ['duplicate-elements', 'read-uncommitted', 'x+1', 'x=1,1'],
     ['incompatible-order', 'read-committed', 'x+1', 'x+2', 'x=1,2', 'x=2,1'],
+    ['incompatible-order', 'read-committed', 'x+1 x+2 x+3', 'x=2,1,3'],
     ['G-single', 'snapshot-isolation', 'x+1 y+1', 'x=1 y='],
     ['lost-update', 'snapshot-isolation', 'x= x+1', 'x= x+2'],
     ['long-fork', 'snapshot-isolation', 'x+1', 'y+1', 'x=1 y=', 'x= y=1'],
@@ -170,6 +171,34 @@ describe('isolation', () => {
         links.map((_, at) => links[(at + 1) % links.length]?.from.id),
       );
     }
+  });
+
+  test.each<[level: IsolationLevel, name: string, ...lines: string[]]>([
+    ['repeatable-read', 'G-single', 'x+1', 'x= x=1'],
+    ['repeatable-read', 'G-single', 'x:1', 'x~0 x~1'],
+    ['repeatable-read', 'G-single', 'x:1', 'x:2', 'x~1 x~2'],
+    ['read-committed', 'G1a', 'x+1 !', 'x= x=1'],
+    ['read-committed', 'G1a', 'x+1 !', 'x+2 x=1'],
+    ['read-committed', 'G1a', 'x:1 !', 'x~0 x~1'],
+    ['read-committed', 'G1a', 'x:1 !', 'x:2 x~1'],
+    ['read-committed', 'G1b', 'x+1 x+2', 'x= x=1'],
+    ['read-uncommitted', 'unwritten-read', 'x+1 x=7'],
+  ])('a later read of a key breaks %s by %s: %s, %s', (level, name, ...lines) => {
+    const { verdict, anomalies } = checkIsolation(lists(...lines), { level });
+    expect(verdict).toBe('violated');
+    expect(anomalies.map((one) => one.name)).toContain(name);
+  });
+
+  test('a stale read of a register breaks the order in time', () => {
+    const inTurn = lists('x:1', 'x:2', 'x~1').map((one, at) => ({
+      ...one,
+      invokedAt: at,
+      returnedAt: at,
+    }));
+    expect(checkIsolation(inTurn)).toMatchObject({
+      broken: ['strict-serializable'],
+      anomalies: [{ name: 'realtime' }],
+    });
   });
 
   test('tells an order in time that was not kept', () => {

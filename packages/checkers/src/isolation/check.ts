@@ -3,7 +3,7 @@ import type { Budget } from '../budget.ts';
 import { componentsOf, type Walk } from './components.ts';
 import { type Pattern, RemainingBudget, shortestCycle } from './cycle.ts';
 import { Findings } from './findings.ts';
-import { DependencyGraph, type Edge, RT, RW, UPDATE, WR, WW } from './graph.ts';
+import { DependencyGraph, type Edge, RT, RW, STALE, UPDATE, WR, WW } from './graph.ts';
 import { ANOMALIES, type AnomalyName, type IsolationLevel, isolationLevels } from './level.ts';
 import { readLists } from './lists.ts';
 import { addRealTime } from './realtime.ts';
@@ -118,6 +118,7 @@ function hasLists(transactions: readonly Transaction[]): boolean {
 const COMMITTED = WW | WR;
 const MISSED = RW | UPDATE;
 const ANY = COMMITTED | MISSED;
+const TIMED = RT | STALE;
 
 /** The kinds of cycles to search for, the level that forbids them, and the names of the anomalies that they show. */
 const QUESTIONS: readonly {
@@ -151,9 +152,9 @@ const QUESTIONS: readonly {
     ],
   },
   {
-    walk: { mask: ANY | RT, isFree: true },
+    walk: { mask: ANY | TIMED, isFree: true },
     level: 'strict-serializable',
-    patterns: [{ name: 'realtime', first: RT, walk: { mask: ANY | RT, isFree: true } }],
+    patterns: [{ name: 'realtime', first: TIMED, walk: { mask: ANY | TIMED, isFree: true } }],
   },
 ];
 

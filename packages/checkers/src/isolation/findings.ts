@@ -67,6 +67,8 @@ export class Findings {
 export interface Write {
   readonly transaction: number;
   readonly value: Value;
+  /** The write of the key that its transaction made just before it. */
+  readonly previous: Write | undefined;
   /** Whether its transaction wrote no other value of the key after it. */
   isLast: boolean;
 }
@@ -84,8 +86,9 @@ export class Writes {
     const id = idOf(value);
     const same = this.#writes.get(id);
     if (same !== undefined) return same;
-    if (this.#latest?.transaction === transaction) this.#latest.isLast = false;
-    this.#latest = { transaction, value, isLast: true };
+    const previous = this.#latest?.transaction === transaction ? this.#latest : undefined;
+    if (previous !== undefined) previous.isLast = false;
+    this.#latest = { transaction, value, previous, isLast: true };
     this.#writes.set(id, this.#latest);
     return undefined;
   }

@@ -13,6 +13,8 @@ export const RW = 4;
 export const UPDATE = 32;
 /** The first had ended before the second began. */
 export const RT = 8;
+/** The first read a version whose writer had ended before the second began to write the key. */
+export const STALE = 64;
 /** An edge within a group, which continues the edge that led into the group. */
 export const LINK = 16;
 

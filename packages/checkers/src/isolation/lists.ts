@@ -2,7 +2,7 @@ import { isSame, textOf, type Value } from '../value.ts';
 import { type Findings, idOf, Writes } from './findings.ts';
 import { RW, UPDATE, WR, WW } from './graph.ts';
 
-/** A transaction's read of a list before its own first append to it. */
+/** A transaction's read of a list. The length leaves out its own appends. */
 interface Found {
   readonly transaction: number;
   readonly length: number;
@@ -63,27 +63,31 @@ export function readLists(findings: Findings): string | undefined {
 /** The content that a transaction's earlier operations require of its next read. */
 interface Expected {
   lastRead: readonly Value[] | undefined;
+  /** Its appends since that read. */
   own: Value[];
+  hasAppended: boolean;
 }
 
 function readOwn(transaction: number, lists: ReadonlyMap<string, List>, findings: Findings): void {
   const expected = new Map<string, Expected>();
   for (const { kind, key, value } of findings.transactions[transaction]?.steps ?? []) {
-    const before = expected.get(key) ?? { lastRead: undefined, own: [] };
+    const before = expected.get(key) ?? { lastRead: undefined, own: [], hasAppended: false };
     expected.set(key, before);
     if (kind !== 'read') {
       before.own.push(value ?? null);
+      before.hasAppended = true;
       if (before.lastRead?.some((one) => isSame(one, value)) === true)
         findings.showEarlyRead(transaction, key, value ?? null);
     } else if (value !== undefined) {
       const read = Array.isArray(value) ? (value as readonly Value[]) : [];
-      const { lastRead, own } = before;
+      const { lastRead, own, hasAppended } = before;
+      const list = lists.get(key) as List;
       const lengthBefore = read.length - own.length;
       const isOwn = own.every((one, at) => isSame(one, read[lengthBefore + at]));
-      if (
-        !isOwn ||
-        (lastRead !== undefined && !(lengthBefore === lastRead.length && isPrefix(lastRead, read)))
-      ) {
+      const isExpected =
+        isOwn &&
+        (lastRead === undefined || (lengthBefore === lastRead.length && isPrefix(lastRead, read)));
+      if (!isExpected) {
         findings.show('internal', [transaction], () => {
           const wanted =
             lastRead === undefined
@@ -91,12 +95,15 @@ function readOwn(transaction: number, lists: ReadonlyMap<string, List>, findings
               : textOf([...lastRead, ...own]);
           return `${findings.name(transaction)} read ${key} as ${textOf(read)}, but by its own earlier steps it should be ${wanted}`;
         });
-      } else if (lastRead === undefined) {
-        const list = lists.get(key) as List;
+        // Weak levels allow such a read, but not with any value.
+        expectWritten(list, read, transaction, key, findings);
+      }
+      const showsVersion = isExpected ? lastRead === undefined : !hasAppended;
+      if (showsVersion) {
         list.found.push({ transaction, length: lengthBefore });
         keep(list, read, transaction, key, findings);
       }
-      expected.set(key, { lastRead: read, own: [] });
+      expected.set(key, { lastRead: read, own: [], hasAppended });
     }
   }
 }
@@ -150,6 +157,14 @@ function expectWritten(
       );
     } else if (findings.isAborted(write.transaction)) {
       showAborted(write.transaction, reader, key, value, findings);
+    } else if (write.previous !== undefined && !seen.has(idOf(write.previous.value))) {
+      const { transaction: writer, value: earlier } = write.previous;
+      findings.show(
+        'incompatible-order',
+        [writer, reader],
+        () =>
+          `${readText()}, but ${findings.name(writer)} appended ${textOf(earlier)} before ${textOf(value)}`,
+      );
     }
     if (seen.has(id)) {
       findings.show(
@@ -227,7 +242,7 @@ function order(list: List, key: number, findings: Findings): void {
     if (!isUpdate) continue;
     const other = updated.get(length);
     if (other === undefined) updated.set(length, transaction);
-    else {
+    else if (other !== transaction) {
       findings.show(
         'lost-update',
         [other, transaction],

@@ -32,3 +32,35 @@ export function addRealTime(transactions: readonly Transaction[], graph: Depende
   }
   return begun.length > 0;
 }
+
+/**
+ * Returns a function that finds a transaction's successor in real time: of the candidates that began after its commit, the one
+ * that committed first.
+ */
+export function nextInTime(
+  transactions: readonly Transaction[],
+  candidates: Iterable<number>,
+): (transaction: number) => number | undefined {
+  const beginOf = (one: number) => transactions[one]?.invokedAt ?? -Infinity;
+  const endOf = (one: number) => {
+    const { outcome, returnedAt = Infinity } = transactions[one] as Transaction;
+    return outcome === 'ok' ? returnedAt : Infinity;
+  };
+  const committed = [...candidates].filter((one) => endOf(one) < Infinity);
+  // A candidate that spans another one is never the answer. The rest is sorted by both times.
+  const sorted: number[] = [];
+  for (const one of committed.sort((a, b) => endOf(a) - endOf(b))) {
+    const last = sorted.at(-1);
+    if (last === undefined || beginOf(one) > beginOf(last)) sorted.push(one);
+  }
+  return (transaction) => {
+    const end = endOf(transaction);
+    let [low, high] = [0, sorted.length];
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (beginOf(sorted[middle] as number) > end) high = middle;
+      else low = middle + 1;
+    }
+    return sorted[low];
+  };
+}

@@ -1,16 +1,21 @@
 import { isSame, textOf, type Value } from '../value.ts';
 import { type Findings, idOf, type Write, Writes } from './findings.ts';
-import { RW, UPDATE, WR } from './graph.ts';
+import { RW, STALE, UPDATE, WR } from './graph.ts';
+import { nextInTime } from './realtime.ts';
 
 /** A transaction's read of a register before its own first write. Null means that nobody had written. */
 interface Found {
   readonly transaction: number;
   readonly value: Value;
+  /** Whether the transaction had read another value before. */
+  readonly isChange?: true;
 }
 
 class Register {
   readonly writes = new Writes();
   readonly found: Found[] = [];
+  /** Reads that follow a write of their transaction, and return another value. */
+  readonly overwritten: Found[] = [];
   readonly writers = new Set<number>();
 }
 
@@ -54,6 +59,7 @@ export function readRegisters(findings: Findings): string | undefined {
   for (const [key, register] of registers) {
     findings.keys.push(key);
     order(register, findings.keys.length - 1, findings);
+    addMissedWrites(register, findings.keys.length - 1, findings);
   }
   return undefined;
 }
@@ -64,13 +70,17 @@ function readOwn(
   findings: Findings,
 ): void {
   const expected = new Map<string, Value>();
+  const written = new Set<string>();
   for (const { kind, key, value } of findings.transactions[transaction]?.steps ?? []) {
     if (value === undefined) continue;
     const before = expected.get(key);
     expected.set(key, value);
-    if (kind !== 'read') continue;
-    if (before === undefined) registers.get(key)?.found.push({ transaction, value });
+    const { found, overwritten } = registers.get(key) as Register;
+    if (kind !== 'read') written.add(key);
+    else if (before === undefined) found.push({ transaction, value });
     else if (!isSame(before, value)) {
+      // Weak levels allow such a read, but not with any value.
+      (written.has(key) ? overwritten : found).push({ transaction, value, isChange: true });
       findings.show(
         'internal',
         [transaction],
@@ -81,7 +91,11 @@ function readOwn(
   }
 }
 
-function order({ writes, found, writers }: Register, key: number, findings: Findings): void {
+function order(
+  { writes, found, overwritten, writers }: Register,
+  key: number,
+  findings: Findings,
+): void {
   const { graph, keys } = findings;
   const name = keys[key] ?? '';
   const initial = firstValueOf(writes, found);
@@ -116,6 +130,10 @@ function order({ writes, found, writers }: Register, key: number, findings: Find
         `${findings.name(first)} and ${findings.name(transaction)} both found ${textOf(value)} in ${name}, and both replaced it`,
     );
   }
+  for (const { transaction, value } of overwritten) {
+    const write = writes.of(value);
+    if (write !== undefined) readFrom(write, transaction, key, findings);
+  }
   const committed = [...writes.all()]
     .map(({ transaction }) => transaction)
     .filter((transaction) => findings.isCommitted(transaction));
@@ -125,6 +143,22 @@ function order({ writes, found, writers }: Register, key: number, findings: Find
     groups
       .get(idOf(isSame(value, initial) ? null : value))
       ?.precededBy(transaction, writers.has(transaction) ? UPDATE : RW, key);
+  }
+}
+
+/** A read comes before a write that its transaction saw only later, and before a write that followed its version in real time. */
+function addMissedWrites(
+  { writes, found, writers }: Register,
+  key: number,
+  findings: Findings,
+): void {
+  const nextAfter = nextInTime(findings.transactions, writers);
+  for (const { transaction, value, isChange } of found) {
+    const writer = writes.of(value)?.transaction;
+    if (writer === undefined || writer === transaction || findings.isAborted(writer)) continue;
+    if (isChange === true) findings.graph.add(transaction, writer, RW, key);
+    const next = nextAfter(writer);
+    if (next !== undefined) findings.graph.add(transaction, next, STALE, key);
   }
 }
 

@@ -1,5 +1,5 @@
 import { isSame, textOf, type Value } from '../value.ts';
-import { type Edge, RT, RW, UPDATE, WR } from './graph.ts';
+import { type Edge, RT, RW, STALE, UPDATE, WR } from './graph.ts';
 import type { Transaction } from './transaction.ts';
 
 /** Why one transaction comes before another, in words that fit between the two. */
@@ -19,6 +19,8 @@ export function wordsFor(
     case RW:
     case UPDATE:
       return `read ${name} without what was written by`;
+    case STALE:
+      return `read a value of ${name} that is older in real time than the one written by`;
     case RT:
       return 'was over before the beginning of';
     default:
