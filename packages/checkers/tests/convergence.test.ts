@@ -23,3 +23,8 @@ test('is unknown when there is nothing to compare, or an open write may still ta
   });
   expect(checkConvergence(open, 0.5).verdict).toBe('unknown');
 });
+
+test('a read that begins as the last write returns may miss it', () => {
+  const touching = history.map((one) => (one.id === 'a0' ? { ...one, returnedAt: 1 } : one));
+  expect(checkConvergence(touching, 0).verdict).toBe('holds');
+});

@@ -35,9 +35,12 @@ export function checkConvergence(operations: AnyHistory, quietTime: number): Ord
   for (const [key, own] of keys) {
     const writes = own.filter((operation) => WRITES.has(kindOf(operation)));
     const ends = writes.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt);
-    const quietFrom = ends.reduce((last, end) => Math.max(last, end), -Infinity) + quietTime;
+    const lastEnd = ends.reduce((last, end) => Math.max(last, end), -Infinity);
+    // Operations with equal times overlap.
+    const isLate = ({ invokedAt }: Operation) =>
+      invokedAt > lastEnd && invokedAt >= lastEnd + quietTime;
     const [first, ...others] = own.filter(
-      (one) => READS.has(kindOf(one)) && one.outcome === 'ok' && one.invokedAt >= quietFrom,
+      (one) => READS.has(kindOf(one)) && one.outcome === 'ok' && isLate(one),
     );
     if (first === undefined) continue;
     compared += others.length;
