@@ -34,6 +34,22 @@ export function violation(
   return { verdict: 'violated', pattern, why, links, operations };
 }
 
+/** Finds a cycle among the nodes that a topological sort has left. Each of them is on a cycle or after one. */
+export function cycleAmong<Node, Edge extends { readonly to: Node }>(
+  nodes: readonly Node[],
+  edgesOf: (node: Node) => readonly Edge[],
+): readonly Edge[] | undefined {
+  const before = new Map<Node, Node>();
+  for (const node of nodes) for (const { to } of edgesOf(node)) before.set(to, node);
+  // Each node has a predecessor, so a walk backwards comes to a cycle.
+  const seen = new Set<Node>();
+  for (let [node] = nodes; node !== undefined; node = before.get(node)) {
+    if (seen.has(node)) return pathBetween(node, node, edgesOf);
+    seen.add(node);
+  }
+  return undefined;
+}
+
 /** Finds the shortest path from one node to another, or from a node back to itself. */
 export function pathBetween<Node, Edge extends { readonly to: Node }>(
   from: Node,

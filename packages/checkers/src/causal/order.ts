@@ -1,5 +1,5 @@
 import { type Access, type Accesses, isOpen } from '../accesses.ts';
-import { pathBetween } from '../ordering.ts';
+import { cycleAmong, pathBetween } from '../ordering.ts';
 
 export interface CausalEdge {
   readonly from: Access;
@@ -117,11 +117,8 @@ export class CausalOrder {
         if (left === 0) ready.push(to);
       }
     }
-    for (const [access, left] of incoming) {
-      const cycle = left > 0 ? this.path(access, access) : [];
-      if (cycle.length > 0) return cycle;
-    }
-    return undefined;
+    const unreached = [...incoming.keys()].filter((access) => incoming.get(access) !== 0);
+    return cycleAmong(unreached, (access) => this.#edges.get(access) ?? []);
   }
 
   #clockOf(access: Access, width: number): Int32Array {

@@ -1,9 +1,11 @@
 import { type AnyHistory, asHistory } from '../readers/client-history.ts';
 import { Allowance, type Bound, type Budget, type Effort } from '../budget.ts';
 import { byProcess, type History, type Operation } from '../history.ts';
+import { checkLinearizability } from '../linearizability/check.ts';
 import type { Model } from '../model.ts';
 import { productOf } from '../product.ts';
 import { describe, describeState } from '../wording.ts';
+import { orderInTime } from './order-in-time.ts';
 import { type Line, SequentialSearch } from './search.ts';
 
 /**
@@ -31,6 +33,8 @@ export type SequentialConsistency =
 
 /** The steps between two checks of the time and the size of the tables. */
 const STRETCH = 1 << 14;
+/** The steps for each operation that the search in real time gets. */
+const STEPS_IN_TIME = 100;
 
 /**
  * Decides whether a history is sequentially consistent: whether the model allows one order of all operations
@@ -47,7 +51,8 @@ export function checkSequentialConsistency<State, Input, Output>(
 ): SequentialConsistency {
   const history = asHistory(operations);
   const combined = productOf(model, history);
-  const search = new SequentialSearch(linesOf(history), combined);
+  const lines = linesOf(history);
+  const search = new SequentialSearch(lines, combined);
   const allowance = new Allowance(budget);
   let answer: boolean | undefined;
   while (answer === undefined) {
@@ -56,6 +61,14 @@ export function checkSequentialConsistency<State, Input, Output>(
     if (answer === undefined && bound !== undefined) {
       return { verdict: 'unknown', bound, effort: effortOf(search) };
     }
+    if (answer !== undefined || search.taken !== STRETCH) continue;
+    // The history is hard. If it is linearizable, its times lead to an order much sooner.
+    const maxSteps = allowance.steps(STEPS_IN_TIME * history.length, search.taken);
+    const timed = checkLinearizability(history, model, { ...budget, maxSteps });
+    const order = timed.verdict === 'linearizable' ? orderInTime(timed, lines) : undefined;
+    if (order === undefined) continue;
+    const effort = { ...effortOf(search), steps: search.taken + timed.effort.steps };
+    return { verdict: 'sequential', order, effort };
   }
   if (answer) return { verdict: 'sequential', order: search.order, effort: effortOf(search) };
   const { order, state, candidates } = search.furthest;

@@ -1,8 +1,8 @@
 import { expectOneOf } from '@netsplit/simulator/parts';
 import { type AnyHistory, asHistory } from '../readers/client-history.ts';
-import { type Access, type Accesses, accessesOf, isOpen } from '../accesses.ts';
-import type { Operation } from '../history.ts';
-import { type Ordering, pathBetween, violation, type Violation } from '../ordering.ts';
+import { type Access, type Accesses, accessesOf } from '../accesses.ts';
+import { cycleAmong, type Link, type Ordering, violation, type Violation } from '../ordering.ts';
+import { type Edge, FIRST, versionOrder, type Vertex } from './version-order.ts';
 
 /**
  * The four guarantees that a store with differing replicas can give to a single process.
@@ -19,16 +19,16 @@ export const sessionGuarantees = [
 /** The name of one of the four {@link sessionGuarantees}. */
 export type SessionGuarantee = (typeof sessionGuarantees)[number];
 
-/** A version of a key: the write that made it, or FIRST for the initial value. */
-type Version = Access | typeof FIRST;
-const FIRST = 'first';
+/** The kinds of the earlier and the later access that each guarantee is about. */
+const KINDS: Readonly<Record<SessionGuarantee, readonly [Access['kind'], Access['kind']]>> = {
+  'read-your-writes': ['write', 'read'],
+  'monotonic-reads': ['read', 'read'],
+  'monotonic-writes': ['write', 'write'],
+  'writes-follow-reads': ['read', 'write'],
+};
 
-interface Edge {
-  readonly from: Version;
-  readonly to: Version;
+interface NamedEdge extends Edge {
   readonly guarantee: SessionGuarantee;
-  /** The two operations of a process that require this order. */
-  readonly by: readonly [Operation, Operation];
 }
 
 /**
@@ -64,28 +64,38 @@ export function checkSessionGuarantee(
       why: `operation ${id} of process ${process} read what nobody wrote: it has no place among the versions`,
     };
   }
-  const edges = edgesOf(accesses);
-  const alone = cycleIn(edges, [guarantee]);
+  const edges = edgesOf(accesses, guarantee);
+  const alone = cycleIn(edges);
   if (alone !== undefined) return violated(guarantee, alone);
   if (guarantee === 'read-your-writes' || guarantee === 'monotonic-reads') {
     return { verdict: 'holds' };
   }
-  if (cycleIn(edges, ['monotonic-reads']) !== undefined) {
+  const ofReads = edgesOf(accesses, 'monotonic-reads');
+  if (cycleIn(ofReads) !== undefined) {
     const why = 'a process reads backwards (monotonic reads is violated), so that reads do not';
     return { verdict: 'unknown', why: `${why} show in which order writes were applied` };
   }
-  const shown = cycleIn(edges, [guarantee, 'monotonic-reads']);
+  const shown = cycleIn([...edges, ...ofReads]);
   return shown === undefined ? { verdict: 'holds' } : violated(guarantee, shown);
 }
 
-function violated(guarantee: SessionGuarantee, cycle: readonly Edge[]): Violation {
-  const key = cycle.flatMap(({ from }) => (from === FIRST ? [] : [from.key]))[0] ?? '';
+function violated(guarantee: SessionGuarantee, cycle: readonly NamedEdge[]): Violation {
+  const key = cycle.flatMap(({ from }) => (typeof from === 'object' ? [from.key] : []))[0] ?? '';
   const of = key === '' ? '' : ` of ${JSON.stringify(key)}`;
   return violation(
     guarantee,
     `The versions${of} would have to come before themselves.`,
-    cycle.map(({ by: [from, to], guarantee: name }) => ({ from, to, why: WORDS[name] })),
+    linksOf(cycle),
   );
+}
+
+/** The edges into a group, through it and out of it become one link. */
+function linksOf(cycle: readonly NamedEdge[]): Link[] {
+  let from = cycle.findLast(({ earlier }) => earlier !== undefined)?.earlier;
+  return cycle.flatMap(({ earlier, later: to, guarantee }) => {
+    from = earlier ?? from;
+    return from === undefined || to === undefined ? [] : [{ from, to, why: WORDS[guarantee] }];
+  });
 }
 
 const WORDS: Readonly<Record<SessionGuarantee, string>> = {
@@ -95,70 +105,35 @@ const WORDS: Readonly<Record<SessionGuarantee, string>> = {
   'writes-follow-reads': 'is older, as its process did it first, than',
 };
 
-/** The order of versions that each guarantee requires, from consecutive accesses of a process. */
-function edgesOf({ lines, sources }: Accesses): Edge[] {
-  const edges: Edge[] = [];
-  for (const line of lines) {
-    const reads = new Map<string, Access[]>();
-    const writes = new Map<string, Access[]>();
-    for (const access of line) {
-      const isRead = access.kind === 'read';
-      const to = isRead ? (sources.get(access) ?? FIRST) : access;
-      const require = (before: Access, guarantee: SessionGuarantee) => {
-        const from = before.kind === 'read' ? (sources.get(before) ?? FIRST) : before;
-        // The same version twice requires nothing, unless it was read before it was written.
-        const isSame = from === to && guarantee !== 'writes-follow-reads';
-        // The first version comes before all others anyway.
-        if (isSame || from === FIRST) return;
-        edges.push({ from, to, guarantee, by: [before.operation, access.operation] });
-      };
-      const earlierReads = reads.get(access.key) ?? [];
-      const earlierWrites = writes.get(access.key) ?? [];
-      if (isRead) {
-        // Comparing neighbours is enough for two reads or two writes, whose order is transitive.
-        for (const before of earlierReads.slice(-1)) require(before, 'monotonic-reads');
-        for (const before of earlierWrites) require(before, 'read-your-writes');
-        earlierReads.push(access);
-        reads.set(access.key, earlierReads);
-      } else {
-        for (const before of earlierWrites.slice(-1)) require(before, 'monotonic-writes');
-        for (const before of earlierReads) require(before, 'writes-follow-reads');
-        if (isOpen(access)) continue;
-        earlierWrites.push(access);
-        writes.set(access.key, earlierWrites);
-      }
-    }
-  }
-  return edges;
+function edgesOf(accesses: Accesses, guarantee: SessionGuarantee): NamedEdge[] {
+  return versionOrder(accesses, ...KINDS[guarantee]).map(({ from, to, earlier, later }) => ({
+    from,
+    to,
+    earlier,
+    later,
+    guarantee,
+  }));
 }
 
-function cycleIn(
-  edges: readonly Edge[],
-  guarantees: readonly SessionGuarantee[],
-): readonly Edge[] | undefined {
-  const leaving = new Map<Version, Edge[]>();
+function cycleIn(edges: readonly NamedEdge[]): readonly NamedEdge[] | undefined {
+  const leaving = new Map<Vertex, NamedEdge[]>();
   for (const edge of edges) {
-    if (!guarantees.includes(edge.guarantee)) continue;
     // No version can come before the first one.
     if (edge.to === FIRST) return [edge];
     const list = leaving.get(edge.from) ?? [];
     leaving.set(edge.from, list);
     list.push(edge);
   }
-  for (const version of onCycles(leaving)) {
-    const cycle = pathBetween(version, version, (at) => leaving.get(at) ?? []);
-    if (cycle !== undefined) return cycle;
-  }
-  return undefined;
+  return cycleAmong(onCycles(leaving), (at) => leaving.get(at) ?? []);
 }
 
 /**
  * Returns the versions that are on cycles or after them, by removing versions without a predecessor until
  * none is left.
  */
-function onCycles(leaving: ReadonlyMap<Version, readonly Edge[]>): Version[] {
+function onCycles(leaving: ReadonlyMap<Vertex, readonly Edge[]>): Vertex[] {
   // Version → the number of its direct predecessors that are not removed yet.
-  const before = new Map<Version, number>();
+  const before = new Map<Vertex, number>();
   for (const [from, edges] of leaving) {
     before.set(from, before.get(from) ?? 0);
     for (const { to } of edges) before.set(to, (before.get(to) ?? 0) + 1);
