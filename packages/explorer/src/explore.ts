@@ -1,5 +1,6 @@
 import { ModelSpace } from './model/model-space.ts';
 import type { Model } from './model/model.ts';
+import { OrderMatters } from './model/order-check.ts';
 import type { SearchOptions } from './search/options.ts';
 import type { SearchResult } from './search/result.ts';
 import { Search } from './search/search.ts';
@@ -14,7 +15,15 @@ export function explore<State, Action>(
   model: Model<State, Action>,
   options: SearchOptions = {},
 ): SearchResult<State, Action> {
-  const search = new Search(new ModelSpace(model), options);
-  search.advance();
-  return search.result();
+  const searched = (keepsOrder?: boolean): SearchResult<State, Action> => {
+    const search = new Search(new ModelSpace(model, { keepsOrder }), options);
+    search.advance();
+    return search.result();
+  };
+  try {
+    return searched();
+  } catch (error) {
+    if (error instanceof OrderMatters) return searched(true);
+    throw error;
+  }
 }

@@ -1,7 +1,13 @@
 // A verdict is about the system that its user meant, or there is none.
 import { hostNode, Node, type NodeClass } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
-import { type ClusterState, exploreCluster } from '../src/index.ts';
+import {
+  ClusterSpace,
+  type ClusterState,
+  exploreCluster,
+  type ExploredCluster,
+  Search,
+} from '../src/index.ts';
 
 class Sender extends Node<number, number> {
   override onRequest(): void {
@@ -18,16 +24,16 @@ class Receiver extends Node<number> {
   }
 }
 
-const search = (more: object, receiver: NodeClass = Receiver) =>
-  exploreCluster({
-    nodes: [
-      { id: 'a', create: (context) => hostNode(Sender, context) },
-      { id: 'b', create: (context) => hostNode(receiver, context) },
-    ],
-    requests: [{ node: 'a', request: 1 }],
-    properties: [],
-    ...more,
-  });
+const cluster = (more: object, receiver: NodeClass = Receiver): ExploredCluster => ({
+  nodes: [
+    { id: 'a', create: (context) => hostNode(Sender, context) },
+    { id: 'b', create: (context) => hostNode(receiver, context) },
+  ],
+  requests: [{ node: 'a', request: 1 }],
+  properties: [],
+  ...more,
+});
+const search = (more: object, receiver?: NodeClass) => exploreCluster(cluster(more, receiver));
 const holds = ({ nodes }: ClusterState) => nodes['b']?.fields['got'] === 2;
 
 test.each<[string, object]>([
@@ -47,6 +53,53 @@ test.each(['sometimes', 'eventually'])('the limit on messages does not violate %
   const properties = [{ kind, name: 'both arrive', holds }];
   expect(search({ properties }).properties[0]?.verdict).toBe('holds');
   expect(search({ properties, messages: 1 }).properties[0]?.verdict).toBe('unknown');
+});
+
+test('a search of a ClusterSpace knows of the limit on messages', () => {
+  const limited = new Search(new ClusterSpace(cluster({ messages: 1 })));
+  limited.advance();
+  expect(limited.result()).toMatchObject({
+    complete: false,
+    bound: 'messages',
+    properties: [{ verdict: 'unknown' }],
+  });
+});
+
+class Impatient extends Node<number> {
+  got = 0;
+
+  override onMessage(_from: string, message: number): void {
+    if (message === this.got + 1) this.got = message;
+  }
+}
+const isStuck = ({ nodes, messages }: ClusterState) =>
+  messages.length === 0 && nodes['b']?.fields['got'] === 1;
+
+test.each([
+  ['eventually', 'violated', holds],
+  ['always', 'violated', (state: ClusterState) => !isStuck(state)],
+  ['sometimes', 'holds', isStuck],
+])('a message that a node ignores is gone: %s is %s', (kind, verdict, asked) => {
+  const properties = [{ kind, name: 'p', holds: asked }];
+  expect(search({ properties }, Impatient).properties[0]?.verdict).toBe(verdict);
+});
+
+test('eventually does not count on a crash', () => {
+  class Sleeper extends Node {
+    got = 0;
+
+    override onStart(): void {
+      if (this.disk.read('started') === true) this.got = 2;
+      this.disk.write('started', true);
+      this.disk.sync();
+    }
+  }
+  const { properties } = exploreCluster({
+    nodes: [{ id: 'b', create: (context) => hostNode(Sleeper, context) }],
+    faults: { crashes: 1 },
+    properties: [{ kind: 'eventually', name: 'p', holds }],
+  });
+  expect(properties[0]).toMatchObject({ verdict: 'violated', run: { steps: { length: 1 } } });
 });
 
 test('notices state outside the node', () => {

@@ -1,4 +1,4 @@
-import { hashOf, type Row } from '../space/row.ts';
+import { hashOf, isSameRow, type Row } from '../space/row.ts';
 import {
   NO_ACTION,
   type Found,
@@ -7,6 +7,7 @@ import {
   type Space,
 } from '../space/space.ts';
 import { SpaceFailure } from '../space/failure.ts';
+import { usedOf } from './budgets.ts';
 import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts';
 import { LearnedBehaviour } from './learned-behaviour.ts';
 import { actionOf, detailsOf } from './move-action.ts';
@@ -14,7 +15,7 @@ import { PropertyChecks } from './property-checks.ts';
 import { keepRow, type ReachedRow, rowAt } from './reached-rows.ts';
 import { RowReader } from './row-reader.ts';
 import { type Rules, rulesOf } from './rules.ts';
-import { type FoundMove, Successors } from './successors.ts';
+import { type FoundMove, type Move, Successors } from './successors.ts';
 import { SecondThread } from './thread/second-thread.ts';
 import type { Transitions } from './transitions.ts';
 import { actionText, stateText } from './action-text.ts';
@@ -77,6 +78,15 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     return this.#transitions.hasMergedOrders;
   }
 
+  /** Whether a property has read the messages under way, among which those stayed that their receivers ignore. */
+  get hasShownIgnoredMessages(): boolean {
+    return (
+      this.#rules.network === 'multiset' &&
+      this.#transitions.hasLeftOutNoOps &&
+      this.#reader.hasShownMessages
+    );
+  }
+
   /** Whether the limit on messages under way omitted any state. */
   get isCutShort(): boolean {
     return this.#successors.isCutShort || this.#thread?.isCutShort === true;
@@ -99,6 +109,11 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
 
   successors(row: Row, found: Found): void {
     this.#moves(row, found);
+  }
+
+  mayEnd(row: Row, isStuck: boolean): boolean {
+    if (!isStuck && !this.#waitsForFault(row)) return false;
+    return !this.isCutShort || !this.isCutShortAt(this.state(row));
   }
 
   lookAhead(queue: RowQueue): LookAhead | undefined {
@@ -148,6 +163,19 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     );
   }
 
+  /** Whether only a fault can change the state. No run has to use up its faults. */
+  #waitsForFault(row: Row): boolean {
+    const rules = this.#rules;
+    const used = row.words[rules.nodes] as number;
+    const maySplit = rules.partitions.length > 0 && usedOf(used, 'splits') < rules.splits;
+    if (!maySplit && BUDGETS.every((name) => usedOf(used, name) === rules[name])) return false;
+    let waits = true;
+    this.#moves(row, (_number, next, { kind, outcome }) => {
+      waits &&= FAULTS.has(kind) || outcome?.crashAfter !== undefined || isSameRow(next, row);
+    });
+    return waits;
+  }
+
   /** Reports the moves that the cluster allows. */
   #moves(row: Row, found: FoundMove): void {
     const { allows } = this.#cluster;
@@ -160,4 +188,6 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   }
 }
 
+const BUDGETS = ['drops', 'duplicates', 'crashes'] as const;
+const FAULTS = new Set<Move['kind']>(['drop', 'duplicate', 'crash', 'restart', 'cut']);
 const NO_FAILURE = { kind: 'always', name: 'no handler throws' } as const;

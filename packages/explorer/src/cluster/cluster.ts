@@ -90,7 +90,8 @@ export interface ExploredCluster {
   readonly properties: readonly Property<ClusterState>[];
   /**
    * Whether to count the delivery of a message that changes nothing and sends nothing as a transition.
-   * Default false. FIFO links always count it, because it lets the next message through.
+   * Otherwise that message stays under way, so a property that waits for an empty network needs true.
+   * Default: only with an `eventually` property. FIFO links always count it, because it lets the next message through.
    */
   readonly countsNoOps?: boolean;
   /**

@@ -1,5 +1,5 @@
 import type { Bound, SearchOptions } from '../search/options.ts';
-import type { Progress, PropertyResult, Run, SearchResult } from '../search/result.ts';
+import type { Progress, Run, SearchResult } from '../search/result.ts';
 import { Search } from '../search/search.ts';
 import { canHappen } from './can-happen.ts';
 import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts';
@@ -60,7 +60,8 @@ export function clusterSearch(
 }
 
 /**
- * Explores a cluster, completely or up to a bound.
+ * Explores a cluster, completely or up to a bound. If a property reads the messages under way, and a complete search has left
+ * out deliveries that change nothing, it searches again with `countsNoOps`.
  *
  * @throws {SpaceFailure} if a node's state is not plain data, or if it draws random numbers without
  * `draws`
@@ -70,41 +71,25 @@ export function exploreCluster(
   cluster: ExploredCluster,
   options: SearchOptions = {},
 ): ClusterResult {
-  const search = clusterSearch(cluster, options);
+  const space = new ClusterSpace(cluster);
+  const search = new Search(space, options);
   search.advance();
-  return search.result();
+  const result = resultOf(space, search.result());
+  const mayCount = cluster.countsNoOps === undefined && cluster.from === undefined;
+  if (!result.complete || !mayCount || !space.hasShownIgnoredMessages) return result;
+  const timeMs = (options.timeMs ?? Infinity) - result.ms;
+  return exploreCluster({ ...cluster, countsNoOps: true }, { ...options, timeMs });
 }
 
 function resultOf(
   space: ClusterSpace,
   result: SearchResult<ClusterState, ClusterAction>,
 ): ClusterResult {
-  const { handlerRuns, expandedAhead, isCutShort, hasMergedOrders } = space;
-  const learned = {
+  const { handlerRuns, expandedAhead, hasMergedOrders } = space;
+  return {
+    ...result,
     handlerRuns,
     ...(expandedAhead > 0 && { expandedAhead }),
     ...(hasMergedOrders && { hasMergedOrders }),
   };
-  if (!isCutShort) return { ...result, ...learned };
-  const why = 'states with more messages under way were omitted';
-  return {
-    ...result,
-    complete: false,
-    bound: result.bound ?? 'messages',
-    properties: result.properties.map((property) =>
-      needsOmittedStates(property, space) ? { ...property, verdict: 'unknown', why } : property,
-    ),
-    ...learned,
-  };
-}
-
-/** Whether a verdict may be another one with the states that the limit on messages omitted. */
-function needsOmittedStates(
-  { kind, verdict, run }: PropertyResult<ClusterState, ClusterAction>,
-  space: ClusterSpace,
-): boolean {
-  if (kind === 'sometimes') return verdict === 'violated';
-  if (verdict === 'holds') return true;
-  const end = kind === 'eventually' && run?.loopsTo === undefined ? run?.steps.at(-1) : undefined;
-  return end !== undefined && space.isCutShortAt(end.state);
 }

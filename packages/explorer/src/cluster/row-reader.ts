@@ -9,6 +9,8 @@ import type { NodeState, Transitions } from './transitions.ts';
 
 /** Reads the rows of a cluster: nodes, messages and histories. */
 export class RowReader {
+  /** Whether a property has read the messages under way. */
+  hasShownMessages = false;
   readonly #cluster: ExploredCluster;
   readonly #names: readonly NodeId[];
   readonly #transitions: Transitions;
@@ -37,6 +39,7 @@ export class RowReader {
       {
         nodes: () => this.#byName((at) => this.#view(words[at] as number)),
         messages: () => {
+          if (read !== undefined) this.hasShownMessages = true;
           const messages: Envelope[] = [];
           for (let at = this.#first; at < length; at++) {
             messages.push(this.#transitions.envelope(words[at] as number));

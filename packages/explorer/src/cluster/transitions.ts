@@ -11,7 +11,7 @@ import { InternedValues } from '../model/interned-values.ts';
 import { SpaceFailure } from '../space/failure.ts';
 import type { HistoryEntry, Outcome } from './behaviour.ts';
 import type { Envelope, ExploredCluster } from './cluster.ts';
-import { hasSameOrder } from './key-order.ts';
+import { hasSameOrder } from '../model/key-order.ts';
 import { PairTable } from './pair-table.ts';
 import { RecordingContext } from './recording-context.ts';
 
@@ -61,10 +61,18 @@ export class Transitions {
   handlerRuns = 0;
   /** Whether two states of a node, or two messages, were taken for one although their keys are in another order. */
   hasMergedOrders = false;
+  /** Whether a delivery was left out because it changes nothing. */
+  hasLeftOutNoOps = false;
+  readonly #countsNoOps: boolean;
 
   constructor(cluster: ExploredCluster) {
     this.#cluster = cluster;
     this.parts = new InternedValues(cluster);
+    const { network, countsNoOps, properties } = cluster;
+    // A message that arrives too early and is ignored may be why a run never reaches its goal.
+    const hasGoal = network !== 'set' && properties.some(({ kind }) => kind === 'eventually');
+    // On a FIFO link, even a delivery without effect matters: it lets the next message through.
+    this.#countsNoOps = network === 'fifo' || (countsNoOps ?? hasGoal);
     this.#hasTicks = (cluster.ticks ?? 0) > 0;
     this.#names = cluster.nodes.map(({ id }) => id);
   }
@@ -149,12 +157,12 @@ export class Transitions {
       if (!hasGrown && this.#hosted.get(whole.part) !== run.hosted) run.hosted?.release?.();
       prefix = following(run.context.choices, draws.length);
     }
-    // On a FIFO link, even a delivery without effect matters: it lets the next message through.
-    const { network, countsNoOps = false } = this.#cluster;
-    if (countsNoOps || network === 'fifo' || this.event(event).kind !== 'message') return outcomes;
-    return outcomes.filter(
+    if (this.#countsNoOps || this.event(event).kind !== 'message') return outcomes;
+    const changing = outcomes.filter(
       ({ part: next, sent, history }) => next !== part || sent.length > 0 || history.length > 0,
     );
+    this.hasLeftOutNoOps ||= changing.length < outcomes.length;
+    return changing;
   }
 
   #run(part: number, eventPart: number, tick: number, prefix: readonly number[]): Run {

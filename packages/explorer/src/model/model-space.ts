@@ -5,6 +5,8 @@ import { valueText } from '../text/value-text.ts';
 import { throwAtMutation } from './find-mutation.ts';
 import type { Model } from './model.ts';
 import { InternedValues } from './interned-values.ts';
+import { hasSameOrder } from './key-order.ts';
+import { OrderCheck } from './order-check.ts';
 import { type Shape, Shapes, WHOLE } from './shape.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -16,15 +18,25 @@ type Fields = Readonly<Record<string, unknown>>;
 export class ModelSpace<State, Action> implements Space<State, Action> {
   readonly properties: Model<State, Action>['properties'];
   readonly #model: Model<State, Action>;
-  readonly #parts = new InternedValues();
+  readonly #parts: InternedValues;
+  readonly #orderCheck: OrderCheck<State, Action> | undefined;
   readonly #shapes = new Shapes();
   readonly #next = emptyRow();
   /** The state whose row is being reported, so that it need not be rebuilt. */
   #reported: State | undefined;
   #expansions = 0;
 
-  /** @param model must be deterministic: equal states have equal actions and successors */
-  constructor(model: Model<State, Action>) {
+  /**
+   * @param model must be deterministic: equal states have equal actions and successors
+   * @param options.keepsOrder takes the place of the model's. Without either, a search
+   * throws {@link OrderMatters} if it notices that the model depends on that order
+   */
+  constructor(
+    model: Model<State, Action>,
+    { keepsOrder = model.keepsOrder }: { readonly keepsOrder?: boolean } = {},
+  ) {
+    this.#parts = new InternedValues({ keepsOrder });
+    this.#orderCheck = keepsOrder === undefined ? new OrderCheck(model) : undefined;
     this.#model = model;
     this.properties = model.properties;
   }
@@ -42,6 +54,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
     for (const state of states) {
       this.#encode(state, 'an initial state');
       this.#report(found, NO_ACTION, state);
+      this.#compareOrders(state);
     }
   }
 
@@ -119,6 +132,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
         if (next === undefined) continue;
         if (!this.#encodeChange(next, row)) this.#encode(next, 'a state');
         outcomes.push(number, ...this.#next.words.subarray(0, this.#next.length));
+        if (outcomes === second) this.#compareOrders(next);
       }
     }
     if (first.length === second.length && first.every((word, at) => word === second[at])) return;
@@ -129,6 +143,15 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
         hint: 'They must depend only on their arguments: no Math.random, no clock, no counter.',
       },
     );
+  }
+
+  /** Checks that the state which was just encoded acts like the stored one that stands for it. */
+  #compareOrders(state: State): void {
+    if (this.#orderCheck === undefined || this.#orderCheck.isDone) return;
+    const stored = this.state(this.#next);
+    // The fields of a state itself are always in alphabetical order.
+    const real = isRecord(state) ? { ...stored, ...state } : state;
+    if (!hasSameOrder(real, stored)) this.#orderCheck.compare(real, stored);
   }
 
   #throwAtMutation(): void {

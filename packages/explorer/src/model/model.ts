@@ -11,6 +11,11 @@ export interface Model<State, Action> {
   /** The state after `action`. Undefined if the action is not possible after all. */
   next(state: State, action: Action): State | undefined;
   readonly properties: readonly Property<State>[];
+  /**
+   * Whether states differ if only the order in a Map, a Set or an object of a field does. Set it if the model depends on that order.
+   * Default: only if a sample of the states shows that it does.
+   */
+  readonly keepsOrder?: boolean;
   /** A short description of an action. Default: its data. */
   describe?(action: Action): string;
 }

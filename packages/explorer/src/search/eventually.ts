@@ -50,7 +50,7 @@ export function* findEscape(
       isDeadEnd = false;
       if (next >= 0) enqueue(next, state);
     });
-    if (isDeadEnd) return { path: pathTo(state, parents) };
+    if (reach.mayEnd(state, isDeadEnd)) return { path: pathTo(state, parents) };
     yield;
   }
   const onRound = yield* findRound(reach, queue, colours);

@@ -121,6 +121,13 @@ export class ReachedStates<State, Action> {
     return this.space.failure(property, row);
   }
 
+  /** Whether a run may end in a state. */
+  mayEnd(state: number, isStuck: boolean): boolean {
+    if (this.space.mayEnd === undefined) return isStuck;
+    this.store.read(state, this.#source);
+    return this.space.mayEnd(this.#source, isStuck);
+  }
+
   wasExpanded(state: number): boolean {
     return this.#expanded[state >>> FLAG_BITS]?.[state & (FLAGS - 1)] === 1;
   }

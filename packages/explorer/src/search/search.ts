@@ -115,15 +115,18 @@ export class Search<State, Action> {
   /** The results so far. */
   result(): SearchResult<State, Action> {
     const reach = this.#reach;
+    const isCutShort = reach.space.isCutShort === true;
+    const bound = reach.bound ?? (isCutShort ? 'messages' : undefined);
+    const properties = reach.space.properties.map((_, property) => this.#resultOf(property));
     return {
       distinct: reach.store.size,
       generated: reach.generated,
       depth: reach.depth,
       ms: this.#ms,
       bytes: reach.bytes,
-      complete: this.#complete,
-      ...(reach.bound === undefined ? {} : { bound: reach.bound }),
-      properties: reach.space.properties.map((_, property) => this.#resultOf(property)),
+      complete: this.#complete && !isCutShort,
+      ...(bound === undefined ? {} : { bound }),
+      properties: isCutShort ? properties.map(withOmittedStates) : properties,
     };
   }
 
@@ -192,6 +195,14 @@ export class Search<State, Action> {
       return 'the search ended at a violation of another property';
     return bound === undefined ? 'the search has not finished' : UNKNOWN_BECAUSE[bound];
   }
+}
+
+/** Takes back a verdict about all states. */
+function withOmittedStates<State, Action>(
+  property: PropertyResult<State, Action>,
+): PropertyResult<State, Action> {
+  const isAboutAll = property.verdict === (property.kind === 'sometimes' ? 'violated' : 'holds');
+  return isAboutAll ? { ...property, verdict: 'unknown', why: UNKNOWN_BECAUSE.messages } : property;
 }
 
 const OUT_OF_ROOM = /allocation failed|array length|Map maximum size exceeded/i;

@@ -12,6 +12,12 @@ export function emptyRow(capacity = 16): Row {
   return { words: new Int32Array(capacity), length: 0, hash: 0 };
 }
 
+/** Whether two rows have the same words. */
+export function isSameRow(one: Row, other: Row): boolean {
+  if (one.hash !== other.hash || one.length !== other.length) return false;
+  return one.words.subarray(0, one.length).every((word, at) => word === other.words[at]);
+}
+
 /** Makes room for `length` words. Existing words are kept. */
 export function reserve(row: Row, length: number): void {
   if (row.words.length >= length) return;

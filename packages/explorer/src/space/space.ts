@@ -21,6 +21,14 @@ export interface Space<State, Action> {
   successors(row: Row, found: Found): void;
   /** Starts a second thread that computes the successors of rows that wait in the queue. Undefined if this space cannot. */
   lookAhead?(queue: RowQueue): LookAhead | undefined;
+  /** Whether {@link successors} has omitted a state with too many messages. A search is then not complete. */
+  readonly isCutShort?: boolean;
+  /**
+   * Whether a run may end in this state, for `eventually`. Default: if it is stuck.
+   *
+   * @param isStuck whether no reported transition changes the state
+   */
+  mayEnd?(row: Row, isStuck: boolean): boolean;
   readonly properties: readonly Pick<Property<State>, 'kind' | 'name'>[];
   /**
    * Why a state does not satisfy the property with this index. Undefined if it does. The row is the one

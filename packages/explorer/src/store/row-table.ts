@@ -147,6 +147,8 @@ export class RowTable {
       at + length + HEADER > SEGMENT ||
       this.#end === this.#room()
     ) {
+      // A position has 32 bits. A search takes this error for its bound on memory.
+      if (this.#room() === 2 ** 32) throw new RangeError('allocation failed: rows fill 16 GiB');
       this.#end = this.#room();
       at = 0;
       this.#segments.push(new Int32Array(SEGMENT));

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { explore, type Model } from '../src/index.ts';
+
+interface Lock {
+  readonly waiting: ReadonlySet<string>;
+  readonly firstAsked?: string;
+  readonly holder?: string;
+}
+
+/** When both clients wait, the first of the Set gets the lock. */
+const lock = (holds: (state: Lock) => boolean): Model<Lock, string> => ({
+  name: 'a lock',
+  initialStates: () => [{ waiting: new Set() }],
+  actions: () => ['a', 'b'],
+  next: (state, client) =>
+    state.waiting.size === 2
+      ? { ...state, holder: [...state.waiting][0] }
+      : { waiting: new Set([...state.waiting, client]), firstAsked: state.firstAsked ?? client },
+  properties: [{ kind: 'always', name: 'p', holds }],
+});
+
+test('a Set as a queue hides no run', () => {
+  expect(explore(lock(({ holder }) => holder !== 'b')).properties[0]?.verdict).toBe('violated');
+});
+
+test('a Set as a queue gives no false counterexample', () => {
+  const fair = lock(({ holder, firstAsked }) => holder === undefined || holder === firstAsked);
+  expect(explore(fair).properties[0]?.verdict).toBe('holds');
+});
