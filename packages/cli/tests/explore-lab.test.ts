@@ -94,6 +94,48 @@ describe('netsplit explore of a lab', () => {
     expect(mended.exitCode).toBe(1);
   });
 
+  test('shows no counterexample that rests on a wrong order in a Set', async () => {
+    const lab = solved();
+    lab.write(
+      'src/index.ts',
+      `import { Node } from '@netsplit/simulator/node';
+export class Client extends Node {
+  onRequest() { this.send('s1', 'a'); this.send('s1', 'b'); }
+  onMessage(from, first) { this.send('s1', { first }); }
+}
+export class Server extends Node {
+  words = new Set();
+  onMessage(from, word) {
+    if (word.first === undefined) {
+      if (this.words.add(word).size === 1) this.send(from, word);
+    } else if (word.first !== [...this.words][0]) throw new Error('out of order');
+  }
+}`,
+    );
+    const { stdout } = await typed(lab, 'explore', '--keep-going');
+    expect(stdout).toContain('✓ always     no handler throws');
+  });
+
+  test('proves nothing of a program that hides a part of its state', async () => {
+    const lab = solved();
+    lab.write(
+      'hiding.cjs',
+      `const counts = {};
+function answerTo({ type, node, of }) {
+  if (type === 'hello') return { protocol: 1, copies: true };
+  counts[node] ??= counts[of] ?? 0;
+  if (type === 'copy') return {};
+  if (type === 'state') return { state: {} };
+  return { effects: [{ do: 'timer', name: 't', delayMs: 1 }, { do: 'output', kind: 'n', data: counts[node]++ }] };
+}
+require('node:readline').createInterface({ input: process.stdin })
+  .on('line', (line) => console.log(JSON.stringify(answerTo(JSON.parse(line)))));`,
+    );
+    const { stdout, exitCode } = await typed(lab, 'explore', '--bin', 'node hiding.cjs');
+    expect(stdout).toContain('? always     no handler throws (the program’s `state` leaves out');
+    expect(exitCode).toBe(2);
+  });
+
   test('of what no run does keeps the state where the search began', async () => {
     const lab = new LoneLab();
     lab.write('tests/index.ts', TESTS);

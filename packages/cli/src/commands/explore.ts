@@ -79,7 +79,7 @@ export function define(command: Command, context: Context, finish: Finish): void
         'of a lab: messages arrive once in any order, any number of times, or in order',
       ).choices(NETWORKS),
     )
-    .option('--keep-order', 'of a lab: tell states apart by the order of their keys, too')
+    .option('--keep-order', 'tell states apart by the order of their keys, too')
     .option('--depth <n>', 'end each run after this many states', wholeNumber('--depth', 1))
     .option('--states <n>', 'stop after this many different states', wholeNumber('--states', 1))
     .option('--memory <mb>', 'stop at this memory, in megabytes', wholeNumber('--memory', 1))
@@ -154,10 +154,9 @@ async function exploreFile(
       'Change the model, or name a lab: npx netsplit explore --help',
     );
   }
-  if (options.keepOrder === true) throw new UsageError('--keep-order works for labs only.');
   const loaded = await loadModel(file, desk);
   const { model, ...where } = loaded;
-  const search = { ...searchOptions(options), ...where };
+  const search = { ...searchOptions(options), ...where, keepsOrder: options.keepOrder };
   const result = await runExploration(model, search, terminal);
   terminal.say(terminal.colours.bold(model.name));
   sayExploration(result, terminal);

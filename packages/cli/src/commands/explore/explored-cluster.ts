@@ -155,6 +155,7 @@ export function goesFurther(
       : (faults[name] ?? 0);
   return (
     BUDGETS.some((name) => budget(cluster, name) > budget(own, name)) ||
-    (cluster.network === 'set' && own.network !== 'set')
+    (cluster.network === 'set' && own.network !== 'set') ||
+    (cluster.network !== 'fifo' && own.network === 'fifo')
   );
 }

@@ -6,7 +6,7 @@ import type { Exploration, LabTest, Subject } from '@netsplit/harness';
 import { type Desk, homeOf } from '../../workspace/desk.ts';
 import { explained } from './model-file.ts';
 import type { ExhaustiveTest } from './explored-cluster.ts';
-import { runSearch } from './run.ts';
+import { AGAIN_IN_ORDER, runSearch } from './run.ts';
 import { type KeptTrace, keepTrace } from '../../runs/kept-trace.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { InputError, UsageError } from '../../errors.ts';
@@ -54,10 +54,29 @@ export async function runClusterExploration(
       ...options,
       secondThreadAfter: availableParallelism() > 1 ? 200_000 : undefined,
     });
-    return await runSearch(search, terminal);
+    const result = await runSearch(search, terminal);
+    if (result.hasHiddenState === true) return withoutProofs(result);
+    const isReal = result.properties.every(
+      ({ verdict, run }) => verdict !== 'violated' || run === undefined || search.canHappen(run),
+    );
+    if (isReal) return result;
   } catch (error) {
     throw inWords(error, subject);
   }
+  terminal.aside(AGAIN_IN_ORDER);
+  return runClusterExploration(subject, { ...cluster, keepsOrder: true }, options, terminal);
+}
+
+/** A search that took different states for one proves nothing about all runs. */
+function withoutProofs(result: ClusterResult): ClusterResult {
+  const why = 'the program’s `state` leaves out data, so the search may have missed runs';
+  const properties = result.properties.map((property) => {
+    const { kind, name, verdict } = property;
+    const isShownByRun =
+      kind === 'sometimes' ? verdict === 'holds' : kind === 'always' && verdict === 'violated';
+    return isShownByRun ? property : { kind, name, verdict: 'unknown' as const, why };
+  });
+  return { ...result, properties };
 }
 
 function inWords(error: unknown, { name }: Subject): unknown {

@@ -144,7 +144,7 @@ function sayCounterexample(
     terminal.say(
       cyan(
         loopsTo === undefined
-          ? '     and there it ends: nothing can happen anymore'
+          ? '     and there it ends: no further step is due'
           : `     and so on for ever, from ${loopsTo} again`,
       ),
     );

@@ -4,6 +4,7 @@ import {
   type Bound,
   type Model,
   ModelSpace,
+  OrderMatters,
   type Progress,
   Search,
   type SearchOptions,
@@ -19,10 +20,14 @@ const STATUS_EVERY_MS = 200;
 /** How long one slice may take. Only a model whose code does not return takes longer than `SLICE_MS`. */
 const PATIENCE_MS = 30_000;
 
+export const AGAIN_IN_ORDER =
+  'The code depends on the order in a Map, a Set or an object, so the search starts again with --keep-order.';
+
 export interface ExplorationOptions extends SearchOptions {
   /** The file as the user typed it, for error messages. */
   readonly name: string;
   readonly path: string;
+  readonly keepsOrder?: boolean;
 }
 
 /** A search that runs in slices of time. */
@@ -36,11 +41,11 @@ export interface OngoingSearch<Result> {
 /** Explores a model. @throws {InputError} for any error in the model's code */
 export async function runExploration(
   model: Model<unknown, unknown>,
-  { name, path, ...options }: ExplorationOptions,
+  { name, path, keepsOrder, ...options }: ExplorationOptions,
   terminal: Terminal,
 ): Promise<SearchResult<unknown, unknown>> {
   try {
-    const search = new Search(new ModelSpace(model), options);
+    const search = new Search(new ModelSpace(model, { keepsOrder }), options);
     const guarded: OngoingSearch<SearchResult<unknown, unknown>> = {
       advance: (forMs) => patiently(() => search.advance(forMs), name),
       stop: (bound) => search.stop(bound),
@@ -51,7 +56,9 @@ export async function runExploration(
     };
     return await runSearch(guarded, terminal);
   } catch (error) {
-    throw explained(error, name, path);
+    if (!(error instanceof OrderMatters)) throw explained(error, name, path);
+    terminal.aside(AGAIN_IN_ORDER);
+    return runExploration(model, { ...options, name, path, keepsOrder: true }, terminal);
   }
 }
 
