@@ -267,6 +267,34 @@ INFO  jepsen.util - 1	:ok	:read	1
     expect(trouble?.hint).toContain('Write a model of them: --model ./my-model.ts');
   });
 
+  test('leaves out the requests to shard masters', async () => {
+    const lab = { dir: join(import.meta.dirname, '../../../labs/sharded-store') };
+    const trace = join(new LoneLab().dir, 'run.trace');
+    await typed(lab, 'simulate', 'sharded-store', '--solution', '--trace', trace);
+    expect(await asked(lab, 'check', trace, '--model', 'kv')).toMatchObject({
+      files: [{ verdict: 'linearizable' }],
+    });
+  });
+
+  test('says that it checked nothing in an empty history', async () => {
+    const { lab, paths } = withFiles({ 'empty.json': '[]' });
+    const args = ['check', ...paths, '--model', 'kv'];
+    expect((await typed(lab, ...args)).stdout).toContain('The history is empty');
+    expect(await asked(lab, ...args)).toMatchObject({
+      files: [{ notes: [expect.stringContaining('proves nothing')] }],
+    });
+  });
+
+  test('says what --isolation does not check', async () => {
+    const { lab, paths } = withFiles({
+      'one.edn': '{:process 0, :type :ok, :f :txn, :value [[:w "x" 1]]}',
+    });
+    const args = ['check', ...paths, '--isolation'];
+    expect((await typed(lab, ...args)).stdout).toContain('may hide');
+    const { trouble } = await typed(lab, ...args, '--consistency', 'linearizable');
+    expect(trouble?.message).toBe('--isolation takes no --consistency.');
+  });
+
   test('refuses a folder, and a model that there is not', async () => {
     const { lab, paths } = withFiles({ 'right.log': RIGHT });
     const folder = await typed(lab, 'check', lab.dir, '--model', 'register');

@@ -125,9 +125,15 @@ unknown. partition(input), isReadOnly(input, output), describe(input, output) an
 Exit code 0: every history holds. 1: one does not. 2: one is undecided: a bound was reached, or the history does not tell.
 3: a file cannot be read, or is no model; the other files are still checked.`,
     )
-    .action(async (files: string[], options: CheckOptions) =>
-      finish(await check(files, options, context)),
-    );
+    .action(async (files: string[], options: CheckOptions) => {
+      if (options.isolation === true && command.getOptionValueSource('consistency') === 'cli') {
+        throw new UsageError(
+          '--isolation takes no --consistency.',
+          'Name a level of isolation: --level strict-serializable.',
+        );
+      }
+      finish(await check(files, options, context));
+    });
 }
 
 async function check(
@@ -160,7 +166,7 @@ async function check(
   let drawn: Checked | undefined;
   try {
     const judged = judgeEach(files, terminal, (file) => {
-      const { history, format, isKeyed } = historyIn(
+      const { history, format, isKeyed, notes } = historyIn(
         file,
         vocabulary,
         { ...options, meaning: meanings.get(file) },
@@ -172,8 +178,12 @@ async function check(
       const result = decide(history, own, options);
       const checked = { file, history, result, ms: performance.now() - begun, model: own };
       sayVerdict(checked, own, terminal);
+      if (history.length === 0)
+        terminal.say(terminal.colours.yellow('  The history is empty: nothing was checked.'));
       if (drawn === undefined || (isViolated(result) && !isViolated(drawn.result))) drawn = checked;
-      const document = terminal.json ? { ...documentOf(checked, own), format } : {};
+      const document = terminal.json
+        ? { ...documentOf(checked, own), format, ...(notes.length > 0 && { notes }) }
+        : {};
       return { verdict: verdictOf(result), document };
     });
     if (options.svg !== undefined && drawn !== undefined) {

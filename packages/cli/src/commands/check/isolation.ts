@@ -27,11 +27,13 @@ export function checkIsolationOf(
 ): ExitCode {
   let drawn: { readonly file: string; readonly anomaly: Anomaly } | undefined;
   const judged = judgeEach(files, terminal, (file) => {
-    const { transactions, format } = transactionsIn(file, request.format, terminal);
+    const { transactions, format, notes } = transactionsIn(file, request.format, terminal);
     const begun = performance.now();
     const result = checkIsolation(transactions, request);
     const ms = performance.now() - begun;
     sayIsolation(file, transactions.length, result, ms, terminal);
+    if (result.verdict === 'holds' && transactions.some(writesRegister))
+      terminal.say(terminal.colours.dim(`  ${OF_REGISTERS}`));
     const [anomaly] = result.anomalies.toSorted(
       (one, other) => other.links.length - one.links.length,
     );
@@ -40,7 +42,14 @@ export function checkIsolationOf(
     const count = transactions.length;
     return {
       verdict: result.verdict,
-      document: { file, format, ms, transactions: count, ...document },
+      document: {
+        file,
+        format,
+        ms,
+        transactions: count,
+        ...document,
+        ...(notes.length > 0 && { notes }),
+      },
     };
   });
   if (request.svg !== undefined) {
@@ -53,6 +62,11 @@ export function checkIsolationOf(
   terminal.answer({ files: judged.map(({ document }) => document) });
   return exitCodeOf(judged);
 }
+
+const OF_REGISTERS =
+  'Registers may hide an anomaly: their reads do not show the order of all writes. Appends to lists do.';
+
+const writesRegister = ({ steps }: Transaction) => steps.some(({ kind }) => kind === 'write');
 
 function sayIsolation(
   file: string,
