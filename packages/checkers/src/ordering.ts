@@ -44,7 +44,7 @@ export function cycleAmong<Node, Edge extends { readonly to: Node }>(
   // Each node has a predecessor, so a walk backwards comes to a cycle.
   const seen = new Set<Node>();
   for (let [node] = nodes; node !== undefined; node = before.get(node)) {
-    if (seen.has(node)) return pathBetween(node, node, edgesOf);
+    if (seen.has(node)) return pathBetween<Node, Edge>(node, node, edgesOf);
     seen.add(node);
   }
   return undefined;

@@ -85,7 +85,7 @@ test.each([
 });
 
 test('eventually does not count on a crash', () => {
-  class Sleeper extends Node {
+  class Sleeper extends Node<number> {
     got = 0;
 
     override onStart(): void {
