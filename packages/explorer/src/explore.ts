@@ -16,7 +16,7 @@ export function explore<State, Action>(
   options: SearchOptions = {},
 ): SearchResult<State, Action> {
   const searched = (keepsOrder?: boolean): SearchResult<State, Action> => {
-    const search = new Search(new ModelSpace(model, { keepsOrder }), options);
+    const search = new Search(new ModelSpace(model, { keepsOrder, checksOrder: true }), options);
     search.advance();
     return search.result();
   };

@@ -28,15 +28,17 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
 
   /**
    * @param model must be deterministic: equal states have equal actions and successors
-   * @param options.keepsOrder takes the place of the model's. Without either, a search
-   * throws {@link OrderMatters} if it notices that the model depends on that order
+   * @param options.keepsOrder takes the place of the model's
+   * @param options.checksOrder without any `keepsOrder`, a search throws {@link OrderMatters} if it notices that the model
+   * depends on that order
    */
   constructor(
     model: Model<State, Action>,
-    { keepsOrder = model.keepsOrder }: { readonly keepsOrder?: boolean } = {},
+    options: { readonly keepsOrder?: boolean; readonly checksOrder?: boolean } = {},
   ) {
+    const { keepsOrder = model.keepsOrder, checksOrder = false } = options;
     this.#parts = new InternedValues({ keepsOrder });
-    this.#orderCheck = keepsOrder === undefined ? new OrderCheck(model) : undefined;
+    this.#orderCheck = checksOrder && keepsOrder === undefined ? new OrderCheck(model) : undefined;
     this.#model = model;
     this.properties = model.properties;
   }

@@ -136,7 +136,7 @@ function sentenceOf({ kind, name, why, run }: BrokenProperty): string {
   const steps = (run?.steps.length ?? 1) - 1;
   const end =
     run?.loopsTo === undefined
-      ? 'here a run ends, for nothing can happen anymore'
+      ? 'here a run ends, because no further step is due'
       : `here a run goes round for ever: all is as it was after step ${run.loopsTo} of ${steps}`;
   return `${UNMET_WORDS.eventually.said}${name}; ${end}`;
 }

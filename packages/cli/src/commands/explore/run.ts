@@ -45,7 +45,7 @@ export async function runExploration(
   terminal: Terminal,
 ): Promise<SearchResult<unknown, unknown>> {
   try {
-    const search = new Search(new ModelSpace(model, { keepsOrder }), options);
+    const search = new Search(new ModelSpace(model, { keepsOrder, checksOrder: true }), options);
     const guarded: OngoingSearch<SearchResult<unknown, unknown>> = {
       advance: (forMs) => patiently(() => search.advance(forMs), name),
       stop: (bound) => search.stop(bound),
