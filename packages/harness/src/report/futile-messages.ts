@@ -161,17 +161,15 @@ function messageBehind(event: TraceEvent, sender: string, trace: Trace): Deliver
   return undefined;
 }
 
-/** The last delivery of a message that had come often in a row without a reply. */
+/** The last delivery of a message whose last copies all got no reply. */
 function lastIgnored(heard: readonly Delivery[]): Delivery | undefined {
+  const keyOf = ({ node, message }: Delivery): string => JSON.stringify([node, message]);
   const silences = new Map<string, number>();
-  let last: Delivery | undefined;
   for (const event of heard) {
-    const key = JSON.stringify([event.node, event.message]);
-    const count = hasReplied(event) ? 0 : (silences.get(key) ?? 0) + 1;
-    silences.set(key, count);
-    if (count >= OFTEN) last = event;
+    const key = keyOf(event);
+    silences.set(key, hasReplied(event) ? 0 : (silences.get(key) ?? 0) + 1);
   }
-  return last;
+  return heard.findLast((event) => (silences.get(keyOf(event)) ?? 0) >= OFTEN);
 }
 
 /** The last copies of a message that its receiver got and did not reply to. */
@@ -181,7 +179,7 @@ function silentCopiesOf(last: Delivery, heard: readonly Delivery[]): readonly De
 }
 
 function isCopy(one: Delivery, other: Delivery): boolean {
-  return one.node === other.node && isSame(one.message, other.message);
+  return one.node === other.node && one.from === other.from && isSame(one.message, other.message);
 }
 
 /** Explains a stall in which a node goes on asking one that is down. */
@@ -203,6 +201,18 @@ export function toTheDead(asked: Asked, trace: Trace): Stall | undefined {
       nameOf(event.message) === nameOf(last.message),
   );
   if (times < OFTEN || hasArrived || first === undefined) return undefined;
+  const asksAnother = trace.events.some(
+    ({ n, node, effects }) =>
+      n > first.n &&
+      node === asked.node &&
+      effects.some(
+        (effect) =>
+          effect.do === 'send' &&
+          effect.to !== last.node &&
+          nameOf(effect.message) === nameOf(last.message),
+      ),
+  );
+  if (asksAnother) return undefined;
   return {
     at: first,
     events: [asked, last],

@@ -44,24 +44,30 @@ export function isSignOfLife(asked: Asked, { message }: Delivery, trace: Trace):
 
 /**
  * Whether a message is gossip: its sender sent such messages periodically before the request, it does not carry the request, and
- * no node ever replies to one of its kind.
+ * either no node ever replies to one of its kind, or its receiver sends that kind periodically, too.
  */
 export function isGossip(asked: Asked, delivery: Delivery, trace: Trace): boolean {
   const { message } = delivery;
   const name = nameOf(message);
   const isOfKind = (other: unknown): boolean => nameOf(other) === name;
+  const gossips = ({ effects }: TraceEvent): boolean =>
+    effects.some((effect) => effect.do === 'send' && isOfKind(effect.message));
+  const needsNoReply = (): boolean =>
+    !trace.events.some(
+      (event) => event.kind === 'message' && isOfKind(event.message) && hasReplied(event),
+    ) ||
+    trace.events.some(
+      (event) =>
+        event.n > asked.n &&
+        event.kind === 'timer' &&
+        event.node === delivery.node &&
+        gossips(event),
+    );
   return (
     beatsSinceBefore(asked, delivery, trace) &&
     !holds(message, asked.request) &&
     !holds(message, asked.id) &&
-    !trace.events.some(
-      (event) => event.kind === 'message' && isOfKind(event.message) && hasReplied(event),
-    ) &&
-    trace.events.some(
-      ({ n, node, effects }) =>
-        n < asked.n &&
-        node === asked.node &&
-        effects.some((effect) => effect.do === 'send' && isOfKind(effect.message)),
-    )
+    needsNoReply() &&
+    trace.events.some((event) => event.n < asked.n && event.node === asked.node && gossips(event))
   );
 }

@@ -309,7 +309,10 @@ function storyOfStall(
   const explained = stallOf(trace, goal);
   const awaited = awaitedIn(trace, goal);
   const asked = awaited.find(({ id }) => id === violation.waitsFor) ?? awaited[0];
-  const stall = explained ?? (asked && untouched(asked, trace)) ?? unexplainedStall(asked, trace);
+  const stall =
+    explained ??
+    (asked && untouched(asked, trace)) ??
+    unexplainedStall(asked, violation.goal, trace);
   if (stall === undefined) return told(trace.events.slice(-CHAIN), trace);
   const { at, events, conclusion, advice, needsGuide } = stall;
   const cause = trace.eventAt(at.cause[0]);

@@ -1,8 +1,9 @@
-import { changesOf, type RequestId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { changesOf, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { didNothing } from './did-nothing.ts';
 import type { Asked } from './heartbeats.ts';
 import { requestIn } from './named.ts';
 import type { Stall } from './stall-explanation.ts';
+import { mentions } from './values.ts';
 
 /**
  * Explains a stall in which a node cannot answer a request, because a later request has taken the only place of its id.
@@ -45,11 +46,4 @@ export function overwrittenId(
     conclusion: `at #${other.n}, ${node} overwrote the id of ${first} with that of ${second}, in ${change.label}. No field of ${node} has the id of ${first} any more`,
     advice: `A request may come while an earlier one is open, and each needs its own answer. Let ${node} keep the ids of all open requests.`,
   };
-}
-
-/** Whether an id is in a value: as a key, as a text, or as a word of a text. */
-function mentions(value: unknown, id: RequestId): boolean {
-  return JSON.stringify(value ?? null)
-    .split(/\W+/)
-    .includes(id);
 }

@@ -29,7 +29,7 @@ export function stallOf(
   const timers = openTimers(trace);
   const asked = awaitedIn(trace, { goal, unanswered });
   for (const request of asked) {
-    const found = whyUnanswered(request, trace, { timers, withinMs });
+    const found = whyUnanswered(request, trace, { timers, goal, withinMs });
     if (found) return found;
   }
   return (
@@ -53,6 +53,7 @@ export function awaitedIn(
   });
   // A test may cut one client off on purpose, and wait for another.
   const words = new Set(goal.match(/\w+/g));
+  for (const { id, node } of open) if (words.has(id) && !trace.has(id)) words.add(node);
   const awaited = open.filter(({ node }) => words.has(node));
   return awaited.length > 0 ? awaited : open;
 }

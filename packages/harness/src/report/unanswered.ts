@@ -1,6 +1,7 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { changedAttempts } from './changed-attempts.ts';
 import { didNothing } from './did-nothing.ts';
+import { droppedId } from './dropped-id.ts';
 import { followersOf } from './followers.ts';
 import { ignored, toTheDead, unheard } from './futile-messages.ts';
 import type { Asked } from './heartbeats.ts';
@@ -18,6 +19,7 @@ import { holds, isSame } from './values.ts';
  * Explains why a request has no answer: which node could have moved it on, and why that node did not.
  *
  * @param timers the timers of all nodes at the end of the run
+ * @param goal what the test waited for
  * @param withinMs how long the test waited in vain
  */
 export function whyUnanswered(
@@ -25,14 +27,22 @@ export function whyUnanswered(
   trace: Trace,
   {
     timers,
+    goal,
     withinMs,
-  }: { readonly timers: ReadonlyMap<NodeId, NodeTimers>; readonly withinMs: number },
+  }: {
+    readonly timers: ReadonlyMap<NodeId, NodeTimers>;
+    readonly goal: string;
+    readonly withinMs: number;
+  },
 ): Stall | undefined {
   const { node } = asked;
   const own = trace.events.filter((event) => event.node === node && event.n >= asked.n);
   const lastSending = own.findLast(hasSent);
   const overwritten = overwrittenId(asked, own, trace);
   if (overwritten !== undefined) return overwritten;
+  // Under another goal, a node may be right to give a request up, as a deposed leader is.
+  const dropped = goal.includes('answer') ? droppedId(asked, own, trace) : undefined;
+  if (dropped !== undefined) return dropped;
   if (lastSending === undefined) return untouched(asked, trace);
   const hasNoTimer = (timers.get(node)?.names.size ?? 0) === 0;
   const restart = own.findLast(({ kind }) => kind === 'start');
@@ -98,6 +108,13 @@ function retryTimerOf(
     return {
       said: 'has no timer that would send it again',
       advice: `Let ${node} set a timer whenever it sends, and send again in onTimer until the answer is there.`,
+    };
+  }
+  if (end === asked) {
+    return {
+      end,
+      said: `cancelled its timer in the handler that set it (#${end.n})`,
+      advice: `Let ${node} keep a timer running until the answer is there, and send again when it fires.`,
     };
   }
   if (end.kind === 'timer' && didNothing(end, trace)) {

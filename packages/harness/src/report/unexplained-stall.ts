@@ -1,7 +1,8 @@
-import { causality, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { causality, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
-import { requestIn } from './named.ts';
-import { openTimers } from './open-timers.ts';
+import { idleTimers } from './idle-timers.ts';
+import { nodesIn, requestIn } from './named.ts';
+import { openTimers, runningNodes } from './open-timers.ts';
 import { isQuestion } from './question.ts';
 import { isShown } from './shown.ts';
 import type { Stall } from './stall-explanation.ts';
@@ -18,7 +19,11 @@ const NO_CAUSE = 'no cause was found';
  * Tells a stall for which no cause was found. It begins at the request that waits, or else at the last progress. The last event
  * of the run would blame a heartbeat, or a link that heals. Undefined if no node had an event.
  */
-export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall | undefined {
+export function unexplainedStall(
+  asked: Asked | undefined,
+  goal: string,
+  trace: Trace,
+): Stall | undefined {
   const own = trace.events.filter(
     (event) => event.kind !== 'fault' && event.kind !== 'drop' && !isQuestion(event),
   );
@@ -32,14 +37,26 @@ export function unexplainedStall(asked: Asked | undefined, trace: Trace): Stall 
   if (asked !== undefined) {
     const { said, event } = trafficSince(asked, trace);
     const conclusion = `${NO_CAUSE}. ${asked.node} has not answered ${requestIn(asked, trace)} (#${asked.n}). ${said}`;
-    return { at: asked, events: event === undefined ? events : [event, ...events], conclusion };
+    const shown = event === undefined ? events : [event, ...events];
+    return withTimersOf(asked.node, { at: asked, events: shown, conclusion }, trace);
   }
   const asleep = stillAsleep(own, trace);
   if (asleep !== undefined) return asleep;
   const at = own.findLast(isNews) ?? own[0];
   if (at === undefined) return undefined;
   const conclusion = `${NO_CAUSE}. No node has made an output or answered a request since #${at.n}`;
-  return { at, events, conclusion };
+  const running = runningNodes(trace);
+  const named = nodesIn(goal, trace).filter((node) => running.has(node));
+  // Of several nodes in a goal, any may be the one that has to act.
+  return withTimersOf(named.length === 1 ? named[0] : undefined, { at, events, conclusion }, trace);
+}
+
+/** Adds why the timers of the waiting node do not move the run on. */
+function withTimersOf(node: NodeId | undefined, stall: Stall, trace: Trace): Stall {
+  const idle = idleTimers(node, stall.at.n, trace);
+  if (idle === undefined) return stall;
+  const events = idle.event === undefined ? stall.events : [idle.event, ...stall.events];
+  return { ...stall, events, conclusion: `${stall.conclusion}. ${idle.said}` };
 }
 
 /** Explains a run in which the nodes only started, because their first timers outlast the test. */

@@ -1,4 +1,4 @@
-import type { Trace } from '@netsplit/simulator';
+import type { RequestId, Trace } from '@netsplit/simulator';
 
 /** Fields that do not identify a message: all messages of a kind share them, or a transport adds them. */
 const UNTELLING: ReadonlySet<string> = new Set(['kind', '$aside']);
@@ -55,4 +55,11 @@ export function isSame(one: unknown, other: unknown): boolean {
 /** The fields of a message, by name. A message that is no object has none. */
 export function fieldsOf(message: unknown): ReadonlyMap<string, unknown> {
   return new Map(typeof message === 'object' ? Object.entries(message ?? {}) : []);
+}
+
+/** Whether an id is in a value: as a key, as a text, or as a word of a text. */
+export function mentions(value: unknown, id: RequestId): boolean {
+  return JSON.stringify(value ?? null)
+    .split(/\W+/)
+    .includes(id);
 }
