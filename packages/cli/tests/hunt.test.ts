@@ -28,6 +28,19 @@ export const tests = [
 ];
 `;
 
+const OF_LISTS = `import { functionProperty } from '@netsplit/harness';
+import fc from 'fast-check';
+import { tests as examples } from './examples.ts';
+
+export const tests = [
+  ...examples,
+  functionProperty({
+    id: 'B2', part: 'B', title: 'any list will do', reading: { work: 'waldo-1994', section: '4.3' },
+    violates: 'a list will do', cases: fc.array(fc.nat(), { minLength: 1 }), needs: [], told: () => [], check: () => {},
+  }),
+];
+`;
+
 /** Threads would take longer to start from the sources than this small lab takes. */
 const VERIFY = ['verify', '.', '--jobs', '1', '--runs', '10'];
 
@@ -286,6 +299,36 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     expect(stdout).toContain('This does not count: the reference breaks as well.');
     expect(exitCode).toBe(1);
     expect(await asked(lab, 'hunt')).toMatchObject({ caught: 0 });
+  });
+
+  test('blames the plan, and no fault, if the reference gets what the property never asks', async () => {
+    const { lab, plan } = await begun();
+    const saidTo = async (text: string): Promise<string> => {
+      lab.write(plan, text);
+      return (await typed(lab, 'hunt', '.', '1')).stdout.replaceAll(/\s+/g, ' ');
+    };
+    const misdirected = await saidTo(planWith('').replace("node: 'c1'", "node: 's1'"));
+    expect(misdirected).toContain('requests[0] goes to s1, whose role is server, and not client');
+    expect(misdirected).not.toContain('these faults');
+    expect(await saidTo(planWith('').replace("'hello'", '{}'))).toContain(
+      'requests[0].request is an object, and should be a text',
+    );
+    expect(await saidTo(planWith('').replace(", s1: 'server'", ''))).toContain(
+      'it has no server s1',
+    );
+  });
+
+  test.each([
+    [
+      'asks a node of the right role',
+      PROPERTY.replace('client: [1, 2], server: 1', 'server: 1, client: [1, 9]'),
+    ],
+    ['is a list if the cases are lists', OF_LISTS],
+  ])('makes a plan that %s', async (_, tests) => {
+    const lab = await huntingGround();
+    lab.write('tests/index.ts', tests);
+    await typed(lab, 'hunt', '.', '1');
+    expect(await asked(lab, 'hunt', '.', '1')).toMatchObject({ outcome: 'survived' });
   });
 
   test('names what there is for what there is not', async () => {

@@ -165,7 +165,8 @@ async function runPlan(
   sayRuns(result, context);
   const missed = result.mutant.lost === 0 && scene.losesOnly;
   if (isUntouched) sayUntouched(file, context);
-  else sayOutcome(result, { hunt: chosen, lab, before, trace, missed }, context);
+  else
+    sayOutcome(result, { hunt: chosen, lab, before, trace, missed, oddity: scene.oddity }, context);
   const source = codeSource(options, desk.cwd);
   const own = isProgram(source)
     ? await tryOwnProgram(source, { lab, hunt: chosen, scene, mutant }, context)

@@ -12,6 +12,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import { plannedFault } from '../report/planned-fault.ts';
 import { admittedHarms, harmsOf, losesOnly, sampleCases, unknownNodeIn } from './harm.ts';
 import { sampleInput, differenceFrom } from './input.ts';
+import { oddityOf } from './oddity.ts';
 import { type HuntScore, scoreOf } from './par.ts';
 
 /** A run that a hunter writes to show a mistake: a cluster, requests and faults. */
@@ -52,6 +53,8 @@ export interface HuntCase {
   readonly told: readonly string[];
   /** Its faults can only lose messages. */
   readonly losesOnly: boolean;
+  /** How its cluster or a request differs from the cases that the property draws. */
+  readonly oddity?: string;
 }
 
 const DEFAULT_DELAY_MS = 5;
@@ -72,14 +75,17 @@ export function caseOfPlan(plan: unknown, test: LabTest, tests: readonly LabTest
       losesOnly: false,
     };
   }
-  const value = sceneOf(plan, test, tests);
+  const written = wellFormed(plan);
+  const samples = sampleCases(test);
+  const value = sceneOf(written, samples, test, tests);
+  const oddity = oddityOf({ nodes: written.nodes, operations: written.requests }, samples);
   const told = [
     ...value.operations.map(
       ({ atMs, node, request }) => `at ${atMs} ms ${node} is asked ${brief(request)}`,
     ),
     ...value.faults.map(plannedFault),
   ];
-  return { value, score: scoreOf(test, value), told, losesOnly: losesOnly(value) };
+  return { value, score: scoreOf(test, value), told, losesOnly: losesOnly(value), oddity };
 }
 
 /** A case of the right form may still be outside the property's domain. */
@@ -91,9 +97,13 @@ function describeInput(plan: unknown, { input }: LabTest): readonly string[] {
   }
 }
 
-function sceneOf(plan: unknown, test: LabTest, tests: readonly LabTest[]): SceneCase {
-  const { nodes, delayMs = DEFAULT_DELAY_MS, requests, faults, seed = 1 } = wellFormed(plan);
-  const samples = sampleCases(test);
+function sceneOf(
+  plan: HuntPlan,
+  samples: readonly SceneCase[],
+  test: LabTest,
+  tests: readonly LabTest[],
+): SceneCase {
+  const { nodes, delayMs = DEFAULT_DELAY_MS, requests, faults, seed = 1 } = plan;
   const durationMs = samples[0]?.durationMs ?? 0;
   const roles = [...new Set(samples.flatMap((sample) => Object.values(sample.nodes)))];
   for (const [node, role] of Object.entries(nodes)) {

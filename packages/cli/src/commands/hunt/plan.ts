@@ -78,12 +78,16 @@ async function template(lab: Lab, hunt: Hunt, tests: readonly LabTest[]): Promis
   const sizes = cases.map(({ nodes }) => Object.keys(nodes).length);
   const smallest = cases[sizes.indexOf(Math.min(...sizes))];
   const nodes = smallest?.nodes ?? {};
-  const requests = oneOfEachKind(cases.flatMap(({ operations }) => operations));
+  const requests = oneOfEachKind(
+    cases.flatMap((drawn) =>
+      drawn.operations.map((one) => ({ ...one, role: drawn.nodes[one.node] })),
+    ),
+  );
   const [first] = requests;
-  const receiver =
-    first !== undefined && Object.hasOwn(nodes, first.node) ? first.node : Object.keys(nodes)[0];
-  const line = (request: unknown): string =>
-    `{ atMs: 0, node: '${receiver}', request: ${literal(request)} },`;
+  // A request may come from a case with more nodes, so it goes to a node of the same role.
+  const receivers = [first?.node ?? '', ...Object.keys(nodes)];
+  const line = ({ node, role, request }: (typeof requests)[number]): string =>
+    `{ atMs: 0, node: '${receivers.find((id) => nodes[id] === role) ?? node}', request: ${literal(request)} },`;
   const harms = [...admittedHarms(tests, test.part)].toSorted();
   const [one = 'n1', other = one] = Object.keys(nodes);
   const contract = relative(dirname(planFile(lab, hunt)), join(lab.dir, 'contract.ts'));
@@ -103,11 +107,11 @@ export const plan: HuntPlan${named ? '<Request>' : ''} = {
 ${
   first === undefined
     ? ''
-    : `    ${line(first.request)}
+    : `    ${line(first)}
 `
 }${requests
     .slice(1, MOST_REQUESTS_SHOWN)
-    .map(({ request }) => `    // ${line(request)}\n`)
+    .map((request) => `    // ${line(request)}\n`)
     .join('')}  ],
   faults: [
     // An example of each fault that the part admits. All faults: docs/reference/simulator/faults.md
@@ -128,16 +132,27 @@ ${comment(`Somewhere in the reference there is now one mistake. Write a run in w
 function inputTemplate(lab: Lab, hunt: Hunt, samples: readonly unknown[]): string {
   const length = (sample: unknown): number => JSON.stringify(sample).length;
   const [smallest = {}] = samples.toSorted((one, other) => length(one) - length(other));
-  const fields = Object.entries(smallest as object).map(
-    ([key, value]) => `  ${key}: ${literal(value)},\n`,
-  );
   return `${heading(lab, hunt)}
 //
 ${comment(`The fewer numbers and texts it takes, the better. Par: ${scoreText(hunt.par)}. What is here is the smallest of some cases that the property drew.`)}
 
-export const plan = {
-${fields.join('')}};
+export const plan = ${inLines(smallest)};
 `;
+}
+
+/** Writes a JSON value as TypeScript source, with a line for each of its parts. */
+function inLines(value: unknown): string {
+  if (Array.isArray(value)) return `[\n${value.map((item) => `  ${literal(item)},\n`).join('')}]`;
+  if (typeof value !== 'object' || value === null) return literal(value);
+  return `{\n${fieldsOf(value)
+    .map((field) => `  ${field},\n`)
+    .join('')}}`;
+}
+
+function fieldsOf(value: object): readonly string[] {
+  return Object.entries(value).map(
+    ([key, field]) => `${/^[A-Za-z_]\w*$/.test(key) ? key : literal(key)}: ${literal(field)}`,
+  );
 }
 
 function comment(text: string): string {
@@ -191,9 +206,7 @@ function literal(value: unknown): string {
     return `'${JSON.stringify(value).slice(1, -1).replaceAll("'", "\\'").replaceAll('\\"', '"')}'`;
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(
-    ([key, field]) => `${/^[A-Za-z_]\w*$/.test(key) ? key : literal(key)}: ${literal(field)}`,
-  );
+  const fields = fieldsOf(value);
   return fields.length === 0 ? '{}' : `{ ${fields.join(', ')} }`;
 }
 

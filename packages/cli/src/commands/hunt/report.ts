@@ -89,7 +89,7 @@ export function sayRuns(result: HuntResult, { terminal }: Output): void {
   line(
     mutant.violation === undefined ? '·' : red('✗'),
     mutant.violation === undefined
-      ? `The mutant stands, too: ${facts(mutant)}.`
+      ? `The mutant stands${outcome === 'survived' ? ', too' : ''}: ${facts(mutant)}.`
       : `The mutant breaks: ${mutant.violation.sentence}.`,
   );
   if (outcome !== 'caught' || mutant.story.length === 0) return;
@@ -121,15 +121,18 @@ interface Ending {
   readonly trace: string | undefined;
   /** The plan has faults that lose messages, but none was lost. */
   readonly missed: boolean;
+  /** How the plan differs from the property's own cases. */
+  readonly oddity: string | undefined;
 }
 
 /** Prints the outcome, and the next step. */
 export function sayOutcome(
   result: HuntResult,
-  { hunt, lab, before, trace, missed }: Ending,
+  { hunt, lab, before, trace, missed, oddity }: Ending,
   { terminal, desk }: Output,
 ): void {
   const { bold, green, yellow, cyan } = terminal.colours;
+  const asWell = result.mutant.violation === undefined ? '' : ' as well';
   const look = (): void => {
     if (trace === undefined) return;
     terminal.say(
@@ -139,14 +142,8 @@ export function sayOutcome(
   terminal.say();
   switch (result.outcome) {
     case 'reference-breaks':
-      terminal.say(yellow(bold('This does not count: the reference breaks as well.')));
-      terminal.say(
-        wrap(
-          'The run asks for more than right code can do under these faults. Ask for less, or let the faults end.',
-          terminal.columns,
-          '  ',
-        ),
-      );
+      terminal.say(yellow(bold(`This does not count: the reference breaks${asWell}.`)));
+      terminal.say(wrap(whyReferenceBreaks(result, oddity), terminal.columns, '  '));
       return;
     case 'survived':
       terminal.say(yellow(bold('It got away: the property holds on both.')));
@@ -166,6 +163,16 @@ export function sayOutcome(
       terminal.say();
       look();
   }
+}
+
+function whyReferenceBreaks({ score, reference }: HuntResult, oddity: string | undefined): string {
+  if (oddity !== undefined) return `Your plan is unlike the property's own cases: ${oddity}.`;
+  const kind = reference.violation?.kind;
+  if (score.values !== undefined || kind === 'code' || kind === 'test-error')
+    return 'Your plan has a value that the reference or the property does not expect.';
+  return score.faults === 0
+    ? 'Your plan has no fault, so look at its nodes, its requests and its delayMs.'
+    : 'The run asks for more than right code can do under these faults. Ask for less, or let the faults end.';
 }
 
 /** Printed when the unchanged template breaks the mutant, which does not count as caught. */

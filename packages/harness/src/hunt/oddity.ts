@@ -1,0 +1,56 @@
+import type { SceneCase } from '../property/arbitrary/scene.ts';
+import { fieldsOf } from '../report/values.ts';
+import { differenceFrom } from './input.ts';
+
+/**
+ * Says in what the cluster or a request of a plan differs from all samples of a property's cases. Such a plan may be right, so it
+ * runs. If it breaks the reference, this is the likely reason.
+ */
+export function oddityOf(
+  { nodes, operations }: Pick<SceneCase, 'nodes' | 'operations'>,
+  samples: readonly SceneCase[],
+): string | undefined {
+  const drawn = samples.flatMap((sample) =>
+    sample.operations.map(({ node, request }) => ({ request, role: sample.nodes[node] })),
+  );
+  for (const [index, { node, request }] of operations.entries()) {
+    const place = `requests[${index}]`;
+    if (drawn.length === 0) return 'it has requests, and they have none';
+    const alike = drawn.filter((one) => kindOf(one.request) === kindOf(request));
+    if (alike.length === 0) {
+      return `the kind of ${place} is ${kindOf(request)}, and not ${either(drawn.map((one) => kindOf(one.request)))}`;
+    }
+    const roles = alike.map(({ role }) => role);
+    if (!roles.includes(nodes[node])) {
+      return `${place} goes to ${node}, whose role is ${nodes[node]}, and not ${either(roles)}`;
+    }
+    const difference = differenceFrom(
+      request,
+      alike.map((one) => one.request),
+      `${place}.request`,
+    );
+    if (difference !== undefined) return difference;
+  }
+  return lackingNodes(nodes, samples);
+}
+
+function lackingNodes(
+  nodes: SceneCase['nodes'],
+  samples: readonly SceneCase[],
+): string | undefined {
+  for (const [node, role] of Object.entries(samples[0]?.nodes ?? {})) {
+    if (nodes[node] !== role && samples.every((sample) => sample.nodes[node] === role)) {
+      return `it has no ${role} ${node}`;
+    }
+  }
+  return undefined;
+}
+
+function kindOf(request: unknown): string {
+  const kind = fieldsOf(request).get('kind');
+  return typeof kind === 'string' ? `'${kind}'` : 'missing';
+}
+
+function either(words: readonly (string | undefined)[]): string {
+  return [...new Set(words)].join(' or ');
+}
