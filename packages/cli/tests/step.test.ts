@@ -30,6 +30,17 @@ describe('netsplit step, where there is no terminal to step in', () => {
     expect(stdout).toContain('✸ a rule: broken\nIn short: why\nWhat to do: how\n');
   });
 
+  test('lists a handler that throws among the violations', async () => {
+    const lab = new LoneLab();
+    const solution = lab.read('solution/index.ts');
+    lab.write('src/index.ts', solution.replace('this.send(from, word)', "throw new Error('no')"));
+    const trace = `${lab.dir}/run.trace`;
+    await typed(lab, 'simulate', '.', '--trace', trace);
+    expect(await asked(lab, 'step', trace)).toMatchObject({
+      violations: [{ n: 4, message: 's1 failed: no' }],
+    });
+  });
+
   test('opens the failure that the tests printed in full, not the last one', async () => {
     const lab = new LoneLab();
     const { stdout } = await typed(lab, 'test', '--jobs', '1');

@@ -1,6 +1,6 @@
 import { emitKeypressEvents, type Key } from 'node:readline';
 import { workTitles } from '@netsplit/course';
-import { sentence, type Trace } from '@netsplit/simulator';
+import { sentence, Trace } from '@netsplit/simulator';
 import { traceLines } from '@netsplit/simulator/file';
 import { readAnyLines } from '@netsplit/viewer/any-trace';
 import type { Stepper, Style } from '@netsplit/viewer/terminal';
@@ -66,7 +66,7 @@ async function step(
   // Reading the catalogue takes time, and most runs cite nothing.
   const cites = trace.violations.some(({ reading }) => reading !== undefined);
   const titles = cites ? workTitles(context.desk.catalogue()) : {};
-  const stepper = new Stepper(trace, options.at, titles);
+  const stepper = new Stepper(withFailedHandler(trace), options.at, titles);
   if (terminal.interactive) {
     await stepBy(stepper, terminal);
     return ExitCode.ok;
@@ -75,7 +75,7 @@ async function step(
   for (const line of printed(printOf(stepper, terminal.columns), terminal.columns, paint)) {
     terminal.say(line.trimEnd());
   }
-  terminal.answer(documentOf(stepper, trace, title));
+  terminal.answer(documentOf(stepper, title));
   return ExitCode.ok;
 }
 
@@ -156,7 +156,8 @@ function paintOf({ colours }: Terminal): (text: string, style: Style) => string 
   return (text, style) => looks[style](text);
 }
 
-function documentOf({ model, at }: Stepper, trace: Trace, title: string): unknown {
+function documentOf({ model, at }: Stepper, title: string): unknown {
+  const { trace } = model;
   const event = model.eventAt(at);
   if (event === undefined) return { title, event: null };
   return {
@@ -171,4 +172,14 @@ function documentOf({ model, at }: Stepper, trace: Trace, title: string): unknow
     effects: event.effects,
     state: trace.stateAt(event.n).get(event.node) ?? null,
   };
+}
+
+/** A handler that fails ends the recording, so the last event has the error, and the trace has no violation. This adds one. */
+function withFailedHandler(trace: Trace): Trace {
+  const { header, events, keyframes, violations, end } = trace;
+  const last = events.at(-1);
+  if (last?.error === undefined || violations.length > 0) return trace;
+  const message = `${last.node} failed: ${last.error}`;
+  const violation = { n: last.n, rule: 'a handler ends without an error', message };
+  return new Trace({ header, events, keyframes, violations: [violation], end });
 }
