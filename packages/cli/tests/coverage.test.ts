@@ -163,3 +163,17 @@ test('--coverage names the tests that its probes have changed', async () => {
   const lab = labWith("this.output('size', String(this.onMessage).length);");
   expect((await typed(lab, ...COVER)).stdout).toMatch(/may be inexact: A1.* ran differently/);
 });
+
+test('--coverage names each function that never ran, and none that ran at loading', async () => {
+  const members = [
+    'größe() {}',
+    'rest () {}',
+    'first<T>(all: T[]) {}',
+    'twice = (n: number) => n * 2',
+  ];
+  const lab = labWith(`class Helper { ${members.join('\r\n')} }`);
+  const atLoading =
+    'function most() { return 3; }\nexport const MOST: number = most();\nconst idle = () => 1;';
+  lab.write('solution/index.ts', lab.read('solution/index.ts') + atLoading);
+  expect((await gapsOf(lab)).neverRun).toEqual([...members, 'idle = () => 1']);
+});

@@ -161,3 +161,40 @@ test('a failure that names a crash offers the lines of the restart', async () =>
   const { stdout } = await typed(lab, 'test', 'A1');
   expect(stdout).toMatch(/#3 .*s1 crashed[^]*#(\d+) .*s1 restarted[^]*--lines \1,/);
 });
+
+test('dates, errors, texts and comments are shown as they are', async () => {
+  const code = `const box = { at: new Date(3), 'a, b': 1 };
+    const error = new RangeError('too far');
+    if (word !== 'a  //é' && // not that one
+      from) /* then */ { [from]?.push(word); }
+    switch (word) {}
+    word.length > 9 && this.send(from, word);
+    const named = (() => 1) as () => number;
+    this.send(from, named.name);`;
+  expect(await linesOf(code.replaceAll('\n', '\r\n'))).toEqual([
+    expect.stringContaining("// { at: Date(3), 'a, b': 1 }"),
+    expect.stringContaining("// an error: 'too far'"),
+    "if (word !== 'a  //é' && from) // 'hello' !== 'a  //é' && 'c1' → 'c1'",
+    "[from]?.push(word); // 'hello'",
+    "switch (word) {} // 'hello'",
+    'word.length > 9 && this.send(from, word); // condition 5 > 9',
+    "this.send(from, named.name); // 'c1', 'named'",
+  ]);
+});
+
+test('a one-line function in a field or in a table has its line', async () => {
+  const lines = await linesOf(`class Helper { twice = (n: number) => n * 2 }
+    const table = { hello: () => new Helper().twice(4) };
+    table.hello();`);
+  expect(lines.slice(-2)).toEqual([
+    '>hello: () => new Helper().twice(4) // 8',
+    '>>twice = (n: number) => n * 2 // 4 * 2 → 8',
+  ]);
+});
+
+test('a file that cannot be followed is named, and its handler is not called empty', async () => {
+  const { lab, trace } = await recorded(`type Twice = 1; type Twice = 2; ${ECHO};`);
+  const { stdout } = await typed(lab, 'replay', trace, '--lines', '4');
+  expect(stdout).toContain('Not followed, because of rare syntax: src/index.ts');
+  expect(stdout).not.toContain('No statement');
+});

@@ -32,8 +32,10 @@ export function chosenNumbers(text: string, what: 'events' | 'calls'): readonly 
   return [...new Set(numbers)].toSorted((one, other) => one - other);
 }
 
-export function sayStatements({ lines, isCut }: EventLines, terminal: Terminal): void {
-  const { cyan, dim } = terminal.colours;
+export function sayStatements({ lines, isCut, unreadFiles }: EventLines, terminal: Terminal): void {
+  const { cyan, dim, yellow } = terminal.colours;
+  if (unreadFiles !== undefined)
+    terminal.say(yellow(`  Not followed, because of rare syntax: ${unreadFiles.join(', ')}`));
   const width = Math.max(0, ...lines.map((line) => placeOf(line).length));
   const sayLine = (line: RunLine): void => {
     const { text, values, depth } = line;

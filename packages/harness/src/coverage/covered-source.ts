@@ -1,6 +1,8 @@
 // Rewrites a student's files so that they report which code runs, and how close numbers come to their bounds.
 
+import { givesName } from '../lines/function-name.ts';
 import { endOf, Insertions, startOf } from '../lines/insertions.ts';
+import { oneLine } from '../lines/one-line.ts';
 import { PROBES } from '../lines/probed-source.ts';
 import type { SourceFile } from '../subject/check.ts';
 import { parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
@@ -55,8 +57,11 @@ export class CoveredSource {
     const insertions = new Insertions();
     /** For each node, the slot that has run before its next part runs. */
     const latest = new Map<SyntaxNode | undefined, number | undefined>();
+    /** For each function that has its name from a variable, a field or a method, the node that begins with the name. */
+    const heads = new Map<SyntaxNode | undefined, SyntaxNode>();
     walk(program, (node, position) => {
       const { parent } = position;
+      if (node.type.includes('Function') && givesName(parent)) heads.set(node, parent);
       const after = latest.get(parent);
       latest.set(node, after);
       const form = formOf(node, position);
@@ -66,7 +71,11 @@ export class CoveredSource {
         insertions.wrap(node, `${open}${PROBES}.number(${slot}, 1)${separator}`, close);
         latest.set(node, slot);
         if (form === 'in-list') latest.set(parent, slot);
-        this.branches.push({ slot, after, source: branchText(file, node, position) });
+        this.branches.push({
+          slot,
+          after,
+          source: branchText(file, node, position, heads.get(parent)),
+        });
       }
       if (/^[<>]=?$/.test(String(node['operator']))) {
         const slot = this.#slots++;
@@ -130,6 +139,7 @@ function branchText(
   file: SourceFile,
   node: SyntaxNode,
   { parent = node, property }: TreePosition,
+  head = parent,
 ): SourceText {
   const own = textOf(file, node);
   if (parent.type === 'IfStatement' && property === 'alternate')
@@ -137,17 +147,13 @@ function branchText(
   if (parent.type === 'ConditionalExpression')
     return { ...own, text: `… ${property === 'alternate' ? ':' : '?'} ${own.text}` };
   if (Array.isArray(parent[property])) return own;
-  // The name of a method stands before its function.
-  const lineBefore = file.text.slice(startOf(parent) - parent.loc.start.column, startOf(parent));
-  const name = parent.type === 'FunctionExpression' ? lineBefore.split(/\W/).at(-1) : '';
-  const whole = textOf(file, parent, node);
-  return { ...whole, text: `${name}${whole.text}` };
+  return textOf(file, head, node);
 }
 
 const LONGEST_TEXT = 120;
 
 function textOf(file: SourceFile, first: SyntaxNode, last = first): SourceText {
-  const whole = file.text.slice(startOf(first), endOf(last)).replaceAll(/\s+/g, ' ');
+  const whole = oneLine(file.text.slice(startOf(first), endOf(last)));
   const text = whole.length > LONGEST_TEXT ? `${whole.slice(0, LONGEST_TEXT)}…` : whole;
   return { file: file.name, line: first.loc.start.line, text };
 }

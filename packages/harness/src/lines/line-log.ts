@@ -1,4 +1,4 @@
-import type { Probes, Statement } from './probed-source.ts';
+import type { ProbedSource, Probes, Statement } from './probed-source.ts';
 import { valueText } from './value-text.ts';
 
 /** A statement that ran in an event. */
@@ -21,6 +21,8 @@ export interface EventLines {
   readonly lines: readonly RunLine[];
   /** The handler ran more statements than are kept. */
   readonly isCut: boolean;
+  /** Files whose statements are missing, because they have syntax that only the compiler knows. */
+  readonly unreadFiles?: readonly string[];
 }
 
 interface Begun {
@@ -33,7 +35,7 @@ const MOST_STATEMENTS = 20_000;
 
 /** Keeps the statements that rewritten code reports during some events. */
 export class LineLog {
-  readonly #statements: readonly Statement[];
+  readonly #source: ProbedSource;
   readonly #events: ReadonlyMap<number, Begun[]>;
   readonly #cut = new Set<number>();
   /** For each open call, the statement that runs in it. */
@@ -41,8 +43,8 @@ export class LineLog {
   /** The number of the event whose handler runs, or of the present call. */
   present: () => number = () => 0;
 
-  constructor(statements: readonly Statement[], events: readonly number[]) {
-    this.#statements = statements;
+  constructor(source: ProbedSource, events: readonly number[]) {
+    this.#source = source;
     this.#events = new Map(events.map((n) => [n, []]));
   }
 
@@ -62,7 +64,7 @@ export class LineLog {
   #begin(index: number, depth: number): Begun | undefined {
     const n = this.present();
     const kept = this.#events.get(n);
-    const statement = this.#statements[index];
+    const statement = this.#source.statements[index];
     if (kept === undefined || statement === undefined) return undefined;
     if (kept.length === MOST_STATEMENTS) {
       this.#cut.add(n);
@@ -74,6 +76,7 @@ export class LineLog {
   }
 
   get events(): readonly EventLines[] {
+    const { unreadFiles } = this.#source;
     return [...this.#events].map(([n, begun]) => ({
       n,
       lines: begun.map(({ statement: { values: shown, ...statement }, depth, values }) => {
@@ -81,6 +84,7 @@ export class LineLog {
         return { ...statement, depth, ...(text !== undefined && { values: text }) };
       }),
       isCut: this.#cut.has(n),
+      ...(unreadFiles.length > 0 && { unreadFiles }),
     }));
   }
 }

@@ -21,7 +21,7 @@ export async function loadProbed(
   numbers: readonly number[],
 ): Promise<{ probed: Subject; log: LineLog }> {
   const source = new ProbedSource();
-  const log = new LineLog(source.statements, numbers);
+  const log = new LineLog(source, numbers);
   return { probed: await loadRewritten(options, (file) => source.rewrite(file), log.probes), log };
 }
 

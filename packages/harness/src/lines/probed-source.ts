@@ -1,9 +1,18 @@
 // Rewrites a student's file so that its functions report each statement that they run.
 
 import type { SourceFile } from '../subject/check.ts';
-import { boundNames, child, children, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import {
+  boundNames,
+  child,
+  children,
+  parse,
+  type SyntaxNode,
+  untyped,
+} from '../subject/syntax/syntax.ts';
 import { walk } from '../subject/syntax/walk.ts';
+import { givesName } from './function-name.ts';
 import { endOf, Insertions, startOf } from './insertions.ts';
+import { oneLine } from './one-line.ts';
 import { effectOf, isCondition, resultOf, type ShownValues, type Watch } from './shown-values.ts';
 
 /** The name under which rewritten code finds its {@link Probes}. */
@@ -31,16 +40,18 @@ export interface Statement {
 /** Rewrites the files of one bundle, and numbers their statements. */
 export class ProbedSource {
   readonly statements: Statement[] = [];
+  /** Files with syntax that only the compiler knows. They stay as they are. */
+  readonly unreadFiles: string[] = [];
   #slots = 0;
   #file: SourceFile = { path: '', name: '', text: '' };
   #insertions = new Insertions();
 
-  /** A file with syntax that only the compiler knows stays as it is. */
   rewrite(file: SourceFile): string {
     let program: SyntaxNode;
     try {
       program = parse(file.text);
     } catch {
+      this.unreadFiles.push(file.name);
       return file.text;
     }
     this.#file = file;
@@ -63,8 +74,8 @@ export class ProbedSource {
     const [enter, leave] = [`${PROBES}.enter(); try {`, `} finally { ${PROBES}.leave(); }`];
     if (body.type === 'BlockStatement') this.#insertions.wrap(body, `{ ${enter}`, `${leave} }`);
     // A callback that only computes would fill the list. A condition, or a function with a name, is worth its line.
-    else if (parent?.type === 'VariableDeclarator' || isCondition(body)) {
-      const from = parent?.type === 'VariableDeclarator' ? parent : node;
+    else if (givesName(parent) || isCondition(body)) {
+      const from = givesName(parent) ? parent : node;
       this.#insertions.wrap(body, ` (() => { ${enter} return (`, `); ${leave} })()`);
       this.#begin(body, from, endOf(from), (watch) => resultOf(body, watch));
     }
@@ -105,7 +116,7 @@ export class ProbedSource {
   }
 
   #choice(node: SyntaxNode, chooser?: SyntaxNode, chosen?: SyntaxNode): void {
-    const end = startOf(chosen ?? node);
+    const end = chosen === undefined ? endOf(node) : startOf(chosen);
     this.#begin(chooser, node, end, (watch) => resultOf(chooser, watch));
   }
 
@@ -130,7 +141,10 @@ export class ProbedSource {
     valuesOf: (watch: Watch) => ShownValues,
   ): void {
     // A function that is wrapped would lose its name.
-    if (expression === undefined || /^(?:ArrowFunction|Function|Class)E/.test(expression.type))
+    if (
+      expression === undefined ||
+      /^(?:ArrowFunction|Function|Class)E/.test(untyped(expression).type)
+    )
       return;
     this.#insertions.wrap(expression, ` (${PROBES}.at(${this.statements.length}), `, ')');
     this.#add(from, end, valuesOf);
@@ -142,7 +156,7 @@ export class ProbedSource {
   }
 
   #add(from: SyntaxNode, end: number, valuesOf: (watch: Watch) => ShownValues): void {
-    const text = this.#file.text.slice(startOf(from), end).replaceAll(/\s+/g, ' ');
+    const text = oneLine(this.#file.text.slice(startOf(from), end));
     const values = valuesOf((expression) => {
       this.#insertions.wrap(expression, ` ${PROBES}.value(${this.#slots}, (`, '))');
       return this.#slots++;

@@ -21,7 +21,7 @@ export function resultOf(expression: SyntaxNode | undefined, watch: Watch): Show
   return (values) => joined([...new Set([inputs(values), result(values)])], ' → ');
 }
 
-/** The new value of an assignment, or the arguments of a call. */
+/** The new value of an assignment, the arguments of a call, or the condition of `a && b()`. */
 export function effectOf(expression: SyntaxNode | undefined, watch: Watch): ShownValues {
   switch (expression?.type) {
     case 'AssignmentExpression': {
@@ -32,6 +32,12 @@ export function effectOf(expression: SyntaxNode | undefined, watch: Watch): Show
       return labelled(expression['prefix'] === true ? 'now' : 'was', valueOf(expression, watch));
     case 'CallExpression':
       return argumentsOf(expression, watch);
+    case 'ChainExpression':
+      return effectOf(child(expression, 'expression'), watch);
+    case 'LogicalExpression':
+      return labelled('condition', operandsOf(child(expression, 'left'), watch));
+    case 'ConditionalExpression':
+      return inputsOf(expression, watch);
     default:
       return NOTHING;
   }

@@ -24,6 +24,13 @@ function textOf(value: unknown, depth: number): string {
   const part = (inner: unknown): string => textOf(inner, depth - 1);
   const field = (key: PropertyKey): string =>
     part(Object.getOwnPropertyDescriptor(value, key)?.value);
+  if (types.isNativeError(value)) {
+    return depth > 0 && Object.hasOwn(value, 'message')
+      ? `an error: ${field('message')}`
+      : 'an error';
+  }
+  if (types.isDate(value)) return `Date(${Date.prototype.getTime.call(value)})`;
+  if (types.isRegExp(value)) return 'a regular expression';
   if (Array.isArray(value)) {
     if (depth === 0) return value.length === 1 ? '[1 item]' : `[${value.length} items]`;
     return `[${firstOf(Array.prototype.keys.call(value), field)}]`;
@@ -37,7 +44,8 @@ function textOf(value: unknown, depth: number): string {
   }
   if (Symbol.iterator in value && 'next' in value) return 'an iterator';
   if (depth === 0) return '{…}';
-  return braced(firstOf(Object.keys(value), (key) => `${key}: ${field(key)}`));
+  const name = (key: string): string => (/^[\p{ID_Continue}$]+$/u.test(key) ? key : part(key));
+  return braced(firstOf(Object.keys(value), (key) => `${name(key)}: ${field(key)}`));
 }
 
 function firstOf<Part>(parts: Iterable<Part>, text: (part: Part) => string): string {

@@ -47,7 +47,7 @@ function sayEvent(ran: EventLines, trace: Trace, terminal: Terminal): void {
     bold(wrap(`#${n}  ${event === undefined ? '' : sentence(event, trace)}`, terminal.columns, '')),
   );
   sayStatements(ran, terminal);
-  if (lines.length === 0) {
+  if (lines.length === 0 && ran.unreadFiles === undefined) {
     const isHandled = /^(start|message|timer|request)$/.test(event?.kind ?? '');
     const why = isHandled ? ": the handler is empty, missing, or the lab's own" : '';
     terminal.say(dim(`  No statement of your files ran in this event${why}.`));
