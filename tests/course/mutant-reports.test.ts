@@ -257,7 +257,13 @@ it('a script says when a rule ends, and how fast a fast clock runs', async () =>
 });
 
 it.each([
-  ['proposer.ts', 'this.send(acceptor, message);', ';', 'A1', /It has sent no message since$/],
+  [
+    'proposer.ts',
+    'this.send(acceptor, message);',
+    ';',
+    'A1',
+    /It has sent no message since\. p1's timer retry has fired/,
+  ],
   ['client.ts', 'this.tryAnother();', ';', 'B2', /sent \d+ messages, all to r1, and has got none$/],
   ['proposer.ts', 'this.acceptances.add(from);', '', 'F12', /got was Accepted from a1/],
 ])('a stall without a cause tells the traffic of the waiting node: %s', async (...row) => {
