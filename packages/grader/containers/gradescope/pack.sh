@@ -16,8 +16,41 @@ folder() {
   (CDPATH='' cd -- "$1" && pwd)
 }
 
+# Makes one index.ts of the hidden tests and the files that they import, as netsplit grade does.
+bundle_hidden() {
+  local input place own
+  rm -f "$PACK/hidden/index.ts"
+  (cd -P "$HIDDEN" && "$ESBUILD" index.ts --bundle --format=esm --platform=node --target=node20 --packages=external \
+    --charset=utf8 --log-level=error --outfile="$PACK/hidden/index.ts" --metafile="$PACK/inputs.json") ||
+    refuse "The hidden tests in $HIDDEN cannot be read."
+  own=$(cd -P "$ROOT/labs/$LAB" && pwd)
+  while [ -n "$VARIANT" ] && IFS= read -r input; do
+    place=$(cd -P "$HIDDEN/${input%/*}" && pwd)
+    case $place/ in
+      "$own"/*) ;;
+      */labs/"$LAB"/*) refuse \
+        "The hidden tests import $input from another copy of lab $LAB. That may fail right work for $VARIANT." \
+        "Import it from $own." ;;
+    esac
+  done < <(sed -n 's|^ *"path": "\(\.\./.*\)",$|\1|p' "$PACK/inputs.json")
+  rm "$PACK/inputs.json"
+}
+
+# Without the bundler, only the folder of the hidden tests is packed.
+refuse_outside_imports() {
+  local file slashes
+  while IFS= read -r file; do
+    slashes=${file//[!\/]/}
+    if grep -Eq "(from|import)[ (]*['\"](/|(\./)?(\.\./){${#slashes}})" "$HIDDEN/$file"; then
+      refuse "$HIDDEN/${file#./} imports a file from outside $HIDDEN." \
+        'To pack such files too, type npm ci in the clone of the course first.'
+    fi
+  done < <(cd "$PACK/hidden" && find . -type f -name '*.*[jt]s' ! -path '*/node_modules/*')
+}
+
 HERE=$(folder "$(dirname "$0")")
 ROOT=$(folder "$HERE/../../../..")
+ESBUILD=$ROOT/node_modules/.bin/esbuild
 words=()
 while [ $# -gt 0 ]; do
   case $1 in
@@ -35,6 +68,7 @@ done
 case ${#words[@]} in 2 | 3) set -- "${words[@]}" ;; *) refuse "$(sed -n 2,4p "$0")" ;; esac
 LAB=$1
 case $2 in /*) OUT=$2 ;; *) OUT=$PWD/$2 ;; esac
+case ${OUT##*/} in *.* | '') ;; *) OUT=$OUT.zip ;; esac
 HIDDEN=${3:+$(folder "$3")}
 if [ -n "$HIDDEN" ] && [ -f "$HIDDEN/$MARKER" ]; then
   refuse "$HIDDEN is a copy of the course, not a folder of hidden tests. Name it with --course."
@@ -73,7 +107,13 @@ for name in NETSPLIT_SEEDS NETSPLIT_RUNS NETSPLIT_TESTS NETSPLIT_LANGUAGES NETSP
   if [ -n "${!name:-}" ]; then printf '%s=%q\n' "$name" "${!name}" >> "$PACK/netsplit.env"; fi
 done
 [ -n "${NETSPLIT_RUBRIC:-}" ] && cp "$NETSPLIT_RUBRIC" "$PACK/rubric.json"
-[ -n "$HIDDEN" ] && cp -RL "$HIDDEN" "$PACK/hidden"
+if [ -n "$HIDDEN" ]; then
+  cp -RL "$HIDDEN" "$PACK/hidden"
+  chmod -R u+w "$PACK/hidden"
+  if [ -x "$ESBUILD" ]; then bundle_hidden; else refuse_outside_imports; fi
+elif [ -f "$ROOT/labs/$LAB/hidden/index.ts" ]; then
+  echo "The tests in $ROOT/labs/$LAB/hidden are not graded. To grade them, name that folder after the zip." >&2
+fi
 rm -f "$OUT"
 (cd "$PACK" && zip -q -r "$OUT" .)
 echo "$OUT: the autograder of lab $LAB (${VARIANT:-no variant}). Upload it on Gradescope's page Configure Autograder."

@@ -1,8 +1,17 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { bundleHidden } from '../../src/index.ts';
 
 const PACK = resolve(import.meta.dirname, '../../containers/gradescope/pack.sh');
 const CAN_PACK =
@@ -32,6 +41,11 @@ function handOut({ staff }: { readonly staff: boolean }): void {
 function pack(args: readonly string[], settings: Readonly<Record<string, string>> = {}) {
   const env = { ...process.env, ...settings };
   return spawnSync('bash', [PACK, ...args], { cwd: dir, env, encoding: 'utf8' });
+}
+
+function write(path: string, text: string): void {
+  mkdirSync(dirname(join(dir, path)), { recursive: true });
+  writeFileSync(join(dir, path), text);
 }
 
 const inZip = (path: string): Buffer => execFileSync('unzip', ['-p', ZIP, path], { cwd: dir });
@@ -67,7 +81,7 @@ describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
     writeFileSync(join(dir, 'ours/index.ts'), 'hidden');
     expect(pack(['paxos', ZIP, 'ours', '--course', COPY]).status).toBe(0);
     expect(inCourse(LAB_FILE)).toBe('of the term');
-    expect(String(inZip('hidden/index.ts'))).toBe('hidden');
+    expect(String(inZip('hidden/index.ts'))).toContain('hidden');
   });
 
   it('packs hidden tests that a link leads to', () => {
@@ -76,7 +90,50 @@ describe.skipIf(!CAN_PACK)('packing an autograder for Gradescope', () => {
     writeFileSync(join(dir, 'ours/index.ts'), 'hidden');
     symlinkSync('ours', join(dir, 'link'));
     expect(pack([...OF_COPY, 'link']).status).toBe(0);
-    expect(String(inZip('hidden/index.ts'))).toBe('hidden');
+    expect(String(inZip('hidden/index.ts'))).toContain('hidden');
+  });
+
+  it('packs the files that hidden tests import from other folders', async () => {
+    handOut({ staff: true });
+    write(`${COPY}/labs/paxos/tests/scenes.ts`, "export const tests = ['a scene of the lab'];");
+    write('ours/index.ts', `export * from '../${COPY}/labs/paxos/tests/scenes.ts';`);
+    expect(pack([...OF_COPY, 'ours']).status).toBe(0);
+    execFileSync('unzip', ['-q', ZIP, '-d', 'source'], { cwd: dir });
+    expect(await bundleHidden(join(dir, 'source/hidden'))).toContain('a scene of the lab');
+  });
+
+  it('refuses hidden tests that import a missing file, or the lab without the variant', () => {
+    handOut({ staff: true });
+    write('ours/index.ts', "export * from '../clone/labs/paxos/tests/scenes.ts';");
+    expect(refusal([...OF_COPY, 'ours'])).toMatch(/scenes\.ts[^]*cannot be read/);
+    write('clone/labs/paxos/tests/scenes.ts', 'export const tests = [];');
+    expect(refusal([...OF_COPY, 'ours'])).toContain('another copy of lab paxos');
+  });
+
+  it('needs an installed clone only for imports from other folders', () => {
+    handOut({ staff: true });
+    const scripts = 'clone/packages/grader/containers/gradescope';
+    cpSync(dirname(PACK), join(dir, scripts), { recursive: true });
+    const args = [`${scripts}/pack.sh`, ...OF_COPY, 'ours'];
+    write('ours/index.ts', "export * from './a/tests.ts';");
+    write('ours/a/tests.ts', "export * from '../scenes.ts';");
+    expect(spawnSync('bash', args, { cwd: dir }).status).toBe(0);
+    write('ours/scenes.ts', "export * from '../shared.ts';");
+    expect(String(spawnSync('bash', args, { cwd: dir }).stderr)).toMatch(/scenes\.ts[^]*npm ci/);
+  });
+
+  it('says that the lab’s own hidden tests count only if they are named', () => {
+    handOut({ staff: true });
+    write(`${COPY}/labs/paxos/hidden/index.ts`, 'export const tests = [];');
+    expect(pack(OF_COPY).stderr).toContain('labs/paxos/hidden are not graded');
+  });
+
+  it('keeps nothing of an earlier zip whose name is given without .zip', () => {
+    handOut({ staff: true });
+    write('ours/index.ts', 'export const tests = [];');
+    pack([...OF_COPY, 'ours']);
+    pack(['--course', COPY, 'paxos', 'autograder']);
+    expect(String(execFileSync('unzip', ['-l', ZIP], { cwd: dir }))).not.toContain('hidden');
   });
 
   it('says that it leaves out what is not committed', () => {
