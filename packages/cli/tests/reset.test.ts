@@ -101,3 +101,15 @@ test.skipIf(process.platform === 'win32')(
     expect(lab.read('synced/index.ts')).toBe('// mine');
   },
 );
+
+test('the starter does not replace a file named src', async () => {
+  const lab = new LoneLab();
+  lab.write('src', '// mine, moved here before the folder was made');
+  for (const args of [
+    ['test', '.'],
+    ['reset', '.', '--yes'],
+  ]) {
+    expect((await typed(lab, ...args)).trouble?.message).toContain('is a file');
+    expect(lab.read('src')).toContain('// mine');
+  }
+});

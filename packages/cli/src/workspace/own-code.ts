@@ -1,11 +1,14 @@
 import {
   cpSync,
   existsSync,
+  lstatSync,
   mkdirSync,
   readdirSync,
   realpathSync,
   renameSync,
+  rmdirSync,
   rmSync,
+  unlinkSync,
 } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
@@ -41,7 +44,7 @@ export function ensureOwnCode(lab: Lab): boolean {
   const temporary = join(lab.dir, `.src-${process.pid}`);
   try {
     cpSync(starter, temporary, { recursive: true });
-    rmSync(ownCode(lab), { recursive: true, force: true });
+    makeRoom(ownCode(lab));
     renameSync(temporary, ownCode(lab));
   } catch (error) {
     rmSync(temporary, { recursive: true, force: true });
@@ -50,6 +53,20 @@ export function ensureOwnCode(lab: Lab): boolean {
     throw error;
   }
   return true;
+}
+
+/** Removes an empty folder or a link. Anything else may be the student's work. */
+function makeRoom(src: string): void {
+  const found = lstatSync(src, { throwIfNoEntry: false });
+  if (found === undefined) return;
+  if (found.isFile()) {
+    throw new InputError(
+      `${src} is a file, but your code belongs in a folder of that name.`,
+      'Give the file another name, and type this again.',
+    );
+  }
+  if (found.isSymbolicLink()) unlinkSync(src);
+  else rmdirSync(src);
 }
 
 /**
