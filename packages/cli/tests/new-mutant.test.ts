@@ -88,3 +88,25 @@ test('the mistake of one mutant is not saved over another mutant', async () => {
   expect(lab.read('mutants/never-asks-again.diff')).toBe(before);
   expect(trouble?.message).toContain(NAME);
 });
+
+test('a mutant does not undo a change that the solution got after it was copied', async () => {
+  const lab = new LoneLab();
+  const solution = lab.read('solution/index.ts');
+  await typed(lab, 'new', 'mutant', '.', NAME);
+  answerOnce(lab);
+  const save = ['new', 'mutant', '.', NAME, '--mistake', SENTENCE];
+
+  lab.write(
+    'solution/index.ts',
+    solution.replace('send(from, word);', 'send(from, word); // Echo.'),
+  );
+  expect((await typed(lab, ...save)).trouble?.message).toContain(
+    'has changed where the mistake is',
+  );
+
+  lab.write('solution/index.ts', `// Added later.\n${solution}`);
+  lab.write('solution/more.ts', '// Added later.\n');
+  await typed(lab, ...save);
+  expect(lab.read(`mutants/${NAME}.diff`)).toContain("if (word === '')");
+  expect(lab.read(`mutants/${NAME}.diff`)).not.toContain('Added later');
+});

@@ -76,6 +76,7 @@ async function save(
 ): Promise<ExitCode> {
   const { desk, terminal } = context;
   const folder = desk.shown(workshop.dir);
+  workshop.catchUp();
   const diff = workshop.difference();
   if (diff === '') {
     throw new InputError(

@@ -8,11 +8,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import { applyPatch, structuredPatch } from 'diff';
+import { type Lab, readJson } from '@netsplit/course';
+import { InputError } from '../../errors.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
 import { difference, type Texts } from './difference.ts';
 
 const NAME_FILE = '.mutant';
+/** The texts of the solution when it was copied, by path. */
+const BASE_FILE = '.solution.json';
 
 /**
  * The copy of a lab's solution in which its author makes a mistake. It lies beside the solution, so that its imports of the
@@ -40,11 +44,46 @@ export class Workshop {
   open(mutant: string, changed: Texts = new Map()): void {
     cpSync(this.#solution, this.dir, { recursive: true });
     writeFileSync(join(this.dir, NAME_FILE), mutant);
-    for (const [path, text] of changed) {
-      const file = join(this.dir, relative(this.#solution, path));
-      mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
+    this.#keepBase(textsBelow(this.#solution));
+    for (const [path, text] of changed) this.#write(relative(this.#solution, path), text);
+  }
+
+  /**
+   * Brings later changes of the solution into the copy. The mutant would otherwise undo them, and tests could catch it for that.
+   *
+   * @throws {InputError} and changes nothing, if the solution has changed at the mistake
+   */
+  catchUp(): void {
+    const baseFile = join(this.dir, BASE_FILE);
+    if (!existsSync(baseFile)) return;
+    const base = new Map(Object.entries(readJson(baseFile) as Record<string, string>));
+    const now = textsBelow(this.#solution);
+    const copy = textsBelow(this.dir);
+    const next = new Map<string, string | undefined>();
+    for (const path of new Set([...base.keys(), ...now.keys()])) {
+      const text = withMistake(base.get(path), copy.get(path), now.get(path));
+      if (text === false) {
+        throw new InputError(
+          `solution/${path} has changed where the mistake is.`,
+          `Make that change in ${this.dir} too. Then delete ${BASE_FILE} there, and type this again.`,
+        );
+      }
+      if (text !== copy.get(path)) next.set(path, text);
     }
+    for (const [path, text] of next) {
+      if (text === undefined) rmSync(join(this.dir, path));
+      else this.#write(path, text);
+    }
+    this.#keepBase(now);
+  }
+
+  #keepBase(texts: Texts): void {
+    this.#write(BASE_FILE, JSON.stringify(Object.fromEntries(texts)));
+  }
+
+  #write(path: string, text: string): void {
+    mkdirSync(dirname(join(this.dir, path)), { recursive: true });
+    writeFileSync(join(this.dir, path), text);
   }
 
   /** The texts of the copy, by the path of the solution's file that each stands for. */
@@ -61,6 +100,14 @@ export class Workshop {
   close(): void {
     rmSync(this.dir, { recursive: true, force: true });
   }
+}
+
+/** Makes the change from `base` to `copy` in `now`. Undefined stands for no file; false says that the change does not fit. */
+function withMistake(base?: string, copy?: string, now?: string): string | undefined | false {
+  if (base === now || copy === now) return copy;
+  if (base === copy) return now;
+  if (base === undefined || copy === undefined || now === undefined) return false;
+  return applyPatch(now, structuredPatch('', '', base, copy, '', '', { context: 3 }));
 }
 
 /** Hidden files are left out: an editor may have made them. */
