@@ -305,6 +305,12 @@ export const PLACES: readonly Place[] = [
     why: 'it compiles the other rooms, and runs none of them',
   },
   {
+    where: 'packages/netsplit/tests/**',
+    may: ['packages/netsplit/build/**', ...TESTING],
+    packages: 'named',
+    why: 'they try steps of the build without compiling the package',
+  },
+  {
     where: 'bin/**',
     may: ['node:**'],
     packages: 'named',

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { writeCourse } from '../src/commands/begin/course-files.ts';
+import { bringProgram } from '../src/commands/begin/own-program.ts';
 import { LoneLab } from './lone-lab.ts';
 
 test('an update keeps the bytes of a changed file that is not UTF-8', () => {
@@ -11,4 +12,16 @@ test('an update keeps the bytes of a changed file that is not UTF-8', () => {
   writeFileSync(`${own.dir}/README.md`, notes);
   writeCourse(course.dir, own.dir, `${own.dir}/backup`);
   expect(readFileSync(`${own.dir}/backup/README.md`)).toEqual(notes);
+});
+
+test('a course keeps the student’s workspaces and scripts, but not the failing test of npm init', async () => {
+  const [program, own] = [new LoneLab(), new LoneLab()];
+  program.write('package.json', '{}');
+  const scripts = { start: 'mine', test: 'echo "Error: no test specified" && exit 1' };
+  own.write('package.json', JSON.stringify({ workspaces: ['packages/*', 'tools'], scripts }));
+  await bringProgram(program.dir, own.dir);
+  expect(JSON.parse(own.read('package.json'))).toMatchObject({
+    workspaces: ['packages/*', 'tools'],
+    scripts: { start: 'mine', test: 'netsplit test' },
+  });
 });

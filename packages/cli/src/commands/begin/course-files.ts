@@ -54,7 +54,7 @@ export function writeCourse(course: string, folder: string, backup: string): Wri
       rmSync(file);
       removed.push(path);
     } else {
-      write(file, readFileSync(join(course, path), 'utf8'));
+      write(file, readFileSync(join(course, path)));
       changed.push(path);
     }
   }

@@ -13,6 +13,8 @@ import { create } from 'tar';
 import { oldNames } from './old-names.ts';
 
 const PACKAGES = 'packages';
+/** The script that `npm init` writes. It always fails. */
+const NO_TEST = 'echo "Error: no test specified" && exit 1';
 
 interface Manifest {
   readonly version?: string;
@@ -56,13 +58,17 @@ function writeManifest(folder: string, own: Manifest, program: string): void {
   const types = Object.fromEntries(
     ['@types/node', 'typescript'].map((name) => [name, own.devDependencies?.[name] ?? '*']),
   );
+  const workspaces: readonly unknown[] = Array.isArray(rest['workspaces'])
+    ? rest['workspaces']
+    : [];
+  const ownScripts = Object.entries(scripts ?? {}).filter(([, script]) => script !== NO_TEST);
   const manifest = {
     name: 'netsplit-course',
     private: true,
     ...rest,
     type: 'module',
-    workspaces: [`${PACKAGES}/*`],
-    scripts: { start: 'netsplit', test: 'netsplit test', ...scripts },
+    workspaces: [...new Set([`${PACKAGES}/*`, ...workspaces])],
+    scripts: { start: 'netsplit', test: 'netsplit test', ...Object.fromEntries(ownScripts) },
     dependencies: { ...types, ...dependencies, netsplit: program },
   };
   writeFileSync(file, `${JSON.stringify(manifest, undefined, 2)}\n`);
