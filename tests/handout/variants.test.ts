@@ -24,6 +24,9 @@ const DECISIVE: Readonly<Record<string, string>> = {
   transactions: 'A1',
 };
 
+/** The scenario of a lab that depends on a number which varies. */
+const NUMBERED = { gossip: 'push-sum', 'consistent-hashing': 'hinted-handoff' };
+
 interface Tested {
   readonly tests: readonly { readonly id: string; readonly status: string }[];
 }
@@ -75,6 +78,16 @@ describe('a variant of a lab', () => {
       expect(await failing(spring, lab, ...briefly, '--solution')).toEqual([]);
       copyInto(spring, lab, join(staffIn('autumn').folder, 'labs', lab, 'solution'));
       expect(await failing(spring, lab, ...wanted)).toEqual([test]);
+    },
+  );
+
+  it.each(Object.entries(NUMBERED).filter(([lab]) => isTried(lab)))(
+    'of %s has an event for each caption of %s',
+    async (lab, scenario) => {
+      const options = ['--scenario', scenario, '--solution', '--json'];
+      const { stdout } = await staffIn('spring').netsplit('simulate', lab, ...options);
+      const { story } = JSON.parse(stdout) as { story: readonly { missing?: boolean }[] };
+      expect(story.filter(({ missing }) => missing === true)).toEqual([]);
     },
   );
 

@@ -74,6 +74,12 @@ describe('a renamed word', () => {
     ]);
   });
 
+  it('changes in the escaped quotes of a hint or a report', () => {
+    expect(renameWords('say \\"printed\\" or \\`printed\\`', names)).toBe(
+      'say \\"stamped\\" or \\`stamped\\`',
+    );
+  });
+
   it('cannot get a name that is already used', () => {
     expect(usedName("kind === 'stamped'", names)).toBe('stamped');
     expect(usedName('readonly stamped: true', names)).toBe('stamped');
