@@ -11,6 +11,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { MARKER } from '@netsplit/course';
+import { addedTo } from './added-files.ts';
 import type { Files } from './text-files.ts';
 import { HandoutRefused } from './handout-refused.ts';
 
@@ -36,22 +37,13 @@ export function refuseToOverwrite(folder: string, force: boolean): void {
       'Nothing was written. To replace it, including all changes made in it, use --force.',
     );
   }
-  const added = existsSync(join(folder, 'packages/grader')) ? addedFolders(folder) : [];
+  const added = existsSync(join(folder, 'packages/grader')) ? addedTo(folder) : [];
   if (added.length > 0) {
     throw new HandoutRefused(
-      `${folder} is the staff’s copy, and has folders that may hold grades or hand-ins: ${added.join(', ')}.`,
+      `${folder} is the staff’s copy, and what was added to it may be grades, hand-ins or hidden tests: ${added.join(', ')}.`,
       'Nothing was written. Move them elsewhere, or name a new folder.',
     );
   }
-}
-
-const OWN_FOLDERS = ['docs', 'labs', 'node_modules', 'offline', 'packages', 'simulator'];
-
-function addedFolders(handout: string): string[] {
-  return readdirSync(handout, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name)
-    .filter((name) => !name.startsWith('.') && !OWN_FOLDERS.includes(name));
 }
 
 /**

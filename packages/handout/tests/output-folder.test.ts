@@ -1,7 +1,9 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, statSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { MARKER } from '@netsplit/course';
+import { beginHistory } from '../src/git-history.ts';
 import { writeAtomically, refuseToOverwrite, writeFiles } from '../src/output-folder.ts';
 import { folderWith } from './scratch.ts';
 
@@ -62,4 +64,20 @@ it('force does not delete the grades in the staff’s copy', () => {
   refuseToOverwrite(folderWith(copy), true);
   const used = folderWith({ ...copy, 'results/grades.csv': '' });
   expect(() => refuseToOverwrite(used, true)).toThrow('results');
+});
+
+it('force does not delete files that were added to the staff’s copy, committed or not', async () => {
+  const copy = folderWith({ [MARKER]: '{}', 'packages/grader/package.json': '{}' });
+  await beginHistory(copy, [MARKER]);
+  const add = (path: string): void => writeFiles(copy, new Map([[path, '']]));
+  add('labs/raft/src/tried.ts');
+  add('.DS_Store');
+  refuseToOverwrite(copy, true);
+  add('labs/raft/hidden/index.ts');
+  const author = ['-c', 'user.name=staff', '-c', 'user.email=staff@example.org'];
+  for (const command of ['add .', 'commit --no-gpg-sign -m Hide']) {
+    execFileSync('git', [...author, ...command.split(' ')], { cwd: copy });
+  }
+  add('submissions.zip');
+  expect(() => refuseToOverwrite(copy, true)).toThrow('labs/raft/hidden/index.ts, submissions.zip');
 });
