@@ -32,3 +32,15 @@ describe('in a handout', () => {
     expect(exitCode).toBe(3);
   });
 });
+
+describe('the labs to hand out', () => {
+  it('include those that are named beside `all`', async () => {
+    const { trouble } = await typed(new LoneLab(), 'handout', 'all', 'leases', '--out', 'x');
+    expect(trouble?.message).toContain('There is no lab "leases"');
+  });
+
+  it('cannot share a name', async () => {
+    const { trouble } = await typed(new LoneLab(), 'handout', '.', new LoneLab().dir, '--out', 'x');
+    expect(trouble?.message).toContain('Two labs have the name echo');
+  });
+});

@@ -4,6 +4,7 @@ import { join, relative, resolve, sep } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import { filesBelow, textOf } from './text-files.ts';
 import { HandoutRefused } from './handout-refused.ts';
+import { portableTsconfig } from './portable-tsconfig.ts';
 
 /** The entry points of a lab. Students get these files and everything that they import. */
 const ENTRIES = [
@@ -39,7 +40,8 @@ export async function labFiles(lab: Lab): Promise<Map<string, string>> {
   const files = new Map<string, string>();
   for (const path of [...(await reachable(lab)), ...DOCUMENTS]) {
     const text = textOf(lab.dir, path);
-    if (text !== undefined) files.set(path, text);
+    if (text !== undefined)
+      files.set(path, path === 'tsconfig.json' ? portableTsconfig(text) : text);
   }
   const starter = filesBelow(lab.dir, 'starter');
   if (starter.size === 0) {
@@ -55,9 +57,19 @@ export async function labFiles(lab: Lab): Promise<Map<string, string>> {
   return files;
 }
 
-/** The files of a lab that only the staff's copy contains. */
+/** The files of a lab that the staff's copy contains in any case, with those that they import. */
 export function staffFiles(lab: Lab): Map<string, string> {
-  return new Map(OF_STAFF.flatMap((folder) => [...filesBelow(lab.dir, folder)]));
+  // Hidden tests may also be in `tests/`. A copy has no test runner for `*.test.ts`.
+  const tests = [...filesBelow(lab.dir, 'tests')].filter(([path]) => !path.endsWith('.test.ts'));
+  const files = new Map([
+    ...OF_STAFF.flatMap((folder) => [...filesBelow(lab.dir, folder)]),
+    ...tests,
+  ]);
+  const sources = [...files.keys()].filter((path) => path.endsWith('.ts'));
+  for (const path of importedBy(lab, new Set(sources))) {
+    if (!/^(\.\.|src)\//.test(path)) files.set(path, textOf(lab.dir, path) ?? '');
+  }
+  return files;
 }
 
 async function reachable(lab: Lab): Promise<string[]> {
@@ -65,7 +77,7 @@ async function reachable(lab: Lab): Promise<string[]> {
   const paths = await inputsOf(lab, entryPoints);
   for (const path of paths) {
     const [room = ''] = path.split('/');
-    if (path.startsWith('..') || [...OF_STAFF, ...OF_AUTHORS, 'src'].includes(room)) {
+    if (path.startsWith('..') || [...OF_STAFF, ...OF_AUTHORS, 'src', 'mistake'].includes(room)) {
       throw new HandoutRefused(
         `${lab.name}: a file for students imports ${path}, which students do not get.`,
         'Tests, scenarios and plots must use their subject instead of importing its code.',
@@ -91,7 +103,8 @@ async function inputsOf(lab: Lab, entryPoints: readonly string[]): Promise<strin
       tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     });
     const seen = new Set(Object.keys(metafile.inputs).map((path) => path.split(sep).join('/')));
-    return [...seen, ...typesOnly(lab, seen)];
+    // The bundler omits files that are imported only for their types.
+    return [...seen, ...importedBy(lab, seen)];
   } catch (error) {
     const { errors } = error as Partial<BuildFailure>;
     const [first] = errors ?? [];
@@ -101,8 +114,8 @@ async function inputsOf(lab: Lab, entryPoints: readonly string[]): Promise<strin
   }
 }
 
-/** Files that are imported only for their types, directly or by another such file. The bundler omits them. */
-function typesOnly(lab: Lab, seen: ReadonlySet<string>): string[] {
+/** Further files that the files `seen` import, directly or through each other. */
+function importedBy(lab: Lab, seen: ReadonlySet<string>): string[] {
   const found = new Set<string>();
   // The loop adds the files that it finds, because they may import further files.
   const waiting = [...seen];

@@ -5,6 +5,7 @@ import type { Files } from './text-files.ts';
 import { filesBelow } from './text-files.ts';
 import { beginHistory } from './git-history.ts';
 import { type Leak, leaksIn } from './leaks.ts';
+import { leftOutOf } from './left-out.ts';
 import { type Packages, bundlePackages } from './offline.ts';
 import { writeAtomically, refuseToOverwrite, writeFiles } from './output-folder.ts';
 import { HandoutRefused } from './handout-refused.ts';
@@ -44,6 +45,8 @@ export interface Handout {
   readonly bytes: number;
   /** Files of a lab that have a few lines in common with its second solution. */
   readonly overlaps: readonly Leak[];
+  /** Files that a lab's page or starter links to, and that the handout does not have. */
+  readonly leftOut: readonly string[];
   /** The variant of each lab, if one was requested. Undefined for a lab without variants. */
   readonly variants?: Readonly<Record<string, LabVariant | undefined>>;
   /** The packages in `offline/`, if the option `offline` was given. */
@@ -121,6 +124,7 @@ async function makeOf(
     }
   }
   const overlaps = staff ? [] : refuseLeaks(files, labs, published);
+  const leftOut = published.flatMap((lab) => leftOutOf(lab, files));
   return writeAtomically(out, async (staged) => {
     onStep('writing');
     writeFiles(staged, files);
@@ -131,7 +135,16 @@ async function makeOf(
     onStep('creating its git history');
     const commit = await beginHistory(staged, ['packages/cli/bin/netsplit.mjs']);
     const bytes = [...files.values()].reduce((sum, text) => sum + Buffer.byteLength(text), 0);
-    return { folder: out, labs: marker.labs, commit, files: files.size, bytes, overlaps, packages };
+    return {
+      folder: out,
+      labs: marker.labs,
+      commit,
+      files: files.size,
+      bytes,
+      overlaps,
+      leftOut,
+      packages,
+    };
   });
 }
 
@@ -162,6 +175,7 @@ function refuseLeaks(
   for (const lab of labs) {
     // A variant has no second solution.
     const original = published.find(({ name }) => name === lab.name) ?? lab;
+    refuseSolvedStarter(original);
     const kept = new Map(
       [
         ...filesBelow(lab.dir, 'solution'),
@@ -185,4 +199,15 @@ function refuseLeaks(
     overlaps.push(...found);
   }
   return overlaps;
+}
+
+/** The search for leaks trusts the starter, so it would miss this one. @throws {HandoutRefused} */
+function refuseSolvedStarter(lab: Lab): void {
+  const starter = new Map([...filesBelow(lab.dir, 'starter')].map(([path, text]) => [text, path]));
+  const copies = [...filesBelow(lab.dir, 'solution').values()].map((text) => starter.get(text));
+  if (copies.length === 0 || copies.includes(undefined)) return;
+  throw new HandoutRefused(
+    `The starter of ${lab.name} contains the whole solution: ${copies.join(', ')}.`,
+    'Take out what students are to write.',
+  );
 }

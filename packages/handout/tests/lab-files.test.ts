@@ -55,6 +55,9 @@ describe('the files of a lab for students', () => {
     expect([...staffFiles(labIn(folderWith(LAB))).keys()]).toEqual([
       'solution/index.ts',
       'mutants/one.diff',
+      'tests/hidden-b.ts',
+      'tests/index.ts',
+      'tests/part-a.ts',
     ]);
   });
 });
@@ -69,4 +72,13 @@ it('leaves out the backups of editors and merges, which may hold a solution', as
   const more = Object.fromEntries(left.map((name) => [`starter/${name}`, '// The end.']));
   const files = await labFiles(labIn(folderWith({ ...LAB, ...more })));
   expect([...files.values()]).not.toContain('// The end.');
+});
+
+it('gives the staff the files that hidden tests import', () => {
+  const dir = folderWith({
+    ...LAB,
+    'hidden/index.ts': "export * from '../nodes/liar.ts';",
+    'nodes/liar.ts': '',
+  });
+  expect(staffFiles(labIn(dir)).has('nodes/liar.ts')).toBe(true);
 });

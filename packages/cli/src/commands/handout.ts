@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { Handout, LabVariant } from '@netsplit/handout';
@@ -89,8 +89,18 @@ async function handout(
 }
 
 function chosen(names: readonly string[], desk: Context['desk']): readonly Lab[] {
-  const wanted = names.includes('all') ? desk.soundLabs : names.map((name) => desk.lab(name));
-  const byName = new Map(wanted.map((lab) => [lab.name, lab]));
+  const wanted = names.flatMap((name) => (name === 'all' ? desk.soundLabs : [desk.lab(name)]));
+  const byName = new Map<string, Lab>();
+  for (const lab of wanted) {
+    const other = byName.get(lab.name);
+    if (other !== undefined && realpathSync(other.dir) !== realpathSync(lab.dir)) {
+      throw new UsageError(
+        `Two labs have the name ${lab.name}: ${other.dir} and ${lab.dir}.`,
+        'A handout can have only one of them. Leave the other out.',
+      );
+    }
+    byName.set(lab.name, lab);
+  }
   return [...byName.values()].toSorted((one, other) => one.manifest.order - other.manifest.order);
 }
 
@@ -131,6 +141,9 @@ function say(
         `  ${file} has ${lines.length} of the lines of ${of}: see whether it gives too much away.`,
       ),
     );
+  }
+  for (const file of made.leftOut) {
+    terminal.say(yellow(`  ${file} is left out, although the lab’s page or starter links to it.`));
   }
   terminal.say();
   if (staff) {
@@ -176,9 +189,7 @@ function sayVariants(
   const { bold, dim, yellow } = terminal.colours;
   for (const [lab, variant] of Object.entries(variants)) {
     if (variant === undefined) {
-      terminal.say(
-        yellow(`  ${lab} is the same in every term: its lab.json declares no variants.`),
-      );
+      terminal.say(yellow(`  ${lab} is the same in every term: it has no variants/points.json.`));
       continue;
     }
     const names = Object.entries(variant.names).map(([word, other]) => `${word} → ${other}`);

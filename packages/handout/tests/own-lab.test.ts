@@ -1,0 +1,51 @@
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { type Lab, labAt } from '@netsplit/course';
+import { makeHandout } from '../src/index.ts';
+import { folderWith } from './scratch.ts';
+
+const course = join(import.meta.dirname, '../../..');
+const TEMPLATE = join(course, 'packages/cli/templates/lab');
+
+/** The lab that `new lab` makes, with these files. */
+function labWith(files: Readonly<Record<string, string>>): Lab {
+  const dir = folderWith(files);
+  cpSync(TEMPLATE, dir, { recursive: true, force: false });
+  return labAt(dir);
+}
+
+test('a handout names the files that students would miss, and no folders of the author', async () => {
+  const compilerOptions = {
+    strict: true,
+    typeRoots: ['../clone/node_modules/@types'],
+    paths: { '@netsplit/harness': ['../clone/packages/harness/src/index.ts'] },
+  };
+  const lab = labWith({
+    'tsconfig.json': JSON.stringify({ compilerOptions }),
+    'README.md':
+      '![A ring](ring.png) [B](part-b.md#top) [types](contract.ts) [ours](solution/index.ts)',
+    'ring.png': '',
+    'part-b.md': '',
+  });
+  symlinkSync(folderWith({}), join(lab.dir, 'starter/shared'), 'junction');
+  const out = join(folderWith({}), 'handout');
+  const { leftOut } = await makeHandout({ course, labs: [lab], out });
+  expect(leftOut).toEqual(
+    ['part-b.md', 'ring.png', 'starter/shared'].map((path) => `labs/new-lab/${path}`),
+  );
+  expect(JSON.parse(readFileSync(join(out, 'labs/new-lab/tsconfig.json'), 'utf8'))).toEqual({
+    compilerOptions: { strict: true },
+  });
+});
+
+test.each(['starter/index.ts', 'starter/index copy.ts'])(
+  'a solution in %s stops a handout',
+  async (path) => {
+    const lab = labWith({ [path]: readFileSync(join(TEMPLATE, 'solution/index.ts'), 'utf8') });
+    const out = join(folderWith({}), 'handout');
+    await expect(makeHandout({ course, labs: [lab], out })).rejects.toThrow(
+      `the whole solution: ${path}`,
+    );
+  },
+);
