@@ -316,3 +316,14 @@ test('a request for a time that has passed is invoked now', async () => {
   await cluster.runFor(100);
   expect(cluster.request('c1', { kind: 'add' }, { atMs: 20 }).invokedAtMs).toBe(100);
 });
+
+test('a list of outputs stays as it was, and a later list has the new ones', async () => {
+  const cluster = subjectOf(counter).cluster({ nodes: { c1: 'client', s1: 'server' } });
+  const lists = [];
+  for (let round = 0; round < 2; round++) {
+    cluster.request('c1', { kind: 'add' });
+    await cluster.runFor(100);
+    lists.push(cluster.outputs('added'), cluster.outputs(), cluster.responses());
+  }
+  expect(lists.map(({ length }) => length)).toEqual([1, 1, 1, 2, 2, 2]);
+});

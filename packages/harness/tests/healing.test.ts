@@ -3,9 +3,9 @@ import { Node } from '@netsplit/simulator/node';
 import { expect, test } from 'vitest';
 import { clusterProperty, crashes, scene, subjectOf, type Cluster } from '../src/index.ts';
 
-class Idle extends Node {}
+class Idle extends Node<never> {}
 
-class StartsOnce extends Node {
+class StartsOnce extends Node<never> {
   override onStart(): void {
     if (this.disk.read('started') === true) throw new Error('cannot read the disk');
     this.disk.write('started', true);
@@ -23,6 +23,7 @@ const crashed = (cluster: Cluster, node: string): boolean =>
 test('a node that cannot restart fails a property, even if the goal holds without it', async () => {
   const property = clusterProperty({
     title: 'restarts',
+    violates: 'a node can restart',
     scene: scene({ nodes: { server: 2 }, faults: [longCrashes] }),
     liveness,
   });
@@ -34,6 +35,7 @@ test('a node that cannot restart fails a property, even if the goal holds withou
 test('the healing restarts servers that recover, and leaves clients down that do not', async () => {
   const property = clusterProperty({
     title: 'two kinds of crash',
+    violates: 'only crashed clients stay down',
     scene: scene({
       nodes: { server: 1, client: 1 },
       faults: [longCrashes, crashes({ roles: ['client'], recover: false })],

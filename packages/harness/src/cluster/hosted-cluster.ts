@@ -18,6 +18,7 @@ import type {
   SentAct,
 } from '../contract/act.ts';
 import { atOnce, expectNoNearMiss, warnOnce } from '@netsplit/simulator/parts';
+import { ActLog } from './act-log.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
@@ -58,7 +59,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   readonly #hosting: Hosting;
   readonly #ordinal: number;
   readonly #outside: ClusterPlace['outside'];
-  readonly #acts: Act<P>[] = [];
+  readonly #acts = new ActLog<P>();
   /** Each operation with the number of acts before its request. */
   readonly #requests: { readonly operation: Operation<P>; readonly after: number }[] = [];
   readonly #observers: Observer<P>[];
@@ -133,7 +134,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   get acts(): readonly Act<P>[] {
-    return this.#acts;
+    return this.#acts.all;
   }
 
   get operations(): readonly Operation<P>[] {
@@ -180,7 +181,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     const id = this.#simulation.request(node, request, options);
     const invokedAtMs = Math.max(options.atMs ?? 0, this.nowMs);
     const operation = this.#operations.invoke(id, node, request, invokedAtMs);
-    this.#requests.push({ operation, after: this.#acts.length });
+    this.#requests.push({ operation, after: this.#acts.all.length });
     return operation;
   }
 
@@ -288,26 +289,19 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   outputs(): readonly OutputAct<P>[];
   outputs<K extends OutputKind<P>>(kind: K): readonly OutputAct<P, K>[];
   outputs(kind?: string): readonly OutputAct<P>[] {
-    return this.#acts.filter(
-      (act): act is OutputAct<P> =>
-        act.kind === 'output' && (kind === undefined || act.output === kind),
-    );
+    return this.#acts.outputs(kind);
   }
 
   sent(filter: (act: SentAct<P>) => boolean = () => true): readonly SentAct<P>[] {
-    return this.#acts.filter((act): act is SentAct<P> => act.kind === 'sent' && filter(act));
+    return this.#acts.ofKind('sent').filter((act) => filter(act));
   }
 
   delivered(filter: (act: DeliveredAct<P>) => boolean = () => true): readonly DeliveredAct<P>[] {
-    return this.#acts.filter(
-      (act): act is DeliveredAct<P> => act.kind === 'delivered' && filter(act),
-    );
+    return this.#acts.ofKind('delivered').filter((act) => filter(act));
   }
 
   responses(filter: (act: RespondedAct<P>) => boolean = () => true): readonly RespondedAct<P>[] {
-    return this.#acts.filter(
-      (act): act is RespondedAct<P> => act.kind === 'responded' && filter(act),
-    );
+    return this.#acts.ofKind('responded').filter((act) => filter(act));
   }
 
   inspect(node: NodeId): Readonly<Record<string, unknown>> | undefined {
@@ -330,7 +324,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   happenedBefore(a: Act<P> | number, b: Act<P> | number): boolean {
-    this.#causality ??= new Causality(this.#acts);
+    this.#causality ??= new Causality(this.#acts.all);
     return this.#causality.happenedBefore(a, b);
   }
 
@@ -358,7 +352,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   #observe(act: Act<P>): void {
-    this.#acts.push(act);
+    this.#acts.all.push(act);
     if (act.kind === 'responded') this.#operations.answer(act.id, act.response, act.atMs);
     else if (act.kind === 'refused') this.#operations.refuse(act.id);
     else if (act.kind === 'crashed') this.#operations.crash(act.node, act.atMs);
@@ -378,9 +372,9 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   /** The act that shows a failure. */
   #actAt(sentence: string, at: Act<P> | Operation<P> | undefined): Act<P> | undefined {
     if (at === undefined) {
-      return actDescribedBy(sentence, this.#acts, this.operations) as Act<P> | undefined;
+      return actDescribedBy(sentence, this.#acts.all, this.operations) as Act<P> | undefined;
     }
     if (!('invokedAtMs' in at)) return at;
-    return this.#acts.findLast((act) => 'id' in act && act.id === at.id);
+    return this.#acts.all.findLast((act) => 'id' in act && act.id === at.id);
   }
 }
