@@ -13,6 +13,9 @@ const LAST_EVENTS = 4;
 /** How many of the last outputs and answers are shown. */
 const LAST_PROGRESS = 2;
 
+/** After this share of a run, the rest is too short to count as silence. */
+const ALMOST_ALL = 0.95;
+
 const NO_CAUSE = 'no cause was found';
 
 /**
@@ -44,7 +47,10 @@ export function unexplainedStall(
   if (asleep !== undefined) return asleep;
   const at = own.findLast(isNews) ?? own[0];
   if (at === undefined) return undefined;
-  const conclusion = `${NO_CAUSE}. No node has made an output or answered a request since #${at.n}`;
+  const isLively = isShown(at) && at.t > ALMOST_ALL * (trace.end?.t ?? Infinity);
+  const conclusion = isLively
+    ? `${NO_CAUSE}. Near the end of the run, the nodes still make outputs or answer requests (#${at.n})`
+    : `${NO_CAUSE}. No node has made an output or answered a request since #${at.n}`;
   const running = runningNodes(trace);
   const named = nodesIn(goal, trace).filter((node) => running.has(node));
   // Of several nodes in a goal, any may be the one that has to act.
