@@ -327,6 +327,50 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /each gap adds a range/,
     ['broadcaster.ts', 'this.broadcasts += 1;', 'this.broadcasts = this.texts.list.length + 1;'],
   ],
+  [
+    'a deletion without an answer',
+    'B1',
+    /s1 has not answered .*r3.*respond/,
+    ['replica.ts', "this.respond(id, { kind: 'deleted'", "void ({ kind: 'deleted'"],
+  ],
+  [
+    'a timer that is set only at the start',
+    'B3',
+    /s\d has no timer: its last one fired at #/,
+    ['replica.ts', "gone.\n    this.setTimer('cycle', untilNextCycle(this.now()));", ''],
+  ],
+  [
+    'digests that are sent only once',
+    'C3',
+    /b\d+ has no timer: its last one fired at #/,
+    ['broadcaster.ts', "clear();\n    this.setTimer('announce', ANNOUNCE_EVERY_MS);", 'clear();'],
+  ],
+  [
+    'a restart without a timer',
+    'D5',
+    /n3 has no timer: it restarted at #.*onStart/,
+    ['aggregator.ts', "this.setTimer('round'", "if (this.epoch === 1) this.setTimer('round'"],
+  ],
+  [
+    'a late receipt that is ignored',
+    'D4',
+    /again at #\d+, although its receipt had come/,
+    [
+      'aggregator.ts',
+      '?.number === number)',
+      '?.number === number && this.unacknowledged.size === 1)',
+    ],
+  ],
+  [
+    'a rumour that does not wake a quiet site',
+    'A4',
+    /learned .* has no timer/,
+    [
+      'rumour-site.ts',
+      '{ rumour });\n    this.setTimer(',
+      '{ rumour });\n    if (this.learnedIn.size === 1) this.setTimer(',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {
@@ -360,4 +404,14 @@ it.each([
   expect(
     `${failure?.events.at(-1)?.sentence}. ${failure?.violation.sentence}. ${failure?.advice}`,
   ).toMatch(said);
+});
+
+it('does not call a stalled run silent if its nodes make outputs until the end', async () => {
+  const edit: Edit = [
+    'aggregator.ts',
+    'this.giveHalf();',
+    "if (this.now() < 8000) this.giveHalf(); else this.output('holds', { epoch: this.epoch, sum: this.sum, weight: this.weight });",
+  ];
+  const [failure] = await failuresWith('gossip', [edit], 'D5');
+  expect(failure?.conclusion).toContain('still make outputs');
 });

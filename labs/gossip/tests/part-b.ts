@@ -190,7 +190,7 @@ const checksumFirst = labTest<AntiEntropy>({
     const compared = cluster.sent(({ atMs }) => atMs >= equalFromMs).length;
     cluster.expect(
       compared === 10,
-      `in 5 cycles 2 sites begin a contact each: 10 messages, not ${compared}`,
+      `in 5 cycles, 2 sites sent ${compared} compares instead of 10`,
       cluster.sent().at(-1),
       'Each site sends exactly one compare in each cycle, also when nothing has changed.',
     );

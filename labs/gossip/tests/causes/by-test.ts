@@ -9,9 +9,11 @@ import {
   uncountedCertificate,
   withheldCertificate,
 } from './certificates.ts';
-import { unshownEntry, vanishedItem, wrongDirection } from './entries.ts';
-import { tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
+import { unansweredChange, unshownEntry, vanishedItem, wrongDirection } from './entries.ts';
+import { sleepingSite, tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
 import { stoppedFlood } from './stopped-flood.ts';
+import { noTimerAtAll, stoppedTimer } from './stopped-timer.ts';
+import { ignoredReceipt } from './waiting-transfer.ts';
 
 /** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
 export function withCauses(test: LabTest): readonly LabTest[] {
@@ -22,13 +24,13 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], tiredBeforeAContact);
     case 'A4':
     case 'A5':
-      return explained([test], wrongInterest);
+      return explained([test], wrongInterest, sleepingSite);
     case 'B1':
-      return explained([test], noDeletion);
+      return explained([test], noDeletion, unansweredChange);
     case 'B2':
       return explained([test], wrongDirection);
     case 'B3':
-      return explained([test], unshownEntry);
+      return explained(explained([test], unshownEntry), stoppedTimer);
     case 'B6':
     case 'B12':
       return explained(
@@ -45,6 +47,11 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], uncountedCertificate);
     case 'C1':
       return explained([test], stoppedFlood);
+    case 'C3':
+      return explained([test], noTimerAtAll);
+    case 'D4':
+    case 'D5':
+      return explained(explained([test], ignoredReceipt), stoppedTimer);
     default:
       return [test];
   }

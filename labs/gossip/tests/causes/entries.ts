@@ -58,3 +58,17 @@ export const vanishedItem: Explainer<AntiEntropy> = (cluster, { kind }) => {
       'When an item replaces a certificate, delete that certificate, also a dormant one. Otherwise it may hide the item from a read, or remove the item when it awakens or when you check its age.',
   };
 };
+
+/** The rules learn a stamp from the answer, so the change of an unanswered request looks invented. */
+export const unansweredChange: Explainer<AntiEntropy> = (cluster, { kind, event }) => {
+  const asked = cluster.acts.find((act) => act.kind === 'requested' && act.event === event);
+  if (kind !== 'invariant' || asked?.kind !== 'requested') return undefined;
+  const { id, node, request } = asked;
+  if (request.kind !== 'write' && request.kind !== 'delete') return undefined;
+  if (cluster.responses((act) => act.id === id).length > 0) return undefined;
+  const answer = request.kind === 'write' ? "'written', stamp" : "'deleted', stamp, retainedBy";
+  return {
+    sentence: `${node} has not answered the request ${id}, so no client knows the stamp of that change`,
+    advice: `In onRequest, respond with { kind: ${answer} }.`,
+  };
+};

@@ -4,6 +4,7 @@ import type { Explainer, Report } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
 import { interestIsLostByTheRule } from '../rumour-rules.ts';
 import { isRumour, learnings } from '../sites.ts';
+import { nodesWithTimers } from './stopped-timer.ts';
 
 /** For runs with one rumour: it reached a site that never learned it. */
 export const unlearnedRumour: Explainer<Gossip> = (cluster, { kind }) => {
@@ -49,4 +50,25 @@ export const wrongInterest: Explainer<Gossip> = (cluster, { kind }) => {
     };
   }
   return undefined;
+};
+
+/** A site has a hot rumour that it never spread, and no timer that would spread it. */
+export const sleepingSite: Explainer<Gossip> = (cluster, { kind }) => {
+  if (kind !== 'expectation') return undefined;
+  const ticking = nodesWithTimers(cluster);
+  const handled = new Set([
+    ...cluster.outputs('tired').map(({ node, data }) => `${node} ${data.rumour}`),
+    ...cluster.sent(isRumour).map(({ node, message }) => `${node} ${message.rumour}`),
+  ]);
+  const at = learnings(cluster).find(
+    ({ node, data }) => !ticking.has(node) && !handled.has(`${node} ${data.rumour}`),
+  );
+  return (
+    at && {
+      sentence: `${at.node} learned "${at.data.rumour}" at #${at.event}, never spread it, and has no timer`,
+      at,
+      advice:
+        'Keep the timer running as long as any rumour is hot. Set it when you learn a rumour, also after you have lost interest in all earlier ones.',
+    }
+  );
 };

@@ -1,6 +1,6 @@
-// Part D: says why a transfer still waited when its sender made the next one.
+// Part D: says why a transfer still waited when its sender made the next one, or when the test failed.
 
-import type { Cluster, SentAct } from '@netsplit/harness';
+import type { Cluster, Explainer, SentAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation } from '../../contract.ts';
 
@@ -48,3 +48,30 @@ export function whyWaiting(
     advice: "Answer each transfer of your epoch at once with { kind: 'receipt', epoch, number }.",
   };
 }
+
+/** A node sent a transfer again after its receipt had come. */
+export const ignoredReceipt: Explainer<Aggregation> = (cluster, { kind }) => {
+  if (kind === 'invariant') return undefined;
+  const receipts = new Map(
+    cluster
+      .delivered()
+      .toReversed()
+      .flatMap((act) => {
+        const { node, from, message } = act;
+        if (message.kind !== 'receipt') return [];
+        return [[`${node} ${from} ${message.epoch} ${message.number}`, act] as const];
+      }),
+  );
+  for (const { node, to, message, event } of cluster.sent()) {
+    if (message.kind !== 'transfer') continue;
+    const at = receipts.get(`${node} ${to} ${message.epoch} ${message.number}`);
+    if (at === undefined || at.event >= event) continue;
+    return {
+      sentence: `${node} sent transfer ${message.number} to ${to} again at #${event}, although its receipt had come at #${at.event}`,
+      at,
+      advice:
+        'Compare a receipt with the transfer that waits for its sender, which need not be your latest. Then forget that transfer, so that its receiver can be your partner again.',
+    };
+  }
+  return undefined;
+};
