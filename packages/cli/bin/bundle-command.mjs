@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -50,7 +50,28 @@ export async function bundleCommand(entries, libraries, outdir) {
   const files = Object.keys(metafile.inputs)
     .filter((path) => !/^(required|late):/.test(path))
     .map((path) => resolve(BIN, path));
-  return [...new Set(files.map(standIn)), fileURLToPath(import.meta.url)];
+  return [
+    ...new Set([...files.map(standIn), ...missingManifests(metafile)]),
+    fileURLToPath(import.meta.url),
+  ];
+}
+
+/**
+ * The places where an install may put those of our packages that are missing now, as after a pull. The bundle is then out of
+ * date: it would import their TypeScript as it is.
+ */
+function missingManifests({ inputs }) {
+  return Object.entries(inputs).flatMap(([importer, { imports }]) =>
+    imports
+      .filter(({ path, external }) => external && path.startsWith('@netsplit/'))
+      .flatMap(({ path }) => {
+        const folders = createRequire(resolve(BIN, importer)).resolve.paths(path);
+        const name = path.split('/').slice(0, 2);
+        const manifests = folders.map((folder) => join(folder, ...name, 'package.json'));
+        // esbuild also calls an import external if it has dropped it as unused.
+        return manifests.some(existsSync) ? [] : manifests;
+      }),
+  );
 }
 
 /** A package changes with its version only: its manifest stands for all its files. */
