@@ -171,6 +171,22 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     expect((await asked(lab, 'hunt')) as object).toMatchObject({ caught: 0 });
   });
 
+  test('keeps a hunt’s name and plan when the lab gets another mutant', async () => {
+    const { lab, name, plan } = await begun();
+    expect.soft(lab.read(plan)).toContain(`npx netsplit hunt echo ${name}\n`);
+    // This mutant's name has the same code name, and sorts first.
+    lab.write('mutants/mistake-924.diff', lab.read('mutants/never-asks-again.diff'));
+    await typed(lab, ...VERIFY, '--record');
+    lab.write(plan, planWith(CUT));
+    const { hunt } = (await asked(lab, 'hunt', '.', name)) as { hunt: { number: number } };
+    expect.soft(hunt).toMatchObject({ answer: { mutant: 'never-asks-again' } });
+
+    // Plans of earlier versions name their hunt by its number.
+    const other = hunt.number === 1 ? '2' : '1';
+    lab.write(plan, `//   npx netsplit hunt echo ${other}\n${planWith(CUT)}`);
+    expect((await typed(lab, 'hunt', '.', other)).stderr).toContain(`hunt echo ${name}`);
+  });
+
   test('shows examples of what the part admits, and no other, in the plan', async () => {
     const { lab, plan } = await begun();
     const text = lab.read(plan);

@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { tryOwnProgram } from './hunt/own-program.ts';
-import { ensurePlan, huntTrace, isTemplate, planFile } from './hunt/plan.ts';
+import { ensurePlan, formerlyNumbered, huntTrace, isTemplate, planFile } from './hunt/plan.ts';
 import { labelled, sayHunts, sayOutcome, sayTarget, sayRuns, sayUntouched } from './hunt/report.ts';
 import { codeSource, isProgram, patience } from '../workspace/code-under-test.ts';
 import { loadTests } from '../workspace/lab-code.ts';
@@ -75,6 +75,13 @@ async function hunt(
   }
   const chosen = wanted === undefined ? undefined : huntNamed(wanted, hunts, lab, context);
   if (chosen === undefined) return list(lab, hunts, context);
+  if (wanted === String(chosen.number)) {
+    for (const { name } of formerlyNumbered(lab, chosen, hunts)) {
+      terminal.aside(
+        `The hunts have new numbers. To run your plan for the former hunt ${wanted}: npx netsplit hunt ${desk.wordFor(lab)} ${name}`,
+      );
+    }
+  }
   if (options.watch !== true) return runPlan(lab, chosen, tests, context, options);
   if (terminal.json) {
     throw new UsageError('--watch and --json do not go together: watching never ends.');

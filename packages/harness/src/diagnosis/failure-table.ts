@@ -21,6 +21,8 @@ export interface FailureTable {
   readonly netsplitFailures: 1;
   /** A hash of the lab's `given.ts` when the table was made. Older versions of Netsplit wrote none. */
   readonly given?: string;
+  /** Mutant → the name of its hunt, where adding or deleting another mutant would have changed it. */
+  readonly huntNames?: Readonly<Record<string, string>>;
   /** The starter's failures. */
   readonly starter?: Failures;
   /** Mutant → its failures. */

@@ -3,6 +3,7 @@ import { ReferenceRuns } from '../reach/reference-runs.ts';
 import { parseScript } from '../reach/script.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { CheckCache } from '../subject/files.ts';
+import { codeNames, namesToKeep } from '../hunt/code-name.ts';
 import { quarryOf } from '../hunt/par.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -18,6 +19,7 @@ import {
   hashWith,
   isOf,
   type MutantFailures,
+  readFailureTable,
   staleMutants,
   STARTER,
   tableOfPresentGiven,
@@ -102,12 +104,16 @@ export async function recordFailures(options: {
   }
   const found = new Map<string, MutantFailures>(Object.entries(table.mutants));
   if (table.starter !== undefined) found.set(STARTER, table.starter);
+  // The names outlast a change of `given.ts`, which empties `table`.
+  const written = await readFailureTable(labDir);
+  const huntNames = namesToKeep(codeNames(Object.keys(written.mutants), written.huntNames), names);
   let left = due.length;
   // Written after each mutant: all of them take minutes, and an interrupted run keeps its results.
   const keep = (): Promise<void> =>
     writeFailureTable(labDir, {
       netsplitFailures: 1,
       given: table.given,
+      huntNames,
       starter: found.get(STARTER),
       mutants: Object.fromEntries(
         names.flatMap((name) => {

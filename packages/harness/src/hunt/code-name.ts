@@ -7,20 +7,44 @@ const LOOKS =
 const BUGS =
   'ant antlion aphid bee beetle billbug borer botfly bumblebee burnet butterfly caddis chafer cicada clearwing cockchafer crane-fly cricket damselfly darter dragonfly earwig emperor firefly flea fritillary froghopper gall-wasp gnat grasshopper hawkmoth hopper horntail hornet hoverfly katydid lacewing ladybird leafhopper locust longhorn mantis mayfly midge mosquito moth owlfly pond-skater sawfly scarab shieldbug silverfish skipper snakefly springtail stick-insect stonefly swallowtail termite thrips treehopper wasp weevil whirligig';
 
+type KeptNames = Readonly<Record<string, string>>;
+
 /**
- * Makes code names for mutants: `amber-beetle`. A mutant keeps its name when others are added, so that a student's files and
- * records still belong to it.
+ * Makes code names for mutants: `amber-beetle`. If two get the same, the later one gets another.
+ *
+ * @param kept mutant → the name that it keeps
  */
-export function codeNames(mutants: readonly string[]): ReadonlyMap<string, string> {
-  const names = new Map<string, string>();
-  const taken = new Set<string>();
+export function codeNames(
+  mutants: readonly string[],
+  kept: KeptNames = {},
+): ReadonlyMap<string, string> {
+  const names = new Map(Object.entries(kept));
+  const taken = new Set(names.values());
   for (const mutant of mutants) {
+    if (names.has(mutant)) continue;
     let name = codeName(mutant);
     for (let salt = 2; taken.has(name); salt++) name = codeName(`${mutant} ${salt}`);
     taken.add(name);
     names.set(mutant, name);
   }
   return names;
+}
+
+/**
+ * The names that must be written down when a lab's mutants change, so that a student's plans and catches stay with their
+ * mistakes. Undefined if no name would change.
+ */
+export function namesToKeep(
+  before: ReadonlyMap<string, string>,
+  mutants: readonly string[],
+): KeptNames | undefined {
+  let kept: KeptNames | undefined;
+  for (;;) {
+    const now = codeNames(mutants, kept);
+    const changed = [...before].filter(([mutant, name]) => (now.get(mutant) ?? name) !== name);
+    if (changed.length === 0) return kept;
+    kept = { ...kept, ...Object.fromEntries(changed) };
+  }
 }
 
 function codeName(text: string): string {

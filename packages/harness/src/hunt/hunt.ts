@@ -37,8 +37,8 @@ export async function listHunts(
   labDir: string,
   tests: readonly LabTest[],
 ): Promise<readonly Hunt[]> {
-  const { mutants } = await readFailureTable(labDir);
-  const names = codeNames(Object.keys(mutants));
+  const { mutants, huntNames } = await readFailureTable(labDir);
+  const names = codeNames(Object.keys(mutants), huntNames);
   const hunts: Omit<Hunt, 'number'>[] = [];
   for (const [mutant, { quarry }] of Object.entries(mutants)) {
     const test = tests.find(({ id }) => id === quarry?.test);

@@ -25,7 +25,7 @@ export async function ensurePlan(
 ): Promise<boolean> {
   const file = planFile(lab, hunt);
   if (existsSync(file)) return false;
-  const text = withCommand(await template(lab, hunt, tests), `${labWord} ${hunt.number}`);
+  const text = withCommand(await template(lab, hunt, tests), `${labWord} ${hunt.name}`);
   mkdirSync(dirname(file), { recursive: true });
   const settings = join(huntsOf(lab), 'tsconfig.json');
   if (!existsSync(settings)) writeFileSync(settings, SETTINGS);
@@ -43,6 +43,19 @@ export async function isTemplate(
   // The command in the plan depends on the folder in which the hunt began.
   const own = withCommand(text.replaceAll('\r\n', '\n'), '');
   return own === withCommand(await template(lab, hunt, tests), '');
+}
+
+/** The other hunts whose plans have this hunt's number in their command. Earlier versions wrote the number there. */
+export function formerlyNumbered(
+  lab: Lab,
+  { number }: Hunt,
+  hunts: readonly Hunt[],
+): readonly Hunt[] {
+  const command = new RegExp(`^// {3}npx netsplit hunt .* ${number}$`, 'm');
+  return hunts.filter((other) => {
+    const file = planFile(lab, other);
+    return other.number !== number && existsSync(file) && command.test(readFileSync(file, 'utf8'));
+  });
 }
 
 /** A plan with other arguments in the command of its heading. */
@@ -120,12 +133,13 @@ ${harms.map((harm) => `    // ${example(harm, one, other)},\n`).join('')}  ],
 `;
 }
 
+/** It has no number: the numbers change when the lab gets more hunts. */
 function heading(lab: Lab, hunt: Hunt): string {
-  return `${comment(`Bug hunt ${hunt.number} of ${lab.name}: the ${spoken(hunt)}.`)}
+  return `${comment(`A bug hunt of ${lab.name}: the ${spoken(hunt)}.`)}
 //
 ${comment(`Somewhere in the reference there is now one mistake. Write a run in which it shows: the mutant has to break ${hunt.test.id}, and the reference has to stand the same run.`)}
 //
-//   npx netsplit hunt ${lab.name} ${hunt.number}`;
+//   npx netsplit hunt ${lab.name} ${hunt.name}`;
 }
 
 /** The template for a property of functions, where the plan is their input. */
