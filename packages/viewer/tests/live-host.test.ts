@@ -396,6 +396,16 @@ describe('a link', () => {
     );
   });
 
+  it('of other code opens after the change that the refusal names', async () => {
+    const desk = await busyDesk();
+    const other = await Desk.open(SCENARIO);
+    const link = desk.host.link.replace('aaaaaaaaaaaa', 'cccccccccccc');
+    const refusal = JSON.stringify(await other.say({ say: 'hello', link }));
+    const [, from = '', to = ''] = /replace (\w+) with (\w+)/.exec(refusal) ?? [];
+    await other.say({ say: 'hello', link: link.replace(from, to) });
+    expect(other.host.link).toBe(desk.host.link);
+  });
+
   it('of other code is refused in words', async () => {
     const desk = await busyDesk();
     const other = await Desk.open(SCENARIO, careful);

@@ -74,8 +74,9 @@ export function readTree(link: string, here: LinkedCode): readonly TreeEntry[] {
   const own = here.codeHash.slice(0, HASH_LENGTH);
   if (codeHash !== own) {
     throw new LinkRefused(
-      `this link was made with other code (${codeHash}) than runs here (${own}): its choices would mean something else. ` +
-        'Open it on the code it was made with, or save that session as a file: a file is replayed on other code as far as it fits',
+      `this link was made with other code (${codeHash}) than runs here (${own}): its choices may mean something else. ` +
+        `An update of the lab also counts as other code. To try them here, replace ${codeHash} with ${own} in the link, and open it in a new tab. ` +
+        'Or open it on the code it was made with, or save that session as a file: a file is replayed on other code as far as it fits',
     );
   }
   try {
