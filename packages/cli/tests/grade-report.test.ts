@@ -251,6 +251,7 @@ describe.sequential('a class that is graded', () => {
     const { trouble } = await typed({ dir }, 'grade', ...args, ...OUT);
     expect(trouble?.message).toContain(message);
     expect(trouble?.exitCode).not.toBe(0);
+    if (message.includes('have changed')) expect(trouble?.hint).toContain('--lab ../earlier');
   });
 });
 

@@ -48,8 +48,10 @@ export class AnotherRound extends Error {
 
   constructor(name: string, differences: readonly string[]) {
     super(`The round ${name} began with other options: ${differences.join('; ')}.`);
-    this.hint =
-      'A whole round is graded with the same tests and seeds. Use its first options again, or begin another round: --round <name>';
+    const afterUpdate = differences.includes(CHANGED)
+      ? '\nIf an update changed the lab, get its earlier version with git worktree add ../earlier <commit>, and add --lab ../earlier/labs/<lab>'
+      : '';
+    this.hint = `A whole round is graded with the same tests and seeds. Use its first options again, or begin another round: --round <name>${afterUpdate}`;
   }
 }
 
