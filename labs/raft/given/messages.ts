@@ -4,6 +4,8 @@ import type { NodeId } from '@netsplit/simulator/node';
 import type { Command, Session } from './command.ts';
 import type { Entry } from './log.ts';
 
+export type { Session } from './command.ts';
+
 /*
  * Figure 2 of the paper speaks of RPCs, where a reply belongs to its call. Here both are messages: each may be lost,
  * arrive twice, or overtake others. So a reply has to say which request it answers. The paper's `candidateId` and
