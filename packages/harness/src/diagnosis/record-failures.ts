@@ -45,6 +45,8 @@ export interface DueCode {
   readonly reworded?: readonly string[];
   /** The code's record in the table; absent if the code has changed since. */
   readonly known?: MutantFailures;
+  /** The id of the property that the code's bug hunt has had so far. */
+  readonly hunted?: string;
 }
 
 /** The tests that some code fails, and its bug hunt. */
@@ -82,6 +84,8 @@ export async function recordFailures(options: {
   const { version, logic } = await versionWithLogic(labDir, tests);
   const allLogic = { ...table.logic, ...logic };
   const checks: CheckCache = new Map();
+  // Hunts and their names outlast a change of `given.ts`, which empties `table`.
+  const written = await readFailureTable(labDir);
   const due: DueCode[] = [];
   const hashes: string[] = [];
   for (const name of outdated) {
@@ -97,6 +101,7 @@ export async function recordFailures(options: {
     due.push({
       name,
       source,
+      hunted: written.mutants[name]?.quarry?.test,
       tests: tests.map(({ id }) => id).filter((id) => isDue(id) || again.includes(id)),
       reworded: reworded.filter((id) => isDue(id) && !again.includes(id)),
       ...(changed !== undefined && known !== undefined && { known }),
@@ -104,8 +109,6 @@ export async function recordFailures(options: {
   }
   const found = new Map<string, MutantFailures>(Object.entries(table.mutants));
   if (table.starter !== undefined) found.set(STARTER, table.starter);
-  // The names outlast a change of `given.ts`, which empties `table`.
-  const written = await readFailureTable(labDir);
   const huntNames = namesToKeep(codeNames(Object.keys(written.mutants), written.huntNames), names);
   let left = due.length;
   // Written after each mutant: all of them take minutes, and an interrupted run keeps its results.
@@ -181,7 +184,7 @@ interface RecordedLab {
 
 async function failuresIn(
   { labDir, tests, checks, runs }: RecordedLab,
-  { name, source, tests: due, reworded = [], known }: DueCode,
+  { name, source, tests: due, reworded = [], known, hunted }: DueCode,
 ): Promise<FoundFailures> {
   const dueTests = tests.filter(({ id }) => due.includes(id));
   const subject = await loadSubject({ labDir, source, checks });
@@ -198,7 +201,10 @@ async function failuresIn(
   }
   if (name === STARTER) return { fails };
   // The test of the bug hunt may have been deleted, or pass now.
-  const isThere = known?.quarry === undefined || known.quarry.test in fails;
+  const before = tests.find(({ id }) => id === (hunted ?? known?.quarry?.test));
+  const isThere =
+    known?.quarry === undefined ||
+    (before !== undefined && (before.id in fails || !due.includes(before.id)));
   const isSameHunt =
     isThere &&
     !dueTests.some(
@@ -212,7 +218,7 @@ async function failuresIn(
   }
   const reference = await loadSubject({ labDir, source: 'solution', checks });
   const { caughtBy } = await readMutant(labDir, name);
-  const quarry = await quarryOf(subject, reference, propertiesFor(fails, caughtBy, tests));
+  const quarry = await quarryOf(subject, reference, propertiesFor(fails, caughtBy, tests), before);
   return { fails, ...(quarry !== undefined && { quarry }) };
 }
 

@@ -28,14 +28,17 @@ const MOST_RUNS = 600;
 /**
  * Finds the first property that a mistake breaks on a network without faults of its own, as in a hunter's plan. Undefined
  * if no case breaks one. Cases in which the code throws or never stops do not count.
+ *
+ * @param hunted the property of the mistake's hunt so far. Students have plans for it, so it is tried first, and for longer
  */
 export async function quarryOf(
   mutant: Subject,
   reference: Subject,
   properties: readonly LabTest[],
+  hunted?: LabTest,
 ): Promise<Quarry | undefined> {
-  for (const test of properties) {
-    const scene = await smallestCase(test, mutant, reference);
+  for (const test of new Set([hunted ?? [], properties].flat())) {
+    const scene = await smallestCase(test, mutant, reference, test === hunted ? 10 * CASES : CASES);
     if (scene !== undefined) return { test: test.id, par: scoreOf(test, scene) };
   }
   return undefined;
@@ -52,21 +55,28 @@ function valueCount(value: unknown): number {
   return Object.values(value).reduce<number>((count, part) => count + valueCount(part), 0);
 }
 
-async function smallestCase(test: LabTest, mutant: Subject, reference: Subject): Promise<unknown> {
+async function smallestCase(
+  test: LabTest,
+  mutant: Subject,
+  reference: Subject,
+  numRuns: number,
+): Promise<unknown> {
   const cases: Arbitrary<unknown> | undefined =
     test.property?.casesUnder('swarm').map(onCalmNetwork) ?? test.input?.cases;
   if (cases === undefined) return undefined;
   let rule: string | undefined;
   let runs = 0;
+  let lastRun = Infinity;
   const holds = fc.asyncProperty(cases, async (scene: unknown) => {
-    if (runs++ > CASES + MOST_RUNS) return true;
+    if (runs++ > lastRun) return true;
     const broken = await breaks(test, mutant, scene);
     if (broken === undefined || (rule !== undefined && rule !== brokenRule(broken))) return true;
     if ((await breaks(test, reference, scene)) !== undefined) return true;
+    if (rule === undefined) lastRun = Math.max(runs, CASES) + MOST_RUNS;
     rule = brokenRule(broken);
     return false;
   });
-  const { counterexample } = await fc.check(holds, { seed: 1, numRuns: CASES });
+  const { counterexample } = await fc.check(holds, { seed: 1, numRuns });
   return counterexample?.[0];
 }
 
