@@ -4,6 +4,7 @@ import type { Model } from './model.ts';
 
 /** A model acts differently in two states that the search took for one. Search again with `keepsOrder`. */
 export class OrderMatters extends SpaceFailure {
+  /** Has a fixed message and hint. */
   constructor() {
     super('The model depends on the order in a Map, a Set or an object.', {
       hint: 'Search new ModelSpace(model, { keepsOrder: true }).',
