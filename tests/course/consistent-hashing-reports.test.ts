@@ -5,6 +5,53 @@ import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a hint that is not confirmed',
+    'G1',
+    /got "one" from .* and sent nothing back/,
+    [
+      'member.ts',
+      "this.send(from, { kind: 'stored'",
+      "if (purpose !== HINT) this.send(from, { kind: 'stored'",
+    ],
+  ],
+  [
+    'a hint that is not sent',
+    'G1',
+    /has not sent "one" in the last/,
+    ['member.ts', 'this.store(keeper, key, versions, HINT)', 'continue'],
+  ],
+  [
+    'a leaver that ignores confirmations',
+    'E4',
+    /has replied.* n3 keeps sending/,
+    [
+      'member.ts',
+      'if (handover?.purpose !== purpose) return;',
+      'if (handover?.purpose !== purpose || !this.isMember()) return;',
+    ],
+  ],
+  [
+    'a leave that is not ended by its last hint',
+    'G7',
+    /has sent no value since.*after each confirmation/,
+    [
+      'member.ts',
+      '=== 0) this.hints.delete(keeper);\n    this.finishLeaving();',
+      '=== 0) this.hints.delete(keeper);',
+    ],
+    ['member.ts', 'this.finishLeaving();\n    this.setTimer', 'this.setTimer'],
+  ],
+  [
+    'a repeated write that gets no reply',
+    'E6',
+    /sent nothing back.*also if/,
+    [
+      'member.ts',
+      'const { key, versions, keeper, purpose } = message;',
+      'const { key, versions, keeper, purpose } = message; if (!purpose.startsWith(HANDOVER) && hasAll(this.allOf(key).map(({ dot }) => dot), versions)) return;',
+    ],
+  ],
+  [
     'a read that waits for a value',
     'E1',
     /nobody wrote k2/,

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing, Response } from '../contract.ts';
 import { STORE_POINTS } from '../given.ts';
 import { preferencesByDefinition } from './definition.ts';
+import { type Item, whyStillHeld } from './causes/sent-values.ts';
 import { deed, whyUnanswered } from './causes/unanswered.ts';
 import { responsesFitTheContract } from './response-shape.ts';
 
@@ -206,6 +207,8 @@ export function firstKeyOf(owner: NodeId, members: readonly NodeId[]): string {
 interface Seen {
   readonly sentence: string;
   readonly look?: Asked;
+  /** A value that the node of the look should have handed over. */
+  readonly held?: Item;
   /** Used if the caller has no advice of its own. */
   readonly advice?: string;
 }
@@ -225,7 +228,14 @@ export async function eventually(
   if (problem === undefined) return;
   const seen: Seen = typeof problem === 'string' ? { sentence: problem } : problem;
   const sentence = `${seen.sentence}, after ${EVENTUALLY_MS / 1000} quiet seconds`;
-  store.expect(false, sentence, seen.look, advice ?? seen.advice);
+  const { look, held } = seen;
+  const cause = look && held && whyStillHeld(store, look.node, held);
+  store.expect(
+    false,
+    cause ? `${sentence}. ${cause.sentence}` : sentence,
+    look,
+    cause?.advice ?? advice ?? seen.advice,
+  );
 }
 
 /**
@@ -274,7 +284,7 @@ export async function misplaced(
         .flatMap((look) => allIn(keptBy(store, look.operation)));
       const lost = should.find((value) => !everywhere.includes(value));
       return lost === undefined
-        ? { sentence, look: operation }
+        ? { sentence, look: operation, held: keepers.includes(node) ? undefined : itemOf(key, has) }
         : {
             sentence: `no node has "${lost}" any more: ${sentence}`,
             look: operation,
@@ -284,10 +294,14 @@ export async function misplaced(
     const [absent] = Object.keys(hints);
     if (absent !== undefined) {
       const sentence = `${node} still has ${key} for ${absent}, which ${members.includes(absent) ? 'can be reached' : 'has left'}`;
-      return { sentence, look: operation };
+      return { sentence, look: operation, held: itemOf(key, hints[absent]) };
     }
   }
   return undefined;
+}
+
+function itemOf(key: string, [value]: readonly string[] = []): Item | undefined {
+  return value === undefined ? undefined : { key, value };
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import type { Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
+import { unconfirmed, whyNotLeft } from './sent-values.ts';
 
 type Store = Cluster<ConsistentHashing>;
 type StoreAct = Store['acts'][number];
@@ -17,7 +18,11 @@ export function whyUnanswered(
 ): StallCause<ConsistentHashing> | undefined {
   const waiting = operations.find((operation) => !operation.answered);
   if (waiting === undefined) return undefined;
-  const reason = changedStanding(store, waiting) ?? lostMessage(store, waiting);
+  const reason =
+    changedStanding(store, waiting) ??
+    (waiting.request.kind === 'leave'
+      ? whyNotLeft(store, waiting.node, waiting.invokedAtMs)
+      : lostMessage(store, waiting));
   if (operations.length === 1) return reason;
   const sentence = `${waiting.node} was asked to ${deed(waiting)}, and has not answered`;
   return reason === undefined
@@ -73,7 +78,7 @@ const ASK_AGAIN =
 /** A message from or to the node was lost while its put or get waited, and no link is cut any more. */
 function lostMessage(store: Store, waiting: Asked): StallCause<ConsistentHashing> | undefined {
   if (!isPutOrGet(waiting)) return undefined;
-  const { node, invokedAtMs } = waiting;
+  const { node, request, invokedAtMs } = waiting;
   const losses = store.acts.flatMap(lossIn);
   if (losses.some(({ act }) => act.kind === 'dropped' && act.atMs > store.nowMs - WHOLE_FOR_MS))
     return undefined;
@@ -82,6 +87,8 @@ function lostMessage(store: Store, waiting: Asked): StallCause<ConsistentHashing
       act.atMs >= invokedAtMs && [from, to].includes(node) && !isGossip(act.message),
   );
   if (lost === undefined) return undefined;
+  const ignored = request.kind === 'put' ? unconfirmed(store, node, request) : undefined;
+  if (ignored !== undefined) return ignored;
   return {
     sentence: `A message from ${lost.from} to ${lost.to} was lost meanwhile`,
     at: lost.act,
