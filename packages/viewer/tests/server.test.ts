@@ -114,7 +114,7 @@ describe('the server of a viewer', () => {
     await new Promise((open) => socket.once('open', open));
     const closed = new Promise((resolve) => socket.once('close', resolve));
     socket.on('error', () => {});
-    socket.send('x'.repeat(100_000));
+    socket.send('x'.repeat(1_100_000));
     await closed;
     expect((await fetch(viewer.url)).status).toBe(200);
   });
