@@ -208,7 +208,7 @@ interface Seen {
   readonly sentence: string;
   readonly look?: Asked;
   /** A value that the node of the look should have handed over. */
-  readonly held?: Item;
+  readonly stray?: Item;
   /** Used if the caller has no advice of its own. */
   readonly advice?: string;
 }
@@ -228,8 +228,8 @@ export async function eventually(
   if (problem === undefined) return;
   const seen: Seen = typeof problem === 'string' ? { sentence: problem } : problem;
   const sentence = `${seen.sentence}, after ${EVENTUALLY_MS / 1000} quiet seconds`;
-  const { look, held } = seen;
-  const cause = look && held && whyStillHeld(store, look.node, held);
+  const { look, stray } = seen;
+  const cause = look && stray && whyStillHeld(store, look.node, stray);
   store.expect(
     false,
     cause ? `${sentence}. ${cause.sentence}` : sentence,
@@ -284,7 +284,11 @@ export async function misplaced(
         .flatMap((look) => allIn(keptBy(store, look.operation)));
       const lost = should.find((value) => !everywhere.includes(value));
       return lost === undefined
-        ? { sentence, look: operation, held: keepers.includes(node) ? undefined : itemOf(key, has) }
+        ? {
+            sentence,
+            look: operation,
+            stray: keepers.includes(node) ? undefined : itemOf(key, has),
+          }
         : {
             sentence: `no node has "${lost}" any more: ${sentence}`,
             look: operation,
@@ -294,7 +298,7 @@ export async function misplaced(
     const [absent] = Object.keys(hints);
     if (absent !== undefined) {
       const sentence = `${node} still has ${key} for ${absent}, which ${members.includes(absent) ? 'can be reached' : 'has left'}`;
-      return { sentence, look: operation, held: itemOf(key, hints[absent]) };
+      return { sentence, look: operation, stray: itemOf(key, hints[absent]) };
     }
   }
   return undefined;
