@@ -216,6 +216,13 @@ describe('a live session in a browser', () => {
       .toContain('was made with other code');
   });
 
+  it('says that a link is too long for the server', async () => {
+    const page = await sit(new URL(`#live=${'x'.repeat(1_100_000)}`, (await serve()).url).href);
+    await expect
+      .poll(() => page.locator('.live-note').allInnerTexts(), PATIENT)
+      .toContainEqual(expect.stringContaining('longer than the 1 MB'));
+  });
+
   it('asks whether anything can break from here, and opens the run that shows it', async () => {
     const wrong = await loadSubject({ labDir: LAB, source: { mutant: MISTAKE } });
     const page = await sit((await serve(LOST_REPLY, labOf(wrong))).url);
