@@ -5,7 +5,7 @@ const OWN_FOLDERS = ['docs', 'labs', 'node_modules', 'offline', 'packages', 'sim
 /** Code that somebody tried out, and the files of editors and file managers. */
 const DISPOSABLE = /^labs\/[^/]+\/src\/|(^|\/)\./;
 
-/** What people have added to a handout: folders at its top, and other files that its first commit does not have. */
+/** The paths that people have added to a handout: folders at its top, and other files that its first commit does not have. */
 export function addedTo(handout: string): string[] {
   const folders = readdirSync(handout, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !OWN_FOLDERS.includes(entry.name))
