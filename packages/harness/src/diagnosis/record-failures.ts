@@ -80,7 +80,7 @@ export async function recordFailures(options: {
     hashOfTests(labDir),
   ]);
   const outdated = [STARTER, ...names].filter((name) => again.length > 0 || stale.includes(name));
-  if (stale.length + outdated.length === 0) return [];
+  if (stale.length === 0 && again.length === 0) return [];
   const { version, logic } = await versionWithLogic(labDir, tests);
   const allLogic = { ...table.logic, ...logic };
   const checks: CheckCache = new Map();
