@@ -223,3 +223,10 @@ it.each([
   const failure = (await runTests({ tests, subject }))[0]?.failure;
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });
+
+it('ends the report of an unconfirmed hint at the keeper that got it', async () => {
+  const reply = "this.send(from, { kind: 'stored'";
+  const edit: Edit = ['member.ts', reply, `if (purpose !== HINT) ${reply}`];
+  const [failure] = await failuresWith('consistent-hashing', [edit], 'G1');
+  expect(failure?.events.at(-1)?.sentence).toMatch(/^n1 got store.* from n3/);
+});

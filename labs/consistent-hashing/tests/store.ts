@@ -233,7 +233,7 @@ export async function eventually(
   store.expect(
     false,
     cause ? `${sentence}. ${cause.sentence}` : sentence,
-    look,
+    cause?.at ?? look,
     cause?.advice ?? advice ?? seen.advice,
   );
 }
