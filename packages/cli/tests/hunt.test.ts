@@ -171,7 +171,7 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     expect((await asked(lab, 'hunt')) as object).toMatchObject({ caught: 0 });
   });
 
-  test('keeps a hunt’s name and plan when the lab gets another mutant', async () => {
+  test('keeps a hunt’s name, number and plan when the lab gets another mutant', async () => {
     const { lab, name, plan } = await begun();
     expect.soft(lab.read(plan)).toContain(`npx netsplit hunt echo ${name}\n`);
     // This mutant's name has the same code name, and sorts first.
@@ -179,12 +179,15 @@ while read -r l; do case $l in *'"state"'*) echo '{"state":{}}';; *) echo {};; e
     await typed(lab, ...VERIFY, '--record');
     lab.write(plan, planWith(CUT));
     const { hunt } = (await asked(lab, 'hunt', '.', name)) as { hunt: { number: number } };
-    expect.soft(hunt).toMatchObject({ answer: { mutant: 'never-asks-again' } });
+    expect.soft(hunt).toMatchObject({ number: 1, answer: { mutant: 'never-asks-again' } });
 
     // Plans of earlier versions name their hunt by its number.
-    const other = hunt.number === 1 ? '2' : '1';
-    lab.write(plan, `//   npx netsplit hunt echo ${other}\n${planWith(CUT)}`);
-    expect((await typed(lab, 'hunt', '.', other)).stderr).toContain(`hunt echo ${name}`);
+    lab.write(plan, `//   npx netsplit hunt echo 2\n${planWith(CUT)}`);
+    expect((await typed(lab, 'hunt', '.', '2')).stderr).toContain(`hunt echo ${name}`);
+
+    lab.remove('mutants/never-asks-again.diff');
+    await typed(lab, ...VERIFY, '--record');
+    expect(await asked(lab, 'hunt', '.')).toMatchObject({ hunts: [{ number: 2 }] });
   });
 
   test('shows examples of what the part admits, and no other, in the plan', async () => {

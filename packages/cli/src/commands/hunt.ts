@@ -110,7 +110,7 @@ function huntNamed(word: string, hunts: readonly Hunt[], lab: Lab, { desk }: Con
   );
   throw new UsageError(
     `${lab.name} has no hunt "${word}".${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-    `It has ${hunts.length}, numbered from 1: npx netsplit hunt ${desk.wordFor(lab)}`,
+    `It has ${hunts.length}. To list them: npx netsplit hunt ${desk.wordFor(lab)}`,
   );
 }
 

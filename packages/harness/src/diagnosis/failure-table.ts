@@ -23,6 +23,8 @@ export interface FailureTable {
   readonly given?: string;
   /** Mutant → the name of its hunt, where adding or deleting another mutant would have changed it. */
   readonly huntNames?: Readonly<Record<string, string>>;
+  /** Mutant → the number of its hunt, also for deleted mutants. Older versions of Netsplit wrote none. */
+  readonly huntNumbers?: Readonly<Record<string, number>>;
   /** The starter's failures. */
   readonly starter?: Failures;
   /** Mutant → its failures. */

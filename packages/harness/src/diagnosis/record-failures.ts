@@ -4,6 +4,7 @@ import { parseScript } from '../reach/script.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { CheckCache } from '../subject/files.ts';
 import { codeNames, namesToKeep } from '../hunt/code-name.ts';
+import { numberHunts } from '../hunt/numbers.ts';
 import { quarryOf } from '../hunt/par.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -110,10 +111,11 @@ export async function recordFailures(options: {
   const found = new Map<string, MutantFailures>(Object.entries(table.mutants));
   if (table.starter !== undefined) found.set(STARTER, table.starter);
   const huntNames = namesToKeep(codeNames(Object.keys(written.mutants), written.huntNames), names);
+  const huntNumbers = Object.fromEntries(numberHunts(written, tests));
   let left = due.length;
   // Written after each mutant: all of them take minutes, and an interrupted run keeps its results.
-  const keep = (): Promise<void> =>
-    writeFailureTable(labDir, {
+  const keep = (): Promise<void> => {
+    const next: FailureTable = {
       netsplitFailures: 1,
       given: table.given,
       huntNames,
@@ -127,7 +129,13 @@ export async function recordFailures(options: {
       // Older versions are needed until all records are made with the new one.
       tests: { ...(left > 0 && table.tests), [hashed]: version },
       logic: left > 0 ? allLogic : logic,
+      huntNumbers,
+    };
+    return writeFailureTable(labDir, {
+      ...next,
+      huntNumbers: Object.fromEntries(numberHunts(next, tests)),
     });
+  };
   await keep();
   const inThisThread = async function* (): AsyncGenerator<readonly [number, FoundFailures]> {
     const find = failureFinder(labDir, tests);

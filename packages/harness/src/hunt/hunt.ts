@@ -12,12 +12,13 @@ import type { Origin } from '../report/record.ts';
 import { type Mutant, readMutant } from '../subject/index.ts';
 import type { Violation } from '../contract/violation.ts';
 import { codeNames } from './code-name.ts';
+import { numberHunts } from './numbers.ts';
 import type { HuntScore } from './par.ts';
 import type { HuntCase } from './plan.ts';
 
 /** A mistake in the reference to be shown by a run. */
 export interface Hunt {
-  /** Its place in the lab's list, from 1. */
+  /** From 1. It stays when the lab gets further hunts. */
   readonly number: number;
   /** A name that does not give the mistake away: `amber-beetle`. */
   readonly name: string;
@@ -37,19 +38,21 @@ export async function listHunts(
   labDir: string,
   tests: readonly LabTest[],
 ): Promise<readonly Hunt[]> {
-  const { mutants, huntNames } = await readFailureTable(labDir);
+  const table = await readFailureTable(labDir);
+  const { mutants, huntNames } = table;
+  const numbers = numberHunts(table, tests);
   const names = codeNames(Object.keys(mutants), huntNames);
-  const hunts: Omit<Hunt, 'number'>[] = [];
+  const hunts: Hunt[] = [];
   for (const [mutant, { quarry }] of Object.entries(mutants)) {
     const test = tests.find(({ id }) => id === quarry?.test);
     const name = names.get(mutant);
-    if (quarry === undefined || test === undefined || name === undefined) continue;
-    hunts.push({ name, test, par: quarry.par, mutant: await readMutant(labDir, mutant) });
+    const number = numbers.get(mutant);
+    if (quarry === undefined || test === undefined || name === undefined || number === undefined)
+      continue;
+    hunts.push({ number, name, test, par: quarry.par, mutant: await readMutant(labDir, mutant) });
   }
-  const order = (hunt: Omit<Hunt, 'number'>): number => tests.indexOf(hunt.test);
-  return hunts
-    .sort((one, other) => order(one) - order(other) || (one.name < other.name ? -1 : 1))
-    .map((hunt, index) => ({ number: index + 1, ...hunt }));
+  const order = (hunt: Hunt): number => tests.indexOf(hunt.test);
+  return hunts.sort((one, other) => order(one) - order(other) || one.number - other.number);
 }
 
 /** The result of a hunt's run. */
