@@ -117,7 +117,9 @@ export function mergedRecord(record: SurvivorRecord, sweep: Sweep): SurvivorReco
 
 /** Whether a maintainer has said why it may survive. A run that differs refutes the verdict `same program`. */
 export function isJudged({ verdict, reason = '', differs }: Survivor): boolean {
-  const said = verdict?.trim().toLowerCase();
+  // People edit the file by hand.
+  if (typeof verdict !== 'string' || typeof reason !== 'string') return false;
+  const said = verdict.trim().toLowerCase();
   const isCleared = said === 'allowed' || (said === 'same program' && differs.length === 0);
   return isCleared && reason.trim() !== '';
 }

@@ -49,7 +49,7 @@ export async function recordAll(
     const { bold, dim, yellow } = terminal.colours;
     const mutants = (await listMutants(lab.dir)).filter((name) => recorded.includes(name));
     const run = mutants.length > MOST_NAMED ? `${mutants.length} mutants` : recorded.join(', ');
-    const what = run === '' ? 'nothing has changed' : `changed tests run on ${run}`;
+    const what = run === '' ? 'nothing has changed' : `tests ran on ${run}`;
     terminal.say(`${bold(lab.name)} ${what} ${dim('(mutants/failures.json)')}`);
     for (const { mutant, test } of uncaught)
       terminal.say(
