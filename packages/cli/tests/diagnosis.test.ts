@@ -83,6 +83,21 @@ describe('netsplit test', () => {
     });
   });
 
+  test('names a repair with which the shown test passes, unless diagnoses are off', async () => {
+    const lab = new LoneLab();
+    const once = lab
+      .read('solution/index.ts')
+      .replace('this.setTimer(word, 30);', '')
+      .replace('this.onTimer(word);', 'this.onTimer(word); this.setTimer(word, 30);');
+    lab.write('src/index.ts', once);
+    const { stdout, exitCode } = await typed(lab, 'test');
+    expect(stdout).toContain("B1 passes if Client sets its timer 'hello' again whenever it fires");
+    expect(exitCode).toBe(1);
+    expect(await asked(lab, 'test')).toMatchObject({ failed: 1, repair: { test: 'B1' } });
+    vi.stubEnv('NETSPLIT_DIAGNOSIS', 'off');
+    expect(await asked(lab, 'test')).not.toHaveProperty('repair');
+  });
+
   test('keeps it to itself with --no-diagnosis, and where a grader switched it off', async () => {
     const lab = await mistaken();
     expect((await typed(lab, 'test', '--no-diagnosis')).stdout).not.toContain('classic mistake');

@@ -10,7 +10,8 @@ import { clearestOf } from './test/clearest.ts';
 import { updateAdviceInTraces, withOpenAdvice } from './test/open-advice.ts';
 import { sayCoverage } from './test/coverage.ts';
 import { totalsOf } from './test/totals.ts';
-import { diagnosisOf, sayDiagnosis } from './test/diagnosis.ts';
+import { diagnosisOf, isDiagnosisOn, sayDiagnosis } from './test/diagnosis.ts';
+import { sayRepair } from './test/repair.ts';
 import { ExitCode } from '../exit-code.ts';
 import { preferTrace } from '../runs/latest-failure.ts';
 import { chosenNumbers } from '../runs/statements.ts';
@@ -115,7 +116,10 @@ export function define(command: Command, context: Context, finish: Finish): void
     .addOption(patience)
     .option('--twice', 'also run each test, or a first case, twice and compare (always in CI)')
     .option('-a, --all', 'show every failure in full, and leave out no test after a failure')
-    .option('--no-diagnosis', 'do not say which classic mistake a failure looks like')
+    .option(
+      '--no-diagnosis',
+      'do not say which classic mistake a failure looks like, and try no repairs',
+    )
     .addHelpText(
       'after',
       examples(
@@ -261,7 +265,10 @@ async function runOnce(
     // The type check takes longest. With --watch, failures must not wait for it.
     const problems = await typeCheck?.problems;
     if (problems !== undefined) sayTypeProblems(problems, lab, desk, terminal);
-    const diagnosis = options.diagnosis ? await diagnosisOf(lab, results, context) : undefined;
+    const diagnoses = options.diagnosis && isDiagnosisOn(context);
+    const experiment = { tests: all, seed: tested.seed, runs, faultSet: faults };
+    const repair = diagnoses ? await sayRepair(clearest, subject, experiment, context) : undefined;
+    const diagnosis = diagnoses ? await diagnosisOf(lab, results) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
     if (notRun > 0) {
       const stopped = `Not run: ${notRun} of ${tests.length} tests, because ${await whyLeftOut(results)}. --all runs them anyway.`;
@@ -295,6 +302,7 @@ async function runOnce(
       calls,
       coverage,
       diagnosis: diagnosis ?? null,
+      repair,
     });
     const isSound = failed.length === 0 && (problems ?? []).length === 0 && !hasFailedSession;
     return isSound ? ExitCode.ok : ExitCode.failures;

@@ -1,4 +1,5 @@
-import type { NodeContext, NodeFactory } from '@netsplit/simulator';
+import type { NodeFactory } from '@netsplit/simulator';
+import { withMembers } from './with-members.ts';
 
 /** The time and the random numbers that nodes read, in place of those of their cluster. */
 export interface NodeInputs {
@@ -13,9 +14,5 @@ export function withInputs(create: NodeFactory, inputs: NodeInputs | undefined):
   if (inputs === undefined) return create;
   // Without `foresee`, a node in another process asks for each value.
   const own = { now: () => inputs.now(), draw: () => inputs.draw(), foresee: undefined };
-  const get = (context: NodeContext, key: string | symbol): unknown => {
-    const value: unknown = Reflect.get(Object.hasOwn(own, key) ? own : context, key);
-    return typeof value === 'function' ? value.bind(context) : value;
-  };
-  return (context) => create(new Proxy(context, { get }));
+  return (context) => create(withMembers(context, own));
 }

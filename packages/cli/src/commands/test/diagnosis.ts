@@ -16,16 +16,16 @@ export interface ToldDiagnosis {
 /** A grader sets this variable to `off`, so that an exam gives nothing away. */
 const SWITCH = 'NETSPLIT_DIAGNOSIS';
 
-/**
- * Diagnoses the results of a lab's tests. Undefined if that is switched off, or no mistake is similar
- * enough.
- */
+export function isDiagnosisOn({ env }: Pick<Context, 'env'>): boolean {
+  return env[SWITCH] !== 'off';
+}
+
+/** Diagnoses the results of a lab's tests. Undefined if no mistake is similar enough. */
 export async function diagnosisOf(
   lab: Lab,
   results: readonly TestResult[],
-  { env }: Pick<Context, 'env'>,
 ): Promise<ToldDiagnosis | undefined> {
-  if (env[SWITCH] === 'off' || results.every(({ status }) => status === 'passed')) return undefined;
+  if (results.every(({ status }) => status === 'passed')) return undefined;
   const { diagnose, readFailureTable, readMutant, symptomOf } = await import('@netsplit/harness');
   const found = diagnose(results.map(symptomOf), await readFailureTable(lab.dir));
   if (found === undefined) return undefined;

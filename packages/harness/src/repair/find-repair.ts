@@ -1,0 +1,136 @@
+// Finds the cause of a failure by experiment: the failing test runs again while the harness does one thing that the code may have forgotten.
+
+import type { Hosting } from '../contract/hosting.ts';
+import { isHang, type Violation } from '../contract/violation.ts';
+import type { FailureReport } from '../report/failure-report.ts';
+import { subjectFor } from '../subject/subject-for.ts';
+import type { LabTest } from '../testing/lab-test.ts';
+import { DEFAULT_RUNS, type RunOptions } from '../testing/test-run.ts';
+import { earlySync, lastingField } from './crashes.ts';
+import { withIntervention } from './intervention.ts';
+import type { Repair } from './remedy.ts';
+import { RunBudget } from './run-budget.ts';
+import { repeatedTimer, restartedTimer, uncancelledTimer, undisturbedTimer } from './timers.ts';
+
+/** A change from outside with which a failing test passes. It points to a cause, and may not be the right way to mend the code. */
+export interface FoundRepair {
+  /** The id of the test. */
+  readonly test: string;
+  /** `Server syncs its disk after each write` */
+  readonly change: string;
+  readonly advice: string;
+}
+
+/** A failure, and the way in which its test ran. */
+export interface RepairSearch extends Pick<RunOptions, 'seed' | 'faultSet'> {
+  /** Code that runs in this process. */
+  readonly code: Hosting;
+  /** All tests of the lab. */
+  readonly tests: readonly LabTest[];
+  readonly failure: FailureReport;
+  readonly runs?: number;
+}
+
+/** The narrowest first: a field that outlasts a crash also hides a missing sync. */
+const REMEDIES = [
+  earlySync,
+  restartedTimer,
+  uncancelledTimer,
+  undisturbedTimer,
+  repeatedTimer,
+  lastingField,
+];
+
+const KINDS: ReadonlySet<Violation['kind']> = new Set([
+  'invariant',
+  'expectation',
+  'stalled',
+  'code',
+]);
+
+/** For all runs of a search. This takes a few seconds. */
+const MOST_EVENTS = 400_000;
+/** A longer failing run would leave no events for the repairs. */
+const MOST_FAILING_EVENTS = 40_000;
+/** Other examples are compared only this far. */
+const MOST_COMPARED_EVENTS = 5000;
+
+/**
+ * Looks for one repair of a timer, a sync or a field with which a failing test passes. A repair also shifts the random delays of a
+ * run. So an example must pass with two further seeds, a property with all its cases, and no example of the part may break.
+ */
+export async function findRepair(search: RepairSearch): Promise<FoundRepair | undefined> {
+  const { code, tests, failure, seed, faultSet, runs = DEFAULT_RUNS } = search;
+  const test = tests.find(({ id }) => id === failure.test.id);
+  // A search copies nodes by their fields, and would lose the state of a repair.
+  if (test === undefined || test.kind === 'exhaustive' || !isWorthTrying(failure)) return undefined;
+  const budget = new RunBudget(MOST_EVENTS);
+  const failing = { seed, runs, faultSet, case: failure.counterexample?.scene };
+  const further =
+    test.kind === 'example'
+      ? [1, 2].map((more) => ({ ...failing, seed: seed + more }))
+      : [{ seed, runs, faultSet }];
+  const others = tests.filter(
+    (one) => one.part === test.part && one.kind === 'example' && one !== test,
+  );
+  for (const { role, repair } of await proposals(code, test, failing, budget)) {
+    const repaired = withIntervention(code, (life, own) =>
+      own === role ? repair.apply(life) : {},
+    );
+    if (!(await budget.passesAll(test, subjectFor(repaired), [failing, ...further]))) continue;
+    if (await breaksAny(others, { code, repaired, seed }, budget)) continue;
+    const change = `${code.contract.roles[role] ?? role} ${repair.change}`;
+    return { test: test.id, change, advice: repair.advice };
+  }
+  return undefined;
+}
+
+function isWorthTrying({ violation, calls }: FailureReport): boolean {
+  const { kind, event = 0, noticedAt = event } = violation;
+  return (
+    calls === undefined && KINDS.has(kind) && !isHang(violation) && noticedAt <= MOST_FAILING_EVENTS
+  );
+}
+
+interface Proposal {
+  readonly role: string;
+  readonly repair: Repair;
+}
+
+/** The repairs that would change the failing run. None if that run passes now. */
+async function proposals(
+  code: Hosting,
+  test: LabTest,
+  options: RunOptions,
+  budget: RunBudget,
+): Promise<readonly Proposal[]> {
+  let watched = code;
+  const found = REMEDIES.map((remedy) => {
+    const own = new Map<string, Proposal>();
+    watched = withIntervention(watched, (life, role) =>
+      remedy(life, (repair) => {
+        const key = `${role} ${repair.key}`;
+        if (!own.has(key)) own.set(key, { role, repair });
+      }),
+    );
+    return own;
+  });
+  const outcome = await budget.run(test, subjectFor(watched), options);
+  return outcome === 'failed' ? found.flatMap((own) => [...own.values()]) : [];
+}
+
+/** Whether an example fails only with the repair. Also true if the budget ends before that is known. */
+async function breaksAny(
+  examples: readonly LabTest[],
+  { code, repaired, seed }: { code: Hosting; repaired: Hosting; seed: number },
+  budget: RunBudget,
+): Promise<boolean> {
+  const options = { seed, runs: 1, maxEvents: MOST_COMPARED_EVENTS };
+  for (const example of examples) {
+    const outcome = await budget.run(example, subjectFor(repaired), options);
+    if (outcome === 'not run') return true;
+    if (outcome !== 'failed') continue;
+    if ((await budget.run(example, subjectFor(code), options)) !== 'failed') return true;
+  }
+  return false;
+}

@@ -1,0 +1,50 @@
+import { findRepair, loadSubject, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { testsOf } from './edited-reference.ts';
+
+const checks = new Map();
+
+/** @param compared the ids of further examples that a repair must not break */
+async function repairOf(lab: string, mutant: string, id: string, ...compared: string[]) {
+  const labDir = join(import.meta.dirname, '../../labs', lab);
+  const subject = await loadSubject({ labDir, source: { mutant }, checks });
+  const all = await testsOf(lab);
+  const tests = [id, ...compared].flatMap((wanted) => all.filter((one) => one.id === wanted));
+  const [result] = await runTests({ tests: tests.slice(0, 1), subject });
+  if (result?.failure === undefined) throw new Error(`${mutant} passes ${id}`);
+  return (await findRepair({ code: subject.code, tests, failure: result.failure, seed: 1 }))
+    ?.change;
+}
+
+test.each([
+  [
+    'first-contact',
+    'any-answer-ends-all-retries',
+    'A7',
+    /^Client never cancels a timer like '\d+'/,
+  ],
+  ['first-contact', 'new-requests-put-the-retry-off', 'A2', /does not set its timer 'retry' anew/],
+  ['transactions', 'asks-only-once', 'A4', /^Participant sets .* again whenever it fires/],
+  ['transactions', 'restored-work-has-no-timeout', 'A18', /^Participant sets .* after a restart/],
+  ['transactions', 'forgets-its-decision', 'A4', /^Coordinator syncs its disk/],
+  ['transactions', 'forgets-its-decision', 'A7', /^Coordinator syncs its disk/],
+  [
+    'transactions',
+    'turns-back-in-memory',
+    'E8',
+    /^SagaCoordinator has the same this.running after/,
+  ],
+])('an experiment finds the cause of %s %s in %s', async (lab, mutant, id, change) => {
+  expect(await repairOf(lab, mutant, id)).toMatch(change);
+});
+
+test('a repair that passes with one seed by chance is not named', async () => {
+  expect(await repairOf('transactions', 'hands-over-a-served-shard', 'G23')).toBeUndefined();
+});
+
+test('a repair that breaks another example is not named', async () => {
+  const mistake = ['transactions', 'start-forgets-the-change', 'A16'] as const;
+  expect(await repairOf(...mistake)).toContain('this.shares');
+  expect(await repairOf(...mistake, 'A4', 'A5', 'A9')).toBeUndefined();
+});
