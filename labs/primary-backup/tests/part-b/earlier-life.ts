@@ -1,4 +1,4 @@
-// Pings from before a restart arrive just after the other server has crashed. A view with that server as primary is never acknowledged.
+// Pings from before a restart arrive after those of the new life.
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
@@ -10,6 +10,7 @@ import { viewRules as invariants } from '../view-rules.ts';
 /** Long enough for both servers to restart in turn, and to copy the state. */
 const LATE_MS = 4 * NEXT_VIEW_WITHIN_MS;
 
+/** They arrive just after the other server has crashed. A view with that server as primary is never acknowledged. */
 async function keepsItsPart(
   subject: Subject<PrimaryBackup>,
   part: 'backup' | 'primary',
@@ -42,6 +43,40 @@ async function keepsItsPart(
   await expectValue(cluster, 'c1', 'x', 'a', 's2 restarted long before the last crash of s1');
 }
 
+/** The view service gets one ping of the new life, and then those of the old one. */
+async function afterOnePing(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await primaryAndBackup(subject, { invariants });
+  const link = { kind: 'link', from: 's2', to: VIEW_SERVICE } as const;
+  cluster.inject({
+    ...link,
+    atMs: cluster.nowMs,
+    forMs: PING_EVERY_MS,
+    delayMs: 3 * PING_EVERY_MS,
+  });
+  await cluster.runFor(PING_EVERY_MS);
+  cluster.crash('s2');
+  cluster.restart('s2');
+  await cluster.runFor(0.1);
+  const restart = cluster.acts.findLast(({ kind }) => kind === 'started')?.event ?? 0;
+  // Shorter than DEAD_AFTER_MS, so s2 does not count as dead.
+  const forMs = 3.5 * PING_EVERY_MS;
+  cluster.inject({ ...link, atMs: cluster.nowMs, forMs, lossProbability: 1 });
+  await cluster.runFor(forMs);
+  const [given, next] = cluster.outputs('view').filter(({ event }) => event > restart);
+  // Other designs need more than one ping, or a view without a backup, before s2 has a part again.
+  if (given?.data.backup !== 's2' || next === undefined) return;
+  const [late] = cluster.delivered(
+    ({ from, sentBy, event }) =>
+      from === 's2' && sentBy < restart && event > given.event && event <= next.event,
+  );
+  cluster.expect(
+    late === undefined,
+    `s2 restarted (#${restart}), and its first ping (#${given.event}) made it the backup of ${toldView(given)}. Then a message from before the restart arrived (#${late?.event}), and ${VIEW_SERVICE} began ${toldView(next)}`,
+    next,
+    'The very first ping of a life must show that this life is the later one. Compare the two pings, and set all fields in onStart before you send.',
+  );
+}
+
 export const earlierLife: LabTest = labTest<PrimaryBackup>({
   id: 'B58',
   title: 'a late ping from before a restart does not cost a server its new part',
@@ -51,5 +86,6 @@ export const earlierLife: LabTest = labTest<PrimaryBackup>({
   run: async (subject) => {
     await keepsItsPart(subject, 'backup');
     await keepsItsPart(subject, 'primary');
+    await afterOnePing(subject);
   },
 });
