@@ -31,6 +31,12 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a leave without keys that waits for a confirmation',
+    'E4',
+    /nothing to hand over.*when it begins/,
+    ['member.ts', 'this.finishLeaving();\n    this.setTimer(SETTLE', 'this.setTimer(SETTLE'],
+  ],
+  [
     'a leave that is not ended by its last hint',
     'G7',
     /has sent no value since.*after each confirmation/,

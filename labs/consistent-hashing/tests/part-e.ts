@@ -179,7 +179,17 @@ async function writeToAMemberThatLeft(subject: Subject<ConsistentHashing>): Prom
   const key = firstKeyOf('n3', store.nodes);
   const { nowMs: atMs } = store;
   store.inject({ kind: 'rule', atMs, to: 'n2', message: 'gossip', verdict: 'drop', forMs: 1000 });
-  await answered(store, store.request('n3', { kind: 'leave' }));
+  const leave = store.request('n3', { kind: 'leave' });
+  await store.runUntil(() => leave.answered, {
+    withinMs: EVENTUALLY_MS,
+    what: 'n3 is asked to leave, and answers',
+    cause: () => ({
+      sentence: 'Nothing was written in this run, so n3 has nothing to hand over',
+      at: leave,
+      advice:
+        'A member without keys gets no confirmation. Check whether the leave is done when it begins, too, and not only when a confirmation comes.',
+    }),
+  });
   await stored(store, 'n2', key, `v-${key}`);
   await expectKept(
     store,
