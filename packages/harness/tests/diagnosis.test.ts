@@ -121,6 +121,13 @@ describe('a diagnosis', () => {
     expect(diagnose(symptoms(idle), { ...lazy, starter })).toBeUndefined();
   });
 
+  test('names the parts whose failures it has counted, if it leaves out others', () => {
+    const starter = { of: '', fails: all('not printed', ...B) };
+    const fails = { ...starter.fails, ...all('stalled', 'A1', 'A2', 'A3') };
+    const found = diagnose(symptoms(fails), { ...known, starter });
+    expect(found?.common).toMatchObject({ of: 3, parts: ['A'] });
+  });
+
   test('names up to three mutants that tie, and none if there are more', () => {
     const fails = all('x', ...A);
     const twins = { one: fails, two: fails, three: fails };

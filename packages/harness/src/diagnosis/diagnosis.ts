@@ -27,8 +27,10 @@ export interface CommonFailure {
   /** The broken rule, if `kind` is `rule`. */
   readonly rule?: string;
   readonly tests: readonly string[];
-  /** How many tests fail altogether. */
+  /** How many tests fail in the compared parts. */
   readonly of: number;
+  /** The compared parts. Absent unless other parts fail, exactly as on the starter. */
+  readonly parts?: readonly string[];
 }
 
 /** A mutant, and how the tests that it fails compare with the tests that the diagnosed code fails. */
@@ -90,7 +92,10 @@ export function diagnose(
     (ranked[suspects.length]?.likeness ?? 0) <= likeness - LEAD;
   if (isSure) return { likeness, suspects };
   const common = commonFailure(attempted);
-  return common && { likeness: 0, suspects: [], common };
+  if (common === undefined) return undefined;
+  const isOfAll = symptoms.filter(({ manner }) => manner !== undefined).length === common.of;
+  const parts = [...new Set(attempted.map(({ part }) => part))];
+  return { likeness: 0, suspects: [], common: isOfAll ? common : { ...common, parts } };
 }
 
 /** Whether the code shares enough wrong results with a suspect. */

@@ -67,12 +67,14 @@ export function sayDiagnosis(
   }
 }
 
-function commonSentence({ kind, rule, tests, of }: CommonFailure): string {
+function commonSentence({ kind, rule, tests, of, parts }: CommonFailure): string {
+  const where =
+    parts === undefined ? '' : ` of ${parts.length === 1 ? 'part' : 'parts'} ${parts.join(', ')}`;
   const most =
     tests.length === of ? `All ${of} failing tests` : `${tests.length} of ${of} failing tests`;
   return kind === 'stalled'
-    ? `${most} wait for something that never comes.`
-    : `${most} break the same rule: ${rule ?? ''}.`;
+    ? `${most}${where} wait for something that never comes.`
+    : `${most}${where} break the same rule: ${rule ?? ''}.`;
 }
 
 function evidence({ likeness, alike, otherwise, apart }: Suspect): string {
