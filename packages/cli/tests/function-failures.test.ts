@@ -112,3 +112,11 @@ test.each(['step', 'replay'])(
     });
   },
 );
+
+test('--lines says so if it cannot get past the deep recursion of an earlier call', async () => {
+  const before = 'const f = (k: number): number => k && 1 + f(k - 1); f(7000);';
+  const lab = labWith(`${FIVE_CALLS} functions.expect(false, 'wrong', all[2]);`, { before });
+  const { stdout } = await typed(lab, 'test', 'A1', '--lines');
+  expect(stdout).toContain('--lines cannot follow your code any further');
+  expect(stdout).not.toContain('No statement');
+});

@@ -198,3 +198,25 @@ test('a file that cannot be followed is named, and its handler is not called emp
   expect(stdout).toContain('Not followed, because of rare syntax: src/index.ts');
   expect(stdout).not.toContain('No statement');
 });
+
+test('two functions of one name in a handler run as they do without --lines', async () => {
+  const lines = await linesOf('function f() { return 1 } function f() { return 2 } f();');
+  expect(lines).toEqual(['f();', '>return 2']);
+});
+
+test('a call shows all its arguments, and an expression that throws shows no result', async () => {
+  expect(await linesOf("let n = Math.max(9, word.length); n = 1 + JSON.parse('{');")).toEqual([
+    expect.stringContaining('// called with 9, 5 → 9'),
+    expect.stringContaining('// 1 + … → no result'),
+  ]);
+});
+
+test('a recursion that is too deep only for --lines is not blamed on the code', async () => {
+  const { lab, trace } = await recorded(
+    `const f = (n: number): number => n && 1 + f(n - 1); f(7000); ${ECHO};`,
+  );
+  const { stdout, exitCode } = await typed(lab, 'replay', trace, '--lines', '4-5');
+  expect(stdout).toContain('--lines cannot follow your code any further');
+  expect(stdout).not.toMatch(/Then it failed|another way|No statement/);
+  expect(exitCode).toBe(0);
+});

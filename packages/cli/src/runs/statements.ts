@@ -32,7 +32,15 @@ export function chosenNumbers(text: string, what: 'events' | 'calls'): readonly 
   return [...new Set(numbers)].toSorted((one, other) => one - other);
 }
 
-export function sayStatements({ lines, isCut, unreadFiles }: EventLines, terminal: Terminal): void {
+export function sayStatements(ran: EventLines, terminal: Terminal): void {
+  sayList(ran, terminal);
+  if (ran.isAbandoned === true) terminal.say(terminal.colours.yellow(ABANDONED));
+}
+
+const ABANDONED =
+  '  --lines cannot follow your code any further: it needs more stack or time than the code alone. Use console.log.';
+
+function sayList({ lines, isCut, unreadFiles }: EventLines, terminal: Terminal): void {
   const { cyan, dim, yellow } = terminal.colours;
   if (unreadFiles !== undefined)
     terminal.say(yellow(`  Not followed, because of rare syntax: ${unreadFiles.join(', ')}`));

@@ -21,6 +21,8 @@ export interface EventLines {
   readonly lines: readonly RunLine[];
   /** The handler ran more statements than are kept. */
   readonly isCut: boolean;
+  /** The followed code ran out of stack or time, here or earlier, and the plain code does not. The statements end there. */
+  readonly isAbandoned?: true;
   /** Files whose statements are missing, because they have syntax that only the compiler knows. */
   readonly unreadFiles?: readonly string[];
 }

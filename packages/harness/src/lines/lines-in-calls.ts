@@ -1,9 +1,11 @@
+import { isHang } from '../contract/violation.ts';
 import { callLines } from '../report/calls-text.ts';
 import { CallLog } from '../subject/call-log.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
+import { abandonedFrom, isExhaustion } from './exhaustion.ts';
 import type { EventLines } from './line-log.ts';
 import { loadProbed, type ProbedCode } from './probed-code.ts';
 
@@ -50,10 +52,16 @@ export async function linesInCalls(options: CallLinesOptions): Promise<readonly 
       return probed.functions(callLog);
     },
   };
-  try {
-    await test.run(followed, { ...run, runs: 1 });
-  } catch (thrown) {
-    if (!(thrown instanceof LabFailure)) throw thrown;
-  }
-  return log.events.map((ran) => ({ ...ran, told: [], printed: [], ...seen.get(ran.n) }));
+  const isExhausted = async (code: Subject): Promise<boolean> => {
+    try {
+      await test.run(code, { ...run, runs: 1 });
+      return false;
+    } catch (thrown) {
+      if (!(thrown instanceof LabFailure)) throw thrown;
+      return isHang(thrown.violation) || isExhaustion(thrown.message);
+    }
+  };
+  const isAbandoned = (await isExhausted(followed)) && !(await isExhausted(subject));
+  const events = isAbandoned ? abandonedFrom(log.present(), log.events) : log.events;
+  return events.map((ran) => ({ ...ran, told: [], printed: [], ...seen.get(ran.n) }));
 }

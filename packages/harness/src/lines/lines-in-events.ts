@@ -1,5 +1,7 @@
+import { readTrace } from '@netsplit/simulator';
 import { replay, type Replay } from '../report/replay.ts';
 import type { Subject } from '../subject/subject.ts';
+import { abandonedFrom, isExhaustion } from './exhaustion.ts';
 import type { EventLines } from './line-log.ts';
 import { loadProbed, type ProbedCode } from './probed-code.ts';
 
@@ -38,5 +40,14 @@ export async function linesInEvents(
     },
   };
   const outcome = await replay(trace, followed, origins);
+  if (outcome.kind === 'different' && isExhaustedAt(outcome.event, outcome)) {
+    const plain = await replay(trace, subject, origins);
+    if (!isExhaustedAt(outcome.event, plain))
+      return { events: abandonedFrom(outcome.event, log.events), replay: plain };
+  }
   return { events: log.events, replay: outcome };
+}
+
+function isExhaustedAt(n: number, { text }: Replay): boolean {
+  return isExhaustion(readTrace(text).trace?.eventAt(n)?.error);
 }

@@ -72,7 +72,11 @@ export class ProbedSource {
     const body = child(node, 'body');
     if (body === undefined) return;
     const [enter, leave] = [`${PROBES}.enter(); try {`, `} finally { ${PROBES}.leave(); }`];
-    if (body.type === 'BlockStatement') this.#insertions.wrap(body, `{ ${enter}`, `${leave} }`);
+    // A function's body may declare a name twice, and a block may not.
+    if (body.type === 'BlockStatement' && redeclaresFunction(body))
+      this.#insertions.wrap(body, `{ ${enter} return (() => `, `)(); ${leave} }`);
+    else if (body.type === 'BlockStatement')
+      this.#insertions.wrap(body, `{ ${enter}`, `${leave} }`);
     // A callback that only computes would fill the list. A condition, or a function with a name, is worth its line.
     else if (givesName(parent) || isCondition(body)) {
       const from = givesName(parent) ? parent : node;
@@ -164,4 +168,15 @@ export class ProbedSource {
     const { line } = from.loc.start;
     this.statements.push({ file: this.#file.name, line, text: text.replace(/[ {]+$/, ''), values });
   }
+}
+
+/** Whether a body gives the name of one of its functions to another function or to a variable. */
+function redeclaresFunction(body: SyntaxNode): boolean {
+  const statements = children(body, 'body');
+  const namesOf = (node: SyntaxNode): readonly string[] => boundNames(child(node, 'id'));
+  const functions = statements
+    .filter(({ type }) => type === 'FunctionDeclaration')
+    .flatMap(namesOf);
+  const variables = statements.flatMap((node) => children(node, 'declarations')).flatMap(namesOf);
+  return functions.some((name, at) => functions.indexOf(name) < at || variables.includes(name));
 }

@@ -18,7 +18,12 @@ export function resultOf(expression: SyntaxNode | undefined, watch: Watch): Show
   if (expression === undefined || isEvident(expression)) return NOTHING;
   const result = valueOf(expression, watch);
   const inputs = inputsOf(untyped(expression), watch);
-  return (values) => joined([...new Set([inputs(values), result(values)])], ' → ');
+  return (values) => {
+    const [from, to] = [inputs(values), result(values)];
+    // The expression threw. Its inputs alone would pass for its value.
+    if (from !== undefined && to === undefined) return `${from} → no result`;
+    return joined([...new Set([from, to])], ' → ');
+  };
 }
 
 /** The new value of an assignment, the arguments of a call, or the condition of `a && b()`. */
@@ -58,14 +63,16 @@ function inputsOf(node: SyntaxNode, watch: Watch): ShownValues {
     const callee = child(node, 'callee');
     // In `f = (x) => g(1, x)`, the arguments might be taken for those of f.
     const name = callee?.type === 'Identifier' ? `${String(callee['name'])} ` : '';
-    return labelled(`${name}called with`, argumentsOf(node, watch));
+    return labelled(`${name}called with`, argumentsOf(node, watch, true));
   }
   return hasOperands(node) ? operandsOf(node, watch) : NOTHING;
 }
 
-function argumentsOf(call: SyntaxNode, watch: Watch): ShownValues {
-  const shown = children(call, 'arguments')
-    .filter((argument) => !isEvident(argument))
+function argumentsOf(call: SyntaxNode, watch: Watch, withLiterals = false): ShownValues {
+  const all = children(call, 'arguments');
+  if (all.every(isEvident)) return NOTHING;
+  const shown = all
+    .filter((argument) => !isEvident(argument) || (withLiterals && argument.type === 'Literal'))
     .map((argument) => argumentOf(argument, watch));
   return (values) =>
     joined(
@@ -100,6 +107,7 @@ function operandsOf(expression: SyntaxNode | undefined, watch: Watch, outer = ''
     : outer !== '';
   return (values) => {
     const texts = operands.flatMap((operand) => operand(values) ?? []);
+    if (texts.length === 1 && operator !== '!' && !LOGICAL.test(operator)) texts.push('…');
     const text = joined(texts, ` ${operator} `);
     if (text === undefined) return undefined;
     if (operator === '!') return `!${text}`;

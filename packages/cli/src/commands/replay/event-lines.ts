@@ -30,10 +30,9 @@ export async function sayEventLines(
   if (replay.kind === 'different') {
     const cure = reached.length < events.length ? ' Run the test again for a new recording.' : '';
     const said =
-      replay.text === ''
-        ? replay.why
-        : `Today's code goes another way from event #${differsAt} on.`;
+      replay.text === '' ? replay.why : `The run goes another way from event #${differsAt} on.`;
     terminal.say(terminal.colours.yellow(said + cure));
+    if (replay.text !== '') terminal.say(replay.why);
   }
   terminal.answer({ same: replay.kind === 'same', events: reached });
   return replay.kind === 'same' ? ExitCode.ok : ExitCode.failures;
@@ -47,7 +46,7 @@ function sayEvent(ran: EventLines, trace: Trace, terminal: Terminal): void {
     bold(wrap(`#${n}  ${event === undefined ? '' : sentence(event, trace)}`, terminal.columns, '')),
   );
   sayStatements(ran, terminal);
-  if (lines.length === 0 && ran.unreadFiles === undefined) {
+  if (lines.length === 0 && (ran.unreadFiles ?? ran.isAbandoned) === undefined) {
     const isHandled = /^(start|message|timer|request)$/.test(event?.kind ?? '');
     const why = isHandled ? ": the handler is empty, missing, or the lab's own" : '';
     terminal.say(dim(`  No statement of your files ran in this event${why}.`));

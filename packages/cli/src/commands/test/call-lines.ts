@@ -43,7 +43,7 @@ export async function sayCallLines(
     for (const line of call.told) terminal.say(`  ${line}`);
     for (const line of call.printed) terminal.say(`  ${dim('printed')}  ${line}`);
     sayStatements(call, terminal);
-    if (call.lines.length === 0 && call.unreadFiles === undefined)
+    if (call.lines.length === 0 && (call.unreadFiles ?? call.isAbandoned) === undefined)
       terminal.say(dim('  No statement of your files ran in this call.'));
   }
   if (calls.length < wanted.length) terminal.say(yellow(`This run has the calls 1 to ${count}.`));
