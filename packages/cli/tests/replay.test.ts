@@ -198,3 +198,34 @@ test('a run that reached its limit of events fails again for that reason', async
       .soft(await asked(lab, 'replay', run))
       .toMatchObject({ same: true, violation: { kind: 'runaway' } });
 });
+
+describe('the replay of a failure whose test has changed', () => {
+  test('names the test as the cause, and gives its present verdict', async () => {
+    const old = new LoneLab();
+    await typed(old, 'test', 'A1');
+    const replayed = async (from: string, to: string): Promise<string> => {
+      const lab = new LoneLab();
+      lab.write('src/index.ts', old.read('src/index.ts'));
+      lab.write('tests/index.ts', lab.read('tests/index.ts').replace(from, to));
+      return (await typed(lab, 'replay', `${old.dir}/.netsplit/failures/echo-A1.trace.ndjson`))
+        .stdout;
+    };
+    const later = await replayed('const asked', 'await cluster.runFor(5); $&');
+    expect.soft(later).toContain('The test decides this event');
+    expect.soft(later).not.toContain('the code behaves differently');
+    expect
+      .soft(await replayed('const asked', "cluster.crash('s1'); $&"))
+      .toContain('The test gives the run other faults now');
+    expect
+      .soft(
+        await replayed(
+          'const asked',
+          "await cluster.runFor(0); cluster.expect(false, 'too soon'); $&",
+        ),
+      )
+      .toContain('It fails before that: too soon');
+    expect
+      .soft(await replayed('await cluster.runUntil', 'await cluster.runFor(1); return; $&'))
+      .toContain('This run no longer fails.');
+  });
+});

@@ -254,18 +254,21 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
 
 const timeOf = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
 
-/** Says what the run of changed code means for its test. */
+/** Says what a run means for its test, after a change of the code or of the test. */
 function sayTestDecides(
   outcome: Replay,
   runs: Runs,
   { terminal }: Pick<Context, 'terminal'>,
 ): void {
   const { recorded, subject, labWord } = runs;
-  const { codeHash, subject: code } = recorded.header;
+  const { subject: code } = recorded.header;
   const test = testOf(recorded);
-  if (test === undefined || codeHash === subject.codeHash) return;
-  if (code !== 'src' || subject.name !== 'src') return;
-  if (outcome.kind === 'same' && outcome.violation !== undefined) return;
+  if (test === undefined || code !== 'src' || subject.name !== 'src') return;
+  if (
+    outcome.kind === 'same' &&
+    (outcome.violation !== undefined || recorded.violations.length === 0)
+  )
+    return;
   const meaning =
     outcome.kind === 'same'
       ? 'This run no longer fails.'

@@ -19,6 +19,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { Origin } from './record.ts';
+import { differenceWords } from './replay-difference.ts';
 import { schedulerOf } from './replay-scheduler.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import type { Violation } from '../contract/violation.ts';
@@ -39,7 +40,7 @@ export type Replay =
       readonly event: number;
       /** The field that differs: `effects[1].message.seq`. Empty if one run has no such event. */
       readonly field: string;
-      /** The difference in one sentence. */
+      /** The difference in words. */
       readonly why: string;
       readonly text: string;
     };
@@ -162,7 +163,7 @@ async function testAgain(
 }
 
 /**
- * Whether changed code may have got past the recorded failure. A replay has no events after that, so the test would judge a
+ * Whether changed code or a changed test may have got past the recorded failure. A replay has no events after that, so the test would judge a
  * cluster that stands still.
  */
 function mayGoOn(
@@ -170,7 +171,8 @@ function mayGoOn(
   subject: Subject,
   now: Violation | undefined,
 ): boolean {
-  if (header.codeHash === subject.codeHash || now?.kind === 'code') return false;
+  if (now?.kind === 'code') return false;
+  if (header.codeHash === subject.codeHash && violations.length === 0) return false;
   return now === undefined || now.sentence !== violations[0]?.message;
 }
 
@@ -235,8 +237,12 @@ function compare(
   if (difference === undefined) {
     return { kind: 'same', events: recorded.events.length, violation, text };
   }
-  const { event, field, sentence } = difference;
-  const told = divergence?.event === event ? divergence.message : sentence;
+  const { event, field } = difference;
+  const told = differenceWords(
+    difference,
+    { recorded, now },
+    { isMissing: divergence?.event === event, violation },
+  );
   const why = text === '' && divergence === undefined ? whyNotReached(violation) : told;
   return { kind: 'different', event, field, why, text };
 }
