@@ -1,5 +1,6 @@
 import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { earlierDeliveryOf } from './doubled-message.ts';
+import { isLostSend } from './loss.ts';
 import { isSame } from './values.ts';
 import { firstAttemptOf, type Forgotten, type Step } from './provenance.ts';
 
@@ -37,8 +38,10 @@ export function conclusionOf(
 /** Explains why a node did something again: the network duplicated or delayed a message, or the sender retried. */
 function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
   const again = `At #${end.n} ${end.node} did again what it had done at #${first.n}`;
-  if (first.cause[0] === end.cause[0] || earlierDeliveryOf(end, trace) === first)
+  if (earlierDeliveryOf(end, trace) === first)
     return `${again}: the network delivered the message twice`;
+  if (first.cause[0] === end.cause[0] && end.kind === 'message')
+    return `${again}: ${end.from} sent both messages in one handler, at #${end.cause[0]}`;
   if (end.cause[0] < first.cause[0]) {
     return `${again}: an older message (sent at #${end.cause[0]}) arrived late`;
   }
@@ -55,9 +58,7 @@ function doneAgain(first: TraceEvent, end: TraceEvent, trace: Trace): string {
     ({ n, kind, cause, node }) =>
       kind === 'drop' && cause[0] === first.n && node === retry.node && n < retry.n,
   );
-  const isLost = first.effects.some(
-    (effect) => effect.do === 'send' && effect.to === retry.node && effect.lost === true,
-  );
+  const isLost = first.effects.some((effect) => isLostSend(effect) && effect.to === retry.node);
   if (lost === undefined && !isLost) return `${again}: ${resent}`;
   const where = lost === undefined ? '' : ` (#${lost.n})`;
   return `${again}: its reply was lost${where}, so ${resent}`;

@@ -29,6 +29,8 @@ export interface FailureReport {
   readonly steering?: readonly RequestId[];
   /** The events that led to the wrong value, and the event that shows it. */
   readonly events: readonly ToldEvent[];
+  /** In a long run, the events after this one do not show the changes of fields. Absent if all show them. */
+  readonly fieldsUpTo?: number;
   /** A search found the run. It has no clock, so the times of the events mean nothing. */
   readonly isSearched?: true;
   /** The failure was neither shrunk nor recorded: see `briefAboveEvents` of a test run. */

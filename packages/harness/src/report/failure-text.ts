@@ -1,5 +1,6 @@
 import { callLines } from './calls-text.ts';
 import { shortScript } from './long-script.ts';
+import { withRoles } from './node-names.ts';
 import { networkSentence, plannedFault } from './planned-fault.ts';
 import type { FailureReport } from './failure-report.ts';
 import { requestLines } from './played-case.ts';
@@ -90,9 +91,8 @@ function theCase(report: Omit<FailureReport, 'text'>): string[] {
   const notes = lost === undefined ? [] : [indent(lost, 4)];
   if (input !== undefined)
     return [smallest(input), ...input.told.map((line) => indent(line, 4)), ...notes];
-  if (counterexample === undefined) return [];
+  if (counterexample === undefined) return lost === undefined ? [] : [indent(lost)];
   const { scene, drawn } = counterexample;
-  const nodes = Object.entries(scene.nodes).map(([node, role]) => `${node} (${role})`);
   const planned = [
     ...listed('requests', drawn.operations.length, requests ?? requestLines(scene.operations)),
     ...(addedRequests.length === 0
@@ -102,7 +102,7 @@ function theCase(report: Omit<FailureReport, 'text'>): string[] {
   ];
   return [
     smallest(counterexample),
-    indent(`nodes: ${nodes.join(', ')}`, 4),
+    indent(`nodes: ${withRoles(scene.nodes)}`, 4),
     indent(`network: ${networkSentence(scene.network)}`, 4),
     ...(script === undefined ? planned : []),
     ...notes,
@@ -111,7 +111,7 @@ function theCase(report: Omit<FailureReport, 'text'>): string[] {
 
 function smallest({ run, seed, shrinks }: Counterexample | SmallestInput): string {
   return indent(
-    `The smallest case found (run ${run} with seed ${seed}, ${shrinks} steps of shrinking)`,
+    `The smallest case found (run ${run} with seed ${seed}, ${shrinks} ${shrinks === 1 ? 'step' : 'steps'} of shrinking)`,
   );
 }
 
@@ -134,7 +134,12 @@ function items(all: readonly string[]): string[] {
   return lines.map((line) => indent(`· ${line}`, 6));
 }
 
-function whatLedThere({ events, conclusion, isSearched }: Omit<FailureReport, 'text'>): string[] {
+function whatLedThere({
+  events,
+  conclusion,
+  isSearched,
+  fieldsUpTo,
+}: Omit<FailureReport, 'text'>): string[] {
   if (events.length === 0) return [];
   const times = events.map(({ atMs }) =>
     isSearched === true ? '' : `${Math.round(atMs * 10) / 10} ms  `,
@@ -150,8 +155,14 @@ function whatLedThere({ events, conclusion, isSearched }: Omit<FailureReport, 't
         4,
       ),
     ),
+    ...(fieldsUpTo === undefined ? [] : [indent(missingFields(fieldsUpTo), 4)]),
     ...(conclusion === undefined ? [] : ['', label('In short', conclusion)]),
   ];
+}
+
+function missingFields(after: number): string {
+  const events = after === 0 ? 'these events' : `the events after #${after}`;
+  return `The run is long, so ${events} do not show the changes of fields.`;
 }
 
 function markedCalls({ calls }: Omit<FailureReport, 'text'>): string[] {

@@ -4,8 +4,10 @@ import { brief, nameOf, type Trace, type TraceEvent } from '@netsplit/simulator'
 import { didNothing } from './did-nothing.ts';
 import { followersOf } from './followers.ts';
 import { type Asked, isGossip, isSignOfLife } from './heartbeats.ts';
+import { stoppedWords } from './lasting-faults.ts';
 import { lossOf } from './loss.ts';
 import { requestIn } from './named.ts';
+import { runningNodes } from './open-timers.ts';
 import { type Delivery, hasReplied, hasSent, isOfOneKind } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { afterLostMessage, afterLostReply, lastRepliesAmong } from './unrepeated-reply.ts';
@@ -64,11 +66,16 @@ export function ignored(asked: Asked, trace: Trace): Stall | undefined {
     };
   }
   if (passedOn !== undefined) {
+    const stopped = stoppedWords([passedOn], trace);
+    const elsewhere =
+      stopped === ''
+        ? ''
+        : `If ${last.node} cannot go on behind this fault and another node can, let ${asked.node} ask that one. `;
     return {
       at: passedOn,
       events: [asked, last],
-      conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and wrote to other nodes. ${since}`,
-      advice: `${last.node} has waited since #${passedOn.n}. Find the message that it lacks, or the reason why it does not see that it has all it needs. If it has given that work up, it must begin again with a copy.`,
+      conclusion: `${last.node} got ${asked.node}'s ${name} at #${passedOn.n} and wrote to other nodes. ${since}${stopped}`,
+      advice: `${elsewhere}${last.node} has waited since #${passedOn.n}. Find the message that it lacks, or the reason why it does not see that it has all it needs. If it has given that work up, it must begin again with a copy.`,
       needsGuide: true,
     };
   }
@@ -190,9 +197,12 @@ export function toTheDead(asked: Asked, trace: Trace): Stall | undefined {
   );
   const last = lost.at(-1);
   if (last === undefined || last.why !== 'down') return undefined;
+  if (runningNodes(trace).has(last.node)) return undefined;
   const first =
     lost[lost.findLastIndex(({ node, why }) => node !== last.node || why !== 'down') + 1];
-  const times = lost.filter(({ n }) => n >= (first?.n ?? 0)).length;
+  const times = lost.filter(
+    ({ n, message }) => n >= (first?.n ?? 0) && isOfOneKind(message, last.message),
+  ).length;
   const hasArrived = trace.events.some(
     (event) =>
       event.kind === 'message' &&

@@ -2,6 +2,7 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { listed } from './listed.ts';
+import { listedNodes } from './node-names.ts';
 
 /** A request or a fault. `Separation` describes partitions and cuts, and `StoppedClocks` the clocks that stand still. */
 export interface Step {
@@ -24,7 +25,7 @@ export function together(steps: readonly Step[]): readonly string[] {
     const times =
       names.length > different.length && names.length > 1 ? `, ${inAll}${names.length} times` : '';
     if (different.length === 0) return deed + times;
-    return `${listed(different)} ${different.length === 1 ? deed : plural(deed)}${times}`;
+    return `${listedNodes(different)} ${different.length === 1 ? deed : plural(deed)}${times}`;
   });
 }
 
@@ -53,7 +54,7 @@ export function linksWords(links: readonly Link[]): string {
   const areAll =
     links.every(([from, to]) => from !== to) && ways.length === nodes.length * (nodes.length - 1);
   if (!areAll) return `each of the links ${listed(ways)}`;
-  return `each link ${nodes.length === 2 ? 'between' : 'among'} ${listed(nodes)}`;
+  return `each link ${nodes.length === 2 ? 'between' : 'among'} ${listedNodes(nodes)}`;
 }
 
 function plural(deed: string): string {

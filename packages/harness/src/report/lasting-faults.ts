@@ -1,5 +1,5 @@
-import { type Fault, nameOf, type NodeId, type Trace } from '@netsplit/simulator';
-import { linksOf } from './separation.ts';
+import { type Fault, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { listedNodes } from './node-names.ts';
 
 /** The faults of the network that are in force at the end of a run. */
 export class LastingFaults {
@@ -20,9 +20,14 @@ export class LastingFaults {
     const isThisLink = (link: readonly NodeId[]): boolean => link[0] === from && link[1] === to;
     return [...this.#faults.values()].some((fault) => {
       switch (fault.kind) {
-        case 'partition':
+        case 'partition': {
+          const [one, other] = [from, to].map((node) =>
+            fault.groups.find((group) => group.includes(node)),
+          );
+          return one !== undefined && other !== undefined && one !== other;
+        }
         case 'cut':
-          return linksOf(fault).some(isThisLink);
+          return fault.links.some(isThisLink);
         case 'link':
           return fault.lossProbability === 1 && isThisLink([fault.from, fault.to]);
         case 'hold': {
@@ -41,4 +46,25 @@ export class LastingFaults {
       }
     });
   }
+}
+
+/** A further sentence with the receivers that some events of one node can no longer reach. Empty if there are none. */
+export function stoppedWords(events: readonly TraceEvent[], trace: Trace): string {
+  const faults = new LastingFaults(trace);
+  const latest = new Map(
+    events.flatMap(({ node, effects }) =>
+      effects.flatMap((effect) =>
+        effect.do === 'send' ? [[effect.to, { node, message: effect.message }] as const] : [],
+      ),
+    ),
+  );
+  const stopped = trace.header.nodes
+    .map(({ id }) => id)
+    .filter((to) => {
+      const sent = latest.get(to);
+      return sent !== undefined && faults.stop(sent.node, to, sent.message);
+    });
+  return stopped.length === 0
+    ? ''
+    : `. At the end, the network stops ${events[0]?.node}'s messages to ${listedNodes(stopped)}`;
 }

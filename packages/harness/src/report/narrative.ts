@@ -15,6 +15,7 @@ import { doubledWords } from './doubled-message.ts';
 import { endlessLoopIn } from './endless-loop.ts';
 import { errorCauseAt } from './error-cause.ts';
 import { lateCopyAt } from './late-copy.ts';
+import { isLostSend } from './loss.ts';
 import { nodesIn, numberedIn } from './named.ts';
 import { type IsOwnField, withOwnFields } from './own-fields.ts';
 import { isBeside, isQuestion } from './question.ts';
@@ -33,7 +34,7 @@ import { untouched } from './unanswered.ts';
 import { unexplainedStall } from './unexplained-stall.ts';
 import { withUnhandled } from './unhandled-story.ts';
 
-interface StoryOptions {
+export interface StoryOptions {
   /** The story of a random or searched run gets more events, and points out doubled messages. */
   readonly kind?: TestKind;
   /** The requests to leave out, because they only steer the test. */
@@ -63,7 +64,7 @@ const ENTRY_CHANGES = 5;
  * If there is room, includes faults and lost messages between these events: a lost answer does not cause a retry, but explains it.
  */
 export function storyOf(
-  text: string,
+  recording: string | Trace,
   violation: Violation,
   {
     kind = 'example',
@@ -74,7 +75,7 @@ export function storyOf(
     ownRoles = {},
   }: StoryOptions = {},
 ): Story {
-  const { trace } = readTrace(text);
+  const trace = typeof recording === 'string' ? readTrace(recording).trace : recording;
   if (trace === undefined) return { events: [], printed: [], script: [] };
   const story = withUnhandled(storyIn(trace, violation), trace, violation, ownRoles);
   const isTold = ({ n }: ToldEvent): boolean => {
@@ -348,8 +349,7 @@ function lastLossAt({ n, node }: TraceEvent, trace: Trace): readonly TraceEvent[
     const event = trace.eventAt(at);
     if (event === undefined || event.kind === 'drop' || event.kind === 'fault') continue;
     const isLost = event.effects.some(
-      (effect) =>
-        effect.do === 'send' && effect.lost === true && (event.node === node || effect.to === node),
+      (effect) => isLostSend(effect) && (event.node === node || effect.to === node),
     );
     if (isLost) return [event];
     if (event.node === node) own += 1;

@@ -9,6 +9,7 @@ import {
   type FaultOf,
   type NetworkConditions,
 } from '@netsplit/simulator';
+import { joinedNodes } from './node-names.ts';
 
 /** A fault as one readable line: `at 15 ms the network splits into {c1} and {s1}, for 200 ms`. */
 export function plannedFault(fault: Fault): string {
@@ -61,7 +62,7 @@ function rounded(ms: number): number {
 }
 
 function group(nodes: readonly string[]): string {
-  return `{${nodes.join(', ')}}`;
+  return `{${joinedNodes(nodes, ', ')}}`;
 }
 
 function lasting({ forMs }: { readonly forMs?: number }, until = 'it heals'): string {

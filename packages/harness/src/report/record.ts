@@ -8,12 +8,13 @@ import {
   type TraceViolation,
 } from '@netsplit/simulator';
 import { TraceFile, TraceFileError } from '@netsplit/simulator/file';
+import type { Violation } from '../contract/violation.ts';
 import type { BrokenProperty, PlayedCluster } from '../property/exploration.ts';
 import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { ClusterRecorder } from '../cluster/cluster-place.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
-import type { LabFailure } from '../testing/lab-failure.ts';
+import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
 import { steeringRequests } from './steering.ts';
@@ -57,8 +58,12 @@ export interface RecordedFailure {
   readonly operations: readonly Operation[];
   /** Those of the requests that only steer the test. */
   readonly steering: ReadonlySet<RequestId>;
-  /** False if the second run did not fail in the same way: the code is not deterministic. */
+  /** False if the second run did not fail in the same way. */
   readonly repeated: boolean;
+  /** The violation of the second run, if it failed. */
+  readonly violation?: Violation;
+  /** Only for a trace without states: runs the test again up to an event, and returns that trace, with states. */
+  readonly recordStart?: (events: number) => Promise<string>;
 }
 
 /**
@@ -95,11 +100,24 @@ export async function recordFailure(
   const { name, codeHash, lab, picture } = subject;
   const text = new TraceText();
   const { kind, event = 0, noticedAt = event } = failure.violation;
-  const withState = noticedAt <= (MORE_EVENTS_WITH_STATE[kind] ?? MOST_EVENTS_WITH_STATE);
-  const recorder: ClusterRecorder = (cluster) =>
-    cluster === ordinal
-      ? new TraceWriter(text, { lab, subject: name, codeHash, origin, picture }, { withState })
-      : undefined;
+  const isShort = noticedAt <= (MORE_EVENTS_WITH_STATE[kind] ?? MOST_EVENTS_WITH_STATE);
+  const recorderTo =
+    (sink: TraceText, withState: boolean): ClusterRecorder =>
+    (cluster) =>
+      cluster === ordinal
+        ? new TraceWriter(sink, { lab, subject: name, codeHash, origin, picture }, { withState })
+        : undefined;
+  const run = { seed, runs: 1, case: scene, maxEvents, states };
+  const recordStart = async (events: number): Promise<string> => {
+    const start = new TraceText();
+    const cluster: Subject['cluster'] = (spec, place) =>
+      subject.cluster(place?.ordinal === ordinal ? { ...spec, maxEvents: events } : spec, place);
+    // The limit ends the run with a failure.
+    await test
+      .run({ ...subject, cluster }, { ...run, recorder: recorderTo(start, true) })
+      .catch(() => undefined);
+    return start.toString();
+  };
   const clusters: Cluster[] = [];
   const watched: Subject = {
     ...subject,
@@ -111,7 +129,7 @@ export async function recordFailure(
   };
   let again: unknown;
   try {
-    await test.run(watched, { seed, runs: 1, case: scene, maxEvents, states, recorder });
+    await test.run(watched, { ...run, recorder: recorderTo(text, isShort) });
   } catch (thrown) {
     again = thrown;
   }
@@ -123,6 +141,8 @@ export async function recordFailure(
     operations: failed?.operations ?? [],
     steering: played && failed ? steeringRequests(played, failed) : new Set(),
     repeated: again instanceof Error && again.message === failure.message,
+    ...(again instanceof LabFailure && { violation: again.violation }),
+    ...(!isShort && { recordStart }),
   };
 }
 

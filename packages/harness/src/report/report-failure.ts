@@ -8,12 +8,12 @@ import type { FailureReport } from './failure-report.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { adviceFor } from './advice.ts';
 import { againCommand, replayCommand } from './commands.ts';
-import { storyOf } from './narrative.ts';
 import { ownFieldsOf, ownRolesOf } from './own-fields.ts';
 import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
+import { recordedStory } from './recorded-story.ts';
 import { searchedStory } from './searched-story.ts';
-import { runAgain } from './second-run.ts';
+import { notRepeated, runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import type { Story } from './story.ts';
 import { ruleOf } from '../contract/violation.ts';
@@ -58,7 +58,7 @@ export async function reportFailure(
   const timed =
     recorded === undefined
       ? NO_STORY
-      : storyOf(recorded.text, violation, {
+      : await recordedStory(recorded, violation, {
           kind: test.kind,
           steering: recorded.steering,
           disturbed: walk?.events,
@@ -69,7 +69,7 @@ export async function reportFailure(
         });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
   const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
-  const { events, printed, conclusion } = story;
+  const { events, printed, conclusion, fieldsUpTo } = story;
   const report = {
     test: failure.test,
     violation: { ...violation, ...(story.at !== undefined && { event: story.at }) },
@@ -84,12 +84,13 @@ export async function reportFailure(
       : recorded && playedCase(counterexample.scene, recorded, story)),
     ...(steering.length > 0 && { steering }),
     events,
+    ...(fieldsUpTo !== undefined && { fieldsUpTo }),
     ...(isSearched && { isSearched }),
     ...(isBrief && { isBrief }),
     printed,
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
-    lost: recorded?.repeated === false ? NOT_REPEATED : undefined,
+    lost: recorded && notRepeated(recorded, failure.violation),
     advice: afterFlaw(flaw, adviceFor(failure, test, subject, story)),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
@@ -149,9 +150,6 @@ function reworded(
 }
 
 const NO_STORY: Story = { events: [], printed: [], script: [] };
-
-const NOT_REPEATED =
-  'The failure did not reproduce with the same seed: the code depends on something outside the simulation';
 
 function keep(
   text: string,

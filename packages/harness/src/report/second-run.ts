@@ -35,3 +35,22 @@ export async function runAgain(
   }
   return { recorded, violation: { ...violation, ...count.endlessLoop() } };
 }
+
+/** Says that the recorded run did not fail as the first one did. Undefined if it did. */
+export function notRepeated(
+  { repeated, violation }: RecordedFailure,
+  first: Violation,
+): string | undefined {
+  if (repeated || (isHang(first) && isHang(violation))) return undefined;
+  const said = 'The failure did not reproduce with the same seed';
+  // A recorded run is slower, and checks the fields after each event. So deterministic code may end in these ways, too.
+  const isStopped =
+    violation?.kind === 'code' ||
+    (violation?.kind === 'runaway' && violation.limit === 'wall time');
+  if (isStopped)
+    return `${said}. The events below are of a second run, which ended like this: ${violation.sentence}`;
+  const why = isHang(first)
+    ? 'the handler returned in time, so it may only be slow'
+    : 'the code depends on something outside the simulation';
+  return `${said}: ${why}. The events below are of a second run`;
+}

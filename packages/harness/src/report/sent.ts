@@ -21,3 +21,7 @@ export function isOfOneKind(one: unknown, other: unknown): boolean {
   const names = [nameOf(one), nameOf(other)];
   return names[0] === names[1] || names.every((name) => name.startsWith('{'));
 }
+
+export function messagesOf({ effects }: TraceEvent): readonly unknown[] {
+  return effects.flatMap((effect) => (effect.do === 'send' ? [effect.message] : []));
+}

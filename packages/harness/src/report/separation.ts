@@ -1,5 +1,5 @@
 import type { Fault, NodeId, Trace, TraceEvent } from '@netsplit/simulator';
-import { listed } from './listed.ts';
+import { listedNodes } from './node-names.ts';
 
 type Link = readonly [from: NodeId, to: NodeId];
 
@@ -80,9 +80,7 @@ export class Separation {
 }
 
 /** The directions that a fault blocks. */
-export function linksOf(
-  fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>,
-): readonly Link[] {
+function linksOf(fault: Extract<Fault, { readonly kind: 'partition' | 'cut' }>): readonly Link[] {
   if (fault.kind === 'cut') return fault.links;
   return fault.groups.flatMap((group, index) =>
     fault.groups.flatMap((other, at) =>
@@ -114,13 +112,13 @@ function cutWords(
   );
   const oneWay = sidesOf(nodes, (from, to) => isLeft(from, to) && !isCut(to, from));
   return [
-    ...(apart.length === 0 ? [] : [`all links between ${listed(apart)} are cut`]),
+    ...(apart.length === 0 ? [] : [`all links between ${listedNodes(apart)} are cut`]),
     ...bothWays.map(({ from, to }) =>
       from.length + to.length === 2
-        ? `all links between ${listed([...from, ...to])} are cut`
-        : `${listed(from)} ${from.length === 1 ? 'is' : 'are'} cut off from ${listed(to)}`,
+        ? `all links between ${listedNodes([...from, ...to])} are cut`
+        : `${listedNodes(from)} ${from.length === 1 ? 'is' : 'are'} cut off from ${listedNodes(to)}`,
     ),
-    ...oneWay.map(({ from, to }) => `nothing gets from ${listed(from)} to ${listed(to)}`),
+    ...oneWay.map(({ from, to }) => `nothing gets from ${listedNodes(from)} to ${listedNodes(to)}`),
   ];
 }
 
@@ -146,7 +144,7 @@ function openWords(nodes: readonly NodeId[], isCut: (from: NodeId, to: NodeId) =
     const oneWay = open.filter((to) => isCut(to, from));
     return [
       ...both.map((to) => `between ${from} and ${to}`),
-      ...(oneWay.length === 0 ? [] : [`from ${from} to ${listed(oneWay)}`]),
+      ...(oneWay.length === 0 ? [] : [`from ${from} to ${listedNodes(oneWay)}`]),
     ];
   });
   const last = clauses.pop();
@@ -160,7 +158,7 @@ function groupWords(groups: readonly (readonly NodeId[])[]): string {
   const shown = bySize.length === 2 && bySize[0]?.length === 1 ? bySize.slice(0, 1) : bySize;
   return shown
     .map(([first = '', ...others]) =>
-      others.length === 0 ? `${first} alone` : `${first} with ${listed(others)}`,
+      others.length === 0 ? `${first} alone` : `${first} with ${listedNodes(others)}`,
     )
     .join(', ');
 }

@@ -1,4 +1,5 @@
 import { changesOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
+import { isLostSend } from './loss.ts';
 import { holds } from './values.ts';
 
 /** How many earlier events are searched for a change. */
@@ -50,11 +51,7 @@ export function lossesOf(sentence: string, end: TraceEvent, trace: Trace): reado
       event.kind === 'drop'
         ? event.node === end.node && holds(event.message, text)
         : event.effects.some(
-            (effect) =>
-              effect.do === 'send' &&
-              effect.to === end.node &&
-              effect.lost === true &&
-              holds(effect.message, text),
+            (effect) => isLostSend(effect) && effect.to === end.node && holds(effect.message, text),
           ),
     );
     return lost === undefined ? [] : [lost];

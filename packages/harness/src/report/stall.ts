@@ -2,6 +2,7 @@ import type { NodeId, RequestId, Trace, TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
 import { leftOver } from './left-over.ts';
 import { listed } from './listed.ts';
+import { listedNodes } from './node-names.ts';
 import { openTimers, runningNodes } from './open-timers.ts';
 import { isQuestion } from './question.ts';
 import { roleIn } from './role.ts';
@@ -70,7 +71,7 @@ function neverBegun(trace: Trace): Stall | undefined {
   return {
     at: first,
     events: [],
-    conclusion: `${listed(nodes)} did nothing after ${their} start: ${they} sent no message and set no timer`,
+    conclusion: `${listedNodes(nodes)} did nothing after ${their} start: ${they} sent no message and set no timer`,
     advice: 'Let onStart set a timer or send a message. Otherwise no other handler is ever called.',
     needsGuide: true,
   };

@@ -1,7 +1,7 @@
 import { brief, nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { type Asked, beatsSinceBefore } from './heartbeats.ts';
-import { listed } from './listed.ts';
 import { nodesIn } from './named.ts';
+import { listedNodes } from './node-names.ts';
 import { runningNodes } from './open-timers.ts';
 import { type Delivery, replyOf } from './sent.ts';
 import { isShown } from './shown.ts';
@@ -45,7 +45,7 @@ export function standstillOf(
   const lacks =
     done.size === 0 || behind.length === named.length
       ? ''
-      : `${listed(behind)} ${behind.length === 1 ? 'has' : 'have'} not done this, unlike ${listed(ahead)}. `;
+      : `${listedNodes(behind)} ${behind.length === 1 ? 'has' : 'have'} not done this, unlike ${listedNodes(ahead)}. `;
   const name = nameOf(last.message);
   const sent = isSame(first.message, last.message)
     ? `the same ${name} ${count} times`

@@ -2,6 +2,7 @@
 
 import { sentence, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { lostWriteWords } from './lost-writes.ts';
+import { joinedNodes } from './node-names.ts';
 import { printedIn, type PrintedLine } from './printed.ts';
 import { networkOf, scriptOf } from './script.ts';
 import { speaksOfTimers } from './spoken.ts';
@@ -29,6 +30,8 @@ export interface Story {
   readonly advice?: string;
   /** The events do not show what the code has to do: it did nothing at all, or a node waits for an unknown reason. */
   readonly needsGuide?: true;
+  /** Later events of the story were recorded without the changes of fields. Absent if all have them. */
+  readonly fieldsUpTo?: number;
   /** The event to look at first, if it is not the violation's own. */
   readonly at?: number;
 }
@@ -50,8 +53,18 @@ export function toldEvent(event: TraceEvent, trace: Trace, said = ''): ToldEvent
   return {
     n: event.n,
     atMs: event.t / 1000,
-    sentence: sentence(event, trace) + timers + lostWriteWords(event, trace),
+    sentence: withShortGroups(event, trace) + timers + lostWriteWords(event, trace),
   };
+}
+
+/** The sentence of an event. Of a partition, it names large groups in few words. */
+function withShortGroups(event: TraceEvent, trace: Trace): string {
+  const fault = trace.faultOf(event);
+  const groups = fault?.kind === 'partition' ? fault.groups : [];
+  return groups.reduce(
+    (words, group) => words.replace(group.join(' '), () => joinedNodes(group, ' ')),
+    sentence(event, trace),
+  );
 }
 
 /** The same events, each with the timers that it set. */

@@ -1,5 +1,6 @@
 import { nameOf, type NodeId, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Asked } from './heartbeats.ts';
+import { stoppedWords } from './lasting-faults.ts';
 import { listed } from './listed.ts';
 
 /** More nodes than this are counted instead of named. */
@@ -18,14 +19,16 @@ export function trafficSince(
   if (last === undefined) {
     const sent = sends.length === 1 ? '1 message' : `${sends.length} messages, all`;
     const receivers = namesOf(sends.map(({ to }) => to));
-    return { said: `Since then it has sent ${sent} to ${receivers}, and has got none` };
+    return {
+      said: `Since then it has sent ${sent} to ${receivers}, and has got none${stoppedWords(own, trace)}`,
+    };
   }
   const name = nameOf(last.message);
   const areAlike = heard.length > 1 && heard.every(({ message }) => nameOf(message) === name);
   const said = areAlike
     ? `It has got ${heard.length} messages since, all ${name}, from ${namesOf(heard.map(({ from }) => from))}. The last one came from ${last.from} (#${last.n})`
     : `The last message that it got was ${name} from ${last.from} (#${last.n})`;
-  return { said, event: last };
+  return { said: said + stoppedWords(own, trace), event: last };
 }
 
 function namesOf(nodes: readonly NodeId[]): string {

@@ -11,7 +11,7 @@ import type { NodeTimers } from './open-timers.ts';
 import { overwrittenId } from './overwritten-id.ts';
 import { postponedTimer } from './postponed-timer.ts';
 import { afterRestart } from './restarted.ts';
-import { hasSent } from './sent.ts';
+import { hasSent, messagesOf } from './sent.ts';
 import type { Stall } from './stall-explanation.ts';
 import { holds, isSame } from './values.ts';
 
@@ -184,12 +184,16 @@ function withoutOwnTimer(
     ({ kind, cause }) => kind === 'message' && cause[0] === asked.n,
   );
   const lost = lossOf(asked, trace) ?? (arrival && lossOf(arrival, trace));
-  const attempts = own.filter(({ effects }) =>
-    effects.some(
-      (effect) =>
-        effect.do === 'send' && (holds(effect.message, request) || holds(effect.message, id)),
-    ),
-  );
+  // A later request may ask for the same. Its own message is no attempt at this one.
+  const ofEquals = own
+    .filter((event) => event.kind === 'request' && isSame(event.request, request))
+    .map(messagesOf)
+    .flatMap((messages) => (messages.length === messagesOf(asked).length ? messages : []))
+    .filter((message) => !messagesOf(asked).some((first) => isSame(first, message)));
+  const isAttempt = (message: unknown): boolean =>
+    holds(message, id) ||
+    (holds(message, request) && !ofEquals.some((other) => isSame(other, message)));
+  const attempts = own.filter((event) => messagesOf(event).some(isAttempt));
   if (lost === undefined || attempts.length !== 1 || attempts[0] !== asked) return undefined;
   const names = timersSetIn(asked);
   for (const other of own) {

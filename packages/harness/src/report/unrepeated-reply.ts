@@ -47,6 +47,14 @@ export function afterLostReply(
   }
   // The first copy itself may make the node remove the reply.
   const forgot = forgottenBetween(answered, last, trace);
+  if (forgot?.event.kind === 'start' && forgot.event.n <= firstCopy.n) {
+    return {
+      at: last,
+      events: [...events, forgot.event],
+      conclusion: `${lost} At #${forgot.event.n}, it restarted. ${since}`,
+      advice: `${MAY_BE_LOST} Let ${node} send its reply again, also after a restart. If it needs a field for that, it has to write and sync the value, and read it in onStart.`,
+    };
+  }
   if (forgot !== undefined && forgot.event.n <= firstCopy.n) {
     return {
       at: last,
