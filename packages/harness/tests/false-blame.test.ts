@@ -192,3 +192,12 @@ test.each([
   expect(report?.script?.[0]).toContain(step);
   expect(report?.events[0]?.sentence).toContain(event);
 });
+
+test('a long script keeps a crash in its middle', async () => {
+  const report = await reportOf({}, (cluster) => {
+    for (let atMs = 0; atMs < 50; atMs++) cluster.request('s2', `word${atMs}`, { atMs });
+    cluster.inject({ kind: 'crash', atMs: 25, node: 's1' });
+    return awaitAnswer(cluster);
+  });
+  expect(report?.text).toMatch(/more steps\n +· at 25 ms s1 crashes\n.*more steps/);
+});

@@ -5,6 +5,7 @@ const FIRST_STEPS = 14;
 const LAST_STEPS = 14;
 /** Fewer steps than this are not worth a gap. */
 const FEWEST_HIDDEN = 5;
+const MOST_FAULTS = 4;
 
 /** The key of a step that is one request: `k7` in `n1 is asked put(key k7, value a)`. */
 const KEY = / asked \w+\(key ([\w-]+)[,)]/;
@@ -15,7 +16,25 @@ export function shortScript(script: readonly string[], sentence: string): readon
   const steps = withoutOtherKeys(script, new Set(sentence.match(/[\w-]+/g)));
   const hidden = hiddenOf(steps);
   if (hidden < FEWEST_HIDDEN) return steps;
-  return [...steps.slice(0, FIRST_STEPS), `… ${hidden} more steps`, ...steps.slice(-LAST_STEPS)];
+  return [
+    ...steps.slice(0, FIRST_STEPS),
+    ...withGaps(steps.slice(FIRST_STEPS, -LAST_STEPS)),
+    ...steps.slice(-LAST_STEPS),
+  ];
+}
+
+/** Counts steps instead of listing them. A few faults stay: without its healing, a cut would seem to last. */
+function withGaps(steps: readonly string[]): readonly string[] {
+  const gap = (from: number, to: number): readonly string[] =>
+    to - from < 2 ? steps.slice(from, to) : [`… ${to - from} more steps`];
+  const faults = [...steps.entries()].filter(([, step]) => !/ (?:is|are) asked /.test(step));
+  const lines: string[] = [];
+  let next = 0;
+  for (const [at, fault] of faults.length > MOST_FAULTS ? [] : faults) {
+    lines.push(...gap(next, at), fault);
+    next = at + 1;
+  }
+  return [...lines, ...gap(next, steps.length)];
 }
 
 function hiddenOf({ length }: readonly string[]): number {
