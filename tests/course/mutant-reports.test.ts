@@ -264,7 +264,13 @@ it.each([
     'A1',
     /It has sent no message since\. p1's timer retry has fired/,
   ],
-  ['client.ts', 'this.tryAnother();', ';', 'B2', /sent \d+ messages, all to r1, and has got none$/],
+  [
+    'client.ts',
+    'this.tryAnother();',
+    ';',
+    'B2',
+    /sent \d+ messages, all to r1, and has got none\. .* stops c2.s messages to r1$/,
+  ],
   ['proposer.ts', 'this.acceptances.add(from);', '', 'F12', /got was Accepted from a1/],
 ])('a stall without a cause tells the traffic of the waiting node: %s', async (...row) => {
   const [file, was, now, id, said] = row;
