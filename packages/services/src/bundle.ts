@@ -1,7 +1,7 @@
 import { build, type BuildFailure, type Plugin, transform } from 'esbuild';
 import { builtinModules } from 'node:module';
 import { basename, dirname, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { fileNames } from './file-names.ts';
 
 /** The code of a service and all that it imports, as one script. */
 export interface Bundle {
@@ -45,13 +45,7 @@ export async function bundleService(file: string, names: readonly string[]): Pro
       platform: 'node',
       sourcemap: 'inline',
       outfile: `${path}.bundle.js`,
-      define: {
-        'import.meta.url': JSON.stringify(pathToFileURL(path).href),
-        'import.meta.filename': JSON.stringify(path),
-        'import.meta.dirname': JSON.stringify(dirname(path)),
-        'import.meta.main': 'true',
-      },
-      plugins: [builtins],
+      plugins: [builtins, fileNames(path)],
     });
     const bundled = outputFiles[0]?.text ?? '';
     const end = bundled.lastIndexOf('//# sourceMappingURL=');
@@ -77,12 +71,14 @@ export async function bundleService(file: string, names: readonly string[]): Pro
   }
 }
 
-/** Corrects two places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
+/** Corrects three places in which esbuild's generators differ from async functions. No line moves, so the source map holds. */
 function corrected(code: string): string {
   return (
     code
       // After a `break`, an `await` in a generator's `finally` would skip the rest of that block.
       .replace(/(resume\d*\(k\d* === "return")( \? k\d* : "next", (v\d*)\[1\])/, '$1 && $3[1]$2')
+      // Calls of `next` share three variables, so a third call would resume a generator that still waits.
+      .replace(/\((k\d*)(, call\d*, wait\d*, clear\d*)\)( => it\d*\[\1\] = \(x\d*)\)/, '($1)$3$2)')
       // A `for await` in an outer loop would throw the error of an earlier round again.
       .replaceAll(
         /, (more\d*), (temp\d*), (error\d*); \1 = !/g,

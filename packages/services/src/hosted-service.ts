@@ -1,5 +1,6 @@
 import type { HostedNode, NodeContext } from '@netsplit/simulator';
 import { jobs } from './world/jobs.ts';
+import type { Launch } from './world/process.ts';
 import { refusals } from './world/promise.ts';
 import { World } from './world/world.ts';
 
@@ -16,10 +17,10 @@ export class HostedService implements HostedNode {
   readonly #context: NodeContext;
   readonly #refusals = new Set<string>();
 
-  constructor(main: Main, context: NodeContext, env: Readonly<Record<string, string>>) {
+  constructor(main: Main, context: NodeContext, launch: Launch) {
     this.#main = main;
     this.#context = context;
-    this.#world = new World(context, env);
+    this.#world = new World(context, launch);
   }
 
   get fields(): Readonly<Record<string, unknown>> {

@@ -43,14 +43,15 @@ export interface Service {
 export async function loadService(file: string, options: ServiceOptions = {}): Promise<Service> {
   const { env = () => ({}) } = options;
   const { script, map } = await bundleService(file, GLOBAL_NAMES);
-  const filename = `${resolve(file)}.bundle.js`;
+  const path = resolve(file);
+  const filename = `${path}.bundle.js`;
   const main = new Script(script, { filename }).runInThisContext() as Main;
   let sourceMap: SourceMap | undefined;
   return {
     codeHash: createHash('sha256').update(script).digest('hex').slice(0, 16),
     create: (context) => {
       const { id, peers } = context;
-      return new HostedService(main, context, env({ id, peers }));
+      return new HostedService(main, context, { path, env: env({ id, peers }) });
     },
     placeOf: (error) => {
       sourceMap ??= new SourceMap(JSON.parse(map) as SourceMapPayload);

@@ -31,3 +31,28 @@ test.each([
 test('nothing catches process.exit', async () => {
   await expect(resultOf('process.exit(1);')).rejects.toThrow('process.exit(1)');
 });
+
+test.each([
+  'require.main === module',
+  'import.meta.main',
+  'process.argv[1] === fileURLToPath(import.meta.url)',
+  'process.argv[1] === __filename',
+])('only the main file passes the check %s', async (check) => {
+  const file = (name: string) => `#!/usr/bin/env node
+    import { here } from '@netsplit/services/here';
+    import { fileURLToPath } from 'node:url';
+    if (${check}) here.output('said', '${name}');`;
+  const service = await serviceOf(
+    `${file('main')} import './tool.ts';`,
+    {},
+    { 'tool.ts': file('tool') },
+  );
+  const { simulation, said } = running(service, { count: 1 });
+  simulation.runFor(1);
+  expect(said()).toEqual(['main']);
+});
+
+test('performance.now() is never 0, which caches take for a missing time', async () => {
+  const service = await serviceOf(`if (!performance.now()) throw new Error('no time');`);
+  expect(() => running(service).simulation.runFor(1)).not.toThrow();
+});

@@ -5,12 +5,17 @@ import { onTestFinished } from 'vitest';
 import { type Act, Simulation, type SimulationOptions } from '@netsplit/simulator';
 import { loadService, type Service, type ServiceOptions } from '../src/index.ts';
 
-/** A service whose code is `text`, in a file of its own. */
-export function serviceOf(text: string, options?: ServiceOptions): Promise<Service> {
+/** A service whose code is `text`, in a file of its own. `others` are the files beside it. */
+export function serviceOf(
+  text: string,
+  options?: ServiceOptions,
+  others: Readonly<Record<string, string>> = {},
+): Promise<Service> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit service é-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'service.ts');
   writeFileSync(file, text);
+  for (const [name, code] of Object.entries(others)) writeFileSync(join(folder, name), code);
   return loadService(file, options);
 }
 

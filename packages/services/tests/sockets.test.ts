@@ -150,3 +150,21 @@ test('a client’s headers arrive in lower case, and it learns of a destroyed co
   expect(ask('n1', { path: '/', headers: { Key: 'a' } })).toEqual({ status: 200, body: 'a' });
   expect(ask('n1', { path: '/' })).toEqual({ status: 0, body: 'ECONNRESET' });
 });
+
+test('a late refusal does not break a connection that has opened', async () => {
+  const service = await serviceOf(`
+    import net from 'node:net';
+    import { here } from '@netsplit/services/here';
+    if (here.id === 'n1') setTimeout(() => net.createServer().listen(7000), 300);
+    else {
+      const socket = net.connect(7000, 'n1').on('error', () => {});
+      socket.on('connect', () => socket.on('error', ({ code }) => here.output('said', code)));
+    }
+  `);
+  const network = { delayMs: { kind: 'uniform', minMs: 1, maxMs: 600 } } as const;
+  for (let seed = 1; seed <= 20; seed += 1) {
+    const { simulation, said } = running(service, { seed, network });
+    simulation.runFor(3000);
+    expect(said()).toEqual([]);
+  }
+});

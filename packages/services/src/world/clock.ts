@@ -24,5 +24,11 @@ export function dateOn(now: () => number): DateConstructor {
 
 /** `performance`, of which only the clock works. */
 export function performanceOn(now: () => number) {
-  return { now, timeOrigin: BEGIN_MS, mark: () => {}, measure: () => {} };
+  // It is never 0 in Node.js, and an entry that lru-cache stores at 0 never expires.
+  return {
+    now: () => now() || Number.MIN_VALUE,
+    timeOrigin: BEGIN_MS,
+    mark: () => {},
+    measure: () => {},
+  };
 }

@@ -39,6 +39,8 @@ export interface Wire {
 export interface ConnectionListener {
   opened?(): void;
   part(part: unknown): void;
+  /** All parts of a packet have been passed on. */
+  arrived?(): void;
   /** The other side will send no more parts. */
   ended(): void;
   broken(error: Error): void;
@@ -116,6 +118,8 @@ export class Connection {
 
   receive(packet: Packet): void {
     const { run, parts = [], from = 0, got = 0, reset, port } = packet;
+    // A late answer to an earlier attempt. ECONNREFUSED would promise that nothing has arrived.
+    if (reset === 'refused' && this.#run !== undefined) return;
     if (reset !== undefined) {
       const what = reset === 'refused' ? `connect to ${this.peer}:${this.#port}` : 'read';
       return this.breakOff(reset === 'refused' ? 'ECONNREFUSED' : 'ECONNRESET', what);
@@ -135,6 +139,7 @@ export class Connection {
     for (const [at, part] of parts.entries()) {
       if (from + at >= this.#got) this.#early.set(from + at, part);
     }
+    const gotBefore = this.#got;
     while (this.#early.has(this.#got) && !this.#isOver) {
       const part = this.#early.get(this.#got);
       this.#early.delete(this.#got++);
@@ -144,6 +149,7 @@ export class Connection {
         this.#listener?.ended();
       }
     }
+    if (this.#got > gotBefore) this.#listener?.arrived?.();
     this.#endIfDone();
   }
 

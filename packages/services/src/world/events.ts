@@ -8,6 +8,7 @@ type Source = EventEmitter | EventTarget;
 /** `node:events` with the promises of the simulation. The module is the class itself. */
 export const eventsModule: typeof events = new Proxy(events, {
   get(target, member): unknown {
+    if (member === 'EventEmitter') return eventsModule;
     if (member === 'once') return once;
     return member === 'on' ? on : Reflect.get(target, member);
   },

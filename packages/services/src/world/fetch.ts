@@ -1,5 +1,6 @@
 import { STATUS_CODES } from 'node:http';
 import { bodyOf, bytesOf } from './body.ts';
+import { codedError } from './coded-error.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import type { HttpClient } from './http-client.ts';
 import { headersOf } from './http-message.ts';
@@ -16,8 +17,14 @@ class Response {
   readonly type = 'basic';
   bodyUsed = false;
   readonly #message: HttpResponse;
+  readonly #signal: FetchOptions['signal'];
 
-  constructor(url: string, message: HttpResponse, redirected: boolean) {
+  constructor(
+    url: string,
+    message: HttpResponse,
+    redirected: boolean,
+    signal: FetchOptions['signal'],
+  ) {
     const { status, headers } = message;
     this.url = url;
     this.status = status;
@@ -25,6 +32,7 @@ class Response {
     this.statusText = STATUS_CODES[status] ?? '';
     this.redirected = redirected;
     this.#message = message;
+    this.#signal = signal;
   }
 
   get ok(): boolean {
@@ -39,13 +47,16 @@ class Response {
     const readers = ['getReader', 'pipeThrough', 'pipeTo', 'tee', 'values', Symbol.asyncIterator];
     return {
       ...Object.fromEntries(readers.map((name) => [name, refuse] as const)),
-      cancel: () => this.#read(() => {}),
+      cancel: () =>
+        SimulatedPromise.try(() => {
+          this.bodyUsed = true;
+        }),
     };
   }
 
   clone(): Response {
     if (this.bodyUsed) throw new TypeError('Response.clone: Body has already been consumed.');
-    return new Response(this.url, this.#message, this.redirected);
+    return new Response(this.url, this.#message, this.redirected, this.#signal);
   }
 
   text(): SimulatedPromise<string> {
@@ -67,6 +78,8 @@ class Response {
   #read<T>(as: (bytes: Buffer) => T): SimulatedPromise<T> {
     return new SimulatedPromise<T>((resolve) => {
       if (this.bodyUsed) throw new TypeError('Body is unusable: Body has already been read');
+      if (this.#signal?.aborted === true)
+        throw new DOMException('The operation was aborted.', 'AbortError');
       this.bodyUsed = true;
       resolve(as(bytesOf(this.#message.body)));
     });
@@ -81,15 +94,17 @@ export interface FetchOptions {
   readonly signal?: AbortSignal | null;
 }
 
-type Fetch = (target: string | URL, options?: FetchOptions) => SimulatedPromise<object>;
+type Fetch = (target: string | URL | Request, options?: FetchOptions) => SimulatedPromise<object>;
 
 const REDIRECTS = new Set([301, 302, 303, 307, 308]);
 const MOST_REDIRECTS = 20;
 
 /** `fetch` between the services of the cluster. */
 export function fetchOver(client: HttpClient): Fetch {
-  return (target: string | URL, options: FetchOptions = {}): SimulatedPromise<Response> =>
+  return (target, given): SimulatedPromise<Response> =>
     new SimulatedPromise((resolve, reject) => {
+      const options =
+        target instanceof Request ? { ...optionsOf(target), ...given } : (given ?? {});
       const { signal, redirect = 'follow' } = options;
       if (signal?.aborted === true) throw signal.reason;
       let giveUp: () => void;
@@ -106,7 +121,7 @@ export function fetchOver(client: HttpClient): Fetch {
           const location = response.headers?.['location'];
           if (!REDIRECTS.has(response.status) || location === undefined || redirect === 'manual') {
             signal?.removeEventListener('abort', abort);
-            resolve(new Response(url.href, response, redirects > 0));
+            resolve(new Response(url.href, response, redirects > 0, signal));
           } else if (redirect === 'error') fail(new Error('unexpected redirect'));
           else if (redirects === MOST_REDIRECTS) fail(new Error('redirect count exceeded'));
           else if (!URL.canParse(location, url.href)) fail(new TypeError('Invalid URL'));
@@ -120,25 +135,44 @@ export function fetchOver(client: HttpClient): Fetch {
           }
         };
         const request = { ...content, path: `${url.pathname}${url.search}` };
-        giveUp = client.ask(url, request, { response: take, error: fail });
+        const closed = () => fail(codedError('UND_ERR_SOCKET', 'other side closed'));
+        giveUp = client.ask(url, request, { response: take, error: fail, closed });
       };
-      ask(new URL(target), contentOf(options), 0);
+      ask(new URL(target instanceof Request ? target.url : target), contentOf(options), 0);
       signal?.addEventListener('abort', abort, { once: true });
     });
 }
 
 type Content = Omit<HttpRequest, 'path'>;
 
+function optionsOf({ method, headers, body, redirect, signal }: Request): FetchOptions {
+  return { method, headers, body, redirect, signal };
+}
+
 function contentOf({ method: given = 'GET', headers, body }: FetchOptions): Content {
   const method = given.toUpperCase();
   const { host: _, ...own } = headersOf(headers);
+  // Only for its errors: Node.js refuses some characters.
+  if (headers !== undefined) void new Headers(own);
   if (body === undefined || body === null) return { method, headers: own };
   if (method === 'GET' || method === 'HEAD')
     throw new TypeError('Request with GET/HEAD method cannot have body.');
-  if (!isComplete(body))
+  if (isStreamed(body))
     throw new NotSimulated('a body that is a stream or a form', 'give a text or bytes');
-  if (ArrayBuffer.isView(body)) return { method, headers: own, body: bodyOf(body) };
-  const type = typeof body === 'string' ? 'text/plain' : 'application/x-www-form-urlencoded';
+  const view = body instanceof ArrayBuffer ? new Uint8Array(body) : body;
+  const isBinary = ArrayBuffer.isView(view);
+  const bytes = isBinary
+    ? Buffer.from(view.buffer, view.byteOffset, view.byteLength)
+    : Buffer.from(String(body));
+  if (Number(own['content-length'] ?? bytes.length) !== bytes.length) {
+    const cause = codedError(
+      'UND_ERR_REQ_CONTENT_LENGTH_MISMATCH',
+      'Request body length does not match content-length header',
+    );
+    throw new TypeError('fetch failed', { cause });
+  }
+  if (isBinary) return { method, headers: own, body: bodyOf(bytes) };
+  const type = body instanceof URLSearchParams ? 'application/x-www-form-urlencoded' : 'text/plain';
   return {
     method,
     headers: { 'content-type': `${type};charset=UTF-8`, ...own },
@@ -160,13 +194,16 @@ function afterRedirect(content: Content, status: number, isSameOrigin: boolean):
   return becomesGet ? { method: 'GET', headers } : { ...content, headers };
 }
 
-function isComplete(body: unknown): body is string | Uint8Array | URLSearchParams {
-  return typeof body === 'string' || ArrayBuffer.isView(body) || body instanceof URLSearchParams;
+function isStreamed(body: unknown): boolean {
+  if (typeof body === 'string') return false;
+  return body instanceof Blob || body instanceof FormData || Symbol.asyncIterator in Object(body);
 }
 
 /** `AbortSignal`, whose time-outs take virtual time. */
 export function abortSignalOn(timers: Timers): typeof AbortSignal {
   const timeout = (ms: number): AbortSignal => {
+    // Node.js throws for any other delay.
+    if (ms !== ms >>> 0) return AbortSignal.timeout(ms);
     const controller = new AbortController();
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');
     timers.set('timeout', () => controller.abort(reason), ms);

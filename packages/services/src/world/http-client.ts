@@ -3,17 +3,23 @@ import { isIPv6 } from 'node:net';
 import { urlToHttpOptions } from 'node:url';
 import { onAbort } from './abortable.ts';
 import { callbackIn } from './chunk.ts';
-import { type Connection, connectionError } from './connection.ts';
+import { codedError } from './coded-error.ts';
+import type { Connection } from './connection.ts';
 import type { Connections } from './connections.ts';
+import { Agent } from './http-agent.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
-import { headersOf, HttpSocket, IncomingMessage } from './http-message.ts';
+import { headerPairs, IncomingMessage } from './http-message.ts';
+import { HttpSocket } from './http-socket.ts';
 import { jobs } from './jobs.ts';
 import { OutgoingMessage } from './outgoing-message.ts';
-import type { Timeout, Timers } from './timers.ts';
+import type { Timers } from './timers.ts';
 
 interface Answer {
+  opened?(): void;
   response(response: HttpResponse): void;
   error(error: Error): void;
+  /** The server closed the connection without a response. */
+  closed(): void;
 }
 
 /**
@@ -28,10 +34,14 @@ export class HttpClient {
     this.#connections = connections;
   }
 
+  /** Whether a request to this address would find an open connection. */
+  hasIdle(url: URL): boolean {
+    return (this.#idle.get(placeOf(url).place)?.length ?? 0) > 0;
+  }
+
   /** @returns a function that gives up the request */
   ask(url: URL, request: HttpRequest, answer: Answer): () => void {
-    const port = Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
-    const place = `${url.hostname}:${port}`;
+    const { port, place } = placeOf(url);
     const idle = this.#idle.get(place) ?? [];
     this.#idle.set(place, idle);
     const connection = idle.pop() ?? this.#connections.open(url.hostname, port);
@@ -46,6 +56,7 @@ export class HttpClient {
       tell();
     };
     connection.listen({
+      opened: () => answer.opened?.(),
       part: (part) => {
         end(() => {
           idle.push(connection);
@@ -55,7 +66,7 @@ export class HttpClient {
       ended: () => {
         leave();
         connection.end();
-        end(() => answer.error(connectionError('ECONNRESET', 'socket hang up')));
+        end(() => answer.closed());
       },
       broken: (error) => {
         leave();
@@ -67,14 +78,24 @@ export class HttpClient {
   }
 }
 
+function placeOf(url: URL) {
+  const port = Number(url.port) || (url.protocol === 'https:' ? 443 : 80);
+  return { port, place: `${url.hostname}:${port}` };
+}
+
 /** `http.request` and `http.get`. */
 export function requestsOver(client: HttpClient, timers: Timers): object {
+  const globalAgent = new Agent();
+
   class ClientRequest extends OutgoingMessage {
     readonly method: string;
     readonly path: string;
     readonly #url: URL;
     #giveUp = () => {};
-    #timeout: Timeout | undefined;
+    readonly socket: HttpSocket;
+    readonly #leaveAgent: () => void;
+    /** Steps that wait for the agent. Undefined once the request has its connection. */
+    #waiting: (() => void)[] | undefined = [];
     #isAnswered = false;
 
     constructor(...args: unknown[]) {
@@ -85,14 +106,28 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
         hasUrl ? urlToHttpOptions(new URL(first)) : {},
         ...args.slice(hasUrl ? 1 : 0).filter((one) => typeof one === 'object'),
       ) as RequestOptions;
-      const { protocol, hostname, host, port, path, method, headers, timeout } = options;
+      const { protocol, hostname, host, port, path, method, headers, auth } = options;
       const name = hostname || host || 'localhost';
       this.#url = new URL(
         `${protocol ?? 'http:'}//${isIPv6(name) ? `[${name}]` : name}:${port ?? ''}`,
       );
       this.path = path || '/';
+      if (/[^\u0021-\u00ff]/.test(this.path))
+        throw codedError(
+          'ERR_UNESCAPED_CHARACTERS',
+          'Request path contains unescaped characters',
+          TypeError,
+        );
       this.method = (method || 'GET').toUpperCase();
-      for (const header of Object.entries(headersOf(headers))) this.setHeader(...header);
+      for (const header of headerPairs(headers)) this.setHeader(...header);
+      if (auth && !this.hasHeader('authorization'))
+        this.setHeader('authorization', `Basic ${Buffer.from(auth).toString('base64')}`);
+      this.socket = new HttpSocket(this.#url.hostname, timers, (error) => this.destroy(error));
+      this.socket.on('timeout', () => this.emit('timeout'));
+      const chosen: unknown = options.agent ?? globalAgent;
+      const agent = chosen instanceof Agent ? chosen : new Agent();
+      this.#leaveAgent = agent.admit(this.#url.host, () => this.#begin());
+      const timeout = options.timeout ?? agent.options.timeout;
       const listener = callbackIn(args);
       if (listener !== undefined) this.once('response', listener);
       if (timeout !== undefined) this.setTimeout(timeout);
@@ -104,9 +139,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
 
     setTimeout(ms: number, listener?: () => void): this {
       if (listener !== undefined) this.once('timeout', listener);
-      this.#timeout?.close();
-      if (ms > 0 && !this.destroyed)
-        this.#timeout = timers.set('timeout', () => this.emit('timeout'), ms);
+      if (!this.destroyed) this.#whenAdmitted(() => this.socket.setTimeout(ms));
       return this;
     }
 
@@ -118,36 +151,65 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
       if (this.destroyed) return this;
       this.destroyed = true;
       this.#giveUp();
-      this.#timeout?.close();
+      this.socket.setTimeout(0);
       const failure =
-        error ?? (this.#isAnswered ? undefined : connectionError('ECONNRESET', 'socket hang up'));
+        error ?? (this.#isAnswered ? undefined : codedError('ECONNRESET', 'socket hang up'));
       jobs.addTick(() => {
         if (failure !== undefined) this.emit('error', failure);
         this.emit('close');
+        this.#leaveAgent();
       });
       return this;
     }
 
     protected transmit(content: Pick<HttpRequest, 'body'>): void {
+      this.#whenAdmitted(() => this.#send(content));
+    }
+
+    #whenAdmitted(step: () => void): void {
+      if (this.#waiting === undefined) step();
+      else this.#waiting.push(step);
+    }
+
+    #begin(): void {
+      if (this.destroyed) return;
+      for (const step of this.#waiting ?? []) step();
+      this.#waiting = undefined;
+      jobs.addTick(() => this.destroyed || this.emit('socket', this.socket));
+    }
+
+    #send(content: Pick<HttpRequest, 'body'>): void {
       const request = {
         method: this.method,
         path: this.path,
         headers: this.getHeaders(),
         ...content,
       };
+      this.socket.connecting = !client.hasIdle(this.#url);
       this.#giveUp = client.ask(this.#url, request, {
+        opened: () => {
+          this.socket.connecting = false;
+          this.socket.emit('connect');
+        },
         response: (message) => {
-          const response = new IncomingMessage(new HttpSocket(this.#url.hostname), message);
+          const response = new IncomingMessage(this.socket, message);
           this.#isAnswered = true;
-          this.#timeout?.close();
+          this.socket.setTimeout(0);
           for (const last of ['end', 'close']) response.once(last, () => this.destroy());
           if (!this.emit('response', response)) response.resume();
         },
         error: (error) => this.destroy(error),
+        closed: () => this.destroy(),
       });
     }
   }
 
   const request = (...args: unknown[]) => new ClientRequest(...args);
-  return { ClientRequest, request, get: (...args: unknown[]) => request(...args).end() };
+  return {
+    Agent,
+    globalAgent,
+    ClientRequest,
+    request,
+    get: (...args: unknown[]) => request(...args).end(),
+  };
 }

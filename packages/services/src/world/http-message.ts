@@ -1,33 +1,13 @@
-import { EventEmitter } from 'node:events';
 import { STATUS_CODES } from 'node:http';
 import { bytesOf } from './body.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
+import type { HttpSocket } from './http-socket.ts';
 import { jobs } from './jobs.ts';
 import { Readable } from './readable.ts';
 
-/** The part of a connection that an HTTP message shows. */
-export class HttpSocket extends EventEmitter {
-  destroyed = false;
-  readonly remoteAddress: string;
-  readonly #hangUp: () => void;
-
-  constructor(remoteAddress: string, hangUp = () => {}) {
-    super();
-    this.remoteAddress = remoteAddress;
-    this.#hangUp = hangUp;
-  }
-
-  destroy(): this {
-    if (this.destroyed) return this;
-    this.destroyed = true;
-    this.#hangUp();
-    jobs.addTick(() => this.emit('close'));
-    return this;
-  }
-}
-
 /** An incoming HTTP message: a request at a server, a response at a client. Its body arrives when the service reads it. */
 export class IncomingMessage extends Readable {
+  aborted = false;
   readonly httpVersion = '1.1';
   readonly complete = true;
   readonly headers: Readonly<Record<string, string>>;
@@ -58,6 +38,12 @@ export class IncomingMessage extends Readable {
 
   get connection() {
     return this.socket;
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    if (listener !== undefined) this.on('timeout', listener);
+    this.socket.setTimeout(ms);
+    return this;
   }
 
   destroy(error?: Error): this {
@@ -91,12 +77,16 @@ export function methodOf({ method, body }: HttpRequest): string {
 
 /** Reads headers in any form that Node.js accepts. Returns them by their names in lower case. */
 export function headersOf(given: unknown): Record<string, string> {
-  if (given === undefined || given === null) return {};
-  const entries =
-    typeof given === 'object' && Symbol.iterator in given
-      ? [...(given as Iterable<readonly [string, unknown]>)]
-      : Object.entries(given);
   return Object.fromEntries(
-    entries.map(([name, value]) => [String(name).toLowerCase(), String(value)]),
+    headerPairs(given).map(([name, value]) => [String(name).toLowerCase(), String(value)]),
   );
+}
+
+/** The names and values in a record, a list of pairs, or a flat list. */
+export function headerPairs(given: unknown): (readonly [string, unknown])[] {
+  if (given === undefined || given === null) return [];
+  if (typeof given !== 'object' || !(Symbol.iterator in given)) return Object.entries(given);
+  const list = [...(given as Iterable<unknown>)];
+  if (typeof list[0] !== 'string') return list as [string, unknown][];
+  return list.flatMap((name, at) => (at % 2 === 0 ? [[String(name), list[at + 1]] as const] : []));
 }

@@ -2,10 +2,12 @@ import { EventEmitter } from 'node:events';
 import { type Connection, connectionError } from './connection.ts';
 import type { Connections } from './connections.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
-import { HttpSocket, IncomingMessage } from './http-message.ts';
+import { IncomingMessage } from './http-message.ts';
+import { HttpSocket } from './http-socket.ts';
 import { jobs } from './jobs.ts';
 import { targetOf } from './net.ts';
 import { ServerResponse } from './server-response.ts';
+import type { Timers } from './timers.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
 
@@ -13,13 +15,15 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
 export class HttpServers {
   readonly #connections: Connections;
   readonly #servers = new Map<number, HttpServer>();
+  readonly #timers: Timers;
 
-  constructor(connections: Connections) {
+  constructor(connections: Connections, timers: Timers) {
+    this.#timers = timers;
     this.#connections = connections;
   }
 
   create(...args: unknown[]): HttpServer {
-    const server = new HttpServer(this.#connections, this.#servers);
+    const server = new HttpServer(this.#connections, this.#servers, this.#timers);
     const handler = args.find((one) => typeof one === 'function');
     if (handler !== undefined) server.on('request', handler as Handler);
     return server;
@@ -49,23 +53,33 @@ class HttpServer extends EventEmitter {
   readonly #servers: Map<number, HttpServer>;
   /** Open connection → whether a request on it waits for its response. */
   readonly #isBusy = new Map<HttpSocket, boolean>();
+  readonly #timers: Timers;
   #port = 0;
 
-  constructor(connections: Connections, servers: Map<number, HttpServer>) {
+  constructor(connections: Connections, servers: Map<number, HttpServer>, timers: Timers) {
     super();
+    this.#timers = timers;
     this.#connections = connections;
     this.#servers = servers;
   }
 
   #serve(socket: HttpSocket, request: HttpRequest, answer: (response: HttpResponse) => void): void {
+    if (socket.destroyed) return;
     const headers = { host: `localhost:${this.#port}`, ...request.headers };
     const incoming = new IncomingMessage(socket, { ...request, headers });
     this.#isBusy.set(socket, true);
     const response = new ServerResponse(incoming, (answered) => {
       this.#isBusy.set(socket, false);
+      socket.off('timeout', timeOut).setTimeout(0);
       answer(answered);
       if (!this.listening) socket.destroy();
     });
+    const timeOut = (): void => {
+      const heard = [response.emit('timeout', socket), this.emit('timeout', socket)];
+      if (!heard.includes(true)) socket.destroy();
+    };
+    socket.on('timeout', timeOut);
+    if (this.timeout > 0) socket.setTimeout(this.timeout);
     this.emit('request', incoming, response);
   }
 
@@ -83,8 +97,7 @@ class HttpServer extends EventEmitter {
     const socket = this.#open(connection.peer, () => connection.end());
     connection.listen({
       part: (part) => {
-        if (!socket.destroyed)
-          this.#serve(socket, part as HttpRequest, (response) => connection.send(response));
+        this.#serve(socket, part as HttpRequest, (response) => connection.send(response));
       },
       ended: () => socket.destroy(),
       broken: () => socket.destroy(),
@@ -92,12 +105,13 @@ class HttpServer extends EventEmitter {
   }
 
   #open(peer: string, hangUp: () => void): HttpSocket {
-    const socket = new HttpSocket(peer, () => {
+    const socket = new HttpSocket(peer, this.#timers, () => {
       hangUp();
       this.#isBusy.delete(socket);
       this.#closeIfDone();
     });
     this.#isBusy.set(socket, false);
+    this.emit('connection', socket);
     return socket;
   }
 
@@ -143,7 +157,9 @@ class HttpServer extends EventEmitter {
     for (const socket of this.#isBusy.keys()) socket.destroy();
   }
 
-  setTimeout(): this {
+  setTimeout(ms = 0, listener?: () => void): this {
+    this.timeout = ms;
+    if (listener !== undefined) this.on('timeout', listener);
     return this;
   }
 

@@ -15,6 +15,7 @@ interface Rejected {
 class Jobs {
   #ticks: (() => void)[] = [];
   #jobs: (() => void)[] = [];
+  #turns: (() => void)[] = [];
   #isOpen = false;
   readonly #rejected = new Set<Rejected>();
 
@@ -27,6 +28,12 @@ class Jobs {
   addTick(tick: () => void): void {
     this.#expectOpen();
     this.#ticks.push(tick);
+  }
+
+  /** Runs when no other callback is left, as the next read of a socket does. */
+  addTurn(turn: () => void): void {
+    this.#expectOpen();
+    this.#turns.push(turn);
   }
 
   rejected(promise: Rejected): void {
@@ -45,13 +52,17 @@ class Jobs {
   run(begin: () => void): void {
     this.#isOpen = true;
     try {
-      begin();
-      this.#drain();
-      for (const { reason } of this.#rejected) throw reason;
+      this.#turns = [begin];
+      for (const turn of this.#turns) {
+        turn();
+        this.#drain();
+        for (const { reason } of this.#rejected) throw reason;
+      }
     } finally {
       this.#isOpen = false;
       this.#ticks = [];
       this.#jobs = [];
+      this.#turns = [];
       this.#rejected.clear();
     }
   }

@@ -2,6 +2,7 @@ import util from 'node:util';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { eventsModule } from './events.ts';
 import { jobs } from './jobs.ts';
+import { createInterface } from './readline.ts';
 import { Steps } from './steps.ts';
 import type { Timers } from './timers.ts';
 import { type Abortable, abortable } from './abortable.ts';
@@ -97,6 +98,10 @@ export function moduleFor(name: string, world: Parts): unknown {
           custom: util.promisify.custom,
         }),
       };
+    case 'readline':
+      return Object.assign(absent(name), { createInterface });
+    case 'tty':
+      return Object.assign(absent(name), { isatty: () => false });
     case 'os':
       return {
         hostname: () => world.id,

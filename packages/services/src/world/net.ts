@@ -26,6 +26,7 @@ export function netOf(connections: Connections, timers: Timers): object {
     writableEnded = false;
     remoteAddress: string | undefined;
     remotePort: number | undefined;
+    readonly writableLength = 0;
     bytesRead = 0;
     bytesWritten = 0;
     #connection: Connection | undefined;
@@ -47,6 +48,10 @@ export function netOf(connections: Connections, timers: Timers): object {
 
     get writable(): boolean {
       return !this.destroyed && !this.writableEnded;
+    }
+
+    get pending(): boolean {
+      return this.#connection === undefined || this.connecting || this.destroyed;
     }
 
     get readyState(): string {
@@ -79,7 +84,13 @@ export function netOf(connections: Connections, timers: Timers): object {
           this.emit('ready');
         },
         part: (part) => this.#take(bytesOf(part as Body)),
-        ended: () => this.#take(null),
+        arrived: () => this.flow(),
+        ended: () =>
+          jobs.addTurn(() => {
+            if (this.#connection !== connection) return;
+            this.#take(null);
+            this.flow();
+          }),
         broken: (error) => this.destroy(error),
       });
     }
@@ -111,7 +122,8 @@ export function netOf(connections: Connections, timers: Timers): object {
     }
 
     /** As in TCP, the peer still gets what was written, and then the end. Only its further data is answered with a reset. */
-    destroy(error?: Error): this {
+    destroy(reason?: Error | null): this {
+      const error = reason ?? undefined;
       if (this.destroyed) return this;
       const connection = this.#connection;
       connection?.listen({ part: () => connection.destroy(), ended() {}, broken() {} });
@@ -170,7 +182,6 @@ export function netOf(connections: Connections, timers: Timers): object {
       this.#touch();
       this.bytesRead += bytes?.length ?? 0;
       this.push(bytes);
-      this.flow();
     }
 
     #whenConnected(action: Done): void {

@@ -8,6 +8,7 @@ import { jobs } from './jobs.ts';
 
 /** A client's request or a server's response. It is sent as a whole when the service ends it, and refuses what Node.js refuses. */
 export abstract class OutgoingMessage extends EventEmitter {
+  readonly writable = true;
   destroyed = false;
   headersSent = false;
   writableEnded = false;
@@ -15,6 +16,10 @@ export abstract class OutgoingMessage extends EventEmitter {
   readonly #chunks: Buffer[] = [];
 
   protected abstract transmit(content: { readonly body?: Body }): void;
+
+  get closed(): boolean {
+    return this.destroyed;
+  }
 
   get finished(): boolean {
     return this.writableEnded;

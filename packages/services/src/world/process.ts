@@ -11,8 +11,14 @@ export class ServiceExit extends Error {
   }
 }
 
+/** The main file and the environment of a process. */
+export interface Launch {
+  readonly path: string;
+  readonly env: Readonly<Record<string, string>>;
+}
+
 /** `process`, as a service sees it that is alone on its machine. */
-export function processOf(context: NodeContext, env: Readonly<Record<string, string>>): object {
+export function processOf(context: NodeContext, { path, env }: Launch): object {
   const nanoseconds = () => BigInt(Math.round(context.now() * 1e6));
   const hrtime = Object.assign(
     (since: readonly [number, number] = [0, 0]) => {
@@ -30,7 +36,7 @@ export function processOf(context: NodeContext, env: Readonly<Record<string, str
   };
   return Object.assign(new EventEmitter(), {
     env: { ...env },
-    argv: ['node', context.id],
+    argv: ['node', path],
     execArgv: [],
     pid: 1,
     platform: 'linux',
@@ -42,6 +48,7 @@ export function processOf(context: NodeContext, env: Readonly<Record<string, str
     stdout: stream,
     stderr: stream,
     hrtime,
+    emitWarning: (warning: unknown) => context.log(String(warning)),
     cwd: () => '/',
     uptime: () => context.now() / 1000,
     nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) =>

@@ -27,6 +27,8 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
   };
   const randomInt = (from: number, to?: number) => {
     const [least, most] = to === undefined ? [0, from] : [from, to];
+    // Only for its errors: Node.js refuses fractions and empty ranges.
+    crypto.randomInt(least, most);
     return least + Math.floor((draw() / 2 ** 32) * (most - least));
   };
   const webcrypto = {

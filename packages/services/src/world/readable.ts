@@ -9,6 +9,9 @@ interface Writable {
   end(): unknown;
 }
 
+/** Node.js reads at most this many bytes at once. */
+const CHUNK_BYTES = 65_536;
+
 /** The reading side of a socket or of an HTTP message. As in Node.js, data waits until somebody reads it. */
 export abstract class Readable extends EventEmitter {
   destroyed = false;
@@ -29,6 +32,10 @@ export abstract class Readable extends EventEmitter {
 
   get readable(): boolean {
     return !this.destroyed && !this.readableEnded;
+  }
+
+  get closed(): boolean {
+    return this.destroyed;
   }
 
   override on(name: string, listener: (...args: never[]) => void): this {
@@ -118,10 +125,12 @@ export abstract class Readable extends EventEmitter {
     this.errored = null;
   }
 
-  /** Emits and returns the next chunk, if there is one. */
+  /** Emits and returns the next chunk, if there is one. As in TCP, a chunk need not end where a write did. */
   #take(): Buffer | string | undefined {
-    const bytes = this.#unread.shift();
-    if (bytes === undefined) return undefined;
+    const all = this.#unread.length > 1 ? Buffer.concat(this.#unread) : this.#unread[0];
+    if (all === undefined) return undefined;
+    const bytes = all.subarray(0, CHUNK_BYTES);
+    this.#unread = all.length > CHUNK_BYTES ? [all.subarray(CHUNK_BYTES)] : [];
     const chunk = this.#decoder?.write(bytes) ?? bytes;
     if (chunk.length === 0) return this.#take();
     this.emit('data', chunk);

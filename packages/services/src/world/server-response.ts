@@ -1,7 +1,8 @@
 import { connectionError } from './connection.ts';
 import { codedError } from './coded-error.ts';
 import type { HttpResponse } from './http-data.ts';
-import { headersOf, type HttpSocket, type IncomingMessage } from './http-message.ts';
+import { headerPairs, type IncomingMessage } from './http-message.ts';
+import type { HttpSocket } from './http-socket.ts';
 import { jobs } from './jobs.ts';
 import { OutgoingMessage } from './outgoing-message.ts';
 
@@ -31,8 +32,8 @@ export class ServerResponse extends OutgoingMessage {
         `Invalid status code: ${status}`,
         RangeError,
       );
-    const headers = headersOf(rest.find((one) => typeof one === 'object'));
-    for (const [name, value] of Object.entries(headers)) this.setHeader(name, value);
+    const headers = headerPairs(rest.find((one) => typeof one === 'object'));
+    for (const [name, value] of headers) this.setHeader(name, value);
     this.statusCode = this.#sentStatus = code;
     this.headersSent = true;
     return this;
@@ -40,6 +41,17 @@ export class ServerResponse extends OutgoingMessage {
 
   override flushHeaders(): void {
     if (!this.headersSent) this.writeHead(this.statusCode);
+  }
+
+  override write(...args: unknown[]): boolean {
+    this.socket.touch();
+    return super.write(...args);
+  }
+
+  setTimeout(ms: number, listener?: () => void): this {
+    if (listener !== undefined) this.on('timeout', listener);
+    if (!this.writableEnded) this.socket.setTimeout(ms);
+    return this;
   }
 
   destroy(): this {
@@ -66,7 +78,8 @@ export class ServerResponse extends OutgoingMessage {
   }
 
   readonly #abandon = (): void => {
-    if (this.req.readable) this.req.emit('aborted');
+    this.req.aborted = this.req.readable;
+    if (this.req.aborted) this.req.emit('aborted');
     this.req.destroy(connectionError('ECONNRESET', 'aborted'));
     this.#close();
   };

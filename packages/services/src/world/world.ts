@@ -12,7 +12,7 @@ import { jobs } from './jobs.ts';
 import { moduleFor } from './modules.ts';
 import { netOf } from './net.ts';
 import { isPacket } from './packet-message.ts';
-import { processOf } from './process.ts';
+import { type Launch, processOf } from './process.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
 import { cryptoWith, mathWith } from './random.ts';
 import { ServerResponse } from './server-response.ts';
@@ -32,12 +32,12 @@ export class World {
   readonly #connections: Connections;
   readonly #servers: HttpServers;
 
-  constructor(context: NodeContext, env: Readonly<Record<string, string>>) {
+  constructor(context: NodeContext, launch: Launch) {
     this.id = context.id;
     this.timers = new Timers(context);
     this.here = new HereOf(context);
     this.#connections = new Connections(context, this.timers);
-    this.#servers = new HttpServers(this.#connections);
+    this.#servers = new HttpServers(this.#connections, this.timers);
     const client = new HttpClient(this.#connections);
     this.net = netOf(this.#connections, this.timers);
     this.crypto = cryptoWith(() => context.draw());
@@ -48,12 +48,8 @@ export class World {
       ServerResponse,
       METHODS,
       STATUS_CODES,
-      Agent: class Agent {
-        destroy(): void {}
-      },
-      globalAgent: {},
     };
-    this.globals = globalsOf(context, env, this, client);
+    this.globals = globalsOf(context, launch, this, client);
   }
 
   module(name: string): unknown {
@@ -85,7 +81,7 @@ export class World {
 
 function globalsOf(
   context: NodeContext,
-  env: Readonly<Record<string, string>>,
+  launch: Launch,
   { timers, crypto }: World,
   client: HttpClient,
 ) {
@@ -109,7 +105,7 @@ function globalsOf(
     crypto: crypto['webcrypto'],
     fetch: fetchOver(client),
     AbortSignal: abortSignalOn(timers),
-    process: processOf(context, env),
+    process: processOf(context, launch),
     console: consoleOf(context),
     WebSocket: refused('WebSocket'),
     Worker: refused('Worker'),

@@ -212,4 +212,102 @@ export const HTTP: readonly Habit[] = [
      return text(await serve((q, r) => r.writeHead(307, { location }).end()), { headers: { authorization: 'a' } });`,
     'undefined',
   ],
+  [
+    'a long body arrives in several chunks',
+    `return text(await serve((q, r) => { let n = 0; q.on('data', () => n++).on('end', () => r.end('' + (n > 1))); }), { method: 'POST', body: 'x'.repeat(2e5) });`,
+    'true',
+  ],
+  [
+    'an agent limits its connections',
+    `let n = 0, m = 0;
+     const u = await serve(async (q, r) => { m = Math.max(m, ++n); await sleep(50); n--; r.end(); });
+     const agent = new http.Agent({ maxSockets: 1, keepAlive: true });
+     await Promise.all([1, 2, 3].map(async () => read(await answer(http.get(u, { agent })))));
+     return m;`,
+    1,
+  ],
+  [
+    'an agent sets a time-out',
+    `const u = await serve(() => { });
+     await once(http.get(u, { agent: new http.Agent({ timeout: 50 }) }), 'timeout');`,
+    [],
+  ],
+  [
+    'a server ends a silent connection',
+    `const s = http.createServer(() => { }).setTimeout(50);
+     await fetch('http://' + host + ':' + await listen(s));`,
+    'TypeError',
+  ],
+  [
+    'a response has a time-out',
+    `return text(await serve((q, r) => r.setTimeout(30, () => r.end('late'))));`,
+    'late',
+  ],
+  [
+    'a server announces a connection',
+    `const s = http.createServer((q, r) => r.end()).on('connection', see('c'));
+     await fetch('http://' + host + ':' + await listen(s));`,
+    ['c'],
+  ],
+  [
+    'the socket of a request has a time-out',
+    `const q = http.get(await serve(() => { }));
+     q.on('socket', (s) => s.setTimeout(40, () => q.destroy()));
+     await answer(q);`,
+    'ECONNRESET',
+  ],
+  [
+    'fetch takes a Request',
+    `return text(new Request(await serve((q, r) => r.end(q.method)), { method: 'PUT' }));`,
+    'PUT',
+  ],
+  [
+    'fetch sends an object as its name',
+    `return text(await serve((q, r) => q.pipe(r)), { method: 'POST', body: { a: 1 } });`,
+    '[object Object]',
+  ],
+  [
+    'fetch refuses a header beyond Latin-1',
+    `return text(await serve((q, r) => r.end('ok')), { headers: { key: '日本' } });`,
+    'TypeError',
+  ],
+  [
+    'fetch refuses a wrong length',
+    `return text(await serve((q, r) => q.pipe(r)), { method: 'POST', body: 'é', headers: { 'content-length': '5' } });`,
+    'TypeError',
+  ],
+  [
+    'a path has no space',
+    `return read(await answer(http.get(await serve((q, r) => r.end(q.url)), { path: '/a b' })));`,
+    'ERR_UNESCAPED_CHARACTERS',
+  ],
+  [
+    'auth becomes a header',
+    `return read(await answer(http.get(await serve((q, r) => r.end(q.headers.authorization)), { auth: 'a:b' })));`,
+    'Basic YTpi',
+  ],
+  [
+    'an undefined header throws',
+    `return read(await answer(http.get(await serve((q, r) => r.end(q.headers.a)), { headers: { a: undefined } })));`,
+    'ERR_HTTP_INVALID_HEADER_VALUE',
+  ],
+  [
+    'fetch names a closed connection',
+    `return fetch(await serve((q, r) => q.socket.destroy())).catch((e) => e.cause.code);`,
+    'UND_ERR_SOCKET',
+  ],
+  [
+    'an abort takes the unread body away',
+    `const c = new AbortController();
+     const r = await fetch(await serve((q, r2) => r2.end('a')), { signal: c.signal });
+     c.abort();
+     return r.text().catch((e) => e.name);`,
+    'AbortError',
+  ],
+  [
+    'writeHead takes a flat list',
+    `const { headers } = await fetch(await serve((q, r) => r.writeHead(200, ['x-a', '12']).end()));
+     return headers.get('x-a');`,
+    '12',
+  ],
 ];

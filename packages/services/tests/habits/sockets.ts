@@ -81,4 +81,45 @@ export const SOCKETS: readonly Habit[] = [
      await once(s, 'close');`,
     ['end', 'closed'],
   ],
+  [
+    'two writes arrive as one chunk',
+    `const s = await dial((s2) => { s2.write('a'); s2.write('b'); s2.end(); });
+     s.on('data', (d) => seen.push('' + d));
+     await once(s, 'close');`,
+    ['ab'],
+  ],
+  [
+    'a late loop gets one chunk',
+    `const s = await dial(async (s2) => { s2.write('a'); await sleep(20); s2.end('b'); });
+     await sleep(150);
+     for await (const d of s) seen.push('' + d);`,
+    ['ab'],
+  ],
+  [
+    'a long write arrives in several chunks',
+    `const s = await dial((s2) => s2.end('x'.repeat(2e5)));
+     s.on('data', see(1));
+     await once(s, 'close');
+     return seen.length > 1;`,
+    true,
+  ],
+  [
+    'an async listener answers before the end arrives',
+    `const s = await dial((s2) => s2.on('error', (e) => seen.push(e.code)).on('data', async (d) => { await 0; await 0; s2.write(d); }));
+     seen.push(await read(s.end('a')));`,
+    ['a'],
+  ],
+  [
+    'readline reads a socket',
+    `const s = await dial((s2) => s2.end('a\\nb\\n'));
+     for await (const l of (await import('readline')).createInterface({ input: s })) seen.push(l);`,
+    ['a', 'b'],
+  ],
+  [
+    'null is no error',
+    `const s = await dial((s2) => { });
+     s.on('error', see('e')).destroy(null);
+     await sleep(20);`,
+    [],
+  ],
 ];

@@ -103,4 +103,22 @@ export const WAITING: readonly Habit[] = [
     [1, 2],
   ],
   ['a dynamic import works', `return (await import('node:path')).sep;`, '/'],
+  [
+    'two loops share a generator',
+    `async function* g() { for (let n = 0; n < 4; n++) yield await sleep(5, n); }
+     ;
+     const i = g();
+     await Promise.all([1, 2].map(async () => { for await (const x of i) seen.push(x); }));`,
+    [0, 1, 2, 3],
+  ],
+  ['a signal refuses a fraction', `AbortSignal.timeout(10.5);`, 'ERR_OUT_OF_RANGE'],
+  ['randomInt refuses an empty range', `return crypto.randomInt(0, 0);`, 'ERR_OUT_OF_RANGE'],
+  [
+    'the class of emitters has once',
+    `const e = new EventEmitter();
+     setTimeout(() => e.emit('x', 1), 1);
+     return EventEmitter.once(e, 'x');`,
+    [1],
+  ],
+  ['a logger can ask for a terminal', `return (await import('node:tty')).isatty(99);`, false],
 ];
