@@ -162,7 +162,8 @@ test('a late refusal does not break a connection that has opened', async () => {
     }
   `);
   const network = { delayMs: { kind: 'uniform', minMs: 1, maxMs: 600 } } as const;
-  for (let seed = 1; seed <= 20; seed += 1) {
+  // With these seeds, the answer to a later attempt overtakes a refusal.
+  for (const seed of [25, 39, 59]) {
     const { simulation, said } = running(service, { seed, network });
     simulation.runFor(3000);
     expect(said()).toEqual([]);
