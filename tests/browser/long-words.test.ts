@@ -74,3 +74,10 @@ it('shows the subject and the number of the violating event beside a long title'
   })()`);
   expect(hiddenPixels).toEqual([0, 0]);
 });
+
+it('keeps room for the states in a low window', async () => {
+  await page.setViewportSize({ width: 1200, height: 640 });
+  // The tables of a lab make the picture this high.
+  await page.evaluate(`document.querySelector('.cluster .cut').style.height = '400px'`);
+  expect((await page.locator('.now > .states').boundingBox())?.height).toBeGreaterThan(150);
+});

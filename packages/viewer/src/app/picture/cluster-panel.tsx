@@ -23,7 +23,7 @@ export function ClusterPanel({ session }: { readonly session: Session }) {
   ).value;
   if (picture === undefined) return null;
   return (
-    <section class="cluster" aria-label="The cluster">
+    <section class="cluster" aria-label="The cluster" tabIndex={0}>
       <Ring picture={picture} kind={session.event.value?.kind} />
       <p class="cut">{picture.cut ?? ''}</p>
       <LogRows nodes={picture.nodes} />
