@@ -48,6 +48,15 @@ describe('the rows of a state', () => {
     );
   });
 
+  it('are open where the only entry of a Map hides the change', () => {
+    const state = (next: number) => ({
+      sessions: { $map: [['c1', { next, answers: [{ page: 1 }] }]] },
+    });
+    expect(stateRows(state(3), state(2), closed)).toContainEqual(
+      expect.objectContaining({ name: 'next', before: '3', value: '2' }),
+    );
+  });
+
   it('are folded as the reader folded them', () => {
     const long = Array.from({ length: 9 }, (_, at) => ({ term: at }));
     const [row] = stateRows({ long }, { long }, closed);

@@ -115,12 +115,13 @@ function partsOf(value: Encoded): readonly Part[] {
 }
 
 /**
- * Whether both are lists, Maps or objects with several parts. Then only the changed parts are marked, not
+ * Whether both are lists, Maps or objects with several parts, or with one that a row cannot show. Then only the changed parts are marked, not
  * the whole value.
  */
 function isLike(was: Encoded, value: Encoded): boolean {
   if (Array.isArray(was) !== Array.isArray(value) || tagOf(was) !== tagOf(value)) return false;
-  return tagOf(value) !== '$set' && partsOf(was).length > 0 && partsOf(value).length > 1;
+  if (tagOf(value) === '$set' || partsOf(was).length === 0) return false;
+  return partsOf(value).length > 1 || isDeep(value);
 }
 
 /** Whether a value has parts that its own row does not show completely. */
