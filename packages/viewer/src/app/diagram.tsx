@@ -2,6 +2,7 @@ import { headline } from '@netsplit/simulator/trace';
 import { effect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { NONE } from '../model/columns.ts';
+import { faultSentencesAt } from '../model/fault-words.ts';
 import { operationAt } from '../model/operation-places.ts';
 import { nearestEvent } from '../model/nearest.ts';
 import { dark, light } from '../model/palette.ts';
@@ -124,6 +125,7 @@ function show(
     zoom: (factor, x, y) => pane.zoom(factor, isVertical() ? y : x),
     hover: (x, y) => {
       pane.hovered.value = x === undefined || y === undefined ? NONE : eventNear(pane, x, y, 14);
+      plot.title = x === undefined || y === undefined ? '' : faultsUnder(pane, x, y);
     },
     // A click between two lanes takes the nearest event of either.
     choose: (x, y) => pane.seek(eventNear(pane, x, y, Math.max(40, reachOfClick(pane)))),
@@ -150,6 +152,16 @@ function surfaceOn(pane: Pane, canvas: HTMLCanvasElement): Surface | undefined {
   if (model === undefined || layout === undefined || width === 0) return undefined;
   const context = fitCanvas(canvas, width, height);
   return surfaceFor(context, model, layout, geometry, isDark() ? dark : light);
+}
+
+/** The faults at a point of their bars, in full: a short bar cuts its label. */
+function faultsUnder(pane: Pane, x: number, y: number): string {
+  const geometry = pane.geometry.peek();
+  const { frame, faultsFrom, faultRow } = geometry;
+  const row = ((frame.isVertical ? x : y) - faultsFrom) / faultRow;
+  if (row < 0 || row >= frame.faultRows) return '';
+  const at = pane.layout.peek()?.axis.lastAt(geometry.placeAt(x, y)) ?? NONE;
+  return faultSentencesAt(pane.model.peek()?.faults ?? [], at).join('\n');
 }
 
 function eventNear(pane: Pane, x: number, y: number, within: number): number {

@@ -1,9 +1,8 @@
 import { onlySteers, type Trace, type TraceEvent } from '@netsplit/simulator/trace';
 import { fewWords } from './few-words.ts';
 import { outputWords } from './row-words.ts';
-import { shorten } from './shorten.ts';
 
-/** A short text at an event's mark. */
+/** A text at an event's mark. */
 export interface EventLabel {
   readonly text: string;
   readonly kind: 'plain' | 'output' | 'client' | 'violation';
@@ -11,8 +10,6 @@ export interface EventLabel {
   readonly isPill: boolean;
   readonly side: 'above' | 'below';
 }
-
-const LONGEST = 30;
 
 /** The labels at an event's mark, the most important first. */
 export function eventLabels(event: TraceEvent, trace: Trace): readonly EventLabel[] {
@@ -33,9 +30,9 @@ export function eventLabels(event: TraceEvent, trace: Trace): readonly EventLabe
 }
 
 function pill(kind: EventLabel['kind'], text: string, side: EventLabel['side']): EventLabel {
-  return { kind, text: shorten(text, LONGEST), isPill: true, side };
+  return { kind, text, isPill: true, side };
 }
 
 function plain(text: string): EventLabel {
-  return { kind: 'plain', text: shorten(text, LONGEST), isPill: false, side: 'below' };
+  return { kind: 'plain', text, isPill: false, side: 'below' };
 }

@@ -1,6 +1,7 @@
 import type { Fault } from '@netsplit/simulator/trace';
 import { KIND, type Columns } from './columns.ts';
 import { cutsLink, type FaultSpan } from './fault-spans.ts';
+import { barWords } from './fault-words.ts';
 import { groupsOf, groupWords, MOST_GROUPED_NODES } from './picture/groups.ts';
 
 /** A part of a run in which the same faults are active. */
@@ -54,7 +55,7 @@ function areTogether({ timeUs, kind }: Columns, first: number, second: number): 
   );
 }
 
-/** The groups of the network first, then the other faults: `s1 alone · 2 rules`. */
+/** The groups of the network first, then the other faults: `s1 alone · s2 paused`. */
 function labelOf(active: readonly FaultSpan[], nodes: readonly string[]): string {
   const groups =
     nodes.length > MOST_GROUPED_NODES
@@ -68,9 +69,17 @@ function labelOf(active: readonly FaultSpan[], nodes: readonly string[]): string
   const rest = others.filter(({ fault }) => fault.kind !== 'rule');
   return [
     ...(groups === undefined ? [] : [groups]),
-    ...(rest.length > 2 ? [`${rest.length} faults`] : rest.map(({ label }) => label)),
-    ...(rules.length > 1 ? [`${rules.length} rules`] : rules.map(({ label }) => label)),
+    ...(rest.length > 2 ? [counted(rest, 'faults')] : rest.map(barWords)),
+    ...(rules.length > 1 ? [counted(rules, 'rules')] : rules.map(barWords)),
   ].join(' · ');
+}
+
+const MOST_NAMED = 4;
+
+/** The count comes first, because a short bar shows no more. */
+function counted(spans: readonly FaultSpan[], noun: string): string {
+  const names = spans.slice(0, MOST_NAMED).map((span) => barWords(span).replace(/^rule: /, ''));
+  return `${spans.length} ${noun}: ${names.join(' · ')}${spans.length > MOST_NAMED ? ' …' : ''}`;
 }
 
 /** Names the groups, and says if messages still pass between them in one direction. */

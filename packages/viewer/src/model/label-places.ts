@@ -1,6 +1,8 @@
 import { nameOf } from '@netsplit/simulator/trace';
+import { NONE } from './columns.ts';
 import { eventLabels, type EventLabel } from './event-labels.ts';
-import { forFlightsInView, lineOf, pointOf, type Scene } from './scene.ts';
+import { forFlightsInView, lineOf, pointOf, type Scene, withinBox } from './scene.ts';
+import { shorten } from './shorten.ts';
 
 export const LABEL_HEIGHT = 17;
 
@@ -35,6 +37,11 @@ const MARK = 7;
 const PAST_LANES = 6;
 /** Lanes closer than this leave no room for words between them. */
 const CLOSEST_LANES = 40;
+/** The most characters in a label. */
+const LONGEST = 30;
+/** A label of the chosen event takes the first of these lengths that fits. */
+const CHOSEN_LENGTHS = [120, 100, 80, 60, 45, LONGEST];
+const NAME_HEIGHT = 14;
 
 /** Places the labels of events and arrows. A label that would cover another is left out. */
 export function placeLabels(scene: Scene, measure: Measure): LabelPlaces {
@@ -49,12 +56,85 @@ export function placeLabels(scene: Scene, measure: Measure): LabelPlaces {
       const event = scene.model.eventAt(at);
       if (event === undefined) continue;
       const placed = eventLabels(event, scene.model.trace).flatMap((label) =>
-        place(scene, room, measure, at, label),
+        place(scene, room, measure, at, cut(label, LONGEST)),
       );
       if (placed.length > 0) events.set(at, placed);
     }
   }
   return { events, flights: placeNames(scene, room, measure) };
+}
+
+/**
+ * Gives the chosen event its labels at full length, and its message a name. Other labels stay where they are, or are left out
+ * where they are in the way: a reader would take them for those of the chosen event.
+ */
+export function withChosen(
+  places: LabelPlaces,
+  scene: Scene,
+  measure: Measure,
+  at: number,
+): LabelPlaces {
+  const { model, geometry } = scene;
+  const event = model.eventAt(at);
+  if (event === undefined || at < scene.first || at >= scene.end) return places;
+  if (geometry.laneRoom < CLOSEST_LANES) return places;
+  const room = new Room();
+  const own = eventLabels(event, model.trace).flatMap((label) => {
+    for (const length of CHOSEN_LENGTHS) {
+      const shown = cut(label, length);
+      if (widthOf(shown, measure) > geometry.frame.width) continue;
+      const placed = place(scene, room, measure, at, shown);
+      if (placed.length > 0) return placed;
+    }
+    return [];
+  });
+  const takesRoom = ({ text, x, y }: PlacedName): boolean => {
+    const width = measure(text);
+    const isInView = x >= width / 2 && x + width / 2 <= geometry.frame.width && y >= 0;
+    return isInView && room.take(x - width / 2, y - NAME_HEIGHT / 2, width, NAME_HEIGHT);
+  };
+  const arrival = model.flights.endingAt[at] ?? NONE;
+  const name = [places.flights.get(arrival) ?? [], namesInView(scene, arrival)]
+    .flat()
+    .find(takesRoom);
+  const flights = new Map(
+    [...places.flights].filter(([flight, other]) => flight !== arrival && takesRoom(other)),
+  );
+  if (name !== undefined) flights.set(arrival, name);
+  const events = new Map([[at, own]]);
+  for (const [other, labels] of places.events) {
+    if (other === at) continue;
+    events.set(
+      other,
+      labels.filter(({ left, top, width }) => room.take(left, top, width, LABEL_HEIGHT)),
+    );
+  }
+  return { events, flights };
+}
+
+/** Places for a message's name on the visible part of its arrow. A short arrow has none. */
+function namesInView(scene: Scene, flight: number): PlacedName[] {
+  const { sent, effect } = scene.model.flights;
+  const send = scene.model.eventAt(sent[flight] ?? NONE)?.effects[effect[flight] ?? 0];
+  const { width, height } = scene.geometry.frame;
+  const line = withinBox(lineOf(scene, flight), width, height);
+  if (send?.do !== 'send' || line === undefined) return [];
+  const { x1, y1, x2, y2 } = line;
+  if (Math.hypot(x2 - x1, y2 - y1) < 2 * CLOSEST_LANES) return [];
+  const text = nameOf(send.message);
+  return [0.5, 0.25].map((share) => ({
+    text,
+    x: x1 + (x2 - x1) * share,
+    y: y1 + (y2 - y1) * share,
+  }));
+}
+
+function cut(label: EventLabel, length: number): EventLabel {
+  return { ...label, text: shorten(label.text, length) };
+}
+
+function widthOf({ text, isPill }: EventLabel, measure: Measure): number {
+  return measure(text) + (isPill ? 14 : 4);
 }
 
 /** Returns the label at the first place where it covers nothing, or an empty list. */
@@ -69,7 +149,7 @@ function place(
   const [x, y] = pointOf(scene, at);
   // An event outside the view has no label. The label of a visible event is moved until all of it is in view.
   if (x < 0 || x > frame.width) return [];
-  const width = measure(label.text) + (label.isPill ? 14 : 4);
+  const width = widthOf(label, measure);
   const above = [y - 12 - LABEL_HEIGHT, y - 30 - LABEL_HEIGHT] as const;
   const below = [y + 12, y + 30] as const;
   const [near, far] = label.side === 'above' ? above : below;
@@ -119,7 +199,7 @@ function placeNames(scene: Scene, room: Room, measure: Measure): ReadonlyMap<num
       const y = y1 + (y2 - y1) * share;
       // Skip a place where the edge of the diagram would cut the name.
       if (isCut(x, width)) continue;
-      if (!room.take(x - width / 2, y - 7, width, 14)) continue;
+      if (!room.take(x - width / 2, y - NAME_HEIGHT / 2, width, NAME_HEIGHT)) continue;
       named.add(key);
       names.set(flight, { text, x, y });
       return;

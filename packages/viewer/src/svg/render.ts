@@ -1,7 +1,7 @@
 import { sentence, type Trace, type TraceWindow } from '@netsplit/simulator/trace';
 import { NONE } from '../model/columns.ts';
 import { Geometry, roomForNames } from '../model/geometry.ts';
-import { placeLabels } from '../model/label-places.ts';
+import { placeLabels, withChosen } from '../model/label-places.ts';
 import { RunModel } from '../model/run-model.ts';
 import { pointOf, sceneOf, type Scene } from '../model/scene.ts';
 import { axisLayer, faultLayer, labelLayer, laneLayer, messageLayer } from './layers.ts';
@@ -116,7 +116,14 @@ function plot(scene: Scene, trace: Trace, highlight: number, left: number, heigh
     laneLayer(scene),
     messageLayer(scene, (flight) => flight === strong),
     marks(scene, trace),
-    labelLayer(placeLabels(scene, widthOf)),
+    labelLayer(
+      withChosen(
+        placeLabels(scene, widthOf),
+        scene,
+        widthOf,
+        highlight === NONE ? (scene.model.violations[0] ?? NONE) : highlight,
+      ),
+    ),
     highlight === NONE ? '' : ring(scene, highlight),
   ];
   // Clip marks that begin before the window or end after it.

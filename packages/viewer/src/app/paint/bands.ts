@@ -1,5 +1,6 @@
 import type { FaultStretch } from '../../model/fault-line.ts';
 import type { FaultSpan } from '../../model/fault-spans.ts';
+import { barWords } from '../../model/fault-words.ts';
 import { fitted } from './fitted.ts';
 import { faded, FONT, type Surface } from './surface.ts';
 
@@ -16,7 +17,7 @@ export function paintBands(surface: Surface): void {
   for (const span of surface.model.faults) paintShade(surface, span);
   const nextInRow = new Map<number, FaultSpan>();
   for (const span of surface.model.faults.toReversed()) {
-    paintBar(surface, span, nextInRow.get(span.row));
+    paintBar(surface, { ...span, label: barWords(span) }, nextInRow.get(span.row));
     nextInRow.set(span.row, span);
   }
 }

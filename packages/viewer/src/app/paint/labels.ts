@@ -1,10 +1,12 @@
 import type { EventLabel } from '../../model/event-labels.ts';
 import {
   LABEL_HEIGHT,
+  NO_LABELS,
   placeLabels,
   type LabelPlaces,
   type PlacedLabel,
   type PlacedName,
+  withChosen,
 } from '../../model/label-places.ts';
 import type { Palette } from '../../model/palette.ts';
 import { faded, FONT, type Surface } from './surface.ts';
@@ -26,10 +28,11 @@ export function measureLabels(surface: Surface): LabelPlaces {
  */
 export function paintLabels(
   surface: Surface,
-  { events, flights }: LabelPlaces,
+  places: LabelPlaces,
   now: number,
   strengthOf: (at: number) => number,
 ): void {
+  if (places === NO_LABELS) return;
   const { context, geometry, layout, model, palette } = surface;
   const { sent, ended } = model.flights;
   const isNow = (flight: number): boolean => sent[flight] === now || ended[flight] === now;
@@ -40,6 +43,12 @@ export function paintLabels(
     at > now && (isVertical ? top : left) < line;
   context.font = LABEL_FONT;
   context.textBaseline = 'middle';
+  const { events, flights } = withChosen(
+    places,
+    surface,
+    (text) => context.measureText(text).width,
+    now,
+  );
   for (const [flight, name] of flights) {
     if (isNow(flight)) continue;
     context.globalAlpha = strengthOf(sent[flight] ?? 0);
