@@ -45,10 +45,11 @@ export const config = defineConfig({
     toc: { slugify: headingId },
     theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
     config: (md) => {
-      linksWithin(md, ROOT);
-      labPages(md, ROOT, (lab) => (scenarios[lab] ?? []).map(({ id }) => id));
-      linkedTerms(md, ROOT, terms);
+      // It comes first, or it would turn the markup of the others into text.
       plainText(md);
+      linksWithin(md, ROOT);
+      linkedTerms(md, ROOT, terms);
+      labPages(md, ROOT, (lab) => (scenarios[lab] ?? []).map(({ id }) => id));
     },
   },
   // Handouts have no list of headings at their side, because the viewer needs the room. The list of labs has their headings.

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize, sep } from 'node:path';
+import { unescape } from 'node:querystring';
 
 const TYPES: Readonly<Record<string, string>> = {
   '.html': 'text/html; charset=utf-8',
@@ -51,7 +52,7 @@ async function answer(
   url: string,
 ): Promise<{ readonly status: number; readonly type: string; readonly body: Buffer }> {
   const { pathname } = new URL(url, 'http://localhost');
-  const path = normalize(join(folder, decodeURIComponent(pathname)));
+  const path = normalize(join(folder, unescape(pathname)));
   const file = pathname.endsWith('/') ? join(path, 'index.html') : path;
   if (file.startsWith(folder + sep)) {
     try {

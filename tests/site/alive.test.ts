@@ -128,10 +128,14 @@ describe.skipIf(!canBrowse)('a lab’s page', () => {
     await page.frameLocator('netsplit-trace iframe').locator('.sentence').click();
     await page.keyboard.press('ArrowRight');
     expect(await number()).toBe(`#${Number(lost?.[1]) + 1}`);
+    await button(/The reply that would say so is lost/).click();
+    await expect.poll(number, PATIENT).toBe(`#${lost?.[1] ?? ''}`);
     await button('partition').click();
     await expect
       .poll(() => page.locator('.stage-title').innerText())
       .toContain('A partition stalls one client');
+    await page.locator('a[href="#step-lost-reply"]').first().click();
+    await expect.poll(() => button('lost-reply').getAttribute('aria-pressed')).toBe('true');
   });
 });
 

@@ -74,6 +74,17 @@ describe('the site', () => {
     expect(new Set(linked).size).toBe(linked.length);
   });
 
+  it('links the name of a scenario in a handout, and shows no markup as text', () => {
+    expect(byAddress.get('/labs/raft/')?.html).toContain('href="#step-split-vote"');
+    expect(
+      pages.filter(({ html }) => html.includes('&lt;/a&gt;')).map(({ address }) => address),
+    ).toEqual([]);
+  });
+
+  it('has no page for the template of a lab', () => {
+    expect(byAddress.has('/packages/cli/templates/lab/')).toBe(false);
+  });
+
   it('has a trace for every scenario of every lab', () => {
     const missing = labs.flatMap(({ name, manifest }) =>
       manifest.scenarios

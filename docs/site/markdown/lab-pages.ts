@@ -18,7 +18,10 @@ export function labPages(
     const scenarios = new Set(scenariosOf(lab));
     for (const token of state.tokens) {
       if (token.type !== 'inline' || token.children === null) continue;
+      let isInLink = false;
       for (const child of token.children) {
+        if (child.type.startsWith('link_')) isInLink = child.nesting === 1;
+        if (isInLink) continue;
         if (child.type !== 'code_inline' || !scenarios.has(child.content)) continue;
         child.type = 'html_inline';
         child.content = `<a class="to-scenario" href="#step-${child.content}"><code>${child.content}</code></a>`;

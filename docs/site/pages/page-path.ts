@@ -24,6 +24,7 @@ export const NO_PAGES: readonly string[] = [
   '**/sessions/**',
   // The first page of a student's own course.
   'packages/netsplit/course/**',
+  'packages/cli/templates/**',
   '**/.*/**',
 ];
 

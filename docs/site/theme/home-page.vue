@@ -51,7 +51,7 @@ const mutants = labs.reduce((sum, lab) => sum + lab.mutants, 0);
         <h2>The same run, again</h2>
         <p>
           Time is virtual and chance has a seed. A run that failed fails again, event by event, on
-          every machine, today and next year; so you can go back and ask why.
+          every machine; so you can go back and ask why.
           <a :href="withBase('/guides/student/stepping.html')">Step through one</a>
         </p>
       </div>

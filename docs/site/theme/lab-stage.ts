@@ -21,6 +21,7 @@ export interface LabStage {
   /** The shown event. Undefined if the scenario's story names no event. */
   readonly at: Ref<number | undefined>;
   choose(index: number): void;
+  show(event: number | undefined): void;
 }
 
 /** The logic of `lab-stage.vue`, whose template has an element called `stage`. */
@@ -34,6 +35,15 @@ export function useLabStage(name: () => string): LabStage {
   function choose(index: number): void {
     chosen.value = index;
     at.value = beginningOf(scenario.value);
+    // A link to the scenario that the address still names would do nothing.
+    history.replaceState(history.state, '', `#step-${scenario.value?.id ?? ''}`);
+  }
+
+  function show(event: number | undefined): void {
+    // The reader may have stepped away inside the frame, and Vue passes on only changes.
+    if (event === at.value)
+      stage.value?.querySelector('netsplit-trace')?.setAttribute('at', String(event));
+    at.value = event;
   }
 
   /** Opens the scenario that a link in the handout names, such as `#step-lost-reply`. */
@@ -58,6 +68,7 @@ export function useLabStage(name: () => string): LabStage {
     src: computed(() => withBase(`/traces/${name()}/${scenario.value?.id ?? ''}.trace.gz`)),
     at,
     choose,
+    show,
   };
 }
 

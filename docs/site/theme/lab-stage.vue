@@ -4,7 +4,7 @@ import TraceFrame from './trace-frame.vue';
 import { useLoading } from './loading.ts';
 
 const props = defineProps<{ lab: string }>();
-const { lab, chosen, scenario, src, at, choose } = useLabStage(() => props.lab);
+const { lab, chosen, scenario, src, at, choose, show } = useLabStage(() => props.lab);
 const isLoading = useLoading();
 </script>
 
@@ -48,7 +48,7 @@ const isLoading = useLoading();
           type="button"
           :disabled="isLoading"
           :aria-pressed="at === told.event"
-          @click="at = told.event"
+          @click="show(told.event)"
         >
           <span class="stage-event">#{{ told.event }}</span> {{ told.say }}
         </button>
