@@ -23,7 +23,7 @@ const invariants = [
 ];
 
 /** No output shows a participant's state. But a participant that got no message since its vote is uncertain. */
-function expectNobodyUncertain(cluster: Run): void {
+export function expectNobodyUncertain(cluster: Run): void {
   const { acts } = cluster;
   const commit = acts.find(
     (act) =>
