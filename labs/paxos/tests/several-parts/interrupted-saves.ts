@@ -17,7 +17,7 @@ const MEMBERS = { nodes: nodesWith({ clients: 2 }), network: { delayMs: 5 } };
 /** The node crashes inside its first handler of `step`, and restarts after that step. */
 type Interrupt = (node: NodeId, step: () => void) => void;
 
-function withEachCrash(
+export function withEachCrash(
   subject: Subject<ReplicatedLog>,
   spec: LogCluster['spec'],
   scene: (hand: ByHand, interrupt: Interrupt) => void,

@@ -1,0 +1,50 @@
+// Part B: the scene of B63, with far more clients and time.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  appliersOf,
+  cutOff,
+  doneWith,
+  expectResult,
+  get,
+  getDone,
+  logCluster,
+  put,
+} from '../log-cluster.ts';
+import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
+
+/** More than the usual limits of a table: 64 and 100. */
+const OTHERS = 104;
+const HOUR_MS = 3_600_000;
+const guide = `First make B63 pass. Here c1 is away for an hour, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
+
+export const oldClient: LabTest = labTest<ReplicatedLog>({
+  id: 'B76',
+  title: `replicas remember a client after an hour and ${OTHERS} other clients`,
+  reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
+  guide,
+  run: async (subject) => {
+    const cluster = logCluster(subject, {
+      clients: OTHERS + 1,
+      invariants: lawsWith(guide),
+      maxEvents: 1_000_000,
+    });
+    const command = append('x', 'a');
+    const asked = cluster.request('c1', command);
+    await runAtMost(cluster, ANSWER_WITHIN_MS, () => appliersOf(cluster, command).size > 0);
+    cutOff(cluster, 'c1');
+    for (const client of cluster.nodesOf('client').slice(1))
+      await getDone(cluster, client, put('y', client));
+    // Paused nodes fire no timers, so the hour costs no events.
+    for (const node of cluster.nodes)
+      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: HOUR_MS });
+    await cluster.runFor(HOUR_MS + ALONE_MS);
+    await getDone(cluster, 'c2', put('y', 'later'));
+    cluster.heal();
+    await doneWith(cluster, asked);
+    await expectResult(cluster, 'c2', get('x'), 'a');
+  },
+});
