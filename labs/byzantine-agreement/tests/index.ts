@@ -30,6 +30,9 @@ import { partE } from './part-e.ts';
 import { partELimits } from './part-e/limits.ts';
 import { relay } from './part-e/relay.ts';
 import { waitingSpends } from './part-e/waiting-spends.ts';
+import { manyRequests } from './part-c/many-requests.ts';
+import { manyEarly } from './part-d/many-early.ts';
+import { crowds } from './part-e/crowds.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -43,6 +46,7 @@ export const tests: readonly LabTest[] = [
   ...partCClient,
   unusualRequests,
   ...partCDisguises,
+  ...manyRequests,
   ...partDCheckpoints,
   ...partDViews,
   ...partDProgress,
@@ -60,8 +64,10 @@ export const tests: readonly LabTest[] = [
   ...partDFalseProofs,
   ...partDEntering,
   idleWork,
+  manyEarly,
   ...partE,
   relay,
   ...partELimits,
   waitingSpends,
+  ...crowds,
 ];
