@@ -69,6 +69,8 @@ import {
   interruptedSetUpdates,
   interruptedWrites,
 } from './several-parts/interrupted-updates.ts';
+import { oldLabel, oldSlot } from './several-parts/an-hour-apart.ts';
+import { manyDeltaReplicas, manyDevices, manyGateways } from './several-parts/last-peers.ts';
 
 const plain: readonly LabTest[] = [
   ...partA,
@@ -110,6 +112,7 @@ const plain: readonly LabTest[] = [
   smallRemoves,
   relayedNumbers,
   interruptedRemove,
+  manyDeltaReplicas,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -122,6 +125,8 @@ const plain: readonly LabTest[] = [
   startOfAPhone,
   clocksOfHandoffs,
   ...openTokens,
+  manyGateways,
+  oldSlot,
   ...partE,
   editsEverywhere,
   longWait,
@@ -142,6 +147,8 @@ const plain: readonly LabTest[] = [
   exactLabels,
   overtakenWrite,
   interruptedWrites,
+  manyDevices,
+  oldLabel,
 ];
 
 export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);
