@@ -6,6 +6,7 @@ import {
   explained,
   type Explainer,
   labTest,
+  replay,
   reportFailure,
   subjectOf,
 } from '../src/index.ts';
@@ -84,4 +85,22 @@ test('the report lists a named event, and its timer if the advice is about setTi
     );
   });
   expect(text).toMatch(/#4 +10 ms +n2's timer tick fired; set its timer tick for 10 ms\n/);
+});
+
+test('a failure before the first event can be replayed', async () => {
+  const early = labTest({
+    id: 'A1',
+    title: 'the scene begins well',
+    reading: { work: '', section: '' },
+    run: async (subject) =>
+      subject.cluster({ nodes: { n1: 'ticking' } }).expect(false, 'too early'),
+  });
+  const subject = subjectOf({ ticking: Ticking });
+  const failure = await early.run(subject, { seed: 1, runs: 1 }).catch((thrown) => thrown);
+  let text = '';
+  await reportFailure(early, subject, failure, { seed: 1, onTrace: (trace) => (text = trace) });
+  expect(await replay(text, subject, { tests: [early] })).toMatchObject({
+    kind: 'same',
+    violation: { sentence: 'too early' },
+  });
 });

@@ -329,7 +329,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   close(reason: string, violation?: RecordedViolation): void {
-    if (violation !== undefined) this.#recording?.violation(violation);
+    // In a trace, a violation marks an event.
+    if (violation !== undefined && this.eventCount > 0) this.#recording?.violation(violation);
     this.#simulation.close(reason);
   }
 
