@@ -69,7 +69,7 @@ import {
   interruptedSetUpdates,
   interruptedWrites,
 } from './several-parts/interrupted-updates.ts';
-import { oldLabel, oldSlot } from './several-parts/an-hour-apart.ts';
+import { oldLabel, oldSlot } from './several-parts/minutes-apart.ts';
 import { manyDeltaReplicas, manyDevices, manyGateways } from './several-parts/last-peers.ts';
 
 const plain: readonly LabTest[] = [

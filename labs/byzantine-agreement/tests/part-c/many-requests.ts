@@ -9,16 +9,17 @@ import { A } from '../script.ts';
 import { numbered } from '../traitors.ts';
 
 const MANY = 70;
-const HOUR_MS = 3_600_000;
+/** No longer, because a timer of right code may make up for every tick that it has missed. */
+const PAUSE_MS = 360_000;
 
 const oldReply = labTest<Pbft>({
   id: 'C20',
-  title: `a replica repeats its reply after an hour and ${MANY} other clients`,
+  title: `a replica repeats its reply after six minutes and ${MANY} other clients`,
   reading: CLIENT,
   guide: 'First make C1 and C13 pass, and D1 and D2 if you have water marks.',
   run: async (subject) => {
     const nodes = { ...numbered('s', 4, 'server'), ...numbered('c', MANY + 1, 'client', ['c1']) };
-    const cluster = replicas(subject, { nodes, invariants: [] });
+    const cluster = replicas(subject, { nodes, invariants: [], maxEvents: 1_000_000 });
     const ask = async () => {
       cluster.request('c1', { kind: 'send', to: ['s1'], message: A });
       await cluster.runFor(RETRY_MS);
@@ -26,17 +27,23 @@ const oldReply = labTest<Pbft>({
     await ask();
     for (const client of cluster.nodesOf('client')) await append(cluster, 'b', NORMAL_MS, client);
     await cluster.runFor(RETRY_MS);
-    // Paused nodes fire no timers, so the hour costs no events.
+    const gone = cluster.nodesOf('client');
+    // Paused nodes fire no timers, so the wait costs few events.
     for (const node of cluster.nodes)
-      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: HOUR_MS });
-    await cluster.runFor(HOUR_MS + RETRY_MS);
+      cluster.inject({
+        kind: 'pause',
+        atMs: cluster.nowMs,
+        node,
+        forMs: (gone.includes(node) ? 2 : 1) * PAUSE_MS,
+      });
+    await cluster.runFor(PAUSE_MS + RETRY_MS);
     await ask();
     const replies = cluster.sent(
-      ({ node, to, atMs }) => node === 's1' && to === 'c1' && atMs > HOUR_MS,
+      ({ node, to, atMs }) => node === 's1' && to === 'c1' && atMs > PAUSE_MS,
     );
     cluster.expect(
       replies.some(({ message }) => message.kind === 'reply' && message.result === 'a'),
-      `s1 has not repeated its reply "a" to c1, which sent its request again after an hour and ${MANY} other clients`,
+      `s1 has not repeated its reply "a" to c1, which sent its request again after six minutes and ${MANY} other clients`,
       cluster.delivered(({ from }) => from === 'c1').at(-1),
       'First make C13 pass. Keep the last timestamp and result of every client, without a limit on their age or their count.',
     );

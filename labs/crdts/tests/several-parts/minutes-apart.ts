@@ -1,6 +1,6 @@
-// Parts D and F: a slot and a request wait through a partition of an hour.
+// Parts D and F: a slot and a request wait through a partition of six minutes.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
@@ -10,26 +10,35 @@ import { ask, replicas, type Replicas, shownBy } from '../replicas.ts';
 import { count } from '../specifications.ts';
 import { plan, todoRules } from '../todo-rules.ts';
 
-const HOUR_MS = 3_600_000;
+/** No longer, because a timer of right code may make up for every tick that it has missed. */
+const PAUSE_MS = 360_000;
 const OTHER_PHONES = 70;
 
-/** Paused nodes fire no timers, so the hour costs no events. */
-async function passAnHour(cluster: Replicas): Promise<void> {
+function withManyEvents(subject: Subject<Crdts>): Subject<Crdts> {
+  return { ...subject, cluster: (spec) => subject.cluster({ ...spec, maxEvents: 1_000_000 }) };
+}
+
+/** Paused nodes fire no timers, so the wait costs few events. */
+async function pauseAll(cluster: Replicas): Promise<void> {
   await cluster.runFor(2 * GOSSIP_MS);
   for (const node of cluster.nodes)
     if (cluster.isUp(node))
-      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: HOUR_MS });
-  await cluster.runFor(HOUR_MS + 2 * GOSSIP_MS);
+      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: PAUSE_MS });
+  await cluster.runFor(PAUSE_MS + 2 * GOSSIP_MS);
 }
 
 export const oldSlot = labTest<Crdts>({
   id: 'D26',
-  title: `a slot outlasts an hour, and the slots of ${OTHER_PHONES} other phones`,
+  title: `a slot outlasts six minutes, and the slots of ${OTHER_PHONES} other phones`,
   reading: HANDOFF,
   guide:
     'First make D16 pass. Only a token or the source clock ends a slot. Set no limit on the age or the number of slots.',
   run: async (subject) => {
-    const cluster = replicas(subject, { ...CHAIN, phone: OTHER_PHONES + 1 }, invariants);
+    const cluster = replicas(
+      withManyEvents(subject),
+      { ...CHAIN, phone: OTHER_PHONES + 1 },
+      invariants,
+    );
     const others = cluster.nodesOf('phone').slice(1);
     // The other phones never hear of their slots, so those stay open.
     cluster.inject({ kind: 'cut', atMs: 0, links: others.map((phone) => ['g1', phone]) });
@@ -39,37 +48,37 @@ export const oldSlot = labTest<Crdts>({
     for (const phone of others) await ask(cluster, phone, count(1));
     await cluster.runFor(2 * GOSSIP_MS);
     for (const phone of others) cluster.crash(phone);
-    await passAnHour(cluster);
+    await pauseAll(cluster);
     cluster.heal();
     await cluster.runFor(SETTLE_MS);
     cluster.expect(
       Number(shownBy(cluster, 'h1')?.data?.value) >= 1000,
-      `the count 1000 of p1 has not reached h1. p1 was cut off for an hour in the middle of its handoff, and ${OTHER_PHONES} other phones began theirs`,
-      cluster.delivered(({ from, atMs }) => from === 'p1' && atMs > HOUR_MS).at(0),
+      `the count 1000 of p1 has not reached h1. p1 was cut off for six minutes in the middle of its handoff, and ${OTHER_PHONES} other phones began theirs`,
+      cluster.delivered(({ from, atMs }) => from === 'p1' && atMs > PAUSE_MS).at(0),
     );
   },
 });
 
 export const oldLabel = labTest<Crdts>({
   id: 'F23',
-  title: 'a request with a label waits for an hour',
+  title: 'a request with a label waits for six minutes',
   reading: LABELS,
   guide: 'First make F11 pass. A request waits for the writes of its label without a time limit.',
   run: async (subject) => {
-    const cluster = replicas(subject, { todo: 2 }, todoRules);
+    const cluster = replicas(withManyEvents(subject), { todo: 2 }, todoRules);
     cluster.partition(['t1'], ['t2']);
     const after = await labelOf(cluster, 't1', plan('shop', 9));
     const read = cluster.request('t2', { kind: 'read', after });
-    await passAnHour(cluster);
+    await pauseAll(cluster);
     cluster.expect(!read.answered, 't2 answered without the write that the label stands for', read);
     cluster.heal();
     await cluster.runUntil(() => read.answered, {
       withinMs: SETTLE_MS,
       what: 't2 gets the write of the label, and answers',
       cause: () => ({
-        sentence: 'The request had waited for an hour when the partition ended',
+        sentence: 'The request had waited for six minutes when the partition ended',
         at:
-          cluster.outputs('lists').find(({ node, atMs }) => node === 't2' && atMs > HOUR_MS) ??
+          cluster.outputs('lists').find(({ node, atMs }) => node === 't2' && atMs > PAUSE_MS) ??
           read,
       }),
     });

@@ -18,12 +18,13 @@ import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const OTHERS = 104;
-const HOUR_MS = 3_600_000;
-const guide = `First make B63 pass. Here c1 is away for an hour, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
+/** No longer, because a timer of right code may make up for every tick that it has missed. */
+const PAUSE_MS = 360_000;
+const guide = `First make B63 pass. Here c1 is away for six minutes, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
 
 export const oldClient: LabTest = labTest<ReplicatedLog>({
   id: 'B76',
-  title: `replicas remember a client after an hour and ${OTHERS} other clients`,
+  title: `replicas remember a client after six minutes and ${OTHERS} other clients`,
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
   guide,
   run: async (subject) => {
@@ -38,10 +39,16 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     cutOff(cluster, 'c1');
     for (const client of cluster.nodesOf('client').slice(1))
       await getDone(cluster, client, put('y', client));
-    // Paused nodes fire no timers, so the hour costs no events.
+    const gone = cluster.nodesOf('client').slice(2);
+    // Paused nodes fire no timers, so the wait costs few events.
     for (const node of cluster.nodes)
-      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: HOUR_MS });
-    await cluster.runFor(HOUR_MS + ALONE_MS);
+      cluster.inject({
+        kind: 'pause',
+        atMs: cluster.nowMs,
+        node,
+        forMs: (gone.includes(node) ? 2 : 1) * PAUSE_MS,
+      });
+    await cluster.runFor(PAUSE_MS + ALONE_MS);
     await getDone(cluster, 'c2', put('y', 'later'));
     cluster.heal();
     await doneWith(cluster, asked);

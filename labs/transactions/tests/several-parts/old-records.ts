@@ -17,16 +17,18 @@ import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const MANY = 104;
-const WAKE_AT_MS = 3_600_000;
+/** No longer, because a timer of right code may make up for every tick that it has missed. */
+const WAKE_AT_MS = 360_000;
+const maxEvents = 1_000_000;
 const LATE_MS = WAKE_AT_MS + 4 * PATIENCE_MS;
 
-/** Paused nodes fire no timers, so the hour costs no events. One transaction follows it, for code that deletes only when it writes. */
+/** Paused nodes fire no timers, so the wait costs few events. One transaction follows it, for code that deletes only when it writes. */
 async function age(cluster: Run, other: (count: number) => Promise<void>): Promise<void> {
   for (let count = 1; count < MANY; count++) {
     await other(count);
     await cluster.runFor(10);
   }
-  const forMs = WAKE_AT_MS - cluster.nowMs;
+  const forMs = Math.max(1, WAKE_AT_MS - cluster.nowMs);
   for (const node of cluster.nodes)
     cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs });
   await cluster.runFor(forMs + PATIENCE_MS);
@@ -46,7 +48,7 @@ function recordTest(keep: string, spec: Parameters<typeof labTest<Transactions>>
   return explainedTest<Transactions>(labTest(spec), ({ nowMs, operations }) => {
     const count = operations.filter(({ request }) => request.kind !== 'work').length;
     if (count < MANY / 4) return undefined;
-    const pause = nowMs < WAKE_AT_MS ? '' : ', and a pause of an hour';
+    const pause = nowMs < WAKE_AT_MS ? '' : ', and a pause of several minutes';
     return {
       sentence: `The run has had ${count} requests for transactions${pause}`,
       advice: `${spec.guide} ${keep}, with no limit on their number or their age.`,
@@ -63,7 +65,12 @@ export const oldDecision = recordTest(
     guide: 'First make A12 and A17 pass.',
     run: async (subject) => {
       const invariants = [validity, agreement('First make A12 pass.')];
-      const cluster = subject.cluster({ nodes: TWO_PHASE, invariants, network: { delayMs: 5 } });
+      const cluster = subject.cluster({
+        nodes: TWO_PHASE,
+        invariants,
+        maxEvents,
+        network: { delayMs: 5 },
+      });
       const first = begin(cluster);
       await untilPrepared(cluster, 'p2');
       for (const from of ['c1', 'p1', 'p3']) cluster.cutOneWay(from, 'p2');
@@ -97,7 +104,7 @@ export const oldSnapshotOfC = recordTest(KEEP_VERSIONS, {
   reading: SNAPSHOTS.reading,
   guide: 'First make C7 and C9 pass.',
   run: async (subject) => {
-    const cluster = subject.cluster(specOf(SNAPSHOTS));
+    const cluster = subject.cluster({ ...specOf(SNAPSHOTS), maxEvents });
     await commits(cluster, 'c1', 'append y');
     const reader = cluster.request('c1', transact('read x, read y', { thinkMs: 20 }));
     await cluster.runFor(10);
@@ -137,6 +144,7 @@ export const oldStep = recordTest('A service keeps the records of its steps', {
   guide: 'First make E7 pass.',
   run: async (subject) => {
     const cluster = subject.cluster({
+      maxEvents,
       nodes: SAGA,
       invariants: [sagaOrder],
       network: { delayMs: 1 },
