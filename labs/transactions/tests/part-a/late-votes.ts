@@ -14,7 +14,7 @@ import {
 } from '../commit-rules.ts';
 
 const guide =
-  'A restarted coordinator without a record syncs an abort before it tells one. Otherwise a repeated request opens the voting again, and old votes commit it.';
+  'A repeated commit request must not open the voting again, or old votes commit it. Check two places. onRequest answers with the stored decision, if there is one. And a restarted coordinator without a record syncs an abort before it tells one.';
 const VOTERS = ['p1', 'p2', 'p3'];
 const LATE_MS = 4 * PATIENCE_MS;
 
