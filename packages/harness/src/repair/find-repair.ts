@@ -57,7 +57,8 @@ const MOST_COMPARED_EVENTS = 5000;
 
 /**
  * Looks for one repair of a timer, a sync or a field with which a failing test passes. A repair also shifts the random delays of a
- * run. So an example must pass with two further seeds, a property with all its cases, and no example of the part may break.
+ * run. So an example must pass with two further seeds, a property with all its cases, and no example of the part may break
+ * within its first 5,000 events.
  */
 export async function findRepair(search: RepairSearch): Promise<FoundRepair | undefined> {
   const { code, tests, failure, seed, faultSet, runs = DEFAULT_RUNS } = search;
