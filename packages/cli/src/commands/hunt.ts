@@ -38,6 +38,7 @@ A hunt is the reference with one mistake in it, which you are not told. The firs
 .netsplit/hunts: a cluster, what it is asked, and what goes wrong. The plan is run on the mutant and on the reference.
 The mistake is caught when the mutant breaks the property and the reference does not; then you are told what it was. Your best
 run is the one with the fewest faults, and among those the one with the fewest requests.
+A hunt keeps its number when the lab gets further hunts, so the numbers in the list may jump.
 Exit code 0: caught (or a list, or a new plan). 1: it got away, or the reference or your program breaks. 3: the plan cannot be used,
 or has a fault that the part does not admit.`,
     )
