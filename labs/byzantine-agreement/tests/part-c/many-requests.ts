@@ -9,7 +9,7 @@ import { A } from '../script.ts';
 import { numbered } from '../traitors.ts';
 
 const MANY = 70;
-/** No longer, because a timer of right code may make up for every tick that it has missed. */
+/** A longer pause could fail right code whose timer makes up for every missed tick. */
 const PAUSE_MS = 360_000;
 
 const oldReply = labTest<Pbft>({

@@ -10,7 +10,7 @@ import { ask, replicas, type Replicas, shownBy } from '../replicas.ts';
 import { count } from '../specifications.ts';
 import { plan, todoRules } from '../todo-rules.ts';
 
-/** No longer, because a timer of right code may make up for every tick that it has missed. */
+/** A longer pause could fail right code whose timer makes up for every missed tick. */
 const PAUSE_MS = 360_000;
 const OTHER_PHONES = 70;
 

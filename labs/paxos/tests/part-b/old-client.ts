@@ -18,7 +18,7 @@ import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const OTHERS = 104;
-/** No longer, because a timer of right code may make up for every tick that it has missed. */
+/** A longer pause could fail right code whose timer makes up for every missed tick. */
 const PAUSE_MS = 360_000;
 const guide = `First make B63 pass. Here c1 is away for six minutes, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
 

@@ -17,7 +17,7 @@ import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const MANY = 104;
-/** No longer, because a timer of right code may make up for every tick that it has missed. */
+/** A longer pause could fail right code whose timer makes up for every missed tick. */
 const WAKE_AT_MS = 360_000;
 const maxEvents = 1_000_000;
 const LATE_MS = WAKE_AT_MS + 4 * PATIENCE_MS;
