@@ -12,6 +12,7 @@ export type Main = (globals: object, module: (name: string) => unknown) => unkno
  * for another one.
  */
 export class HostedService implements HostedNode {
+  readonly hasMonotonicTimers = true;
   readonly #world: World;
   readonly #main: Main;
   readonly #context: NodeContext;

@@ -11,12 +11,15 @@ export class LocalClock {
   #localUs: number;
   #driftPpm: number;
   #isFrozen: boolean;
+  /** The first offset and all jumps, added up. */
+  #setByUs: number;
 
   constructor(offsetUs: number, driftPpm: number) {
     this.#trueUs = 0;
     this.#localUs = offsetUs;
     this.#driftPpm = driftPpm;
     this.#isFrozen = false;
+    this.#setByUs = offsetUs;
   }
 
   /** The local time at `trueUs`, which must not lie before the clock's last change. */
@@ -24,6 +27,11 @@ export class LocalClock {
     if (this.#isFrozen) return this.#localUs;
     const elapsed = trueUs - this.#trueUs;
     return this.#localUs + elapsed + Math.floor((elapsed * this.#driftPpm) / MILLION);
+  }
+
+  /** Like {@link at}, without the offset and the jumps. */
+  monotonicAt(trueUs: number): number {
+    return this.at(trueUs) - this.#setByUs;
   }
 
   /** The first true time at which the clock shows `localUs` or more. Infinity while it is frozen. */
@@ -49,6 +57,7 @@ export class LocalClock {
   /** Moves the clock ahead, or back if `byUs` is negative. */
   jump(nowUs: number, byUs: number): void {
     this.#localUs = this.at(nowUs) + byUs;
+    this.#setByUs += byUs;
     this.#trueUs = nowUs;
   }
 
@@ -56,6 +65,7 @@ export class LocalClock {
     const copy = new LocalClock(this.#localUs, this.#driftPpm);
     copy.#trueUs = this.#trueUs;
     copy.#isFrozen = this.#isFrozen;
+    copy.#setByUs = this.#setByUs;
     return copy;
   }
 }

@@ -46,6 +46,8 @@ export interface NodeContext extends Effects {
   readonly cluster?: readonly NodeId[];
   /** This node's own clock, in virtual milliseconds. */
   now(): number;
+  /** The same clock without its offset and its jumps. It still drifts. Only the kernel's own process has it. */
+  monotonicNow?(): number;
   /** The next random number of this node's own stream: an integer from 0 to 2^32 - 1. */
   draw(): number;
   /** A copy of the value under `key`, unsynced writes included. `undefined` if there is none. */

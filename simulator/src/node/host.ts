@@ -56,6 +56,8 @@ export interface HostedNode {
    * @throws {StateError}
    */
   checkState?(): number;
+  /** A jump of the clock does not move this node's timers. */
+  readonly hasMonotonicTimers?: boolean;
   /** The node is no longer needed. Its host may free it. */
   release?(): void;
 }

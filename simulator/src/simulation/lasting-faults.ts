@@ -55,8 +55,10 @@ function refreshClock(kernel: KernelApi, node: ClusterNode): void {
 
 function jump(kernel: KernelApi, node: ClusterNode, jumpMs: number): void {
   const clock = (node.clock ??= new LocalClock(0, 0));
-  const byUs = toMicroseconds(Math.abs(jumpMs), 'jumpMs');
-  clock.jump(kernel.nowUs, jumpMs < 0 ? -byUs : byUs);
+  const byUs = Math.sign(jumpMs) * toMicroseconds(Math.abs(jumpMs), 'jumpMs');
+  clock.jump(kernel.nowUs, byUs);
+  if (node.hosted?.hasMonotonicTimers !== true) return;
+  for (const timer of node.timers.values()) timer.localDueUs += byUs;
 }
 
 /** Timers run on the node's clock. After a change of the clock, each gets a new due time. */

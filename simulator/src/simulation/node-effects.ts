@@ -68,6 +68,11 @@ export class NodeEffects implements NodeContext {
     return toMilliseconds(clock === undefined ? nowUs : clock.at(nowUs));
   }
 
+  monotonicNow(): number {
+    const { nowUs } = this.#kernel;
+    return toMilliseconds(this.#self.clock?.monotonicAt(nowUs) ?? nowUs);
+  }
+
   draw(): number {
     const kernel = this.#kernel;
     const node = this.#node();

@@ -12,7 +12,8 @@ export interface NodeInputs {
 /** Makes nodes that read these inputs. Their effects go to the cluster as usual. */
 export function withInputs(create: NodeFactory, inputs: NodeInputs | undefined): NodeFactory {
   if (inputs === undefined) return create;
+  const now = () => inputs.now();
   // Without `foresee`, a node in another process asks for each value.
-  const own = { now: () => inputs.now(), draw: () => inputs.draw(), foresee: undefined };
+  const own = { now, monotonicNow: now, draw: () => inputs.draw(), foresee: undefined };
   return (context) => create(withMembers(context, own));
 }

@@ -1,3 +1,5 @@
+import type { NodeContext } from '@netsplit/simulator';
+
 /** Clocks of services begin here and not at 0, because many programs take 0 for a missing time. */
 const BEGIN_MS = Date.UTC(2026, 0, 1);
 
@@ -22,12 +24,20 @@ export function dateOn(now: () => number): DateConstructor {
   return proxy;
 }
 
+/** Returns a clock of the milliseconds since this call. It drifts with the node's clock, and never jumps. */
+export function stopwatchOn(context: NodeContext): () => number {
+  const nowUs = () => Math.round((context.monotonicNow?.() ?? context.now()) * 1000);
+  const beganUs = nowUs();
+  return () => (nowUs() - beganUs) / 1000;
+}
+
 /** `performance`, of which only the clock works. */
-export function performanceOn(now: () => number) {
+export function performanceOn(context: NodeContext) {
+  const now = stopwatchOn(context);
   // It is never 0 in Node.js, and an entry that lru-cache stores at 0 never expires.
   return {
     now: () => now() || Number.MIN_VALUE,
-    timeOrigin: BEGIN_MS,
+    timeOrigin: BEGIN_MS + context.now(),
     mark: () => {},
     measure: () => {},
   };

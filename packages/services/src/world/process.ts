@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { NodeContext } from '@netsplit/simulator';
+import { stopwatchOn } from './clock.ts';
 import { jobs } from './jobs.ts';
 
 /** A service ended itself with `process.exit`. */
@@ -19,7 +20,8 @@ export interface Launch {
 
 /** `process`, as a service sees it that is alone on its machine. */
 export function processOf(context: NodeContext, { path, env }: Launch): object {
-  const nanoseconds = () => BigInt(Math.round(context.now() * 1e6));
+  const uptimeMs = stopwatchOn(context);
+  const nanoseconds = () => BigInt(Math.round(uptimeMs() * 1e6));
   const hrtime = Object.assign(
     (since: readonly [number, number] = [0, 0]) => {
       const passed = nanoseconds() - BigInt(since[0]) * 1_000_000_000n - BigInt(since[1]);
@@ -50,7 +52,7 @@ export function processOf(context: NodeContext, { path, env }: Launch): object {
     hrtime,
     emitWarning: (warning: unknown) => context.log(String(warning)),
     cwd: () => '/',
-    uptime: () => context.now() / 1000,
+    uptime: () => uptimeMs() / 1000,
     nextTick: (callback: (...args: unknown[]) => void, ...args: unknown[]) =>
       jobs.addTick(() => callback(...args)),
     exit: (code?: unknown) => {

@@ -85,7 +85,6 @@ function globalsOf(
   { timers, crypto }: World,
   client: HttpClient,
 ) {
-  const now = () => context.now();
   const clearTimeout = (which: unknown) => timers.clear(which);
   const own = {
     Promise: SimulatedPromise,
@@ -99,8 +98,8 @@ function globalsOf(
     clearTimeout,
     clearInterval: clearTimeout,
     clearImmediate: clearTimeout,
-    Date: dateOn(now),
-    performance: performanceOn(now),
+    Date: dateOn(() => context.now()),
+    performance: performanceOn(context),
     Math: mathWith(() => context.draw()),
     crypto: crypto['webcrypto'],
     fetch: fetchOver(client),
