@@ -202,7 +202,7 @@ describe('a live session in a browser', () => {
     await expect.poll(() => shownIn(fresh), PATIENT).toEqual(shown);
   });
 
-  it('refuses the link of other code in words', async () => {
+  it('opens the link of other code at its event, with a warning', async () => {
     const wrong = await loadSubject({ labDir: LAB, source: { mutant: MISTAKE } });
     const page = await sit((await serve()).url);
     await goTo(page, 4);
@@ -214,6 +214,8 @@ describe('a live session in a browser', () => {
     await expect
       .poll(() => other.locator('.live-note').innerText(), PATIENT)
       .toContain('was made with other code');
+    await other.waitForURL((url) => url.hash !== hash);
+    expect(other.url()).toMatch(/n=4&fork=b/);
   });
 
   it('says that a link is too long for the server', async () => {

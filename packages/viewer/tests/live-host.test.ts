@@ -396,27 +396,24 @@ describe('a link', () => {
     );
   });
 
-  it('of other code opens after the change that the refusal names', async () => {
+  it('of other code opens once, with a warning', async () => {
     const desk = await busyDesk();
     const other = await Desk.open(SCENARIO);
     const link = desk.host.link.replace('aaaaaaaaaaaa', 'cccccccccccc');
-    const refusal = JSON.stringify(await other.say({ say: 'hello', link }));
-    const [, from = '', to = ''] = /replace (\w+) with (\w+)/.exec(refusal) ?? [];
-    await other.say({ say: 'hello', link: link.replace(from, to) });
-    expect(other.host.link).toBe(desk.host.link);
+    for (let visit = 0; visit < 2; visit++) {
+      const words = JSON.stringify(await other.say({ say: 'hello', link }));
+      expect(words).toContain('other code (cccccccccccc) than runs here (aaaaaaaaaaaa)');
+      expect(other.host.link).toBe(desk.host.link);
+    }
   });
 
-  it('of other code is refused in words', async () => {
-    const desk = await busyDesk();
-    const other = await Desk.open(SCENARIO, careful);
-    const [word] = await other.say({ say: 'hello', link: desk.host.link });
-    expect(word).toMatchObject({
-      tone: 'problem',
-      text: expect.stringContaining(
-        'other code (aaaaaaaaaaaa) than runs here (bbbbbbbbbbbb)',
-      ) as unknown,
-    });
-    expect(other.forks).toHaveLength(1);
+  it('of other code is refused if a choice is impossible here', async () => {
+    const desk = await Desk.open(SCENARIO);
+    const link = '1!counter!cccccccccccc!Rsone-add:t999.0';
+    const [word] = await desk.say({ say: 'hello', link });
+    expect(word).toMatchObject({ tone: 'problem' });
+    expect(word.text).toMatch(/other code .* impossible here: .*999/);
+    expect(desk.forks).toHaveLength(1);
   });
 
   it.each([

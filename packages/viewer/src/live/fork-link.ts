@@ -59,10 +59,10 @@ export function linkedCode(hash: string): LinkedCode | undefined {
 
 /**
  * @param here the code that would run the link's choices
- * @throws {LinkRefused} for a link that is damaged, or was made on other code
+ * @throws {LinkRefused} for a link that is damaged, or is about another lab
  */
 export function readTree(link: string, here: LinkedCode): readonly TreeEntry[] {
-  const [version, lab = '', codeHash = '', ...entries] = link.split('!');
+  const [version, lab = '', , ...entries] = link.split('!');
   if (version !== VERSION) {
     throw new LinkRefused(
       `this link was written by another netsplit: it is of version ${version?.slice(0, 20) ?? ''}, and this one reads ${VERSION}`,
@@ -71,20 +71,19 @@ export function readTree(link: string, here: LinkedCode): readonly TreeEntry[] {
   if (lab !== here.lab) {
     throw new LinkRefused(`this link is about the lab ${lab}, and here runs ${here.lab}`);
   }
-  const own = here.codeHash.slice(0, HASH_LENGTH);
-  if (codeHash !== own) {
-    throw new LinkRefused(
-      `this link was made with other code (${codeHash}) than runs here (${own}): its choices may mean something else. ` +
-        `An update of the lab also counts as other code. To try them here, replace ${codeHash} with ${own} in the link, and open it in a new tab. ` +
-        'Or open it on the code it was made with, or save that session as a file: a file is replayed on other code as far as it fits',
-    );
-  }
   try {
     return entries.map(readEntry);
   } catch (error) {
     if (error instanceof ChoiceTextError) throw new LinkRefused(error.message);
     throw error;
   }
+}
+
+/** A sentence, if a link was made with other code than the session's own link. An update of the lab also changes the code. */
+export function otherCodeIn(link: string, own: string): string | undefined {
+  const [theirs, ours] = [link, own].map((text) => text.split('!')[2]?.slice(0, HASH_LENGTH));
+  if (theirs === ours) return undefined;
+  return `This link was made with other code (${theirs}) than runs here (${ours})`;
 }
 
 function entryText(entry: TreeEntry): string {

@@ -3,7 +3,7 @@ import { ChoiceMisfit } from '@netsplit/simulator';
 import { idOf } from '../model/forks.ts';
 import type { Branch } from './branch.ts';
 import { isInterference, pendingView } from './choices.ts';
-import { LinkRefused } from './fork-link.ts';
+import { LinkRefused, otherCodeIn } from './fork-link.ts';
 import type { LiveLab, Opening } from './lab.ts';
 import { isPartOf } from './link-parts.ts';
 import { freshCluster } from './opening.ts';
@@ -284,7 +284,21 @@ export class LiveHost {
 
   /** Opens the forks in a link. @throws {LinkRefused} with the reason */
   async #follow(link: string, reply: Reply): Promise<void> {
-    if (isPartOf(link, this.link)) return;
+    const otherCode = otherCodeIn(link, this.link);
+    try {
+      if (!isPartOf(link, this.link)) await this.#openForks(link, reply);
+    } catch (error) {
+      if (otherCode === undefined || !(error instanceof ChoiceMisfit)) throw error;
+      throw new LinkRefused(
+        `${otherCode}, and a choice in it is impossible here: ${error.message}`,
+      );
+    }
+    if (otherCode === undefined) return;
+    const text = `${otherCode}. Its choices were repeated with the code here, so the run may differ from the one that was linked.`;
+    reply({ say: 'told', tone: 'problem', text });
+  }
+
+  async #openForks(link: string, reply: Reply): Promise<void> {
     const opened = await this.#tree.follow(link);
     for (const word of this.words(true)) if (word.say !== 'session') this.#tellAll(word);
     if (opened[0]?.id === idOf(0)) return;
