@@ -1,6 +1,6 @@
 // More clients, requests and time than a table with a limit holds.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { RETRY_MS } from '../../given.ts';
 import { CLIENT } from '../readings.ts';
@@ -9,8 +9,6 @@ import { A } from '../script.ts';
 import { numbered } from '../traitors.ts';
 
 const MANY = 70;
-/** A longer pause could fail right code whose timer makes up for every missed tick. */
-const PAUSE_MS = 360_000;
 
 const oldReply = labTest<Pbft>({
   id: 'C20',
@@ -19,7 +17,7 @@ const oldReply = labTest<Pbft>({
   guide: 'First make C1 and C13 pass, and D1 and D2 if you have water marks.',
   run: async (subject) => {
     const nodes = { ...numbered('s', 4, 'server'), ...numbered('c', MANY + 1, 'client', ['c1']) };
-    const cluster = replicas(subject, { nodes, invariants: [], maxEvents: 1_000_000 });
+    const cluster = replicas(subject, { nodes, invariants: [], maxEvents: LONG_PAUSE.maxEvents });
     const ask = async () => {
       cluster.request('c1', { kind: 'send', to: ['s1'], message: A });
       await cluster.runFor(RETRY_MS);
@@ -28,18 +26,11 @@ const oldReply = labTest<Pbft>({
     for (const client of cluster.nodesOf('client')) await append(cluster, 'b', NORMAL_MS, client);
     await cluster.runFor(RETRY_MS);
     const gone = cluster.nodesOf('client');
-    // Paused nodes fire no timers, so the wait costs few events.
-    for (const node of cluster.nodes)
-      cluster.inject({
-        kind: 'pause',
-        atMs: cluster.nowMs,
-        node,
-        forMs: (gone.includes(node) ? 2 : 1) * PAUSE_MS,
-      });
-    await cluster.runFor(PAUSE_MS + RETRY_MS);
+    await pauseAll(cluster, { gone });
+    await cluster.runFor(RETRY_MS);
     await ask();
     const replies = cluster.sent(
-      ({ node, to, atMs }) => node === 's1' && to === 'c1' && atMs > PAUSE_MS,
+      ({ node, to, atMs }) => node === 's1' && to === 'c1' && atMs > LONG_PAUSE.forMs,
     );
     cluster.expect(
       replies.some(({ message }) => message.kind === 'reply' && message.result === 'a'),

@@ -1,6 +1,6 @@
 // Parts D and F: a slot and a request wait through a partition of six minutes.
 
-import { labTest, type Subject } from '@netsplit/harness';
+import { labTest, type Subject, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
@@ -10,21 +10,20 @@ import { ask, replicas, type Replicas, shownBy } from '../replicas.ts';
 import { count } from '../specifications.ts';
 import { plan, todoRules } from '../todo-rules.ts';
 
-/** A longer pause could fail right code whose timer makes up for every missed tick. */
-const PAUSE_MS = 360_000;
 const OTHER_PHONES = 70;
 
 function withManyEvents(subject: Subject<Crdts>): Subject<Crdts> {
-  return { ...subject, cluster: (spec) => subject.cluster({ ...spec, maxEvents: 1_000_000 }) };
+  return {
+    ...subject,
+    cluster: (spec) => subject.cluster({ ...spec, maxEvents: LONG_PAUSE.maxEvents }),
+  };
 }
 
 /** Paused nodes fire no timers, so the wait costs few events. */
-async function pauseAll(cluster: Replicas): Promise<void> {
+async function pauseBetweenRounds(cluster: Replicas): Promise<void> {
   await cluster.runFor(2 * GOSSIP_MS);
-  for (const node of cluster.nodes)
-    if (cluster.isUp(node))
-      cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: PAUSE_MS });
-  await cluster.runFor(PAUSE_MS + 2 * GOSSIP_MS);
+  await pauseAll(cluster);
+  await cluster.runFor(2 * GOSSIP_MS);
 }
 
 export const oldSlot = labTest<Crdts>({
@@ -48,13 +47,13 @@ export const oldSlot = labTest<Crdts>({
     for (const phone of others) await ask(cluster, phone, count(1));
     await cluster.runFor(2 * GOSSIP_MS);
     for (const phone of others) cluster.crash(phone);
-    await pauseAll(cluster);
+    await pauseBetweenRounds(cluster);
     cluster.heal();
     await cluster.runFor(SETTLE_MS);
     cluster.expect(
       Number(shownBy(cluster, 'h1')?.data?.value) >= 1000,
       `the count 1000 of p1 has not reached h1. p1 was cut off for six minutes in the middle of its handoff, and ${OTHER_PHONES} other phones began theirs`,
-      cluster.delivered(({ from, atMs }) => from === 'p1' && atMs > PAUSE_MS).at(0),
+      cluster.delivered(({ from, atMs }) => from === 'p1' && atMs > LONG_PAUSE.forMs).at(0),
     );
   },
 });
@@ -69,7 +68,7 @@ export const oldLabel = labTest<Crdts>({
     cluster.partition(['t1'], ['t2']);
     const after = await labelOf(cluster, 't1', plan('shop', 9));
     const read = cluster.request('t2', { kind: 'read', after });
-    await pauseAll(cluster);
+    await pauseBetweenRounds(cluster);
     cluster.expect(!read.answered, 't2 answered without the write that the label stands for', read);
     cluster.heal();
     await cluster.runUntil(() => read.answered, {
@@ -78,8 +77,9 @@ export const oldLabel = labTest<Crdts>({
       cause: () => ({
         sentence: 'The request had waited for six minutes when the partition ended',
         at:
-          cluster.outputs('lists').find(({ node, atMs }) => node === 't2' && atMs > PAUSE_MS) ??
-          read,
+          cluster
+            .outputs('lists')
+            .find(({ node, atMs }) => node === 't2' && atMs > LONG_PAUSE.forMs) ?? read,
       }),
     });
   },

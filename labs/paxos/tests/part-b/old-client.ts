@@ -1,6 +1,6 @@
 // Part B: the scene of B63, with far more clients and time.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -18,8 +18,6 @@ import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const OTHERS = 104;
-/** A longer pause could fail right code whose timer makes up for every missed tick. */
-const PAUSE_MS = 360_000;
 const guide = `First make B63 pass. Here c1 is away for six minutes, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
 
 export const oldClient: LabTest = labTest<ReplicatedLog>({
@@ -31,7 +29,7 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     const cluster = logCluster(subject, {
       clients: OTHERS + 1,
       invariants: lawsWith(guide),
-      maxEvents: 1_000_000,
+      maxEvents: LONG_PAUSE.maxEvents,
     });
     const command = append('x', 'a');
     const asked = cluster.request('c1', command);
@@ -40,15 +38,8 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     for (const client of cluster.nodesOf('client').slice(1))
       await getDone(cluster, client, put('y', client));
     const gone = cluster.nodesOf('client').slice(2);
-    // Paused nodes fire no timers, so the wait costs few events.
-    for (const node of cluster.nodes)
-      cluster.inject({
-        kind: 'pause',
-        atMs: cluster.nowMs,
-        node,
-        forMs: (gone.includes(node) ? 2 : 1) * PAUSE_MS,
-      });
-    await cluster.runFor(PAUSE_MS + ALONE_MS);
+    await pauseAll(cluster, { gone });
+    await cluster.runFor(ALONE_MS);
     await getDone(cluster, 'c2', put('y', 'later'));
     cluster.heal();
     await doneWith(cluster, asked);

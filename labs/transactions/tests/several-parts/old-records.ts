@@ -1,6 +1,6 @@
 // Parts A and C to G. A node needs a record again, after many other transactions and a long time.
 
-import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
@@ -17,9 +17,7 @@ import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
 const MANY = 104;
-/** A longer pause could fail right code whose timer makes up for every missed tick. */
-const WAKE_AT_MS = 360_000;
-const maxEvents = 1_000_000;
+const { forMs: WAKE_AT_MS, maxEvents } = LONG_PAUSE;
 const LATE_MS = WAKE_AT_MS + 4 * PATIENCE_MS;
 
 /** Paused nodes fire no timers, so the wait costs few events. One transaction follows it, for code that deletes only when it writes. */
@@ -29,9 +27,8 @@ async function age(cluster: Run, other: (count: number) => Promise<void>): Promi
     await cluster.runFor(10);
   }
   const forMs = Math.max(1, WAKE_AT_MS - cluster.nowMs);
-  for (const node of cluster.nodes)
-    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs });
-  await cluster.runFor(forMs + PATIENCE_MS);
+  await pauseAll(cluster, { forMs });
+  await cluster.runFor(PATIENCE_MS);
   await other(MANY);
 }
 
