@@ -1,9 +1,9 @@
 // Scenes of part F in which a server might go back to an older state of a session.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { doneWith, getDone } from '../client-scenes.ts';
+import { ANSWER_WITHIN_MS, doneWith, getDone } from '../client-scenes.ts';
 import { agreeOn, leaderOf } from '../cluster-scenes.ts';
 import { append, get, put } from '../commands.ts';
 import { discardEntries } from '../discarded-entries.ts';
@@ -70,4 +70,36 @@ const installedAndRestarted = labTest<Raft>({
   },
 });
 
-export const keptSessions: readonly LabTest[] = [twoLateCopies, installedAndRestarted];
+const afterMinutes = labTest<Raft>({
+  id: 'F.22',
+  title: 'a retry after six minutes does not take effect again',
+  reading: { work: 'ongaro-2014', section: '§6.3, Implementing linearizable semantics' },
+  guide:
+    'Keep each session, however old it is. A server that lets sessions expire has to refuse the commands of an expired one, and must not take them for those of a new client.',
+  run: async (subject) => {
+    const { maxEvents } = LONG_PAUSE;
+    const cluster = raftCluster(subject, { clients: 2, invariants: contractInvariants, maxEvents });
+    await getDone(cluster, 'c1', put('x', 'a'));
+    await applyWithoutAnswer(cluster, append('x', 'b'));
+    await agreeOn(cluster, put('y', 'before the pause'));
+    await pauseAll(cluster);
+    // Servers that go by the time in the log learn from this entry how late it is.
+    await getDone(cluster, 'c2', put('y', 'after the pause'));
+    cluster.heal();
+    // The retry needs no answer, because §6.3 allows a refusal.
+    await cluster.runFor(ANSWER_WITHIN_MS);
+    const last = cluster.outputs('applied').at(-1);
+    const value = await getDone(cluster, 'c2', get('x'));
+    cluster.expect(
+      value === 'ab',
+      `c1 appended b to 'a', and its answer was lost. It asked again after six minutes, and now x holds '${value}'`,
+      cluster.outputs('applied').find(({ data }) => data.index === last?.data.index),
+    );
+  },
+});
+
+export const keptSessions: readonly LabTest[] = [
+  twoLateCopies,
+  installedAndRestarted,
+  afterMinutes,
+];
