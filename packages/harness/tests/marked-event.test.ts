@@ -104,3 +104,20 @@ test('a failure before the first event can be replayed', async () => {
     violation: { sentence: 'too early' },
   });
 });
+
+test.each([
+  [{ kind: 'crash', afterEffects: 0, forMs: 1 }, false],
+  [{ kind: 'pause', forMs: 5 }, false],
+  [{ kind: 'pause' }, true],
+])('a report lists a resume only if it ends a fault: %j', async (fault, isListed) => {
+  const { text } = await reportOf(async (cluster) => {
+    cluster.inject({ ...fault, node: 'n1', atMs: cluster.nowMs });
+    await cluster.runFor(30);
+    cluster.resume('n1');
+    await cluster.runFor(1);
+    const asked = cluster.request('n1', 'write');
+    await cluster.runFor(1);
+    cluster.expect(false, 'n1 has not answered', asked);
+  });
+  expect(/#\d+ .*n1 resumes/.test(text), text).toBe(isListed);
+});

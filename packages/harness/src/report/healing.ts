@@ -1,6 +1,6 @@
 // A property ends all faults at the end of each case, even if shrinking has left none.
 
-import type { Trace, TraceEvent } from '@netsplit/simulator';
+import type { NodeId, Trace, TraceEvent } from '@netsplit/simulator';
 
 /** Whether an event heals the network, or restarts or resumes a node. */
 export function isHealing(event: TraceEvent, trace: Trace): boolean {
@@ -8,11 +8,27 @@ export function isHealing(event: TraceEvent, trace: Trace): boolean {
   return kind === 'heal' || kind === 'restart' || kind === 'resume';
 }
 
-/** Whether an event ends faults although the run has had none. A restart may also follow an error of the node. */
+/** Whether an event heals or resumes although there is no fault to end. A restart may also follow an error of the node. */
 export function healsNothing(event: TraceEvent, trace: Trace): boolean {
-  const kind = trace.faultOf(event)?.kind;
-  if (kind !== 'heal' && kind !== 'resume') return false;
+  const fault = trace.faultOf(event);
+  if (fault?.kind === 'resume') return !hasLastingFault(fault.node, event.n, trace);
+  if (fault?.kind !== 'heal') return false;
   return trace.events.every(
     (other) => other.n > event.n || other.kind !== 'fault' || isHealing(other, trace),
   );
+}
+
+/** Whether a fault of a node, other than a crash, has begun and not ended before event `n`. */
+function hasLastingFault(node: NodeId, n: number, trace: Trace): boolean {
+  const lasting = new Set<number>();
+  for (const event of trace.events) {
+    if (event.n >= n) break;
+    if (event.kind !== 'fault') continue;
+    const fault = trace.faultOf(event);
+    if (fault === undefined || !('node' in fault) || fault.node !== node) continue;
+    if (fault.kind === 'resume') lasting.clear();
+    else if (event.phase === 'end') lasting.delete(event.fault);
+    else if (fault.kind !== 'crash' && fault.kind !== 'restart') lasting.add(event.fault);
+  }
+  return lasting.size > 0;
 }
