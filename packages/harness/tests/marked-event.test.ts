@@ -109,6 +109,7 @@ test.each([
   [{ kind: 'crash', afterEffects: 0, forMs: 1 }, false],
   [{ kind: 'pause', forMs: 5 }, false],
   [{ kind: 'pause' }, true],
+  [{ kind: 'crash', afterWrite: 'vote' }, true],
 ])('a report lists a resume only if it ends a fault: %j', async (fault, isListed) => {
   const { text } = await reportOf(async (cluster) => {
     cluster.inject({ ...fault, node: 'n1', atMs: cluster.nowMs });
@@ -119,5 +120,6 @@ test.each([
     await cluster.runFor(1);
     cluster.expect(false, 'n1 has not answered', asked);
   });
-  expect(/#\d+ .*n1 resumes/.test(text), text).toBe(isListed);
+  for (const words of ['n1 resumes', "n1's faults ended"])
+    expect(text.includes(words), text).toBe(isListed);
 });

@@ -18,17 +18,22 @@ export function healsNothing(event: TraceEvent, trace: Trace): boolean {
   );
 }
 
-/** Whether a fault of a node, other than a crash, has begun and not ended before event `n`. */
+/** Whether a node has a fault before event `n` that a resume ends: one that lasts, or a crash that waits for a handler. */
 function hasLastingFault(node: NodeId, n: number, trace: Trace): boolean {
-  const lasting = new Set<number>();
+  const lasting = new Set<number | 'crash'>();
   for (const event of trace.events) {
     if (event.n >= n) break;
-    if (event.kind !== 'fault') continue;
+    if (event.node !== node || event.kind === 'drop') continue;
+    if (event.kind !== 'fault') {
+      if (event.crashedAfter !== undefined) lasting.delete('crash');
+      continue;
+    }
     const fault = trace.faultOf(event);
-    if (fault === undefined || !('node' in fault) || fault.node !== node) continue;
+    if (fault === undefined || fault.kind === 'restart') continue;
     if (fault.kind === 'resume') lasting.clear();
     else if (event.phase === 'end') lasting.delete(event.fault);
-    else if (fault.kind !== 'crash' && fault.kind !== 'restart') lasting.add(event.fault);
+    else if (fault.kind !== 'crash') lasting.add(event.fault);
+    else if ((fault.afterEffects ?? fault.afterWrite) !== undefined) lasting.add('crash');
   }
   return lasting.size > 0;
 }

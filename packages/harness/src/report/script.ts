@@ -1,5 +1,6 @@
 import { type NetworkConditions, type Trace, type TraceEvent } from '@netsplit/simulator';
 import { isIdleCrash } from './crash.ts';
+import { healsNothing } from './healing.ts';
 import { linksWords, type Step, together } from './joined-steps.ts';
 import { foldedLines, type TimedStep } from './folded-lines.ts';
 import { faultWords, networkSentence } from './planned-fault.ts';
@@ -128,6 +129,7 @@ function stepOf(
   const fault = trace.faultOf(event);
   if (event.kind !== 'fault' || fault === undefined) return [];
   if (separation.sees(event, fault) || event.phase === 'end' || clocks.sees(fault)) return [];
+  if (healsNothing(event, trace)) return [];
   // With `forMs`, the crash of a node that is down may still restart it.
   if (isIdleCrash(event, trace) && !('forMs' in fault)) return [];
   const words = faultWords(fault);

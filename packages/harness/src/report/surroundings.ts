@@ -21,7 +21,7 @@ export function withSurroundings(
   for (const event of events) {
     if (event === undefined || chosen.size === MOST_EVENTS) continue;
     const isEnd = chosen.size === 0;
-    if (!isEnd && isIdleCrash(event, trace)) continue;
+    if (!isEnd && isIdle(event, trace)) continue;
     if (isEnd || !(isBeside(event) || isFirstStart(event) || isRepeated(event, chosen))) {
       chosen.add(event);
     }
@@ -60,8 +60,8 @@ export function withSurroundings(
   return [...chosen].toSorted((one, other) => one.n - other.n);
 }
 
-function isIdle(fault: TraceEvent, trace: Trace): boolean {
-  return isIdleCrash(fault, trace) || healsNothing(fault, trace);
+function isIdle(event: TraceEvent, trace: Trace): boolean {
+  return isIdleCrash(event, trace) || healsNothing(event, trace);
 }
 
 /** Whether a split or cut was healed in the same instant, before it cost a message. */
