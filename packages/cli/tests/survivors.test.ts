@@ -33,7 +33,7 @@ test('mistakes that all tests pass are told, recorded and judged until the solut
   });
 
   // "wrong" clears nothing, and a program whose runs differ is not the same.
-  for (const verdict of ['wrong', 'same program']) {
+  for (const verdict of ['wrong', true, 'same program']) {
     const survivors = record.survivors.map((one) => ({ ...one, verdict, differs: [] }));
     lab.write('mutants/survivors.json', JSON.stringify({ ...record, survivors }));
     const refuted = await typed(lab, 'verify', '.', '--survivors');
