@@ -1,4 +1,5 @@
 // An author names a lab by its path, from another folder. The path has a space in it.
+import { execFileSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { typed } from './in-process.ts';
@@ -42,6 +43,18 @@ test('new lab quotes the path in the next commands', async () => {
   );
   expect(stdout).toContain('npx netsplit verify "my labs/mine"');
 });
+
+test
+  .skipIf(process.platform === 'win32')
+  .each(['labs(1)', "ada's", 'R&D', 'my $HOME', "it's `pwd`", '~', 'übung'])(
+  'a shell reads the folder %s in a printed command as it is',
+  async (folder) => {
+    const dir = `${folder}/mine`;
+    const { stdout } = await typed(above(new LoneLab()), 'new', 'lab', 'mine', '--dir', dir);
+    const [, word] = /npx netsplit verify (.*?\/mine['"]?)/.exec(stdout) ?? [];
+    expect(execFileSync('sh', ['-c', `printf %s ${word}`], { encoding: 'utf8' })).toBe(dir);
+  },
+);
 
 test('replay runs the lab beside a trace only if it is named, and prints the events up to the failure', async () => {
   const lab = new LoneLab();

@@ -10,6 +10,7 @@ import {
   type TraceProblem,
 } from '@netsplit/simulator';
 import type { Command } from 'commander';
+import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../command.ts';
 import { failureOfLab, failureOfTest, TEST_ARGUMENT } from '../runs/failure-of-test.ts';
 import { ExitCode } from '../exit-code.ts';
@@ -103,7 +104,7 @@ async function replayTrace(
   if (trace.header.lab === NO_LAB) {
     throw new InputError(
       `${file} was recorded by a program of your own, not in a lab.`,
-      `Run that program with --replay ${file}`,
+      `Run that program with --replay ${shellWord(file)}`,
     );
   }
   const lab = options.lab === undefined ? labOf(trace, file, desk) : desk.lab(options.lab);

@@ -19,6 +19,7 @@ import {
   type Readings,
   readReadings,
 } from '@netsplit/course';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Terminal } from '../terminal/terminal.ts';
 import { OWN_CLONE, OWN_COURSE } from './own-course.ts';
 import { InputError, UsageError } from '../errors.ts';
@@ -161,8 +162,7 @@ export class Desk {
 
   /** A path as one word of a command. */
   pathWord(path: string): string {
-    const shown = this.shown(path);
-    return /\s/.test(shown) ? JSON.stringify(shown) : shown;
+    return shellWord(this.shown(path));
   }
 
   /** A path as the user would type it. */

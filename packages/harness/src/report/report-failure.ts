@@ -1,3 +1,4 @@
+import { shellWord } from './shell-word.ts';
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import { relative, resolve } from 'node:path';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
@@ -170,9 +171,8 @@ function keep(
   return { traceFile, ...(replay !== undefined && { replay }), view };
 }
 
-/** The path relative to the working directory, quoted if it contains spaces. */
+/** The path relative to the working directory, as one word of a command. */
 export function shownPath(path: string): string {
   const short = relative(process.cwd(), path);
-  const shown = short.startsWith('..') ? path : short;
-  return /\s/.test(shown) ? JSON.stringify(shown) : shown;
+  return shellWord(short.startsWith('..') ? path : short);
 }

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import type { ClassStore, KeptRound } from '@netsplit/grader';
 import type { Command } from 'commander';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { InputError, UsageError } from '../../errors.ts';
 
@@ -31,7 +32,7 @@ export async function withRound<Result>(
     if (name === undefined && rounds.length > 1) {
       throw new UsageError(
         `Which round? There are ${names.join(', ')}.`,
-        `For one: --round ${names[0]}`,
+        `For one: --round ${shellWord(names[0] ?? '')}`,
       );
     }
     const round = rounds.find((one) => name === undefined || one.round.name === name);

@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import type { PlaceOptions } from './chosen-class.ts';
 
@@ -15,11 +16,6 @@ export function classCommand(
     // A password does not belong on a screen.
     ['--database', database?.replace(/(:\/\/[^:@/]*):[^@/]*@/, '$1:…@')],
     ['--round', round],
-  ].flatMap(([name = '', value]) => (value === undefined ? [] : [name, quoted(value)]));
+  ].flatMap(([name = '', value]) => (value === undefined ? [] : [name, shellWord(value)]));
   return ['npx netsplit grade', command, ...options].join(' ');
-}
-
-/** Quotes a value for a shell. */
-function quoted(value: string): string {
-  return /^[\w./:@%+,=-]+$/.test(value) ? value : `'${value.replaceAll("'", String.raw`'\''`)}'`;
 }

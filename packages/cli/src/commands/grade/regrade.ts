@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
 import type { ClassStore, KeptRound, Verdict } from '@netsplit/grader';
 import type { Command } from 'commander';
+import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
@@ -92,7 +93,7 @@ async function regrade(
     }
     if (!graded.isWhole) {
       const resumed = classCommand(
-        `--resume --lab ${options.lab ?? round.round.lab}`,
+        `--resume --lab ${shellWord(options.lab ?? round.round.lab)}`,
         options,
         context,
       );

@@ -1,5 +1,6 @@
 import { dirname } from 'node:path';
 import type { Result } from '@netsplit/maelstrom';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { textTable } from '../../terminal/text-table.ts';
 
@@ -7,7 +8,7 @@ export function sayResult(result: Result, traceFile: string, terminal: Terminal)
   const { bold, cyan, green, red, yellow } = terminal.colours;
   const colours = { valid: green, invalid: red, unknown: yellow };
   const label = (verdict: Result['verdict']) => colours[verdict](bold(verdict));
-  const typed = /\s/.test(traceFile) ? JSON.stringify(traceFile) : traceFile;
+  const typed = shellWord(traceFile);
   const stall = `The machine was overloaded: the network fell ${(result.stalledMs / 1000).toFixed(0)} s behind. This distorts latencies and message counts, and can cause timeouts.`;
   const lines = [
     '',

@@ -1,4 +1,5 @@
 import type { Outcome } from '@netsplit/runtime';
+import { shellWord } from '@netsplit/harness/shell-word';
 import { ExitCode } from '../../exit-code.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -19,7 +20,7 @@ export function reportOutcome(
     const label = verdict.kind === 'violated' ? `At event #${verdict.event}` : 'Undecided';
     terminal.say(wrap(`${label}: ${verdict.why}`, terminal.columns, '    '));
   }
-  if (trace !== undefined) terminal.say(`Step through it: npx netsplit view ${trace}`);
+  if (trace !== undefined) terminal.say(`Step through it: npx netsplit view ${shellWord(trace)}`);
   terminal.answer({ lab, ...outcome, trace });
   const kinds = new Set(outcome.verdicts.map(({ kind }) => kind));
   if (kinds.has('violated')) return ExitCode.failures;

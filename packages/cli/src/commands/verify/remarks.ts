@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Catalogue, Lab } from '@netsplit/course';
+import { shellWord } from '@netsplit/harness/shell-word';
 import { homeOf } from '../../workspace/desk.ts';
 
 /** Findings that do not fail a lab, a sentence each. */
@@ -47,5 +48,5 @@ function unformattedFiles(lab: Lab): readonly string[] {
   });
   if (error !== undefined) return [`the format was not checked: ${error.message}`];
   const files = stdout.split(/\r?\n/).filter((file) => file !== '');
-  return files.map((file) => `${file} is not formatted: npx ${name} --write ${file}`);
+  return files.map((file) => `${file} is not formatted: npx ${name} --write ${shellWord(file)}`);
 }
