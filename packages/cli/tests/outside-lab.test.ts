@@ -32,6 +32,17 @@ test('verify shows an error in a test with the frames of the lab, and advises it
   expect(stdout).toContain('Mend the test at the first line of the stack');
 });
 
+test('verify --habits names a test that depends on the style of the code', async () => {
+  const lab = new LoneLab();
+  expect((await typed(new LoneLab(), 'verify', '.', '--habits')).exitCode).toBe(0);
+  const strict = `$& const quiet = subject.cluster({ nodes: { s1: 'server' } }); await quiet.runFor(1);
+    quiet.expect(quiet.acts.every(({ kind }) => kind !== 'wrote'), 's1 wrote');`;
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace(/run: async .*\{/, strict));
+  const { stdout, exitCode } = await typed(lab, 'verify', '.', '--habits');
+  expect(stdout).toContain('A1 fails code that counts its starts on its disk: s1 wrote');
+  expect(exitCode).toBe(1);
+});
+
 test('new lab quotes the path in the next commands', async () => {
   const { stdout } = await typed(
     above(new LoneLab()),

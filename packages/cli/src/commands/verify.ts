@@ -8,6 +8,7 @@ import type { Terminal } from '../terminal/terminal.ts';
 import { recordAll } from './verify/record.ts';
 import { remarksOn } from './verify/remarks.ts';
 import { verifyDiagnoses } from './verify/diagnoses.ts';
+import { verifyHabits } from './verify/habits.ts';
 import { verifySurvivors } from './verify/survivors.ts';
 import {
   isSound,
@@ -25,6 +26,7 @@ interface VerifyOptions {
   readonly mistakes?: number;
   readonly jobs?: number;
   readonly survivors?: boolean;
+  readonly habits?: boolean;
   readonly sample?: number;
   readonly only?: string;
   readonly seed?: number;
@@ -40,7 +42,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--runs <n>',
-      'cases of each property for the reference (default 1000; without a lab 100); with --survivors, for each mistake',
+      'cases of each property for the reference (default 1000; without a lab 100; with --habits 10); with --survivors, for each mistake',
       wholeNumber('--runs', 1),
     )
     .option('--record', 'run every test on each new or changed mutant, and keep which fail')
@@ -60,6 +62,10 @@ export function define(command: Command, context: Context, finish: Finish): void
       'make mistakes in the reference by machine, and see which pass all tests',
     )
     .option(
+      '--habits',
+      'give the reference harmless habits, such as an idle timer, and see which tests fail it',
+    )
+    .option(
       '--sample <n>',
       'run only this many of the mutants whose record is fresh, unless --seeds is above 1, and five times as many tests on the second solution; with --survivors: make only this many mistakes, and store the result only with --record',
       wholeNumber('--sample', 1),
@@ -70,7 +76,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--seed <n>',
-      'with --sample: the seed that draws it (default 1)',
+      'with --sample: the seed that draws it; with --habits: that of the tests (default 1)',
       wholeNumber('--seed', 0),
     )
     .addHelpText(
@@ -100,6 +106,8 @@ async function verify(
   if (lacking !== undefined && desk.handout !== undefined) throw noReference(lacking);
   if (diagnose) return verifyDiagnoses(labs, { seeds: seeds ?? 0, mistakes }, terminal);
   const { sample, seed = 1 } = options;
+  if (options.habits === true)
+    return verifyHabits(labs, { seed, runs: options.runs ?? 10 }, terminal);
   if (options.survivors === true) {
     const how = { jobs, seed, record, sample, runs: options.runs, only: options.only?.split(',') };
     return verifySurvivors(labs, how, terminal);

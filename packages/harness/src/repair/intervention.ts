@@ -20,6 +20,8 @@ export interface Intervention {
   readonly calls?: Partial<NodeContext>;
   start?(handle: () => void): void;
   timer?(handle: () => void, name: string, delayMs: number): void;
+  /** Runs at the end of each handler that does not throw. */
+  afterHandler?(): void;
 }
 
 /** The same code, with an intervention in each life of each node. */
@@ -61,14 +63,26 @@ function hosted(
     },
   });
   const life: Life = { context, timers, former: from.former, fields: () => inner.fields };
-  const { calls = {}, start = unchanged, timer = unchanged } = intervene(life);
+  const { calls = {}, start = unchanged, timer = unchanged, afterHandler } = intervene(life);
   const inner = create(withMembers(context, calls));
   const node = withMembers(inner, {
-    start: () => start(() => inner.start()),
+    start: () => {
+      start(() => inner.start());
+      afterHandler?.();
+    },
+    message: (sender, message) => {
+      inner.message(sender, message);
+      afterHandler?.();
+    },
+    request: (id, request) => {
+      inner.request(id, request);
+      afterHandler?.();
+    },
     timer: (name) => {
       const delayMs = timers.get(name) ?? 0;
       timers.delete(name);
       timer(() => inner.timer(name), name, delayMs);
+      afterHandler?.();
     },
     copy: (other) => hosted((own) => inner.copy(own), { context: other, timers }, intervene).node,
   });

@@ -1,0 +1,61 @@
+import { hostNode, Node } from '@netsplit/simulator';
+import { expect, test } from 'vitest';
+import { labTest, tryHabits } from '../src/index.ts';
+
+class Greeter extends Node<unknown> {
+  override onRequest(): void {
+    this.setTimer('later', 10);
+    this.broadcast({ kind: 'hello', round: 1 });
+    this.disk.write('greeted', true);
+    this.output('greeted', {});
+  }
+
+  override onTimer(): void {
+    this.output('woke', {});
+  }
+}
+
+const code = {
+  name: 'greeter',
+  codeHash: '',
+  contract: { lab: 'greeting', roles: { greeter: 'Greeter' } },
+  factory: () => (context) => hostNode(Greeter, context),
+  guard: (run) => run(),
+  explain: (thrown) => ({ message: String(thrown) }),
+};
+
+async function habitsRefusedBy(holds) {
+  const scene = labTest({
+    id: 'A1',
+    title: 'n1 greets',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'greeter', n2: 'greeter', n3: 'greeter' } });
+      cluster.request('n1', 'greet');
+      await cluster.runFor(250);
+      cluster.expect(holds(cluster), 'n1 greeted wrongly');
+    },
+  });
+  return (await tryHabits(code, scene, { seed: 1, runs: 1 }))?.habits;
+}
+
+const kinds = (run) => run.acts.map(({ kind }) => kind);
+
+test.each([
+  ['opposite order', (run) => run.sent()[0].to === 'n2'],
+  ['fields', (run) => Object.keys(run.sent()[0].message)[0] === 'kind'],
+  ['sends and responds', (run) => kinds(run).indexOf('sent') < kinds(run).indexOf('output')],
+  ['note', (run) => !kinds(run).includes('noted')],
+  ['counts its starts', (run) => kinds(run).filter((kind) => kind === 'wrote').length === 1],
+])('a test that depends on one habit is named with it: %s', async (words, holds) => {
+  expect(await habitsRefusedBy(holds)).toEqual([expect.stringContaining(words)]);
+});
+
+test('the habits lose no message and no timer, and add none that the node sees', async () => {
+  const isWhole = (run) => run.delivered().length === 2 && run.outputs('woke').length === 1;
+  expect(await habitsRefusedBy(isWhole)).toBeUndefined();
+});
+
+test('no habit is blamed if the unchanged code fails', async () => {
+  expect(await habitsRefusedBy(() => false)).toEqual([]);
+});
