@@ -234,13 +234,22 @@ const answersFollowLog = invariant<Crdts>(
   'a device answers with the list that it has output, and its log has the answered write',
   (report, cluster) => {
     const latest = new Map<NodeId, Listing>();
+    // A handler may serve several requests, and send all answers at its end.
+    let inHandler: { readonly event: number; readonly listings: Listing[] } | undefined;
     return (act) => {
-      if (act.kind === 'output' && act.output === 'lists' && isListing(act.data))
+      if (act.event !== inHandler?.event) inHandler = { event: act.event, listings: [] };
+      if (act.kind === 'output' && act.output === 'lists' && isListing(act.data)) {
         latest.set(act.node, act.data);
+        inHandler.listings.push(act.data);
+      }
       if (act.kind !== 'responded') return;
-      const listing = latest.get(act.node);
       const answer = toldTasks(act.response?.kind === 'listed' ? act.response.tasks : undefined);
-      if (writeOf(cluster, act.id) !== undefined && !logOf(listing).includes(act.id)) {
+      const isWrite = writeOf(cluster, act.id) !== undefined;
+      const isNewEnough = (one?: Listing): boolean => !isWrite || logOf(one).includes(act.id);
+      if (inHandler.listings.some((one) => isNewEnough(one) && toldTasks(one.tasks) === answer))
+        return;
+      const listing = latest.get(act.node);
+      if (!isNewEnough(listing)) {
         report(
           `${act.node} answered ${nameOf(cluster, act.id)} before it had output a log with it`,
         );

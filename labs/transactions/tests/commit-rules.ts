@@ -87,6 +87,16 @@ function lastMessage(cluster: Run, from: string, to: string, transaction: string
     .at(-1);
 }
 
+/** A message about a transaction from a handler that a crash has cut short. */
+function sentInCrash(cluster: Run, from: string, transaction: string) {
+  return cluster
+    .sent(({ node, message }) => node === from && mentions(message, transaction))
+    .find(({ event }) => cluster.acts.some((act) => act.kind === 'crashed' && act.event === event));
+}
+
+const OUTPUT_FIRST =
+  "If that message is a yes, the participant has to output 'prepared' before it sends it. Otherwise the coordinator has committed without the yes of every participant.";
+
 export const validity = invariant<Transactions>(
   'a transaction commits only after all participants voted yes, and each then makes its change',
   (report, cluster) => {
@@ -123,12 +133,16 @@ export const validity = invariant<Transactions>(
           report(
             `${node} committed ${transaction} after a message of ${voter} in #${reply.event}, but ${voter} has not output 'prepared' for it`,
             act,
-            "If that message is a yes, the participant has to output 'prepared' before it sends it. Otherwise the coordinator has committed without the yes of every participant.",
+            OUTPUT_FIRST,
           );
-        if (vote === undefined || !cluster.happenedBefore(vote, act))
-          report(
-            `${node} committed ${transaction} before it could know of a yes from ${voter}${repeatedMessage(cluster, node, transaction)}`,
-          );
+        if (vote !== undefined && cluster.happenedBefore(vote, act)) continue;
+        const hidden = sentInCrash(cluster, voter, transaction);
+        report(
+          `${node} committed ${transaction} before it could know of a yes from ${voter}${repeatedMessage(cluster, node, transaction)}`,
+          act,
+          hidden &&
+            `In #${hidden.event}, ${voter} sent a message about ${transaction} and crashed. ${OUTPUT_FIRST}`,
+        );
       }
       const change = changes.get(`${node} ${transaction}`);
       if (act.kind === 'output' && act.output === 'decided' && act.data.change !== change) {
