@@ -83,6 +83,12 @@ export const PLACES: readonly Place[] = [
     why: 'an example shows what the simulator can do by itself',
   },
   {
+    where: 'simulator/build/**',
+    may: ['simulator/build/**', 'node:**'],
+    packages: 'named',
+    why: 'it compiles the simulator, and does not run it',
+  },
+  {
     where: 'simulator/tests/**',
     may: ['simulator/**', ...SIMULATOR, ...TESTING],
     packages: 'any',

@@ -1,12 +1,6 @@
 // Runs some tests of a lab on its reference with small edits.
 
-import {
-  loadSubject,
-  runTests,
-  type FailureReport,
-  type LabTest,
-  type Subject,
-} from '@netsplit/harness';
+import { loadSubject, runTests, type FailureReport, type LabTest } from '@netsplit/harness';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -27,7 +21,7 @@ export function editedReference(
   edits: readonly Edit[],
   how: 'replace' | 'replaceAll' = 'replace',
   source: 'solution' | 'another-solution' = 'solution',
-): Promise<Subject> {
+): ReturnType<typeof loadSubject> {
   const labDir = folderOf(lab);
   const edited = new Map<string, string>();
   for (const [file, was, now] of edits) {

@@ -15,6 +15,7 @@ test.each([
 ])('%s %s accepts all habits', async (lab, id) => {
   const { code } = await editedReference(lab, []);
   const one = (await testsOf(lab)).find((other) => other.id === id);
+  if (one === undefined) throw new Error(`${lab} lacks ${id}`);
   expect(await tryHabits(code, one, { seed: 1, runs: 4 })).toBeUndefined();
 });
 

@@ -1,8 +1,9 @@
 import { hostNode, Node } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
-import { labTest, tryHabits } from '../src/index.ts';
+import type { Hosting } from '../src/contract/hosting.ts';
+import { type Cluster, labTest, tryHabits } from '../src/index.ts';
 
-class Greeter extends Node<unknown> {
+class Greeter extends Node<unknown, unknown, unknown, { greeted: object; woke: object }> {
   override onRequest(): void {
     this.setTimer('later', 10);
     this.broadcast({ kind: 'hello', round: 1 });
@@ -15,16 +16,19 @@ class Greeter extends Node<unknown> {
   }
 }
 
-const code = {
+const code: Hosting = {
   name: 'greeter',
   codeHash: '',
   contract: { lab: 'greeting', roles: { greeter: 'Greeter' } },
   factory: () => (context) => hostNode(Greeter, context),
+  call: () => undefined,
   guard: (run) => run(),
   explain: (thrown) => ({ message: String(thrown) }),
 };
 
-async function habitsRefusedBy(holds) {
+type Check = (run: Cluster) => boolean;
+
+async function habitsRefusedBy(holds: Check) {
   const scene = labTest({
     id: 'A1',
     title: 'n1 greets',
@@ -39,11 +43,11 @@ async function habitsRefusedBy(holds) {
   return (await tryHabits(code, scene, { seed: 1, runs: 1 }))?.habits;
 }
 
-const kinds = (run) => run.acts.map(({ kind }) => kind);
+const kinds = (run: Cluster) => run.acts.map(({ kind }) => kind);
 
-test.each([
-  ['opposite order', (run) => run.sent()[0].to === 'n2'],
-  ['fields', (run) => Object.keys(run.sent()[0].message)[0] === 'kind'],
+test.each<[string, Check]>([
+  ['opposite order', (run) => run.sent()[0]?.to === 'n2'],
+  ['fields', (run) => Object.keys(run.sent()[0]?.message ?? {})[0] === 'kind'],
   ['sends and responds', (run) => kinds(run).indexOf('sent') < kinds(run).indexOf('output')],
   ['note', (run) => !kinds(run).includes('noted')],
   ['counts its starts', (run) => kinds(run).filter((kind) => kind === 'wrote').length === 1],
@@ -52,7 +56,7 @@ test.each([
 });
 
 test('the habits lose no message and no timer, and add none that the node sees', async () => {
-  const isWhole = (run) => run.delivered().length === 2 && run.outputs('woke').length === 1;
+  const isWhole: Check = (run) => run.delivered().length === 2 && run.outputs('woke').length === 1;
   expect(await habitsRefusedBy(isWhole)).toBeUndefined();
 });
 

@@ -110,7 +110,7 @@ test.each([
   [{ kind: 'pause', forMs: 5 }, false],
   [{ kind: 'pause' }, true],
   [{ kind: 'crash', afterWrite: 'vote' }, true],
-])('a report lists a resume only if it ends a fault: %j', async (fault, isListed) => {
+] as const)('a report lists a resume only if it ends a fault: %j', async (fault, isListed) => {
   const { text } = await reportOf(async (cluster) => {
     cluster.inject({ ...fault, node: 'n1', atMs: cluster.nowMs });
     await cluster.runFor(30);

@@ -1,4 +1,5 @@
 // In Node.js, setting the machine's clock moves `Date`, and neither timers nor `performance.now()`.
+import type { Fault } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
 import { running, serviceOf } from './service-in.ts';
 
@@ -15,10 +16,12 @@ const MEASURING = `
 `;
 const A_SECOND = { date: 1000, performance: 1000, hrtime: 1000, uptime: 1000, origin: 0 };
 
-async function measuredUnder(...faults) {
+async function measuredUnder(...faults: Fault[]) {
   const { simulation, acts } = running(await serviceOf(MEASURING), { count: 1, faults });
   simulation.runFor(20_000);
-  return acts.filter(({ kind }) => kind === 'output').map(({ atMs, data }) => ({ atMs, ...data }));
+  return acts
+    .filter((act) => act.kind === 'output')
+    .map(({ atMs, data }) => ({ atMs, ...Object(data) }));
 }
 
 test.each([5000, -5000])('a jump of %i ms moves only Date', async (jumpMs) => {

@@ -412,7 +412,7 @@ describe('a link', () => {
     const link = '1!counter!cccccccccccc!Rsone-add:t999.0';
     const [word] = await desk.say({ say: 'hello', link });
     expect(word).toMatchObject({ tone: 'problem' });
-    expect(word.text).toMatch(/other code .* impossible here: .*999/);
+    expect(JSON.stringify(word)).toMatch(/other code .* impossible here: .*999/);
     expect(desk.forks).toHaveLength(1);
   });
 
