@@ -2,7 +2,7 @@ import type { EffectRecord, NodeId } from '@netsplit/simulator';
 import type { InternedValues } from '../model/interned-values.ts';
 import type { ExploredCluster, HistoryEvent } from './cluster.ts';
 import { HistorySteps } from './history-steps.ts';
-import type { NodeEvent } from './transitions.ts';
+import type { NodeEvent } from './node-state.ts';
 
 type Entry =
   | Extract<NodeEvent, { kind: 'request' }>

@@ -5,7 +5,8 @@ import type { ClusterState, Envelope, ExploredCluster, NodeView } from './cluste
 import { lazyState, type PartsRead } from './lazy-state.ts';
 import type { Histories } from './history.ts';
 import type { LearnedBehaviour } from './learned-behaviour.ts';
-import type { NodeState, Transitions } from './transitions.ts';
+import type { NodeState } from './node-state.ts';
+import type { Transitions } from './transitions.ts';
 
 /** Reads the rows of a cluster: nodes, messages and histories. */
 export class RowReader {
