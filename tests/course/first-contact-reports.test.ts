@@ -33,6 +33,7 @@ test.each([
     'reply = { ...reply, number: this.nextNumber - 1 }; const waiting = this.waiting.get(reply.number);',
     /the page of 'one'/,
   ],
+  ['B3', 'answers: new Map()', 'answers: (this.empty ??= new Map())', /a Map of its own/],
   ['B3', CONFIRMED, 'const answeredBelow = number;', /c1 must confirm none that it still waits/],
   ['B7', 'answers += session.answers.size', 'answers += 0', /none of its outputs 'remembers'/],
   [
