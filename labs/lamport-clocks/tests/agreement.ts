@@ -30,6 +30,12 @@ export async function agreedOrder(
   const asked = sortedText(stamps);
   for (const answer of answers) {
     const { node } = answer;
+    cluster.expect(
+      Array.isArray(answer.response),
+      `${node} was asked for the order of ${stamps.length} events, and its answer is no list`,
+      answer,
+      'Respond with the sorted list of stamps itself, with no object around it.',
+    );
     const order = listed(orderIn(answer));
     cluster.expect(
       sortedText(orderIn(answer)) === asked,

@@ -311,7 +311,10 @@ function amountsIn(
   return history.flatMap(({ kind, data }) => {
     if (kind !== 'output') return [];
     const told = data as { readonly balance?: number; readonly amounts?: readonly number[] };
-    return told.balance ?? told.amounts?.reduce((sum, amount) => sum + amount, 0) ?? [];
+    if (told.balance !== undefined || told.amounts === undefined) return told.balance ?? [];
+    // Amounts that are no list must fail the property, not throw in it.
+    if (!Array.isArray(told.amounts)) return NaN;
+    return told.amounts.reduce((sum: number, amount: number) => sum + amount, 0);
   });
 }
 

@@ -160,8 +160,17 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
             node === to.node && data.snapshot === snapshot && data.from === from.node,
         );
       const [channel] = channels;
+      cluster.expect(
+        channel !== undefined,
+        `${to.node} has no output 'channel' with from: '${from.node}' for the snapshot '${snapshot}'`,
+        cluster
+          .outputs('channel')
+          .findLast(({ node, data }) => node === to.node && data.snapshot === snapshot) ?? to,
+        "Output each channel once, when its own marker comes. In output('channel', { snapshot, from, amounts }), `from` is the branch that sent that marker.",
+      );
       const was = onChannel(cluster, from, to);
       const told = channel?.data.amounts ?? [];
+      cluster.expect(Array.isArray(told), `${to.node} recorded no list for a channel`, channel);
       cluster.expect(
         channels.length === 1 && told.join() === was.join(),
         `the snapshot '${snapshot}' has ${listed(told)} on the channel from ${from.node} to ${to.node}` +

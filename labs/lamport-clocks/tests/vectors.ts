@@ -9,7 +9,12 @@ import { blameMissingEvent } from './causes/missing-event.ts';
 export type VectorStamped = OutputAct<VectorClocks, 'stamped'>;
 
 /** A vector in a sentence, in the order of the processes: `⟨p1 2, p2 0, p3 1⟩`. */
-export function vectorText(vector: Vector, processes: readonly NodeId[]): string {
+export function vectorText(
+  vector: Vector | null | undefined,
+  processes: readonly NodeId[],
+): string {
+  // A wrong output may lack its vector.
+  if (vector === undefined || vector === null) return 'none';
   const entries = processes.map((process) => `${process} ${vector[process] ?? 0}`);
   const others = Object.keys(vector).filter((process) => !processes.includes(process));
   return `⟨${[...entries, ...others.map((process) => `${process} ${vector[process]}`)].join(', ')}⟩`;
