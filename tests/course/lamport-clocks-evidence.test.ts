@@ -13,6 +13,17 @@ const onTimeout = (body: string): Edit => [
   `onAlarm(name: string): void { if (name === 'late') { ${body}; return this.enterIfGranted(); }`,
 ];
 const SET_TIMEOUT: Edit = ['contender.ts', HEARD, `${HEARD} this.setTimer('late', 5000);`];
+const NO_LIST: Edit = ['branch.ts', 'channels?.get(from) ?? []', '0'];
+const withMethod = (file: string, method: string): Edit => [
+  file,
+  'override onRequest',
+  `${method} override onRequest`,
+];
+const timeForEachPeer = (file: string): Edit =>
+  withMethod(
+    file,
+    'transmitToAll(message) { for (const peer of this.peers) this.transmit(peer, { ...message, time: this.time++ }); }',
+  );
 
 test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
   ['B4', 'A greater number is not enough', [['endpoint.ts', '=== delivered + 1', '> delivered']]],
@@ -82,6 +93,51 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
     'beside a smaller l',
     [['hybrid-process.ts', 'time.l === l', 'time.l === l || before.l === l']],
   ],
+  [
+    'B1',
+    "'a' at #4 had arrived at #10",
+    [['endpoint.ts', 'sentTo.get(to) ?? 0', 'sentTo.get(to) ?? -1']],
+  ],
+  [
+    'B1',
+    'Only its text differs from the message of #4',
+    [['endpoint.ts', 'this.sentTo.set(to, number);', '']],
+  ],
+  [
+    'B5',
+    'p1 keeps the texts',
+    [['endpoint.ts', 'this.send(to, data);', 'this.send(to, data); (this.all ??= []).push(text);']],
+  ],
+  ['C2', 'the time 1 to p1, and with the time 2 to p2', [timeForEachPeer('contender.ts')]],
+  ['E2', 'Add 1 to the clock once', [timeForEachPeer('total-process.ts')]],
+  ['G1', 'It had received 70 at #7', [['branch.ts', 'this.balance += amount;', '']]],
+  [
+    'G2',
+    "no output 'channel' with from: 'p1'",
+    [['branch.ts', 'snapshot, from,', 'snapshot, from: this.id,']],
+  ],
+  ['G2', '`amounts` is 0, and has to be a list of numbers', [NO_LIST]],
+  ['G7', '`amounts` is 0', [NO_LIST]],
+  [
+    'G2',
+    '`snapshot` is missing',
+    [['branch.ts', '{ snapshot, balance', '{ name: snapshot, balance']],
+  ],
+  [
+    'C1',
+    '`time` is {"time":1,"process":"p1"}',
+    [['contender.ts', 'time: first.time', 'time: first']],
+  ],
+  [
+    'D1',
+    '`vector` is missing',
+    [withMethod('vector-process.ts', 'output(kind, { event }) { super.output(kind, { event }); }')],
+  ],
+  [
+    'A6',
+    'its answer is no list',
+    [withMethod('process.ts', 'respond(id, stamps) { super.respond(id, { stamps }); }')],
+  ],
 ])('%s says: %s', async (id, says, edits) => {
   const [failure] = await failuresWith(LAB, edits, id);
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);
@@ -94,5 +150,11 @@ test.each([100, 1])('A5 passes a process with an idle timer of %i ms', async (ev
     [['process.ts', 'time = 0;', `time = 0; ${idle}`]],
     'A5',
   );
+  expect(sentencesOf(failures)).toEqual([]);
+});
+
+test('B5 passes a sender that keeps texts in a ring until it overwrites them', async () => {
+  const ring = 'this.send(to, data); (this.ring ??= {})[number % 256] = data;';
+  const failures = await failuresWith(LAB, [['endpoint.ts', 'this.send(to, data);', ring]], 'B5');
   expect(sentencesOf(failures)).toEqual([]);
 });

@@ -9,7 +9,7 @@ import {
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
-import { whatBecameOf } from './causes/first-attempt.ts';
+import { arrivedInItsTurn, whatBecameOf } from './causes/first-attempt.ts';
 import { whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
@@ -71,7 +71,10 @@ export const fifoOrder = invariant<FifoLinks>(
         const request = requestsOn(cluster, from, to).find(
           ({ event }) => event === arrival?.sentBy,
         );
-        if (request?.request.text !== text) report(early);
+        const overtaken = requestsOn(cluster, from, to)[before.length];
+        const ignored = overtaken && arrivedInItsTurn(cluster, overtaken, act.event);
+        if (ignored !== undefined) report(`${early}. ${ignored.sentence}`, act, ignored.advice);
+        else if (request?.request.text !== text) report(early);
         else
           report(
             `${early}. It did so as soon as the message of #${request.event} arrived`,

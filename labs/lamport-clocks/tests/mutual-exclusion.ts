@@ -8,6 +8,7 @@ import { ignoredReceipt } from './causes/ignored-receipt.ts';
 import { orderOverLinks } from './link-order.ts';
 import { longWait, ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
 import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
+import { sentWithTwoTimes } from './causes/two-times.ts';
 
 /** Requirement (I): a process that has the resource must release it before another process can get it. */
 export const atMostOneInside = invariant<Mutex>(
@@ -66,6 +67,8 @@ function enteredTooEarly(
     );
     if (silent !== undefined) return notHeard(acts, entry, silent);
   }
+  const twice = sentWithTwoTimes(acts, nodes, 'request');
+  if (twice !== undefined) return { entry: second, why: twice.sentence, advice: twice.advice };
   const [earlier, later] = first.data.time > second.data.time ? [second, first] : [first, second];
   const passed = passedOver(acts, later, earlier.node);
   if (passed !== undefined) return { entry: later, ...passed };

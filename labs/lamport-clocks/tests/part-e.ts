@@ -9,6 +9,7 @@ import { broadcastInvariant, expectNothingLost, textsDelivered } from './broadca
 import { undeliveredBroadcasts } from './broadcast.ts';
 import { broadcastTimeTooSmall } from './causes/broadcast-times.ts';
 import { deliveredBeforeItsTurn, deliveredOnAGuess } from './causes/early-delivery.ts';
+import { sentWithTwoTimes } from './causes/two-times.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './causes/not-delivered.ts';
 
@@ -26,7 +27,10 @@ const oneSequence: Invariant<TotalOrderBroadcast> = {
   ...broadcastInvariant<TotalOrderBroadcast>(
     'any two processes deliver the broadcasts that both have delivered in the same order',
     [checkTotalOrder, checkCausalOrder],
-    (cluster) => broadcastTimeTooSmall(cluster) ?? deliveredBeforeItsTurn(cluster),
+    (cluster) =>
+      broadcastTimeTooSmall(cluster) ??
+      sentWithTwoTimes(cluster.acts, cluster.nodes, 'broadcast') ??
+      deliveredBeforeItsTurn(cluster),
   ),
   advice:
     'Deliver the first broadcast of your queue, by time and then by process, and only when every other process, its sender aside, has sent you something with a later time. The time in the message counts, in the queue and in what you have heard, not your clock at its receipt. A broadcast of your own waits for the same.',

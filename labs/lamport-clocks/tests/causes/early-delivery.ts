@@ -10,7 +10,7 @@ type Cause = StallCause<TotalOrderBroadcast> | undefined;
 type Delivery = OutputAct<TotalOrderBroadcast, 'delivered'>;
 
 const WAIT_FOR_ALL =
-  'Deliver a broadcast, your own too, only when every other process, its sender aside, has sent you something with a later time. Note for each process the time in its latest message, not your clock at the receipt. A process that has sent nothing yet counts too.';
+  'Deliver a broadcast, your own too, only when every other process, its sender aside, has sent you something with a later time. Note for each process the time in its latest message, not your clock at the receipt. A process that has sent nothing yet counts too. If your code does that, check that the broadcast has the same time in the queue as in its message.';
 const SORT_THE_QUEUE =
   'Queue each broadcast, your own too, under the time in its message. Sort the queue by time, as numbers, and deliver only its first.';
 const BREAK_TIES =

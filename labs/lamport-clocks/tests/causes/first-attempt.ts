@@ -1,10 +1,15 @@
 // Part B: explains why a text is not delivered, by what became of the messages that were sent for it.
 
 import type { Cluster, RequestedAct, StallCause } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../../contract.ts';
 
 const DUE_AND_IGNORED =
   "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.";
+const SAME_NUMBER =
+  'The receiver cannot tell this message from a copy. A link never uses a number twice: keep a count for each receiver, add 1, and store it. The number of waiting texts will not do, because it shrinks. And `count ?? 0 + 1` needs brackets: `(count ?? 0) + 1`.';
+const PASSED_OVER =
+  'Compare the number in that message with the one that the receiver waited for. Both ends have to begin with the same number. The sender counts for each receiver. The receiver counts for each sender, apart from the texts that it sends itself.';
 const EARLY_AND_FORGOTTEN =
   'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
 const NEVER_CONFIRMED =
@@ -30,7 +35,14 @@ export function whatBecameOf(
   const message = `The message that ${from} sent for it at #${event}`;
   if (arrival !== undefined && arrival.event > dueSince) {
     const sentence = `${message} arrived at #${arrival.event}, when all earlier texts were delivered`;
-    return { sentence, at: arrival, advice: DUE_AND_IGNORED };
+    const twin = equalButForItsText(cluster, from, to, event);
+    if (twin === undefined || dueSince === 0)
+      return { sentence, at: arrival, advice: DUE_AND_IGNORED };
+    return {
+      sentence: `${sentence}. Only its text differs from the message of #${twin}`,
+      at: arrival,
+      advice: SAME_NUMBER,
+    };
   }
   if (!hasStopped) return undefined;
   if (arrival !== undefined) {
@@ -51,4 +63,41 @@ export function whatBecameOf(
   if (retry === undefined) return undefined;
   const sentence = `${message} was lost. What it sent when a timer fired arrived at #${retry.event}, and ${from} has stopped sending`;
   return { sentence, at: retry, advice: RETRY_IGNORED };
+}
+
+/** Finds that the first message for a text arrived while the text was due, and before a later text was delivered in its place. */
+export function arrivedInItsTurn(
+  cluster: Cluster<FifoLinks>,
+  { node: from, request: { to, text }, event }: RequestedAct<FifoLinks>,
+  overtakenAt: number,
+): StallCause<FifoLinks> | undefined {
+  const [at] = cluster.delivered((act) => act.node === to && act.sentBy === event);
+  if (at === undefined || at.event >= overtakenAt) return undefined;
+  const previous = cluster
+    .outputs('delivered')
+    .filter(({ node, data }) => node === to && data.from === from)
+    .at(-2);
+  if (previous !== undefined && previous.event >= at.event) return undefined;
+  const sentence = `The message that ${from} sent for '${text}' at #${event} had arrived at #${at.event}, and ${to} did not deliver it`;
+  return { sentence, at, advice: PASSED_OVER };
+}
+
+/** The event of an earlier request whose first message differs from that of this request only in its text. */
+function equalButForItsText(
+  cluster: Cluster<FifoLinks>,
+  from: NodeId,
+  to: NodeId,
+  event: number,
+): number | undefined {
+  const messages = cluster.acts.flatMap((act) => {
+    if (act.kind !== 'requested' || act.node !== from || act.request.to !== to) return [];
+    const [first] = cluster.sent((sent) => sent.event === act.event && sent.to === to);
+    const fields = Object.entries(first?.message ?? {});
+    const rest = fields.filter(([, value]) => value !== act.request.text);
+    return rest.length === fields.length - 1
+      ? [{ event: act.event, rest: JSON.stringify(rest) }]
+      : [];
+  });
+  const own = messages.find((message) => message.event === event);
+  return messages.find((message) => message.event < event && message.rest === own?.rest)?.event;
 }

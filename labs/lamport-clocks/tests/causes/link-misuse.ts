@@ -18,7 +18,8 @@ export function linksBypassed<P extends Linked>(cluster: Cluster<P>): StallCause
     return {
       sentence: `${bare.node} sent ${bare.to} a message with send() at #${bare.event}, and such a message never reaches onDelivery`,
       at: bare as Act<P>,
-      advice: 'Send with transmit or transmitToAll. The links hand over only what they have sent.',
+      advice:
+        'Send with transmit or transmitToAll, not with send or broadcast. The links hand over only what they have sent.',
     };
   }
   const acknowledging = new Set(

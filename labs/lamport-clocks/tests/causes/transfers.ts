@@ -9,7 +9,7 @@ import { USE_THE_LINKS } from './link-misuse.ts';
 type Cause = StallCause<Bank> | undefined;
 
 const PAY =
-  "In Branch.onRequest, pay a transfer to another branch if the balance covers it, also if it takes all: subtract the amount, say output('paid', { to, amount }), and transmit the money. Add what you receive to the balance.";
+  "In Branch.onRequest, pay a transfer to another branch if the balance covers it, also if it takes all: subtract the amount, say output('paid', { to, amount }), and transmit the money.";
 const REFUSE =
   'Refuse a transfer that is greater than the balance, and one to the branch itself. Subtract each payment from the balance.';
 const FORGET =
@@ -42,7 +42,19 @@ function wrongPayment(cluster: Cluster<Bank>, at: Act<Bank>, balance: number): C
   if (amount > balance || to === at.node) {
     return hasPaid ? { sentence: `${asked}, and it paid`, at, advice: REFUSE } : undefined;
   }
-  if (!hasPaid) return { sentence: `${asked}, and it has no output 'paid'`, at, advice: PAY };
+  if (!hasPaid) {
+    const sentence = `${asked}, and it has no output 'paid'`;
+    const receipt = cluster
+      .outputs('received')
+      .findLast(({ node, event }) => node === at.node && event < at.event);
+    if (receipt === undefined || amount <= balance - receipt.data.amount)
+      return { sentence, at, advice: PAY };
+    return {
+      sentence: `${sentence}. It had received ${receipt.data.amount} at #${receipt.event}`,
+      at,
+      advice: `See whether the balance rose at #${receipt.event}: onDelivery has to add the money to it. ${PAY}`,
+    };
+  }
   const sent = cluster.sent((act) => act.event === at.event && act.to === to);
   if (sent.some(({ message }) => message.kind === 'data')) return undefined;
   const sentence = `${at.node} paid ${amount}, and transmitted nothing to ${to}`;
