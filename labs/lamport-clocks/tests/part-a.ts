@@ -11,6 +11,7 @@ import { aMessageCameFromBehind, aPartitionCutAMessageOff } from './needs.ts';
 import { aReceiptMovedAClockForward, twoEventsHadTheSameTime } from './needs.ts';
 import { expectEveryEventStamped } from './event-outputs.ts';
 import { expectTimes } from './stamping.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part A: Lamport clocks.
 
@@ -293,7 +294,7 @@ function tell(to: NodeId, what: string): Request {
   return { kind: 'tell', to, what };
 }
 
-export const partA: readonly LabTest[] = [
+export const partA: readonly LabTest[] = withOutputsExplained([
   eachEventTicks,
   aReceiptIsLaterThanTheSending,
   aClockNeverGoesBack,
@@ -302,4 +303,4 @@ export const partA: readonly LabTest[] = [
   tiesAreBrokenAlike,
   clocksKeepTheClockCondition,
   theOrderIsTotal,
-];
+]);

@@ -17,6 +17,7 @@ import {
 import { staysForAsLong, whoEntered } from './mutual-exclusion.ts';
 import { whyNotServed } from './causes/not-served.ts';
 import { entersForItsRequest } from './part-c/request-times.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part C: mutual exclusion.
 
@@ -348,7 +349,7 @@ export async function everyoneIsServed(cluster: Cluster<Mutex>, withinMs: number
   });
 }
 
-export const partC: readonly LabTest[] = [
+export const partC: readonly LabTest[] = withOutputsExplained([
   oneHearsFromAll,
   aTieIsBroken,
   eachProcessIsHeard,
@@ -357,4 +358,4 @@ export const partC: readonly LabTest[] = [
   aPartitionStalls,
   theRequirementsHold,
   inEveryRun,
-];
+]);

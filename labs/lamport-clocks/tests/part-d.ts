@@ -12,6 +12,7 @@ import { ignoredEntry } from './causes/ignored-entry.ts';
 import { USE_THE_LINKS } from './causes/link-misuse.ts';
 import { ownNotDelivered, whyHeldBack, wrongVector } from './causes/not-delivered.ts';
 import { vectorClocks } from './part-d/clocks.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part D: vector clocks (part-d-clocks.ts), and causal broadcast.
 
@@ -288,10 +289,10 @@ export async function everythingIsDelivered(
   });
 }
 
-export const partD: readonly LabTest[] = [
+export const partD: readonly LabTest[] = withOutputsExplained([
   ...vectorClocks,
   anAnswerWaitsForItsQuestion,
   nobodyWaitsForWhatIsNoCause,
   broadcastsAreCausal,
   inEveryRun,
-];
+]);

@@ -12,6 +12,7 @@ import { deliveredBeforeItsTurn, deliveredOnAGuess } from './causes/early-delive
 import { sentWithTwoTimes } from './causes/two-times.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './causes/not-delivered.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part E: total order broadcast.
 
@@ -278,11 +279,11 @@ export async function everythingIsDelivered(
   });
 }
 
-export const partE: readonly LabTest[] = [
+export const partE: readonly LabTest[] = withOutputsExplained([
   everyoneDelivers,
   concurrentOnesHaveOneOrder,
   whoIsAheadWaits,
   aCutStalls,
   theSequenceIsOne,
   inEveryRun,
-];
+]);

@@ -8,6 +8,7 @@ import { expectEveryEventStamped } from './event-outputs.ts';
 import { expectHybridStamps, expectHybridTimes } from './hybrid.ts';
 import { expectReadings } from './hybrid.ts';
 import { numbered, talkWithEveryPeer } from './many-peers.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part F: hybrid logical clocks.
 
@@ -319,11 +320,11 @@ export function tell(to: NodeId, what: string): Tell {
   return { kind: 'tell', to, what };
 }
 
-export const partF: readonly LabTest[] = [
+export const partF: readonly LabTest[] = withOutputsExplained([
   theWallMovesTheClock,
   aReceiptIsLater,
   theGreaterCountGoesOn,
   theCounterBeginsAnew,
   aWallGoesBack,
   timesKeepTheirPromises,
-];
+]);

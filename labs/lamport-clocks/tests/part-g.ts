@@ -16,6 +16,7 @@ import {
 } from './snapshot.ts';
 import { numbered } from './many-peers.ts';
 import { wrongTransfer } from './causes/transfers.ts';
+import { withOutputsExplained } from './causes/output-fields.ts';
 
 // Part G: consistent cuts.
 
@@ -345,7 +346,7 @@ export function snapshot(name: string): Snapshot {
   return { kind: 'snapshot', name };
 }
 
-export const partG: readonly LabTest[] = [
+export const partG: readonly LabTest[] = withOutputsExplained([
   moneyMoves,
   aBankAtRest,
   moneyOnItsWay,
@@ -353,4 +354,4 @@ export const partG: readonly LabTest[] = [
   twoAtOnce,
   everySnapshotIsACut,
   inEveryRun,
-];
+]);

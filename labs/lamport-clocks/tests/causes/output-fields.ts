@@ -1,6 +1,6 @@
 // Explains a failure by an output that does not have the fields of the contract.
 
-import type { Cluster, Finding } from '@netsplit/harness';
+import { explainedTest, type Cluster, type Finding, type LabTest } from '@netsplit/harness';
 
 const isNumber = (value: unknown): boolean => typeof value === 'number';
 
@@ -34,8 +34,13 @@ const OUTPUTS: readonly (readonly [role: string, output: string, fields: Fields]
   ['branch', 'channel', { snapshot: 'a string', from: 'a string', amounts: 'a list of numbers' }],
 ];
 
+/** The same tests. If one fails after an output with a wrong field, its report names that field. */
+export function withOutputsExplained(tests: readonly LabTest[]): readonly LabTest[] {
+  return tests.map((test) => explainedTest(test, wrongOutputField));
+}
+
 /** Finds the first output with a field that is missing or has another type. The tests misread such an output. */
-export function wrongOutputField(cluster: Cluster): Finding | undefined {
+function wrongOutputField(cluster: Cluster): Finding | undefined {
   for (const at of cluster.acts) {
     if (at.kind !== 'output') continue;
     const [, , fields = {}] =
