@@ -270,3 +270,13 @@ test('of several rules, a failure names the broken one, with its own advice', as
   const { violation } = await failureOf(testOf({ ...explore, properties }), subject);
   expect(violation).toMatchObject({ rule: 'added once', advice: 'advice on: added once' });
 });
+
+test('a rule that throws is an error of the test, as in an example', async () => {
+  const properties = [{ kind: 'always', name: 'reads', holds: () => JSON.parse('{') } as const];
+  const subject = subjectOf({ client: Client, server: Counter });
+  const { violation } = await failureOf(testOf({ ...explore, properties }), subject);
+  expect(violation).toMatchObject({
+    kind: 'test-error',
+    stack: expect.stringContaining('exploration.test'),
+  });
+});

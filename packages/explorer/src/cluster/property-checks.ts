@@ -1,5 +1,5 @@
 import { atOnce } from '@netsplit/simulator/parts';
-import { SpaceFailure } from '../space/failure.ts';
+import { PropertyFailure } from '../space/failure.ts';
 import type { Row } from '../space/row.ts';
 import type { ExploredCluster } from './cluster.ts';
 import { HistoryVerdicts } from './history-verdicts.ts';
@@ -29,7 +29,7 @@ export class PropertyChecks {
         holds = spec.holds(this.#reader.lazyState(row, read));
       } catch (error) {
         const what = error instanceof Error ? `${error.name}: ${error.message}` : String(error);
-        throw new SpaceFailure(`The property “${spec.name}” throws ${what}`, {
+        throw new PropertyFailure(`The property “${spec.name}” throws ${what}`, {
           hint: 'A property must only read the state.',
           cause: error,
         });

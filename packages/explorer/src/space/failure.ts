@@ -13,3 +13,6 @@ export class SpaceFailure extends Error {
     this.hint = options.hint;
   }
 }
+
+/** A property of a cluster threw the error in `cause`. */
+export class PropertyFailure extends SpaceFailure {}

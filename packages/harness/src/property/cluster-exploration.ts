@@ -1,4 +1,4 @@
-import { SpaceFailure } from '@netsplit/explorer';
+import { PropertyFailure, SpaceFailure } from '@netsplit/explorer';
 import { AS_SEARCHED, StateError } from '@netsplit/simulator';
 import type { Protocol } from '../contract/contract.ts';
 import { LOOK_FOR_A_LOOP } from '../contract/code-violation.ts';
@@ -140,6 +140,8 @@ function explored<Result>(explore: () => Result): Result {
       const sentence = `in one of the runs of the search, ${error.message}`;
       throw new Violated({ kind: 'code', sentence, handler: 'handler' });
     }
+    // A property is code of the test.
+    if (error instanceof PropertyFailure) throw error.cause;
     if (!(error instanceof SpaceFailure)) throw error;
     const cure = error.hint === undefined ? '' : ` ${error.hint}`;
     throw new Violated({ kind: 'expectation', sentence: `${error.message}${cure}` });
