@@ -1,7 +1,8 @@
 // Part B: a replica or a client is away for a long time, while many clients get many commands done.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
+import { LEADER_TIMEOUT_MIN_MS, ROUND_TRIP_MS } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -16,9 +17,10 @@ import {
   type LogCluster,
   logCluster,
   put,
+  restart,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
-import { favour, lawsWith, runAtMost } from '../steering.ts';
+import { ALONE_MS, favour, lawsWith, runAtMost } from '../steering.ts';
 import { CATCH_UP_MS, expectToCatchUp } from './catching-up.ts';
 
 const reading = { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' };
@@ -33,6 +35,45 @@ async function goOn(cluster: LogCluster): Promise<void> {
   for (let at = 0; at < COMMANDS; at++)
     await getDone(cluster, `c${2 + (at % others)}`, put('y', at));
   await cluster.runFor(Math.max(1, untilMs - cluster.nowMs));
+}
+
+/** More than the usual limits of a message: 64 and 100. */
+const AT_ONCE = 104;
+
+/** Only the old leader knows that the commands are chosen. So the next one cannot catch up, and needs every vote. */
+async function missOpenSlots(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, {
+    clients: AT_ONCE + 1,
+    invariants: logLaws,
+    maxEvents: 1_000_000,
+  });
+  const others = cluster.nodesOf('client').slice(1);
+  await getDone(cluster, 'c1', put('x', 'a'));
+  // Each client finds the leader.
+  const greetings = others.map((client, at) =>
+    cluster.request(client, put('x', client), { atMs: cluster.nowMs + 2 * at * ROUND_TRIP_MS }),
+  );
+  for (const greeting of greetings) await doneWith(cluster, greeting, CATCH_UP_MS);
+  const leader = lastHeardBy(cluster, 'c1');
+  const [away = '', voter = ''] = except(cluster, leader);
+  cluster.crash(away);
+  for (const client of others) cluster.request(client, put('y', client));
+  await runAtMost(cluster, 2 * ROUND_TRIP_MS, () => appliersOf(cluster, put('y', 'c2')).size > 0);
+  cluster.crash(leader);
+  // A copy of a command could fill the same slot again, and hide the loss.
+  for (const node of others)
+    cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: 2 * CATCH_UP_MS });
+  // The last messages of the leader reach nobody.
+  cluster.crash(voter);
+  await cluster.runFor(ROUND_TRIP_MS);
+  cluster.restart(away);
+  await cluster.runFor(ALONE_MS);
+  // The voter is never up for a whole time-out, so the replica that was away leads.
+  for (let starts = 0; starts < 3; starts++) {
+    await restart(cluster, voter);
+    await cluster.runFor(LEADER_TIMEOUT_MIN_MS - ROUND_TRIP_MS);
+  }
+  await getDone(cluster, 'c1', append('y', 'b'), CATCH_UP_MS);
 }
 
 const absentReplica = labTest<ReplicatedLog>({
@@ -56,6 +97,7 @@ const absentReplica = labTest<ReplicatedLog>({
       }
       await expectToCatchUp(cluster, away, 'c2');
     }
+    await missOpenSlots(subject);
   },
 });
 
