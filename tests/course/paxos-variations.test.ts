@@ -109,3 +109,11 @@ test('in part D, every answer may wait until a majority has applied its slot', a
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, 'D28'))).toEqual([]);
 });
+
+test('the time of a ballot may grow in small steps, and be drawn at random', async () => {
+  const edits: Edit[] = [
+    ['patient-proposer.ts', 'this.ballotMs *= 2;', 'this.ballotMs += 50;'],
+    ['patient-proposer.ts', "'retry', this.ballotMs", '$& * (1 + this.random.float())'],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'F11'))).toEqual([]);
+});

@@ -43,7 +43,12 @@ export function whyUndecided(cluster: Delayed, { kind, event }: Violation): Caus
   );
   const nodes = [...new Set(waiting.map(({ node }) => node))];
   if (nodes.length === 0 || cluster.nodesOf('patient-proposer').length === 0) return undefined;
-  return stillAlive(cluster, nodes) ?? noBallot(cluster, nodes) ?? shortBallots(cluster, nodes);
+  return (
+    stillAlive(cluster, nodes) ??
+    noBallot(cluster, nodes) ??
+    noSuccessor(cluster, nodes) ??
+    shortBallots(cluster, nodes)
+  );
 }
 
 function stillAlive(cluster: Delayed, waiting: readonly NodeId[]): Cause | undefined {
@@ -86,6 +91,22 @@ function noBallot(cluster: Delayed, waiting: readonly NodeId[]): Cause | undefin
   };
 }
 
+/** Finds a proposer that has led before, and does not lead again when it is the last one that waits. */
+function noSuccessor(cluster: Delayed, [node, ...others]: readonly NodeId[]): Cause | undefined {
+  if (node === undefined || others.length > 0) return undefined;
+  const alive = cluster
+    .delivered((act) => act.node === node && act.message.kind === 'Alive')
+    .at(-1);
+  const ballot = ballotsOf(cluster, node).at(-1);
+  if (alive === undefined || ballot === undefined || ballot.event >= alive.event) return undefined;
+  // After a shorter silence, a time-out that has doubled may still be running.
+  if (alive.atMs > cluster.nowMs / 4) return undefined;
+  return {
+    sentence: `${node} began its last ballot at #${ballot.event}. It heard Alive from ${alive.from} at #${alive.event}, and no Alive since, but did not take the lead again`,
+    advice: `Either ${node} does not suspect ${alive.from}: begin the time-out anew at each Alive, also at the one that ends a suspicion. Or it suspects ${alive.from} and does nothing: begin a ballot each time that you become the leader.`,
+  };
+}
+
 /** Finds a proposer that ends its ballots before their answers arrive, or that has stopped. */
 function shortBallots(cluster: Delayed, waiting: readonly NodeId[]): Cause | undefined {
   const halfMs = cluster.nowMs / 2;
@@ -123,7 +144,7 @@ function shortBallots(cluster: Delayed, waiting: readonly NodeId[]): Cause | und
 }
 
 /** The first Prepare of each ballot of a proposer. */
-function ballotsOf(cluster: Delayed, proposer: NodeId): readonly SentAct<DelayedSynod>[] {
+export function ballotsOf(cluster: Delayed, proposer: NodeId): readonly SentAct<DelayedSynod>[] {
   const first = new Map<number, SentAct<DelayedSynod>>();
   for (const act of cluster.sent(({ node }) => node === proposer)) {
     if (act.message.kind === 'Prepare' && !first.has(act.message.ballot))

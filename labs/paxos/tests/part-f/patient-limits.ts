@@ -9,6 +9,7 @@ import {
 } from '@netsplit/harness';
 import type { DelayedSynod, Propose } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
+import { ballotsOf } from '../causes/patient-stalls.ts';
 import { synodLaws } from '../synod-laws.ts';
 
 const work = 'chandra-toueg-1996';
@@ -79,9 +80,38 @@ const leaderReturns = labTest<DelayedSynod>({
 /** F4 lets a ballot's time grow by as little as 12 ms. At that rate it takes 670 s to reach four seconds. */
 const GROWN_WITHIN_MS = 1_000_000;
 
+/** A ballot then takes longer than the usual limits of a back-off: up to a minute. */
+const SLOWEST_MS = 16_000;
+/** Code with a fast timer reaches this before the time is over, and is not judged. */
+const MOST_EVENTS = 150_000;
+/** Fewer ballots may be short by chance. */
+const LEAST_BALLOTS = 10;
+/** A time that grows in equal steps doubles from the first quarter of a run to its end. */
+const LEAST_GROWTH = 1.02;
+
+/** Time-outs that grow in small steps would need days for an answer, so it is enough that they still grow. */
+async function expectGrowth(subject: Subject<DelayedSynod>): Promise<void> {
+  const cluster = withProposers(subject, 1, SLOWEST_MS);
+  const asked = cluster.request('p1', RED);
+  while (cluster.nowMs < GROWN_WITHIN_MS) {
+    await cluster.runFor(SLOWEST_MS);
+    if (asked.answered || cluster.eventCount > MOST_EVENTS) return;
+  }
+  const ballots = ballotsOf(cluster, 'p1');
+  const timesMs = ballots.map(({ atMs }, at) => (ballots[at + 1]?.atMs ?? cluster.nowMs) - atMs);
+  const early = ballots.filter(({ atMs }) => atMs < GROWN_WITHIN_MS / 4).length;
+  const longestMs = Math.max(...timesMs);
+  cluster.expect(
+    ballots.length - early < LEAST_BALLOTS ||
+      longestMs > LEAST_GROWTH * Math.max(...timesMs.slice(0, early)),
+    `each message now takes ${SLOWEST_MS} ms, and a ballot needs four of them. p1 has begun ${ballots.length} ballots, and their time has stopped growing at ${Math.round(longestMs)} ms`,
+    ballots.at(-1),
+  );
+}
+
 const slowMessages = labTest<DelayedSynod>({
   id: 'F11',
-  title: 'a value is chosen though each message takes a second',
+  title: 'a value is chosen though each message takes a second or more',
   reading: accuracy,
   guide:
     'Nobody tells you the longest delay. If a ballot leads nowhere, give the next one more time, without an upper limit.',
@@ -92,6 +122,7 @@ const slowMessages = labTest<DelayedSynod>({
       withinMs: GROWN_WITHIN_MS,
       what: 'p1 answers which value is chosen. A ballot takes four seconds',
     });
+    await expectGrowth(subject);
   },
 });
 
