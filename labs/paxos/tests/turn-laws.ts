@@ -38,7 +38,7 @@ const inAnOwnSlot = invariant<ReplicatedLog>(
   },
   {
     advice:
-      'Put a command only into a slot for which ownerOf names you. Give it another slot only when you have learned that a no-op is chosen for the first one.',
+      'Put a command only into a slot for which ownerOf names you. Give it another slot only when you have learned that a no-op is chosen for the first one. Neither a time-out nor a refusal tells you that, and you may not skip a slot that you have used.',
   },
 );
 
@@ -72,7 +72,7 @@ const oneValueInASlot = invariant<ReplicatedLog>(
   },
   {
     advice:
-      'Only the owner may skip a slot, and only one that it has never used, also before a crash. Every other no-op needs both phases of part A: no two replicas use the same ballot, a majority of all replicas answers that very ballot, promises and votes are saved before they are sent, and the vote with the highest ballot counts.',
+      'Only the owner may skip a slot, and only one that it has never used, also before a crash. Every other no-op needs both phases of part A: no two replicas use the same ballot, a majority of all replicas answers that very ballot, promises and votes are saved before they are sent, and the vote with the highest ballot counts. A replica that votes for a no-op does not yet know that it is chosen.',
   },
 );
 

@@ -2,6 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Command, ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
@@ -104,6 +105,31 @@ function promiseWithAVote(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r2', 'r3', 'r4');
 }
 
+/** Among five replicas, a revoker and one voter are no majority. That also holds if the voter owns the slot. */
+function twoVotesForANoOp(subject: Subject<ReplicatedLog>, voter: string, other: string): void {
+  const hand = replicasByHand(
+    subject,
+    5,
+    `Only r2 and ${voter} voted for a no-op in slot 1, and ${voter} restarted. A vote for a no-op is no skip, not even in your own slot: a later ballot may still choose the command. Keep the two apart, also on the disk.`,
+  );
+  hand.ask('r1', append('x', 'a'));
+  hand.roundTrip('r1', 'r5');
+  hand.ask('r2', append('x', 'b'));
+  hand.roundTrip('r2', 'r3', 'r4', 'r5');
+  hand.roundTrip('r2', 'r3', 'r4', 'r5');
+  hand.wake('r2');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.roundTrip('r2', voter);
+  // The voter learns slot 2 again, and still has to wait for slot 1.
+  hand.restart(voter);
+  hand.lose(voter, 'r2');
+  hand.wake(voter, HEARTBEAT_MS);
+  hand.roundTrip(voter, 'r2');
+  hand.wake('r5');
+  hand.roundTrip('r5', other, 'r4');
+  hand.roundTrip('r5', other, 'r4');
+}
+
 export const keptPromises: LabTest = labTest<ReplicatedLog>({
   id: 'E39',
   title: 'promises and votes hold against a no-op, in either order, and after a restart',
@@ -116,5 +142,7 @@ export const keptPromises: LabTest = labTest<ReplicatedLog>({
     promiseAfterAVote(subject);
     voteWithoutAPromise(subject);
     promiseWithAVote(subject);
+    twoVotesForANoOp(subject, 'r1', 'r3');
+    twoVotesForANoOp(subject, 'r3', 'r1');
   },
 });
