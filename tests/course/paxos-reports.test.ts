@@ -382,3 +382,37 @@ test('E44 traces a flood of messages to a command that takes a slot after each t
     /sent its command for slot \d+, after it had sent it/,
   );
 });
+
+test.each([
+  [
+    'E4',
+    'rotating-replica.ts',
+    'while (this.chosen.has(this.index))',
+    "if (command.kind === 'get' && this.applied >= this.goal) return this.respond(id, { kind: 'done', result: perform(this.store, command) }); $&",
+    /answered get x at #\d+, and had applied it in no slot/,
+  ],
+  [
+    'E40',
+    'rotating-replica.ts',
+    'this.respond(request.id,',
+    '{ const oldest = [request, ...this.waiting.values()].sort((a, b) => a.id.slice(1) - b.id.slice(1))[0]; [oldest.id, request.id] = [request.id, oldest.id]; } if (request) $&',
+    /That slot holds another request/,
+  ],
+  [
+    'E39',
+    'rotating-replica.ts',
+    'if (vote?.value) this.reach(slot);',
+    '$& else if (vote && ownerOf(slot, this.replicas) === this.id) this.chosen.set(slot, null);',
+    /r1 crashed at .* never applied x ← x \+ a in slot 1/,
+  ],
+  [
+    'F15',
+    'patient-proposer.ts',
+    '2 * this.patienceOf(other));',
+    '$& else',
+    /did not take the lead again/,
+  ],
+])('%s names the wrong step of a mistake in %s', async (id, file, was, now, sentence) => {
+  const [failure] = await failuresWith('paxos', [[file, was, now]], id);
+  expect(failure?.violation.sentence).toMatch(sentence);
+});

@@ -3,6 +3,7 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { disturbedRevocations } from './disturbed-revocations.ts';
 import { answeredTooEarly, appliedTooEarly } from '../causes/early-turns.ts';
+import { answerWithoutItsSlot, leftOutAfterARestart } from '../causes/turn-results.ts';
 import { ruleAndGuide } from '../causes/guides.ts';
 import { voteWithoutPromise } from '../several-parts/kept-ballots.ts';
 import { whoIsBehind, whyNoTurn } from '../causes/log-stalls.ts';
@@ -41,6 +42,7 @@ export const explainedE: readonly LabTest[] = [
   ...explained(
     partE,
     appliedTooEarly,
+    answerWithoutItsSlot,
     answeredTooEarly,
     behindWithoutLoss,
     whoIsBehind,
@@ -49,5 +51,13 @@ export const explainedE: readonly LabTest[] = [
     nothingSaved,
     ruleAndGuide,
   ),
-  ...explained(specialCases, appliedTooEarly, answeredTooEarly, nothingSaved, ruleAndGuide),
+  ...explained(
+    specialCases,
+    appliedTooEarly,
+    answerWithoutItsSlot,
+    answeredTooEarly,
+    nothingSaved,
+    leftOutAfterARestart,
+    ruleAndGuide,
+  ),
 ];

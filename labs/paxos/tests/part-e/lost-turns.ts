@@ -5,6 +5,7 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, append, getDone, isolate, type LogCluster } from '../log-cluster.ts';
 import { expectLinearizable } from '../log-laws.ts';
+import { finish } from '../steering.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
 
 const REVOCATIONS = 12;
@@ -36,8 +37,17 @@ export const lostTurns: LabTest = labTest<ReplicatedLog>({
     });
     expectLinearizable(cluster);
     await revokeSeveralAtOnce(turnCluster(subject));
+    await revokeOnlyTheFirst(turnCluster(subject));
   },
 });
+
+/** The second command of r1 keeps its slot, and so takes effect before the first. */
+async function revokeOnlyTheFirst(cluster: LogCluster): Promise<void> {
+  isolate(cluster, 'r1');
+  for (const value of ['a', 'b']) cluster.request('r1', append('x', value));
+  await getDone(cluster, 'r2', append('y', 'c'));
+  await finish(cluster);
+}
 
 /** r1 hears of all revocations when it catches up. */
 async function revokeSeveralAtOnce(cluster: LogCluster): Promise<void> {

@@ -4,6 +4,7 @@ import {
   clusterExploration,
   clusterProperty,
   crashes,
+  explainedTest,
   holds,
   type LabTest,
   linkFaults,
@@ -15,6 +16,7 @@ import {
   scene,
 } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
+import { answerWithoutItsSlot } from '../causes/turn-results.ts';
 import { appliedIn } from '../part-b/every-log.ts';
 import { allAreAnswered, append, expectResult, told } from '../log-cluster.ts';
 import { expectLinearizable } from '../log-laws.ts';
@@ -116,4 +118,7 @@ const everyRevocation = clusterExploration<ReplicatedLog>({
   },
 });
 
-export const turnProperties: readonly LabTest[] = [whateverFails, everyRevocation];
+export const turnProperties: readonly LabTest[] = [
+  explainedTest(whateverFails, answerWithoutItsSlot),
+  everyRevocation,
+];

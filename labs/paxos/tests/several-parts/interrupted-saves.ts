@@ -8,6 +8,7 @@ import { append, type LogCluster } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { nodesWith } from '../part-d/nodes.ts';
 import { lawsWith } from '../steering.ts';
+import { leftOutAfterARestart } from '../causes/turn-results.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
 
 const [A, B] = [append('x', 'a'), append('x', 'b')];
@@ -116,4 +117,8 @@ const owner = labTest<ReplicatedLog>({
   },
 });
 
-export const interruptedOwner: readonly LabTest[] = explained([owner], forgottenTurn);
+export const interruptedOwner: readonly LabTest[] = explained(
+  [owner],
+  forgottenTurn,
+  leftOutAfterARestart,
+);
