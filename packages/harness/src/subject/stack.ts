@@ -132,11 +132,25 @@ function cureFor(name: string, message: string): string | undefined {
   if (name === 'RangeError' && message.includes('call stack')) {
     return 'a function calls itself, or goes round in a circle of calls, and never ends';
   }
-  if (name === 'TypeError' && /^this\.\w+ is not a function/.test(message)) {
-    return 'check the name. Besides your own methods, a node has send, broadcast, respond, output, setTimer, cancelTimer, now and note';
-  }
-  return undefined;
+  const [, owner = ''] = /^([\w.]+)\.\w+ is not a function/.exec(message) ?? [];
+  const methods = name === 'TypeError' ? METHODS.get(owner) : undefined;
+  return methods === undefined ? undefined : `check the name. ${methods}`;
 }
+
+const METHODS: ReadonlyMap<string, string> = new Map([
+  [
+    'this',
+    'Besides your own methods, a node has send, broadcast, respond, output, setTimer, cancelTimer, now and note',
+  ],
+  [
+    'this.random',
+    'The methods of this.random are float(), integer(min, max), chance(probability), pick(list) and shuffle(list)',
+  ],
+  [
+    'this.disk',
+    'The methods of this.disk are read(key), write(key, value), delete(key), keys() and sync()',
+  ],
+]);
 
 type Texts = { [Key in 'message' | 'name' | 'stack']?: string };
 
