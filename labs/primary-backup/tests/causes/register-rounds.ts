@@ -10,6 +10,9 @@ import { Traffic } from './traffic.ts';
 const COUNT =
   'Go on when more than half of all servers have answered this very question. Keep their names, forget them at each new question, and let each answer repeat the number of its question.';
 
+/** Much longer than a client may wait between two tries. */
+const LONG_MS = 2000;
+
 /** Finds the first command that was answered before a majority could have answered each of its questions. */
 export function tooFewServers(cluster: Service, { kind }: Violation): Finding | undefined {
   if (kind !== 'expectation') return undefined;
@@ -84,6 +87,16 @@ export function stuckRound(cluster: Service, violation: Violation): Finding | un
     .filter(({ atMs }) => atMs >= (asked?.invokedAtMs ?? Infinity));
   const [last] = questions.toSorted((one, other) => other.event - one.event);
   if (last === undefined) return undefined;
+  const triedMs = Math.round(last.atMs - (asked?.invokedAtMs ?? last.atMs));
+  const restedMs = Math.round(cluster.nowMs - last.atMs);
+  if (triedMs > LONG_MS && restedMs > LONG_MS) {
+    return {
+      sentence: `${client} tried for ${triedMs} ms, and has sent nothing in the ${restedMs} ms since #${last.event}`,
+      at: last,
+      advice:
+        'A client repeats each question until a majority has answered, however long that takes. If it backs off, it stops at about half a second.',
+    };
+  }
   const silent = servers.flatMap((server) => {
     const unanswered = traffic.arrivals(client, server, traffic.lastSent(server, client)?.event);
     return unanswered.filter(({ atMs }) => atMs < cluster.nowMs - PATIENCE_MS).slice(0, 1);
