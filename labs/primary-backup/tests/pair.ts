@@ -19,7 +19,7 @@ export interface Pair {
   readonly leader: 'primary' | 'head';
   readonly reading: { readonly work: string; readonly section: string };
   /** Makes a cluster in which s1 serves alone. The decider does not hear s2 until the network heals. */
-  begin(subject: Subject<PrimaryBackup>, clients: number): Promise<Service>;
+  begin(subject: Subject<PrimaryBackup>, clients: number, maxEvents?: number): Promise<Service>;
   /** Runs the cluster until `first` orders the writes and `second` follows it. */
   reach(cluster: Service, first: NodeId, second: NodeId | null, why: string): Promise<void>;
 }
@@ -31,8 +31,8 @@ export const pairOfB: Pair = {
   decision: 'view',
   leader: 'primary',
   reading: { work, section: 'Primary/Backup Protocols' },
-  begin: async (subject, clients) => {
-    const cluster = service(subject, { clients, invariants });
+  begin: async (subject, clients, maxEvents) => {
+    const cluster = service(subject, { clients, invariants, maxEvents });
     cluster.cutOneWay('s2', VIEW_SERVICE);
     await reachView(cluster, 's1', null, 'it is the only server that pings');
     return cluster;
@@ -45,8 +45,8 @@ export const pairOfC: Pair = {
   decision: 'chain',
   leader: 'head',
   reading: { work, section: '3.2, Coping with Server Failures' },
-  begin: (subject, clients) =>
-    chainOf(subject, { servers: 1, idle: 1, clients, invariants: chainRules }),
+  begin: (subject, clients, maxEvents) =>
+    chainOf(subject, { servers: 1, idle: 1, clients, invariants: chainRules, maxEvents }),
   reach: (cluster, first, second, why) =>
     reachChain(cluster, second === null ? [first] : [first, second], why),
 };
@@ -69,8 +69,9 @@ export async function both(
   pair: Pair,
   subject: Subject<PrimaryBackup>,
   clients: number,
+  maxEvents?: number,
 ): Promise<Service> {
-  const cluster = await pair.begin(subject, clients);
+  const cluster = await pair.begin(subject, clients, maxEvents);
   cluster.heal();
   await join(pair, cluster, 's1', 's2');
   return cluster;

@@ -14,6 +14,8 @@ import {
 } from '@netsplit/harness';
 import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
+import { whyNoBackup } from './causes/lonely-primary.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { aBackupTookOver, aPrimaryWasCutOff, aServerCameBack } from './needs.ts';
 import {
   cutOff,
@@ -123,13 +125,13 @@ const aViewWaitsForItsPrimary = labTest<PrimaryBackup>({
     'whoever else is silent.',
   run: async (subject) => {
     // The view service hears s1, but s1 hears nothing. So s1 does not know that it is primary.
-    const alone = service(subject, { servers: 2, invariants });
+    const alone = service(subject, { servers: 2, invariants, maxEvents: MANY_EVENTS });
     alone.cutOneWay('s2', VIEW_SERVICE);
     alone.cutOneWay(VIEW_SERVICE, 's1');
     await reachView(alone, 's1', null, 'it is the only server that pings');
     alone.heal();
     alone.cutOneWay(VIEW_SERVICE, 's1');
-    await alone.runFor(A_WHILE_MS);
+    await alone.runFor(OVER_A_MINUTE_MS);
     expectView(alone, 's1', null, 's1 cannot have heard of this view');
     alone.heal();
     await reachView(alone, 's1', 's2', 's1 has heard of the first view');
@@ -183,6 +185,16 @@ const anIdleServerIsNeverPrimary = labTest<PrimaryBackup>({
       view,
       's1 and s2 have crashed and come back with nothing: nobody has the data any more',
     );
+
+    // s1 has acknowledged a view without a backup. The rules of views fail this scene if s2 ever takes over.
+    const alone = service(subject, { servers: 2, invariants, maxEvents: MANY_EVENTS });
+    alone.cutOneWay('s2', VIEW_SERVICE);
+    await reachView(alone, 's1', null, 'it is the only server that pings');
+    await alone.runFor(4 * PING_EVERY_MS);
+    alone.crash('s1');
+    await alone.runFor(NEXT_VIEW_WITHIN_MS);
+    alone.heal();
+    await alone.runFor(OVER_A_MINUTE_MS);
   },
 });
 
@@ -285,6 +297,7 @@ const inAllWeather = clusterProperty<PrimaryBackup>({
       (latestView(cluster)?.data.backup ?? null) !== null,
     withinMs: 10 * NEXT_VIEW_WITHIN_MS,
     what: 'there is a view with a primary and a backup: all servers are alive, and none has crashed',
+    cause: whyNoBackup,
   },
   needs: [aPrimaryWasCutOff, aBackupTookOver, aServerCameBack],
 });

@@ -7,6 +7,8 @@ import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { answerTo, append, done, expectValue, get, put, Workers } from './clients.ts';
 import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { expectLinearizable } from './history.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
+import { confirmLate } from './part-b/late-confirmation.ts';
 import { expectSameValue } from './part-b/same-value.ts';
 import {
   cutOff,
@@ -112,7 +114,7 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
     );
 
     // s2 becomes the backup, but s1 cannot reach it. So s2 has no data when s1 crashes.
-    const apart = service(subject, { servers: 2, clients: 1, invariants });
+    const apart = service(subject, { servers: 2, clients: 1, invariants, maxEvents: MANY_EVENTS });
     apart.cutOneWay('s2', VIEW_SERVICE);
     await reachView(apart, 's1', null, 'it is the only server that pings');
     await done(apart, 'c1', put('x', 'a'));
@@ -122,7 +124,7 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
     await apart.runFor(4 * PING_EVERY_MS);
     apart.crash('s1');
     const late = apart.request('c1', get('x'));
-    await apart.runFor(2 * NEXT_VIEW_WITHIN_MS);
+    await apart.runFor(OVER_A_MINUTE_MS);
     apart.expect(
       !late.answered,
       `s1 could not give s2 anything before it crashed, and c1 now reads '${late.response?.result ?? ''}' from x, which held 'a'`,
@@ -186,6 +188,7 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
       'c1 appended b and c to a, each once',
       adviceOnRepeats,
     );
+    await confirmLate(await withReadyBackup(subject, { clients: 1, invariants }));
   },
 });
 

@@ -7,6 +7,7 @@ import { chainRules } from './chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from './chain.ts';
 import { answerTo, append, done, expectValue, get, put } from './clients.ts';
 import { expectLinearizable } from './history.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.ts';
 import type { Asked } from './service.ts';
 import { wrongServer } from './causes/wrong-server.ts';
@@ -324,7 +325,13 @@ const nobodyServesWithoutTheState = labTest<PrimaryBackup>({
   guide:
     'A server that has a place and no state yet must not become the head. Its pings tell the master whether it has copied the state since it got its place.',
   run: async (subject) => {
-    const cluster = await chainOf(subject, { servers: 1, idle: 1, clients: 1, invariants });
+    const cluster = await chainOf(subject, {
+      servers: 1,
+      idle: 1,
+      clients: 1,
+      invariants,
+      maxEvents: MANY_EVENTS,
+    });
     await done(cluster, 'c1', put('x', 'a'));
     cluster.heal();
     cluster.partition(['s1'], ['s2']);
@@ -332,7 +339,7 @@ const nobodyServesWithoutTheState = labTest<PrimaryBackup>({
     await cluster.runFor(4 * PING_EVERY_MS);
     cluster.crash('s1');
     const read = cluster.request('c1', get('x'));
-    await cluster.runFor(2 * NEXT_CHAIN_WITHIN_MS);
+    await cluster.runFor(OVER_A_MINUTE_MS);
     cluster.restart('s1');
     await cluster.runFor(2 * NEXT_CHAIN_WITHIN_MS);
     cluster.expect(

@@ -13,6 +13,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { answerTo, done, expectValue, get, put } from './clients.ts';
 import { expectLinearizable } from './history.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import type { Service } from './service.ts';
 import { cutsOf, readsAndWritesTo } from './weather.ts';
 
@@ -78,9 +79,9 @@ const aMajorityIsEnough = labTest<PrimaryBackup>({
   title: 'a majority of the servers is enough, and fewer are not',
   reading,
   guide:
-    'Count servers, not answers: a server that is asked twice answers twice. A majority is more than half of all servers, also when some of them are silent.',
+    'Count servers, not answers: a server that is asked twice answers twice. A majority is more than half of all servers, also when some of them are silent for long. A client never gives up, and backs off to about half a second at the most.',
   run: async (subject) => {
-    const cluster = registers(subject, { servers: 5 });
+    const cluster = registers(subject, { servers: 5, maxEvents: MANY_EVENTS });
     await done(cluster, 'c1', put('x', 'a'));
     for (const server of ['s1', 's2']) cluster.crash(server);
     await done(cluster, 'c1', put('x', 'b'), ', though two of five servers have crashed');
@@ -88,7 +89,7 @@ const aMajorityIsEnough = labTest<PrimaryBackup>({
     cutFrom(cluster, 'c1', ['s4', 's5']);
     const write = cluster.request('c1', put('x', 'c'));
     const read = cluster.request('c1', get('x'));
-    await cluster.runFor(A_WHILE_MS);
+    await cluster.runFor(OVER_A_MINUTE_MS);
     for (const asked of [write, read]) {
       cluster.expect(
         !asked.answered,

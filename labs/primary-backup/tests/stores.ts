@@ -13,13 +13,13 @@ export interface AnyStore {
   readonly reading: Pair['reading'];
   readonly servers: readonly string[];
   /** Makes a cluster in which all servers serve. */
-  begin(subject: Subject<PrimaryBackup>, clients: number): Promise<Service>;
+  begin(subject: Subject<PrimaryBackup>, clients: number, maxEvents?: number): Promise<Service>;
 }
 
 const storeOf = (pair: Pair): AnyStore => ({
   reading: pair.reading,
   servers: ['s1', 's2'],
-  begin: (subject, clients) => both(pair, subject, clients),
+  begin: (subject, clients, maxEvents) => both(pair, subject, clients, maxEvents),
 });
 
 export const storeOfB: AnyStore = storeOf(pairOfB);
@@ -27,7 +27,8 @@ export const storeOfC: AnyStore = storeOf(pairOfC);
 export const storeOfD: AnyStore = {
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
   servers: ['s1', 's2', 's3'],
-  begin: (subject, clients) => Promise.resolve(registers(subject, { clients })),
+  begin: (subject, clients, maxEvents) =>
+    Promise.resolve(registers(subject, { clients, maxEvents })),
 };
 
 /** Runs the cluster until a command is answered. If it is not, the report gives `situation`, and where the command is stuck. */

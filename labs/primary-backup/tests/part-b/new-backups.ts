@@ -7,6 +7,7 @@ import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, pairOfB } from '../pair.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
+import { repeatARead } from '../several-parts/lost-answers.ts';
 import { expectAnswer } from '../stores.ts';
 
 const { reading } = pairOfB;
@@ -95,7 +96,7 @@ const pingFromBeforeTheCopy = labTest<PrimaryBackup>({
 
 const resultsAreCopied = labTest<PrimaryBackup>({
   id: 'B44',
-  title: 'a new backup copies the result of a write whose answer was lost',
+  title: 'a backup that takes over has the result of a write or read whose answer was lost',
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide:
     'Copy the result of the last command of each client, not only its number. The next primary answers a retry with that result.',
@@ -113,6 +114,7 @@ const resultsAreCopied = labTest<PrimaryBackup>({
     cluster.heal();
     await answerTo(cluster, write, ': s2 has taken over');
     expectLinearizable(cluster);
+    await repeatARead(pairOfB, subject);
   },
 });
 

@@ -2,9 +2,11 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { reachOnly, registers } from '../part-d.ts';
+import type { Service } from '../service.ts';
 
 const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
@@ -61,6 +63,24 @@ const equalNumbers = labTest<PrimaryBackup>({
   },
 });
 
+/** Two writes take their numbers at the same time, and then reach only s1, that of `first` first. */
+async function meetAtOneServer(cluster: Service, first: string, second: string): Promise<void> {
+  cluster.request(first, put('x', 'a'));
+  await cluster.runFor(1);
+  const write = cluster.request(second, put('x', 'b'));
+  // By then the first questions have arrived, and their answers have not.
+  await cluster.runFor(7);
+  for (const client of [first, second])
+    for (const server of ['s2', 's3']) cluster.cutOneWay(client, server);
+  await cluster.runFor(10 * ROUND_TRIP_MS);
+  cluster.expect(
+    !write.answered,
+    `${second} has answered x ← b, which reached only s1, after x ← a of ${first}. A reader that asks s2 and s3 finds neither write`,
+    write,
+    'Wait until a majority has confirmed. A server that has a later value counts as one confirmation, and no more: it may be the only server with that value.',
+  );
+}
+
 const lateWrite = labTest<PrimaryBackup>({
   id: 'D10',
   title: 'a write that reaches a server late does not replace a later one',
@@ -86,6 +106,7 @@ const lateWrite = labTest<PrimaryBackup>({
         'b',
         `${second} wrote it to s1 and s2, and only then did the earlier write of ${first} reach s2`,
       );
+      await meetAtOneServer(registers(subject), first, second);
     }
   },
 });

@@ -5,6 +5,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from '../long-runs.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import type { Asked, Service } from '../service.ts';
 
@@ -12,9 +13,6 @@ const reading = { work: 'attiya-1995', section: 'the unbounded emulator' };
 
 /** By this time, the first question of a client has arrived, and its answers have not. */
 const ASKED_MS = 7;
-
-/** Long enough for a client to run out of patience. */
-const A_WHILE_MS = 2000;
 
 /** c1 begins to write a, and the value reaches s1 only. */
 async function writeToS1(cluster: Service): Promise<Asked> {
@@ -92,13 +90,15 @@ const slowWrite = labTest<PrimaryBackup>({
   guide:
     'When confirmations do not come, send the same value with the same number again. Do not begin anew: with a second number, the write takes effect twice.',
   run: async (subject) => {
-    const cluster = registers(subject);
+    const cluster = registers(subject, { maxEvents: MANY_EVENTS });
     const write = await writeToS1(cluster);
     cluster.cutOneWay('c2', 's3');
     const before = await done(cluster, 'c2', get('x'));
     await done(cluster, 'c2', put('x', 'b'));
-    await cluster.runFor(A_WHILE_MS);
+    await cluster.runFor(OVER_A_MINUTE_MS);
     cluster.heal();
+    // D2 and D20 judge how far a client backs off.
+    await cluster.runFor(OVER_A_MINUTE_MS);
     await answerTo(cluster, write, ' once the network has healed');
     if (before === 'a') {
       await expectValue(cluster, 'c2', 'x', 'b', 'c2 read the a of c1, and then wrote b');

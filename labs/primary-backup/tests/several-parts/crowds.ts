@@ -5,6 +5,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { MANY_EVENTS } from '../long-runs.ts';
 import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import { type Asked, cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
@@ -13,8 +14,11 @@ import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../st
 /** More than 64, a likely limit of a list. */
 const MANY = 70;
 
+/** More than 100, a likely limit of a table. The clients after the first `MANY` write one after the other. */
+const WRITERS = 104;
+
 /** This client misses the answer to its write, and is cut off while the others write. */
-const ABSENT = `c${MANY + 1}`;
+const ABSENT = `c${WRITERS + 1}`;
 
 async function writeAndLeave(cluster: Service): Promise<Asked> {
   await done(cluster, ABSENT, get('z'));
@@ -26,11 +30,12 @@ async function writeAndLeave(cluster: Service): Promise<Asked> {
 }
 
 async function returnAndRepeat(cluster: Service, write: Asked): Promise<void> {
+  for (let at = MANY + 1; at <= WRITERS; at++) await done(cluster, `c${at}`, put(`y${at}`, 'b'));
   cluster.heal();
   const result = await answerTo(cluster, write, ' once the network has healed');
   cluster.expect(
     result !== 'aa',
-    `${ABSENT} appended a once, and is told that z holds 'aa'. Its first answer was lost, and ${MANY} other clients wrote before it could ask again`,
+    `${ABSENT} appended a once, and is told that z holds 'aa'. Its first answer was lost, and ${WRITERS} other clients wrote before it could ask again`,
     write,
     'A server keeps the last answer to every client, however many there are. Any of them may still repeat its command.',
   );
@@ -69,7 +74,7 @@ const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
     guide:
       'Drop nothing from a queue or a list because it is long. Keep the name of a client and the number of its command apart: joined, c1 with 11 is c11 with 1.',
     run: async (subject) => {
-      const cluster = await store.begin(subject, pair ? MANY + 1 : MANY);
+      const cluster = await store.begin(subject, pair ? WRITERS + 1 : MANY, MANY_EVENTS);
       const unanswered = pair && (await writeAndLeave(cluster));
       const numbers = Array.from({ length: MANY }, (_, index) => index + 1);
       const queued = numbers.map((at) => cluster.request('c1', put(`x${at}`, `a${at}`)));

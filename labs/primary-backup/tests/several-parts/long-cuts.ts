@@ -1,12 +1,13 @@
 // Parts B to D: a cut lasts for many seconds, and nobody gives up or forgets.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { MANY_EVENTS, OVER_A_MINUTE_MS } from '../long-runs.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
-import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
 
 /** A node that doubles a wait of 40, 50, 60 or 100 ms without a limit is silent for over 4 seconds after this. */
@@ -14,17 +15,16 @@ const CUT_OFF_MS = 21_000;
 
 const APART_MS = 6000;
 
-/** Only servers may pause. The timers of the other nodes go on, so a longer pause costs too many events. */
-const PAUSE_MS = 61_000;
+/** A longer pause could fail right code whose timer makes up for every missed tick. */
+const PAUSE_MS = 360_000;
 
-/** A retry completes a write. Its first message arrives over a minute later. */
-async function repeatAfterAPause(store: AnyStore, subject: Subject<PrimaryBackup>): Promise<void> {
-  const cluster = await store.begin(subject, 2);
+/** A retry completes a write. Its first message arrives six minutes later. */
+async function repeatAfterAPause(cluster: Service): Promise<void> {
   await done(cluster, 'c1', get('x'));
   const [atMs, delayMs] = [cluster.nowMs, ANSWER_WITHIN_MS + PAUSE_MS + NEXT_VIEW_WITHIN_MS];
   cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
   await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
-  for (const node of store.servers)
+  for (const node of ['s1', 's2'])
     cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node, forMs: PAUSE_MS });
   await cluster.runFor(delayMs);
   await expectValue(
@@ -32,13 +32,13 @@ async function repeatAfterAPause(store: AnyStore, subject: Subject<PrimaryBackup
     'c2',
     'x',
     'a',
-    'c1 appended a once. Then both servers paused for a minute, and a late message with that write reached s1',
+    'c1 appended a once. Then both servers paused for six minutes, and a late message with that write reached s1',
     () =>
       'A server keeps the last answer to each client, however old it is, and copies it with the state. A command may arrive again at any later time.',
   );
 }
 
-const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
+const clientIsCutOff = (id: string, store: AnyStore, pair?: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
     title: 'the write of a client that was cut off for long is answered, and takes effect once',
@@ -64,7 +64,10 @@ const clientIsCutOff = (id: string, store: AnyStore): LabTest =>
       await done(cluster, 'c2', get('x'));
       expectLinearizable(cluster);
       // A register stores no answers.
-      if (store !== storeOfD) await repeatAfterAPause(store, subject);
+      if (pair === undefined) return;
+      await repeatAfterAPause(await both(pair, subject, 2, MANY_EVENTS));
+      // s2 may take over during the pause, and then s1 ignores the late write. Nobody can replace a server that is alone.
+      await repeatAfterAPause(await pair.begin(subject, 2, MANY_EVENTS));
     },
   });
 
@@ -73,18 +76,28 @@ const serversAreApart = (id: string, pair: Pair): LabTest =>
     id,
     title: 'two servers that were apart for long both get the state and the write that waited',
     reading: pair.reading,
-    guide: `Send the state, the request for it, and each write again until the other server has answered. A server never gives up on another one: only a new ${pair.decision} ends the wait.`,
+    guide: `Send the state, the request for it, and each write again until the other server has answered. A server never gives up on another one: only a new ${pair.decision} ends the wait. A client never gives up either.`,
     run: async (subject) => {
-      for (const hasState of [true, false]) {
-        const cluster = await (hasState ? both(pair, subject, 1) : pair.begin(subject, 1));
+      for (const [hasState, apartMs] of [
+        [true, APART_MS],
+        [false, APART_MS],
+        [true, OVER_A_MINUTE_MS],
+        [false, OVER_A_MINUTE_MS],
+      ] as const) {
+        const cluster = await (hasState
+          ? both(pair, subject, 1, MANY_EVENTS)
+          : pair.begin(subject, 1, MANY_EVENTS));
         await done(cluster, 'c1', put('x', 'a'));
         cluster.heal();
         cluster.partition(['s1'], ['s2']);
         await pair.reach(cluster, 's1', 's2', `${pair.decider} hears both`);
         const write = cluster.request('c1', append('x', 'b'));
-        await cluster.runFor(APART_MS);
+        await cluster.runFor(4 * PING_EVERY_MS);
+        // Right code may queue each retry, and send them all again and again. A minute of retries would be too many.
+        if (apartMs > APART_MS) cutOff(cluster, 'c1');
+        await cluster.runFor(apartMs - 4 * PING_EVERY_MS);
         cluster.heal();
-        const apart = `s1 and s2 were apart for ${APART_MS} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
+        const apart = `s1 and s2 were apart for ${apartMs} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
         await expectAnswer(cluster, write, `${apart}. The network has healed, and c1 still waits`);
         await cluster.runFor(NEXT_VIEW_WITHIN_MS);
         cluster.crash('s1');
@@ -120,8 +133,8 @@ const serverIsCutOff = (id: string, pair: Pair): LabTest =>
   });
 
 export const longCuts = {
-  B: [clientIsCutOff('B35', storeOfB), serversAreApart('B36', pairOfB)],
-  C: [clientIsCutOff('C36', storeOfC), serversAreApart('C37', pairOfC)],
+  B: [clientIsCutOff('B35', storeOfB, pairOfB), serversAreApart('B36', pairOfB)],
+  C: [clientIsCutOff('C36', storeOfC, pairOfC), serversAreApart('C37', pairOfC)],
   D: [clientIsCutOff('D20', storeOfD)],
 };
 

@@ -5,7 +5,7 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
-import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 
 const reading = { work: 'lee-2015', section: 'completion record durability' };
 
@@ -25,6 +25,37 @@ async function readLate(pair: Pair, subject: Subject<PrimaryBackup>): Promise<vo
     `c1 appended a once, and is told that x holds '${result}'. While c1 repeated that write, an earlier read of c1 reached s1 late`,
     write,
     'A server answers a repeated write with its stored result. A late read must not replace that result, or lower the number that the server remembers.',
+  );
+}
+
+/** s2 sees a write and then a read of c1. Its state goes back to s1, where the first message of that write arrives. */
+async function writeLateAfterACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pair, subject, 1);
+  await done(cluster, 'c1', get('x'));
+  const [atMs, delayMs] = [cluster.nowMs, 2 * ANSWER_WITHIN_MS];
+  cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
+  await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
+  await done(cluster, 'c1', get('x'));
+  for (const [first, second] of [
+    ['s1', 's2'],
+    ['s2', 's1'],
+  ] as const) {
+    cluster.cutOneWay(first, pair.decider);
+    await pair.reach(cluster, second, null, `${pair.decider} hears nothing from ${first}`);
+    cluster.heal();
+    await join(pair, cluster, second, first);
+  }
+  await cluster.runFor(Math.max(0, atMs + delayMs - cluster.nowMs) + 2 * PING_EVERY_MS);
+  await expectValue(
+    cluster,
+    'c1',
+    'x',
+    'a',
+    `c1 appended a once, and then read. Its first message with a arrived when s1 had copied the state of s2, and was ${pair.leader} again`,
+    (result) =>
+      result === 'aa'
+        ? `Each server remembers the last number of each client, not only the ${pair.leader}. A read does not let it forget that number, and a copy of the state has it.`
+        : undefined,
   );
 }
 
@@ -55,6 +86,7 @@ const lateCommand = (id: string, pair: Pair): LabTest =>
         );
       }
       await readLate(pair, subject);
+      await writeLateAfterACopy(pair, subject);
     },
   });
 

@@ -6,6 +6,7 @@ import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, put } from '../clients.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff } from '../service.ts';
+import { repeatAnEmptyWrite } from './lost-answers.ts';
 
 export const lostState = labTest<PrimaryBackup>({
   id: 'B48',
@@ -44,6 +45,7 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
     ['y', 'old', 'A copy has the whole store, also the values that its sender got with a copy.'],
     ['z', ANY_TEXT, `${AS_PAIRS}: in a joined text, a value may contain the separator.`],
     [ANY_TEXT, 'b', `${AS_PAIRS}: in a joined text, a key may contain the separator.`],
+    ['__proto__', 'c', `${AS_PAIRS}: an assignment to a plain object loses this key.`],
   ] as const;
   for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
   cluster.cutOneWay('s1', 'c1');
@@ -110,6 +112,7 @@ function olderEntries(id: string, pair: Pair): LabTest {
       await expectValue(cluster, 'c2', 'x', 'ab', `c1 appended b once ${away}`);
       await expectValue(cluster, 'c2', 'y', '', `c2 wrote the empty text ${away}`);
       await copyACopy(pair, subject);
+      await repeatAnEmptyWrite(pair, subject);
     },
   });
 }
