@@ -94,7 +94,7 @@ const serversAreApart = (id: string, pair: Pair): LabTest =>
         const write = cluster.request('c1', append('x', 'b'));
         await cluster.runFor(4 * PING_EVERY_MS);
         // Right code may queue each retry, and send them all again and again. A minute of retries would be too many.
-        if (apartMs > APART_MS) cutOff(cluster, 'c1');
+        if (apartMs > APART_MS) cluster.cutOneWay('c1', 's1');
         await cluster.runFor(apartMs - 4 * PING_EVERY_MS);
         cluster.heal();
         const apart = `s1 and s2 were apart for ${apartMs} ms, ${hasState ? 'after' : 'before'} s2 got the state`;
