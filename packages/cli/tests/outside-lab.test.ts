@@ -118,3 +118,13 @@ test('--watch says that it may still run the old tests', async () => {
     await end;
   }
 });
+
+test('the caret stays under its column in a line that is wider than the terminal', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const wide = `/* ${'-'.repeat(150)} */ JSON.parse('{');`;
+  lab.write('src/index.ts', lab.read('src/index.ts').replace('this.asked = id;', wide));
+  const lines = (await typed(lab, 'test', '.', 'A1')).stdout.split('\n');
+  const at = lines.findIndex((line) => line.includes(wide));
+  expect(lines[at + 1]?.indexOf('^')).toBe(lines[at]?.indexOf('parse') ?? NaN);
+});

@@ -111,8 +111,8 @@ export function sayTypeProblems(
 /** The beginning of a line of a failure's text: a label, an event's number and time, a bullet, or nothing. */
 const BEGINNING = /^( {2}\S.{11} {2}| {4}#\d+ +(?:[\d.]+ ms {2})?| *· |\s*)(.*)$/;
 
-/** A line of the student's code, under which a caret may point at a column. */
-const CODE = /^\s*>? *\d+ \| /;
+/** A line of the student's code, or the caret under it. */
+const CODE = /^\s*>? *\d* \| /;
 
 /** A line of a failure's text, broken to the terminal's width under its own beginning; commands and code stay in one piece. */
 function fitted(line: string, width: number): string {
