@@ -1,6 +1,6 @@
 // Parts B to D: a cut lasts for many seconds, and nobody gives up or forgets.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, LONG_PAUSE } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, append, done, expectValue, get, put } from '../clients.ts';
@@ -15,8 +15,8 @@ const CUT_OFF_MS = 21_000;
 
 const APART_MS = 6000;
 
-/** A longer pause could fail right code whose timer makes up for every missed tick. */
-const PAUSE_MS = 360_000;
+/** In this lab only servers may pause, so the timers of the other nodes go on. */
+const PAUSE_MS = LONG_PAUSE.forMs;
 
 /** A retry completes a write. Its first message arrives six minutes later. */
 async function repeatAfterAPause(cluster: Service): Promise<void> {
