@@ -4,5 +4,6 @@
  * 1. Traces without a revision.
  * 2. In a crash with `disk: 'reordered'`, no write overtakes a slow sync.
  * 3. A message that meets a full queue uses no bandwidth. A property restarts all nodes that recover before it checks its goal.
+ * 4. A jump of the clock moves neither a service's timers nor its `performance.now()`, which begins at 0 after a restart. Runs of labs are unchanged.
  */
-export const SIMULATOR_REVISION = 3;
+export const SIMULATOR_REVISION = 4;
