@@ -33,6 +33,9 @@ import { waitingSpends } from './part-e/waiting-spends.ts';
 import { manyRequests } from './part-c/many-requests.ts';
 import { manyEarly } from './part-d/many-early.ts';
 import { crowds } from './part-e/crowds.ts';
+import { slowQuorums } from './part-c/slow-quorums.ts';
+import { slowProofs } from './part-d/slow-proofs.ts';
+import { oldTip } from './part-e/old-tip.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -47,6 +50,7 @@ export const tests: readonly LabTest[] = [
   unusualRequests,
   ...partCDisguises,
   ...manyRequests,
+  slowQuorums,
   ...partDCheckpoints,
   ...partDViews,
   ...partDProgress,
@@ -65,9 +69,11 @@ export const tests: readonly LabTest[] = [
   ...partDEntering,
   idleWork,
   manyEarly,
+  slowProofs,
   ...partE,
   relay,
   ...partELimits,
   waitingSpends,
   ...crowds,
+  oldTip,
 ];
