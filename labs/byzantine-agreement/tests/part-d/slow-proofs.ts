@@ -49,7 +49,8 @@ async function primaryAtHighMark(subject: Subject<Pbft>): Promise<void> {
 async function oneOtherAsks(subject: Subject<Pbft>): Promise<void> {
   const backup = await new Solo(subject, 's3').gets(...phases(nth(1)), viewChange('s4', 1));
   await backup.cluster.runFor(WAIT_MS);
-  await backup.gets(...commits(nth(1), 's2'));
+  // A vote for number 1 could rebuild a lost certificate.
+  await backup.gets(...commits(nth(2), 's4'));
   const joined = backup.sent({ kind: 'view-change' });
   backup.cluster.expect(
     joined === undefined,
