@@ -24,6 +24,7 @@ import {
   type Store,
   store,
 } from '../store.ts';
+import { expectMoveAfterLongLogCut } from './lost-patience.ts';
 
 const moving = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
@@ -163,6 +164,7 @@ const notInTheLog = labTest<ShardedStore>({
       '1',
       `g2 could not reach its log while shard ${SHARD} moved to it, and then restarted`,
     );
+    await expectMoveAfterLongLogCut(subject);
   },
 });
 

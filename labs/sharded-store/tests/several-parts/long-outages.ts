@@ -20,6 +20,11 @@ import {
   type Store,
   store,
 } from '../store.ts';
+import {
+  expectMoveAfterLongCut,
+  expectNoOldConfiguration,
+  expectNoOldValue,
+} from './lost-patience.ts';
 
 function answerAfter(cluster: Store, asked: Operation<ShardedStore>, what: string): Promise<void> {
   return cluster.runUntil(() => asked.answered, {
@@ -31,7 +36,7 @@ function answerAfter(cluster: Store, asked: Operation<ShardedStore>, what: strin
 
 export const patientMaster = labTest<ShardedStore>({
   id: 'A17',
-  title: 'a master still answers a request after the log was down for ten seconds',
+  title: 'a master waits for the log however long it takes, and then answers',
   reading: { work: 'schneider-1990', section: '1, State Machines; 3.1, Agreement' },
   guide: 'Append a request again until it comes back. Do not limit the number of tries.',
   run: async (subject) => {
@@ -46,12 +51,13 @@ export const patientMaster = labTest<ShardedStore>({
       asked,
       `m1 answers join g2: the log was down for ${OUTAGE_MS} ms, and is up again`,
     );
+    await expectNoOldConfiguration(subject);
   },
 });
 
 export const patientClient = labTest<ShardedStore>({
   id: 'B12',
-  title: 'a client still answers a request after its group was down for ten seconds',
+  title: 'a client waits for its group however long it takes, and then answers',
   reading: { work: 'chang-2006', section: '5.3 Tablet Serving' },
   guide: 'Send a command again until it is answered. Do not limit the number of tries.',
   run: async (subject) => {
@@ -68,12 +74,13 @@ export const patientClient = labTest<ShardedStore>({
       `c1 answers a ← a + 2: g1 was down for ${OUTAGE_MS} ms, and is up again`,
     );
     await expectValue(cluster, 'a', '12', 'c1 appended 2 once, while g1 was down');
+    await expectNoOldValue(subject);
   },
 });
 
 export const patientGroups = labTest<ShardedStore>({
   id: 'C36',
-  title: 'a shard and its answers still move after the groups were cut apart for ten seconds',
+  title: 'a shard and its answers still move after the groups were cut apart for long',
   reading: { work: 'lee-2015', section: 'retry rendezvous' },
   guide:
     'Nothing in a move may expire. Ask for the data until they come, keep them until the new group has them, and keep the last answer of each client however old it is.',
@@ -96,5 +103,6 @@ export const patientGroups = labTest<ShardedStore>({
       '12',
       `c1 appended 2 once, and repeated that command at g2 after ${OUTAGE_MS} ms`,
     );
+    await expectMoveAfterLongCut(subject);
   },
 });

@@ -6,8 +6,15 @@ import { type Append, type Put, serversOf, TICK_MS } from '../../given.ts';
 import { doneWithLateCopy } from './late-copy.ts';
 import { KEY, moveTo, NEIGHBOUR, storeWithShard } from '../one-shard.ts';
 import { answerTo, done, expectValue, get, put, type Store } from '../store.ts';
+import {
+  expectOnceAfterManyMoves,
+  expectOnceAfterManyWrites,
+  expectRepeatedGet,
+} from './old-answers.ts';
 
 const LATE_MS = 600;
+const FIRST_RESULT =
+  'The result of a put is its own value. Answer a retry with the stored result, even if that is the empty text.';
 
 /**
  * Lets g1 perform a write whose answer is lost. Then `other` reads the new value and overwrites it with `later`. `hasHappened` is false if `other` never saw
@@ -47,9 +54,10 @@ export const repeatedPut = labTest<ShardedStore>({
         clients,
       );
       cluster.heal();
-      await answerTo(cluster, asked);
+      const result = await answerTo(cluster, asked);
       const why = `c1 put '${value}', and the answer was lost. c2 read that value and overwrote it. Then c1 repeated its put`;
       if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+      cluster.expect(result === value, `${why}, and answers '${result}'`, asked, FIRST_RESULT);
     }
     await doneWithLateCopy(cluster, put(KEY, '3'), LATE_MS);
     await done(cluster, put(KEY, '4'));
@@ -68,7 +76,7 @@ const CLIENTS = 20;
 
 export const retryAmongMany = labTest<ShardedStore>({
   id: 'B15',
-  title: 'a group recognizes a retry after commands of twenty other clients',
+  title: 'a group recognizes a retry after many other commands, and after minutes',
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide:
     'Keep the last answer of every client, under its whole name. A client may repeat its command at any later time.',
@@ -86,12 +94,14 @@ export const retryAmongMany = labTest<ShardedStore>({
     await answerTo(cluster, asked);
     const why = `c1 appended 2, and the answer was lost. c2 overwrote the key, and ${CLIENTS} clients wrote to the shard. Then c1 repeated its append`;
     if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+    await expectRepeatedGet(subject);
+    await expectOnceAfterManyWrites(subject);
   },
 });
 
 export const emptyAnswerMoves = labTest<ShardedStore>({
   id: 'C30',
-  title: 'an empty answer moves with its shard',
+  title: 'an empty answer moves with its shard, and a repeated get has its result',
   reading: { work: 'lee-2015', section: 'retry rendezvous' },
   guide:
     'First make C4 pass. Send a stored answer with the shard even if it is the empty text. A command that has waited for its shard has to be compared with these answers, too.',
@@ -101,16 +111,18 @@ export const emptyAnswerMoves = labTest<ShardedStore>({
     const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
     await moveTo(cluster, 'g2');
     cluster.heal();
-    await answerTo(cluster, asked);
+    const result = await answerTo(cluster, asked);
     const why =
       'c1 put the empty text, and the answer was lost. c2 overwrote the key. The shard moved to g2, where c1 repeated its put';
     if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
+    cluster.expect(result === '', `${why}. c1 answers '${result}'`, asked, FIRST_RESULT);
+    await expectRepeatedGet(subject, 'g2');
   },
 });
 
 export const answersTravelOn = labTest<ShardedStore>({
   id: 'C26',
-  title: 'a put and an append are not performed again after their shard has moved twice',
+  title: 'a put and an append are not performed again after their shard has moved several times',
   reading: { work: 'lee-2015', section: 'retry rendezvous' },
   guide:
     'Send the stored answers of all clients with the shard: those to puts too, and those that came with the shard from an earlier group.',
@@ -138,5 +150,6 @@ export const answersTravelOn = labTest<ShardedStore>({
       const why = `g1 performed the ${write.kind} of ${asked.node}, and the answer was lost. c3 overwrote the key, and ${CLIENTS} clients wrote to the shard. The shard moved to g2 and on to g3, where ${asked.node} repeated its ${write.kind}`;
       if (hasHappened) await expectValue(cluster, write.key, 'later', why, 'c3');
     }
+    await expectOnceAfterManyMoves(subject);
   },
 });
