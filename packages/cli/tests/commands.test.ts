@@ -370,6 +370,16 @@ describe('netsplit verify', () => {
 });
 
 describe('netsplit view', () => {
+  test('opens the link of an earlier reference on the present one with --solution', async () => {
+    const lab = new LoneLab();
+    lab.write('src/index.ts', 'no code at all');
+    const link = 'http://127.0.0.1/#live=1!echo!aaaaaaaaaaaa!Rsone-word:';
+    const child = lab.start(['view', link, '--solution', '--no-open']);
+    const end = ended(child);
+    child.stdout?.once('data', () => child.kill('SIGINT'));
+    expect((await end).stdout).toContain('One word: http');
+  });
+
   test.skipIf(process.platform === 'win32')('serves the latest failure until Ctrl-C', async () => {
     const lab = new LoneLab();
     await lab.netsplit(['test', 'A']);

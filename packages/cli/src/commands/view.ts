@@ -105,7 +105,11 @@ async function view(
   const wanted =
     link === undefined
       ? options
-      : { ...options, solution: link.isSolution, scenario: link.scenario };
+      : {
+          ...options,
+          solution: options.solution === true || link.isSolution,
+          scenario: link.scenario,
+        };
   const { viewer, title } = await serveView(link?.lab ?? what, wanted, serving, context);
   const url = link === undefined ? viewer.url : viewer.url.replace(/#.*$/, '') + link.hash;
   terminal.say(`${title}: ${terminal.colours.cyan(url)}`);
