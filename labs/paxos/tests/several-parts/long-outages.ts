@@ -2,7 +2,15 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
-import { getDone, type LogCluster, logCluster, put, restart } from '../log-cluster.ts';
+import {
+  except,
+  getDone,
+  lastHeardBy,
+  type LogCluster,
+  logCluster,
+  put,
+  restart,
+} from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { chosenFor, propose, restart as restartInSynod, synod } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
@@ -51,15 +59,36 @@ async function leaveAlone(cluster: LogCluster): Promise<void> {
   await restart(cluster, 'r1', 'r2');
 }
 
+/** The leader gets a command when all other replicas have crashed. */
+async function expectNoLoneAnswer(cluster: LogCluster): Promise<void> {
+  await getDone(cluster, 'c1', put('x', 'a'));
+  const leader = lastHeardBy(cluster, 'c1');
+  for (const other of except(cluster, leader)) cluster.crash(other);
+  const asked = cluster.request('c1', put('x', 'alone'));
+  await cluster.runFor(200);
+  // Right code may give each retry a slot, and repeat them all. A minute of retries would be too many.
+  cluster.cutOneWay('c1', leader);
+  await cluster.runFor(65_000);
+  cluster.heal();
+  await cluster.runFor(1000);
+  cluster.expect(
+    !asked.answered,
+    `c1 got an answer to its second write, although only ${leader} has been up since before that write`,
+    asked,
+    'A command is chosen only when a majority of all replicas has accepted it. No wait lowers that majority: a replica cannot tell crashed peers from a cut.',
+  );
+}
+
 export const lonelyCandidate: LabTest = labTest<ReplicatedLog>({
   id: 'B36',
-  title: 'a replica does not run out of ballots during a long outage',
+  title: 'during a long outage a replica neither runs out of ballots nor decides alone',
   reading,
   guide,
   run: async (subject) => {
     const cluster = logCluster(subject, { invariants: logLaws });
     await leaveAlone(cluster);
     await getDone(cluster, 'c1', put('x', 'a'));
+    await expectNoLoneAnswer(logCluster(subject, { invariants: [], maxEvents: 400_000 }));
   },
 });
 
