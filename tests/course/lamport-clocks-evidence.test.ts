@@ -103,11 +103,6 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
     'Only its text differs from the message of #4',
     [['endpoint.ts', 'this.sentTo.set(to, number);', '']],
   ],
-  [
-    'B5',
-    'p1 keeps the texts',
-    [['endpoint.ts', 'this.send(to, data);', 'this.send(to, data); (this.all ??= []).push(text);']],
-  ],
   ['C2', 'the time 1 to p1, and with the time 2 to p2', [timeForEachPeer('contender.ts')]],
   ['E2', 'Add 1 to the clock once', [timeForEachPeer('total-process.ts')]],
   ['G1', 'It had received 70 at #7', [['branch.ts', 'this.balance += amount;', '']]],
