@@ -128,3 +128,13 @@ test('the caret stays under its column in a line that is wider than the terminal
   const at = lines.findIndex((line) => line.includes(wide));
   expect(lines[at + 1]?.indexOf('^')).toBe(lines[at]?.indexOf('parse') ?? NaN);
 });
+
+test('new mutant quotes the path in the next command', async () => {
+  const { stdout } = await typed(above(new LoneLab()), 'new', 'mutant', 'echo lab', 'slow');
+  expect(stdout).toContain('npx netsplit new mutant "echo lab" slow');
+});
+
+test('verify --habits refuses options that it would ignore', async () => {
+  const { trouble } = await typed(new LoneLab(), 'verify', '.', '--habits', '--seeds', '3');
+  expect(trouble?.message).toContain('--seeds');
+});

@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
+import { UsageError } from '../errors.ts';
 import { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import { lacksReference, noReference } from '../runs/recorded-scenario.ts';
@@ -31,6 +32,16 @@ interface VerifyOptions {
   readonly only?: string;
   readonly seed?: number;
 }
+
+const NOT_WITH_HABITS = [
+  'seeds',
+  'record',
+  'diagnose',
+  'mistakes',
+  'survivors',
+  'sample',
+  'only',
+] as const;
 
 export function define(command: Command, context: Context, finish: Finish): void {
   command
@@ -104,10 +115,14 @@ async function verify(
   const labs = labName === undefined ? desk.soundLabs : [desk.lab(labName)];
   const lacking = labs.find(lacksReference);
   if (lacking !== undefined && desk.handout !== undefined) throw noReference(lacking);
+  if (options.habits === true) {
+    const other = NOT_WITH_HABITS.find((name) => options[name] !== undefined);
+    if (other !== undefined)
+      throw new UsageError(`--habits does not take --${other}.`, 'It takes --seed and --runs.');
+    return verifyHabits(labs, { seed: options.seed ?? 1, runs: options.runs ?? 10 }, terminal);
+  }
   if (diagnose) return verifyDiagnoses(labs, { seeds: seeds ?? 0, mistakes }, terminal);
   const { sample, seed = 1 } = options;
-  if (options.habits === true)
-    return verifyHabits(labs, { seed, runs: options.runs ?? 10 }, terminal);
   if (options.survivors === true) {
     const how = { jobs, seed, record, sample, runs: options.runs, only: options.only?.split(',') };
     return verifySurvivors(labs, how, terminal);

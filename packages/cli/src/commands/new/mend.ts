@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { applyPatch, parsePatch } from 'diff';
 import type { Lab } from '@netsplit/course';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
@@ -32,7 +33,7 @@ export async function mendMutants(
   for (const name of lost) {
     terminal.say(red(`${name}: the solution has changed where the mistake was.`));
     terminal.say(
-      `  Remove mutants/${name}.diff, and make it again: npx netsplit new mutant ${labName} ${name}`,
+      `  Remove mutants/${name}.diff, and make it again: npx netsplit new mutant ${shellWord(labName)} ${name}`,
     );
   }
   terminal.answer({ lab: lab.name, ...found });

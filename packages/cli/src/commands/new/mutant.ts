@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { LabTest } from '@netsplit/harness';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -63,7 +64,9 @@ async function begin(
   );
   const sentence = isThere ? '' : " --mistake 'one sentence that says what is wrong'";
   terminal.say(isThere ? 'Change it there, then type:' : 'Make the mistake there, then type:');
-  terminal.say(`  ${cyan(`npx netsplit new mutant ${asked.lab} ${asked.name}${sentence}`)}`);
+  terminal.say(
+    `  ${cyan(`npx netsplit new mutant ${shellWord(asked.lab)} ${asked.name}${sentence}`)}`,
+  );
   terminal.answer({ lab: lab.name, mutant: asked.name, edit: workshop.dir });
   return ExitCode.ok;
 }
@@ -90,7 +93,7 @@ async function save(
   if (before !== undefined && begun !== name) {
     throw new InputError(
       `${folder} holds the mistake of ${begun}, which would replace that of ${name}.`,
-      `Remove the folder, or save it first: npx netsplit new mutant ${typedLab} ${begun}`,
+      `Remove the folder, or save it first: npx netsplit new mutant ${shellWord(typedLab)} ${begun}`,
     );
   }
   const sentence = mistake ?? headerOf(before, 'mistake');
@@ -128,7 +131,7 @@ async function save(
   if (catching.length > 1) {
     terminal.say(`Its header names ${caughtBy}. Write there the test that names the mistake best.`);
   }
-  terminal.say(`Next: npx netsplit verify ${typedLab} --record`);
+  terminal.say(`Next: npx netsplit verify ${shellWord(typedLab)} --record`);
   return ExitCode.ok;
 }
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { InputError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -35,7 +36,7 @@ export async function newProgram(
   terminal.say();
   terminal.say(bold('Type next:'));
   terminal.say(
-    `  ${cyan(`npx netsplit test ${labName} ${binOption({ bin: relative(desk.cwd, folder) || '.' })}`)}`,
+    `  ${cyan(`npx netsplit test ${shellWord(labName)} ${binOption({ bin: relative(desk.cwd, folder) || '.' })}`)}`,
   );
   terminal.answer({ lab: lab.name, dir: folder });
   return ExitCode.ok;
