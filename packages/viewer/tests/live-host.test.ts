@@ -532,3 +532,8 @@ it('a session is saved as a file that can be run again', async () => {
   const saved = readSession(desk.lab.saved.get('lost') ?? '');
   expect(saved).toMatchObject({ lab: 'counter', title: 'lost', events: 4 });
 });
+
+it.each(['1!counter', '1!counter!aaaa'])('the cut link %s is called damaged', async (link) => {
+  const desk = await Desk.open(SCENARIO);
+  expect(JSON.stringify(await desk.say({ say: 'hello', link }))).toContain('link is damaged');
+});

@@ -61,13 +61,14 @@ export function linkedCode(hash: string): LinkedCode | undefined {
  * @param here the code that would run the link's choices
  * @throws {LinkRefused} for a link that is damaged, or is about another lab
  */
-export function readTree(link: string, here: LinkedCode): readonly TreeEntry[] {
+export function readTree(link: string, here: Pick<LinkedCode, 'lab'>): readonly TreeEntry[] {
   const [version, lab = '', , ...entries] = link.split('!');
   if (version !== VERSION) {
     throw new LinkRefused(
       `this link was written by another netsplit: it is of version ${version?.slice(0, 20) ?? ''}, and this one reads ${VERSION}`,
     );
   }
+  if (entries.length === 0) throw new LinkRefused(DAMAGED);
   if (lab !== here.lab) {
     throw new LinkRefused(`this link is about the lab ${lab}, and here runs ${here.lab}`);
   }

@@ -111,8 +111,7 @@ export class RunTree {
 
   /** Opens all forks in a link, in addition to the open runs. @throws {LinkRefused} with the reason */
   async follow(link: string): Promise<readonly Branch[]> {
-    const { lab, codeHash } = this.#subject;
-    const entries = readTree(link, { lab, codeHash });
+    const entries = readTree(link, this.#subject);
     const branches = [...this.#branches];
     const openings = new Map(this.#openings);
     try {
