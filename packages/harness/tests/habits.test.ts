@@ -1,10 +1,13 @@
-import { hostNode, Node } from '@netsplit/simulator';
+import { hostNode, Node, readTrace, Simulation, TraceText, TraceWriter } from '@netsplit/simulator';
 import { expect, test } from 'vitest';
 import type { Hosting } from '../src/contract/hosting.ts';
+import { HABITS } from '../src/habit/habits.ts';
+import { withIntervention } from '../src/repair/intervention.ts';
 import { type Cluster, labTest, tryHabits } from '../src/index.ts';
 
 class Greeter extends Node<unknown, unknown, unknown, { greeted: object; woke: object }> {
   override onRequest(): void {
+    this.setTimer('later', 5);
     this.setTimer('later', 10);
     this.broadcast({ kind: 'hello', round: 1 });
     this.disk.write('greeted', true);
@@ -62,4 +65,22 @@ test('the habits lose no message and no timer, and add none that the node sees',
 
 test('no habit is blamed if the unchanged code fails', async () => {
   expect(await habitsRefusedBy(() => false)).toEqual([]);
+});
+
+test.each([
+  ['syncs after', 'timer timer send write sync output output'],
+  ['cancels a timer', 'timer cancel timer send write output output'],
+  ['sets its timers', 'send write output timer timer output'],
+  ['has a repeated timer', 'timer timer timer send write output output timer'],
+])('code that %s … has the effects: %s', (words, expected) => {
+  const habit = HABITS.find(({ does }) => does.startsWith(words));
+  const changed = withIntervention(code, ({ context }) => habit?.apply(context) ?? {});
+  const text = new TraceText();
+  const nodes = ['n1', 'n2'].map((id) => ({ id, create: changed.factory('greeter') }));
+  const simulation = new Simulation({ seed: 1, nodes, record: new TraceWriter(text) });
+  simulation.request('n1', 'greet');
+  simulation.runFor(150);
+  simulation.close();
+  const events = readTrace(text.toString()).trace?.events.filter(({ node }) => node === 'n1');
+  expect(events?.flatMap(({ effects }) => effects.map((one) => one.do)).join(' ')).toBe(expected);
 });
