@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { CheckCache, Subject } from '@netsplit/harness';
+import { shellWord } from '@netsplit/harness/shell-word';
 import type { Language } from '@netsplit/languages/language';
 import { Option } from 'commander';
 import { parseDuration } from '../terminal/duration.ts';
@@ -27,7 +28,7 @@ export const PROGRAM = 'program:';
 
 /** The option that names a program, as it is typed. */
 export function binOption({ bin }: Pick<BinSource, 'bin'>): string {
-  return `--bin ${/^[\w./-]+$/.test(bin) ? bin : `'${bin.replaceAll("'", `'\\''`)}'`}`;
+  return `--bin ${shellWord(bin)}`;
 }
 
 export const binProgram = new Option(
