@@ -48,7 +48,8 @@ export class Pages {
     };
     const pace = new Pace();
     this.#pages.set(socket, page);
-    socket.on('error', () => socket.terminate());
+    // ws closes the socket itself. terminate() could reset it before the page has read the status code.
+    socket.on('error', () => {});
     socket.on('close', () => this.#pages.delete(socket));
     socket.on('message', (data, isBinary) => {
       if (!pace.admits()) {
