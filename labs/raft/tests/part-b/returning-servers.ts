@@ -6,7 +6,7 @@ import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
 import { agreeOn, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 const work = 'ongaro-ousterhout-2014';
 
@@ -37,28 +37,37 @@ const anEqualCommand = labTest<Raft>({
 });
 
 const DOWN_MS = 240 * HEARTBEAT_MS;
+/** Its second half outlasts a limit of 30 seconds. */
+const GONE_MS = 65_000;
+
+async function expectMessagesToS3(cluster: RaftCluster, downMs: number): Promise<void> {
+  await cluster.runFor(downMs);
+  // An election would hide a leader that has given up. It may back off, though.
+  const last = cluster.sent(({ to }) => to === 's3').at(-1);
+  cluster.expect(
+    last !== undefined && last.atMs > cluster.nowMs - downMs / 2,
+    `s3 is down, and no server has sent it anything in the last ${downMs / 2} ms`,
+    last,
+  );
+}
 
 const aLongAbsence = labTest<Raft>({
   id: 'B34',
-  title: 'a follower that was down for twelve seconds catches up',
+  title:
+    'a follower that was down for twelve seconds catches up, and a leader never gives up on it',
   reading: { work, section: '§5.5' },
   guide: 'A leader never gives up on a follower. Send it every heartbeat, however many were lost.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants });
+    const cluster = raftCluster(subject, { invariants, maxEvents: 400_000 });
     // It has not voted yet, so it needs no disk.
     await cluster.runFor(1);
     cluster.crash('s3');
     await agreeOn(cluster, put('x', 1), { by: except(cluster, 's3') });
-    await cluster.runFor(DOWN_MS);
-    // An election would hide a leader that has given up. It may back off, though.
-    const last = cluster.sent(({ to }) => to === 's3').at(-1);
-    cluster.expect(
-      last !== undefined && last.atMs > cluster.nowMs - DOWN_MS / 2,
-      `s3 is down, and no server has sent it anything in the last ${DOWN_MS / 2} ms`,
-      last,
-    );
+    await expectMessagesToS3(cluster, DOWN_MS);
     cluster.restart('s3');
     await agreeOn(cluster, put('x', 2));
+    cluster.crash('s3');
+    await expectMessagesToS3(cluster, GONE_MS);
   },
 });
 

@@ -13,6 +13,8 @@ import { cutOff, except, raftCluster } from '../raft-cluster.ts';
 
 /** Longer than a leader needs to give up two transfers. */
 const LATE_MS = 3 * ELECTION_TIMEOUT_MAX_MS;
+/** This outlasts a limit of 30 seconds. */
+const VERY_LATE_MS = 35_000;
 
 /** Long enough for a client to try each of three servers. */
 const SEARCH_MS = 5 * ELECTION_TIMEOUT_MAX_MS;
@@ -22,14 +24,19 @@ const aTargetCatchesUp = labTest<Raft>({
   title: 'a TimeoutNow that waits for its target to catch up ends the lease, too',
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
-    'Give up the lease wherever you send TimeoutNow, also in the handler of a reply. Only your next election brings it back: a later transfer does not.',
+    'Give up the lease wherever you send TimeoutNow, also in the handler of a reply. Only your next election brings it back: neither a wait nor a later transfer does.',
   run: async (subject) => {
     for (const triesAnother of [false, true]) {
+      const lateMs = triesAnother ? LATE_MS : VERY_LATE_MS;
       const network = { delayMs: 1 };
-      const cluster = raftCluster(subject, { network, invariants: contractInvariants });
+      const cluster = raftCluster(subject, {
+        network,
+        invariants: contractInvariants,
+        maxEvents: 400_000,
+      });
       const old = await agreeOn(cluster, put('x', 'old'));
       const [target = '', other = ''] = except(cluster, old);
-      const late = { message: 'TimeoutNow', verdict: 'delay', byMs: LATE_MS } as const;
+      const late = { message: 'TimeoutNow', verdict: 'delay', byMs: lateMs } as const;
       cluster.inject({ kind: 'rule', atMs: cluster.nowMs, ...late });
       // The leader never learns that the other follower has caught up.
       lose(cluster, { from: other, to: old });
@@ -39,7 +46,7 @@ const aTargetCatchesUp = labTest<Raft>({
       const order = await nextSent(cluster, old, 'TimeoutNow', what);
       await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS);
       if (triesAnother) cluster.request(old, { kind: 'transfer-leadership', to: other });
-      await cluster.runFor(msUntil(cluster, order.atMs + LATE_MS));
+      await cluster.runFor(msUntil(cluster, order.atMs + lateMs));
       lose(cluster, { to: old });
       const next = await agreeOn(cluster, put('x', 'new'), {
         by: [target],
@@ -47,7 +54,9 @@ const aTargetCatchesUp = labTest<Raft>({
       });
       const read = cluster.request(old, { kind: 'read', key: 'x', by: 'lease' });
       await cluster.runFor(HEARTBEAT_MS);
-      const meanwhile = triesAnother ? `, and was later asked to hand over to ${other}` : '';
+      const meanwhile = triesAnother
+        ? `, and was later asked to hand over to ${other}`
+        : `, which took ${lateMs} ms`;
       cluster.expect(
         read.response?.kind !== 'applied' || read.response.result === 'new',
         `${old} sent TimeoutNow to ${target} (#${order.event})${meanwhile}. After ${next} was elected and had committed x ← new, ${old} answered a read by lease with ${JSON.stringify(read.response)}`,
