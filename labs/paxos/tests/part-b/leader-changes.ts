@@ -97,6 +97,7 @@ const aStaleRead = labTest<ReplicatedLog>({
     );
     for (let round = 0; round < 3; round++) await readWhileReplaced(subject, `${seed} ${round}`);
     await writeWhileReplaced(subject);
+    await readAnUnknownKey(subject);
   },
 });
 
@@ -114,6 +115,23 @@ async function writeWhileReplaced(subject: Subject<ReplicatedLog>): Promise<void
     `c1 reaches only ${old}, and answered its second x ← old. At the majority, x is still 'new'`,
     asked,
     'The store of a leader may be old. So a put takes a slot, also if it seems to change nothing. Only its number makes a command a copy.',
+  );
+}
+
+/** A replaced leader gets a get of a key that its old store lacks. */
+async function readAnUnknownKey(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, { clients: 2, invariants });
+  await getDone(cluster, 'c1', put('x', 'old'));
+  const old = lastHeardBy(cluster, 'c1');
+  cluster.partition([old, 'c1'], [...except(cluster, old), 'c2']);
+  await getDone(cluster, 'c2', put('y', 'new'));
+  const asked = cluster.request('c1', get('y'));
+  await cluster.runFor(500);
+  cluster.expect(
+    !asked.answered,
+    `c1 reaches only ${old}, which has missed y ← new, and answered get y`,
+    asked,
+    'The store of a leader may be old. So a get takes a slot, also if the store lacks its key.',
   );
 }
 

@@ -27,6 +27,8 @@ const reading = { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' };
 
 const COMMANDS = 130;
 const AWAY_MS = 12_000;
+/** With `AWAY_MS`, this outlasts a limit of one minute. */
+const LONGER_MS = 53_000;
 
 /** All clients but c1 take turns with their commands. */
 async function goOn(cluster: LogCluster): Promise<void> {
@@ -84,11 +86,16 @@ const absentReplica = labTest<ReplicatedLog>({
     'Keep a slot until every replica has applied it, however long one is silent and however long the log grows. A new leader has to learn all slots that it has missed, so do not cut a promise short.',
   run: async (subject) => {
     for (const isCandidate of [false, true]) {
-      const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
+      const cluster = logCluster(subject, {
+        clients: 2,
+        invariants: logLaws,
+        maxEvents: 1_000_000,
+      });
       await getDone(cluster, 'c1', put('x', 'a'));
       const [away = ''] = except(cluster, lastHeardBy(cluster, 'c1'));
       cluster.crash(away);
       await goOn(cluster);
+      if (!isCandidate) await cluster.runFor(LONGER_MS);
       cluster.restart(away);
       if (isCandidate) {
         await favour(cluster, away, except(cluster, away));

@@ -1,6 +1,6 @@
-// Part B: the scene of B63, with far more clients and time.
+// Part B: the scene of B63, with far more clients and time, or with an empty result.
 
-import { labTest, type LabTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
+import { labTest, type LabTest, LONG_PAUSE, pauseAll, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import {
   ANSWER_WITHIN_MS,
@@ -13,6 +13,7 @@ import {
   getDone,
   logCluster,
   put,
+  restart,
 } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 
@@ -22,7 +23,7 @@ const guide = `First make B63 pass. Here c1 is away for six minutes, and ${OTHER
 
 export const oldClient: LabTest = labTest<ReplicatedLog>({
   id: 'B76',
-  title: `replicas remember a client after six minutes and ${OTHERS} other clients`,
+  title: `replicas remember a client after six minutes and ${OTHERS} other clients, and after a restart`,
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
   guide,
   run: async (subject) => {
@@ -44,5 +45,32 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     cluster.heal();
     await doneWith(cluster, asked);
     await expectResult(cluster, 'c2', get('x'), 'a');
+    await retryAnEmptyResult(subject);
   },
 });
+
+/** The replicas have deleted the slot by then, so only their saved state knows the client. */
+const COLLECTED_MS = 2500;
+
+async function retryAnEmptyResult(subject: Subject<ReplicatedLog>): Promise<void> {
+  const advice =
+    'Save the last number and result of every client with the store, also if the result is the empty text.';
+  const cluster = logCluster(subject, { clients: 2, invariants: lawsWith(advice) });
+  const command = put('x', '');
+  const asked = cluster.request('c1', command);
+  await runAtMost(cluster, ANSWER_WITHIN_MS, () => appliersOf(cluster, command).size > 0);
+  cutOff(cluster, 'c1');
+  await getDone(cluster, 'c2', put('x', 'later'));
+  await cluster.runFor(COLLECTED_MS);
+  await restart(cluster, ...cluster.nodesOf('replica'));
+  cluster.heal();
+  await doneWith(cluster, asked);
+  const again = cluster.outputs('applied').at(-1);
+  const value = await getDone(cluster, 'c2', get('x'));
+  cluster.expect(
+    value === 'later',
+    `c1 wrote the empty text to x, and its answer was lost. c2 wrote 'later', and all replicas restarted. Then c1 asked again, and now x holds '${value}'`,
+    again,
+    advice,
+  );
+}

@@ -51,6 +51,25 @@ async function expectNoAnswerOfHalf({ cluster, leader }: Led): Promise<void> {
   );
 }
 
+/** A replaced leader is asked for the members that it still takes for the present ones. */
+async function expectNoAnswerOfAReplacedLeader({
+  cluster,
+  leader,
+  second,
+  third,
+}: Led): Promise<void> {
+  cluster.partition([leader, 'c1'], [second, third, ...SPARE, 'c2']);
+  await doneWith(cluster, cluster.request('c2', members(second, third)));
+  const asked = cluster.request('c1', members(...OLD));
+  await cluster.runFor(ALONE_MS);
+  cluster.expect(
+    !asked.answered,
+    `c1 reaches only ${leader}, and answered that the members are ${OLD.join(' ')}. They are ${second} ${third}: ${leader} has missed that change`,
+    asked,
+    'A leader may have missed a change. So a change takes a slot, also if it seems to name the present members.',
+  );
+}
+
 const aMajorityOfTheNew = sceneTest(
   {
     id: 'D18',
@@ -83,6 +102,7 @@ const aMajorityOfTheNew = sceneTest(
       });
     }
     await expectNoAnswerOfHalf(await begin());
+    await expectNoAnswerOfAReplacedLeader(await begin());
   },
 );
 
