@@ -18,7 +18,7 @@ export interface SolvedOn {
    */
   readonly isMixed: boolean;
   /** Tests that passed only with fewer or easier cases than usual. */
-  readonly eased: readonly string[];
+  readonly eased?: readonly string[];
 }
 
 /** The evidence for a lab's solved tests. Undefined if none is solved. */

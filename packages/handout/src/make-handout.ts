@@ -44,7 +44,7 @@ export interface Handout {
   readonly files: number;
   readonly bytes: number;
   /** Files of a lab that have a few lines in common with its second solution. */
-  readonly overlaps: readonly Leak[];
+  readonly overlaps?: readonly Leak[];
   /** Files that a lab's page or starter links to, and that the handout does not have. */
   readonly leftOut: readonly string[];
   /** The variant of each lab, if one was requested. Undefined for a lab without variants. */

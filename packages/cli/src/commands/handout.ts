@@ -135,7 +135,7 @@ function say(
   }
   terminal.say(`  commit    ${bold(made.commit)}`);
   if (made.variants !== undefined) sayVariants(made.variants, terminal);
-  for (const { file, of, lines } of made.overlaps) {
+  for (const { file, of, lines } of made.overlaps ?? []) {
     terminal.say(
       yellow(
         `  ${file} has ${lines.length} of the lines of ${of}: see whether it gives too much away.`,

@@ -42,7 +42,7 @@ export interface Gradebook {
   /** Hand-ins that match no student. */
   readonly unclaimed: readonly Unclaimed[];
   /** Lines of the table of times that match no hand-in. Without their time, those students count as in time. */
-  readonly unusedTimes: readonly UnusedTime[];
+  readonly unusedTimes?: readonly UnusedTime[];
   readonly rulings: Rulings;
   readonly statistics: Statistics;
   readonly isAnonymous: boolean;

@@ -55,7 +55,7 @@ export function anonymised(book: Gradebook, secret: string): Gradebook {
       ...entry,
       handIn: anonymousHandIn(entry.handIn, pseudonymOf(secret, entry.handIn.student), redactAll),
     })),
-    unusedTimes: book.unusedTimes.map((time) => ({
+    unusedTimes: (book.unusedTimes ?? []).map((time) => ({
       ...time,
       name: pseudonymOf(secret, time.name),
     })),

@@ -123,7 +123,10 @@ export const rubricSchema = z
   })
   .readonly();
 
-export type Rubric = z.output<typeof rubricSchema>;
+type ParsedRubric = z.output<typeof rubricSchema>;
+/** A program that writes its own rubric may leave out `nothingHandedIn`: that means `zero`. */
+export type Rubric = Omit<ParsedRubric, 'nothingHandedIn'> &
+  Partial<Pick<ParsedRubric, 'nothingHandedIn'>>;
 export type RubricInput = z.input<typeof rubricSchema>;
 export type LatePolicy = z.output<typeof lateSchema>;
 

@@ -33,7 +33,7 @@ export interface StudentGrade {
    * No hand-in was found for this student, and some hand-ins match nobody: one of them may be this student's. The student
    * gets no score until a person decides.
    */
-  readonly isOpen: boolean;
+  readonly isOpen?: boolean;
   readonly lateDaysUsed: number;
   readonly comments: readonly Comment[];
   readonly mistakes: readonly LikelyMistake[];

@@ -36,7 +36,7 @@ export interface FailureReport {
   /** The failure was neither shrunk nor recorded: see `briefAboveEvents` of a test run. */
   readonly isBrief?: true;
   /** The lines that the code printed with `console` up to the last of these events. */
-  readonly printed: readonly PrintedLine[];
+  readonly printed?: readonly PrintedLine[];
   /** The calls of the lab's functions, if no cluster failed. */
   readonly calls?: Calls;
   /** The cause of the failure in one sentence, if the events show it. */

@@ -172,7 +172,7 @@ function markedCalls({ calls }: Omit<FailureReport, 'text'>): string[] {
   });
 }
 
-function whatWasPrinted({ printed, calls }: Omit<FailureReport, 'text'>): string[] {
+function whatWasPrinted({ printed = [], calls }: Omit<FailureReport, 'text'>): string[] {
   const lines =
     calls?.printed.map(({ call, name, text }) => `call ${call}  ${name}  ${text}`) ??
     printed.slice(-MOST_PRINTED).map(({ n, node, text }) => `#${n}  ${node}  ${text}`);

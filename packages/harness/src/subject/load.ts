@@ -84,7 +84,7 @@ export interface BundledSubject extends Pick<
   /** Finds the line where the code of a role defines a member, for errors whose stack does not have it. */
   define(member: string, role: string): CodePlace | undefined;
   /** The student's line at an offset in the bundle. */
-  placeAt(offset: number): CodePlace | undefined;
+  placeAt?(offset: number): CodePlace | undefined;
   /** Checks the exports of the evaluated bundle, and returns the missing ones. @throws {SubjectError} */
   expectExports(facts: ExportFacts): Promise<MissingExports>;
   /** The problem to report if the bundle cannot be evaluated. */
@@ -156,7 +156,7 @@ async function countLoops(
     counting: await hostingOf(bundled, counted.code, timeoutMs),
     endlessLoop: () => {
       const offset = counted.endlessLoop();
-      return offset === undefined ? undefined : bundled.placeAt(offset);
+      return offset === undefined ? undefined : bundled.placeAt?.(offset);
     },
   };
 }

@@ -20,7 +20,7 @@ export function sayFollowUps(
     terminal.say(yellow(`  ${student.name}: ${why}`));
   }
   const getsZero = students.some(({ attempts, isOpen }) => attempts.length === 0 && !isOpen);
-  if (getsZero && rubric.nothingHandedIn === 'zero') {
+  if (getsZero && rubric.nothingHandedIn !== 'blank') {
     terminal.say(
       'To upload no score instead of 0 for nothing handed in: "nothingHandedIn": "blank" in rubric.json',
     );

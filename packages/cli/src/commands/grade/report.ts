@@ -167,7 +167,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   if (open > 0) {
     terminal.say(yellow(`Students without a score, because a file may be theirs: ${open}`));
   }
-  for (const { name, line, why } of book.unusedTimes) {
+  for (const { name, line, why } of book.unusedTimes ?? []) {
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
