@@ -9,6 +9,7 @@ import { leftOutOf } from './left-out.ts';
 import { type Packages, bundlePackages } from './offline.ts';
 import { writeAtomically, refuseToOverwrite, writeFiles } from './output-folder.ts';
 import { HandoutRefused } from './handout-refused.ts';
+import { picturesOf } from './pictures.ts';
 import { readmeOf } from './readme.ts';
 import { drawVariant } from './variant/draw-variant.ts';
 import { pointsOf } from './variant/variation-points.ts';
@@ -124,22 +125,23 @@ async function makeOf(
     }
   }
   const overlaps = staff ? [] : refuseLeaks(files, labs, published);
-  const leftOut = published.flatMap((lab) => leftOutOf(lab, files));
+  const contents = new Map<string, string | Buffer>([...files, ...published.flatMap(picturesOf)]);
+  const leftOut = published.flatMap((lab) => leftOutOf(lab, contents));
   return writeAtomically(out, async (staged) => {
     onStep('writing');
-    writeFiles(staged, files);
+    writeFiles(staged, contents);
     const packages =
       options.offline === undefined
         ? undefined
         : await bundlePackages(staged, options.offline, onStep);
     onStep('creating its git history');
     const commit = await beginHistory(staged, ['packages/cli/bin/netsplit.mjs']);
-    const bytes = [...files.values()].reduce((sum, text) => sum + Buffer.byteLength(text), 0);
+    const bytes = [...contents.values()].reduce((sum, one) => sum + Buffer.byteLength(one), 0);
     return {
       folder: out,
       labs: marker.labs,
       commit,
-      files: files.size,
+      files: contents.size,
       bytes,
       overlaps,
       leftOut,

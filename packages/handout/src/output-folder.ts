@@ -12,7 +12,6 @@ import {
 import { basename, dirname, join } from 'node:path';
 import { MARKER } from '@netsplit/course';
 import { addedTo } from './added-files.ts';
-import type { Files } from './text-files.ts';
 import { HandoutRefused } from './handout-refused.ts';
 
 /**
@@ -72,9 +71,9 @@ export async function writeAtomically<Result>(
   }
 }
 
-export function writeFiles(folder: string, files: Files): void {
-  for (const [path, text] of files) {
+export function writeFiles(folder: string, files: ReadonlyMap<string, string | Buffer>): void {
+  for (const [path, content] of files) {
     mkdirSync(join(folder, dirname(path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
+    writeFileSync(join(folder, path), content);
   }
 }

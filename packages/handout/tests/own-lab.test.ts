@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Lab, labAt } from '@netsplit/course';
@@ -31,9 +31,7 @@ test('a handout names the files that students would miss, and no folders of the 
   symlinkSync(folderWith({}), join(lab.dir, 'starter/shared'), 'junction');
   const out = join(folderWith({}), 'handout');
   const { leftOut } = await makeHandout({ course, labs: [lab], out });
-  expect(leftOut).toEqual(
-    ['part-b.md', 'ring.png', 'starter/shared'].map((path) => `labs/new-lab/${path}`),
-  );
+  expect(leftOut).toEqual(['part-b.md', 'starter/shared'].map((path) => `labs/new-lab/${path}`));
   expect(JSON.parse(readFileSync(join(out, 'labs/new-lab/tsconfig.json'), 'utf8'))).toEqual({
     compilerOptions: { strict: true },
   });
@@ -49,3 +47,18 @@ test.each(['starter/index.ts', 'starter/index copy.ts'])(
     );
   },
 );
+
+test("a handout has the pictures of a lab's page, and none that comes from its solution", async () => {
+  const lab = labWith({
+    'README.md': '![a](My%20Ring.PNG) ![b](/solution/plan.svg) ![c](linked/plan.svg)',
+    'solution/plan.svg': '<svg/>',
+  });
+  const bytes = Buffer.from([0x89, 0x50, 0xff, 0x0d, 0x0a, 0]);
+  writeFileSync(join(lab.dir, 'My Ring.PNG'), bytes);
+  symlinkSync(join(lab.dir, 'solution'), join(lab.dir, 'linked'), 'junction');
+  const out = join(folderWith({}), 'handout');
+  const { leftOut } = await makeHandout({ course, labs: [lab], out });
+  expect(readFileSync(join(out, 'labs/new-lab/My Ring.PNG'))).toEqual(bytes);
+  expect(existsSync(join(out, 'labs/new-lab/solution'))).toBe(false);
+  expect(leftOut).toEqual(['labs/new-lab/linked/plan.svg']);
+});
