@@ -126,3 +126,13 @@ test.each([
   });
   expect(result?.failure?.text).toMatch(said);
 });
+
+test('B4 tells a wrong answer after a restart from a lost value', async () => {
+  const tooEarly = "result: command.kind === 'get' ? '' : null";
+  const [failure] = await failuresWith(
+    'sharded-store',
+    [['shard-server.ts', 'result: null', tooEarly]],
+    'B4',
+  );
+  expect(failure?.violation.sentence).toContain('so it is not lost');
+});

@@ -3,7 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
 import { type Configuration, LOG, serversOf, shardOf } from '../given.ts';
-import { invariants } from './part-b.ts';
+import { invariants } from './rules.ts';
 import { ask, done, join, move, put, settled, type Store, store } from './store.ts';
 
 export const KEY = 'a';

@@ -1,11 +1,11 @@
 // Part B: groups that own shards. The configuration does not change after the first one.
 
 import { clusterProperty, labTest, type LabTest, type Need, scene } from '@netsplit/harness';
-import type { ShardedStore } from '../contract.ts';
+import type { Done, ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { commandsOf, expectLinearizable } from './history.ts';
 import { theLeaderFailed } from './part-a/properties.ts';
-import { mastersAgree, oneGroupServes, outputsFitConfigurations } from './rules.ts';
+import { invariants } from './rules.ts';
 import { firstUnanswered } from './causes/stall.ts';
 import {
   answerTo,
@@ -18,16 +18,17 @@ import {
   fill,
   get,
   join,
+  KEYS,
   keysOf,
   put,
   settled,
   start,
   stop,
   store,
+  type Store,
 } from './store.ts';
 import { commands, faultsOf } from './weather.ts';
 
-export const invariants = [mastersAgree, outputsFitConfigurations, oneGroupServes];
 const machines = { work: 'schneider-1990', section: '1, State Machines; 3.1, Agreement' };
 const serving = { work: 'chang-2006', section: '5.3 Tablet Serving' };
 const once = { work: 'lee-2015', section: 'completion record durability' };
@@ -106,6 +107,27 @@ const performedOnce = labTest<ShardedStore>({
   },
 });
 
+/** Reads all keys. After a wrong answer, a second get shows whether the value is lost. */
+async function expectKept(cluster: Store, why: string): Promise<void> {
+  for (const key of KEYS) {
+    const value = `${key}1`;
+    const asked = cluster.request('c1', get(key));
+    const result = await answerTo(cluster, asked, `: ${why}`);
+    if (result === value) continue;
+    const again = cluster.request('c1', get(key));
+    await cluster.runFor(1000);
+    const isKept = (again.response as Done | undefined)?.result === value;
+    cluster.expect(
+      false,
+      `c1 answers '${result}' to get ${key}. The key should hold '${value}': ${why}${isKept ? '. The next get finds that value, so it is not lost' : ''}`,
+      asked,
+      isKept
+        ? 'Answer a get when its entry comes from the log, and not from a store that is still being rebuilt. A get may be in the log twice: remember its result like that of a write, or read again. A client accepts only the answer with its present number.'
+        : undefined,
+    );
+  }
+}
+
 const aServerComesBack = labTest<ShardedStore>({
   id: 'B4',
   title: 'servers that restart have everything again, even if all of them were down',
@@ -117,11 +139,11 @@ const aServerComesBack = labTest<ShardedStore>({
     await ask(cluster, join('g1', 'g2'));
     await fill(cluster);
     for (const server of ['s1', 's3']) cluster.crash(server);
-    await expectFilled(cluster, 's1 and s3 are down, and s2 and s4 have the same data');
+    await expectKept(cluster, 's1 and s3 are down, and s2 and s4 have the same data');
     for (const group of ['g1', 'g2']) stop(cluster, group);
     await cluster.runFor(100);
     for (const group of ['g1', 'g2']) start(cluster, group);
-    await expectFilled(cluster, 'it was written before all servers were down');
+    await expectKept(cluster, 'it was written before all servers were down');
   },
 });
 

@@ -6,7 +6,7 @@ import { LOG, shardOf } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
 import { cutGroups, moveTo, storeWithShard } from './one-shard.ts';
-import { invariants } from './part-b.ts';
+import { invariants } from './rules.ts';
 import { expectOnceAfterRestart } from './part-c/retry-after-restart.ts';
 import {
   answerTo,

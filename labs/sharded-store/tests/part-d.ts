@@ -6,7 +6,7 @@ import { LOG, serversOf, shardOf, TICK_MS } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { commandsOf } from './history.ts';
 import { sizeOf } from './memory.ts';
-import { invariants } from './part-b.ts';
+import { invariants } from './rules.ts';
 import { expectServedWhileBehind } from './part-d/client-ahead.ts';
 import {
   ask,

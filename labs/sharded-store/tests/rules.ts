@@ -162,3 +162,6 @@ export function toldConfiguration({
     })
     .join(', ');
 }
+
+/** The rules of every cluster with groups. */
+export const invariants = [mastersAgree, outputsFitConfigurations, oneGroupServes];

@@ -2,7 +2,7 @@ import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../../contract.ts';
 import { KEY, storeWithShard } from '../one-shard.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { answerTo, ask, done, get, join, keysOf, put, type Store, store } from '../store.ts';
 
 const LATE_MS = 500;

@@ -2,7 +2,7 @@
 
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, done, join, put, store } from '../store.ts';
 
 const CUT_MS = 20_000;

@@ -5,7 +5,7 @@ import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { first, NODES, second } from './in-turn.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { append, get, join, leave, move } from '../store.ts';
 import { told, toldRequest } from '../told.ts';

@@ -1,6 +1,6 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import {
   append,
   ask,

@@ -5,7 +5,7 @@ import type { ShardedStore } from '../../contract.ts';
 import { TICK_MS } from '../../given.ts';
 import { arrival } from '../arrival.ts';
 import { moveTo, SHARD } from '../one-shard.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, join, leave, move, MOVED_WITHIN_MS, settled, store } from '../store.ts';
 
 const reading = { work: 'chang-2006', section: '5.2 Tablet Assignment' };

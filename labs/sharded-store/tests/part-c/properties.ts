@@ -5,7 +5,7 @@ import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { groupOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { theLeaderFailed } from '../part-a/properties.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { writeTrail } from '../causes/write-trail.ts';
 import { LOSSY_WITHIN_MS, join, leave, move } from '../store.ts';

@@ -1,7 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { groupOf } from '../../given.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, join, MOVED_WITHIN_MS, settled, stop, store } from '../store.ts';
 import { expectIndependentDeletions } from './independent-deletions.ts';
 

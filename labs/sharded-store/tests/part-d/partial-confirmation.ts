@@ -2,7 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { serversOf } from '../../given.ts';
 import { cutGroups } from '../one-shard.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, expectFilled, fill, join, keysOf, start, stop, type Store, store } from '../store.ts';
 
 /** Makes a cluster in which g1 has all shards, with a value in each. */

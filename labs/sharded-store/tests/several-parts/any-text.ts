@@ -3,7 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { KEY, storeWithShard } from '../one-shard.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, done, expectValue, join, leave, put, settled, store } from '../store.ts';
 
 const reading = { work: 'chang-2006', section: '5.3 Tablet Serving' };

@@ -15,7 +15,7 @@ export const longQueue = labTest<ShardedStore>({
   title: 'a client answers forty requests that it gets at once',
   reading: { work: 'lee-2015', section: 'completion record durability' },
   guide:
-    'A client has to answer all requests, so its queue has no limit. Give each command the next number, and compare those as numbers.',
+    'A client has to answer all requests, so its queue has no limit. Equal requests are still separate commands: neither the client nor a server may merge them. Give each the next number, and compare those as numbers.',
   run: async (subject) => {
     const cluster = await storeWithShard(subject, ['g1']);
     const asked = Array.from({ length: MANY }, () => cluster.request('c1', append(KEY, '2')));

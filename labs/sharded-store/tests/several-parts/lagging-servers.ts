@@ -3,7 +3,7 @@
 import { answeredUnderLoad, labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, shardOf } from '../../given.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { expectCheckAtEntry } from '../part-c/stale-arrival.ts';
 import {
   ANSWER_WITHIN_MS,

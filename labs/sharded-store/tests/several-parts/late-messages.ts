@@ -7,7 +7,7 @@ import { LOG, shardOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { doneWithLateCopy } from './late-copy.ts';
 import { sizeOf } from '../memory.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import {
   answerTo,
   append,

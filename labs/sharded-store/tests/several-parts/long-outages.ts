@@ -6,7 +6,7 @@ import { LOG, serversOf, TICK_MS } from '../../given.ts';
 import { arrival } from '../arrival.ts';
 import { cutGroups, KEY, SHARD, storeWithShard } from '../one-shard.ts';
 import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from '../outage.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { whyUnanswered } from '../causes/stall.ts';
 import {
   append,

@@ -7,8 +7,7 @@ import { serversOf, SHARDS } from '../../given.ts';
 import { BusyClients } from '../busy-clients.ts';
 import { commandsOf, expectLinearizable } from '../history.ts';
 import { expectMoveAcrossPlaces } from '../part-c/across-places.ts';
-import { invariants } from '../part-b.ts';
-import { toldConfiguration } from '../rules.ts';
+import { invariants, toldConfiguration } from '../rules.ts';
 import {
   answerTo,
   append,

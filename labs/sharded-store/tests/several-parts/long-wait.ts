@@ -5,7 +5,7 @@ import type { Done, ShardedStore } from '../../contract.ts';
 import type { Command } from '../../given.ts';
 import { whyUnanswered } from '../causes/stall.ts';
 import { KEY, moveTo } from '../one-shard.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import { ask, done, join, put, settled, type Store, store } from '../store.ts';
 import { told } from '../told.ts';
 

@@ -4,7 +4,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG, serversOf, shardOf } from '../../given.ts';
 import { sizeOf } from '../memory.ts';
-import { invariants } from '../part-b.ts';
+import { invariants } from '../rules.ts';
 import {
   append,
   ask,
