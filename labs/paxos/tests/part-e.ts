@@ -259,6 +259,17 @@ const earlierSlot = labTest<ReplicatedLog>({
     await getDone(cluster, 'r3', put('x', 'a'));
     cluster.heal();
     await expectResult(cluster, 'r1', get('x'), 'a');
+    await cluster.runFor(LEADER_TIMEOUT_MIN_MS);
+    isolate(cluster, 'r1');
+    await getDone(cluster, 'r3', put('x', 'b'));
+    const asked = cluster.request('r1', append('x', ''));
+    await cluster.runFor(LEADER_TIMEOUT_MIN_MS);
+    cluster.expect(
+      !asked.answered,
+      'r1 is cut off and has missed x ← b. It answered an append of the empty text to x',
+      asked,
+      'The store of a replica may be old. So every command takes a slot, also if it seems to change nothing.',
+    );
   },
 });
 

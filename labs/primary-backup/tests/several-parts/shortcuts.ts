@@ -77,17 +77,19 @@ const replacedLeader = (id: string, pair: Pair): LabTest =>
     id,
     title: `a replaced ${pair.leader} answers no command alone, not even one that changes nothing`,
     reading: pair.reading,
-    guide: `A ${pair.leader} cannot know that its store is up to date. So a put of the value that it holds, and a read of a key that it lacks, take the way of any other put or read.`,
+    guide: `A ${pair.leader} cannot know that its store is up to date. So a put of the value that it holds, an append of the empty text and a read of a key that it lacks take the way of any other write or read.`,
     run: async (subject) => {
-      const cluster = await both(pair, subject, 3);
-      await done(cluster, 'c1', put('x', 'old'));
-      await done(cluster, 'c3', get('y'));
-      cutOff(cluster, 's1', 'c1', 'c3');
-      await pair.reach(cluster, 's2', null, `${pair.decider} hears nothing from s1`);
-      for (const key of ['x', 'y']) await done(cluster, 'c2', put(key, 'new'));
-      const asked = [cluster.request('c1', put('x', 'old')), cluster.request('c3', get('y'))];
-      await cluster.runFor(4 * PING_EVERY_MS);
-      for (const one of asked) {
+      // Each command has a cluster of its own, because some shortcuts are open only while no other command waits.
+      for (const command of [put('x', 'old'), get('y'), append('x', '')]) {
+        const cluster = await both(pair, subject, 2);
+        await done(cluster, 'c1', put('x', 'old'));
+        if (command.kind === 'get') await done(cluster, 'c1', command);
+        await cluster.runFor(PING_EVERY_MS);
+        cutOff(cluster, 's1', 'c1');
+        await pair.reach(cluster, 's2', null, `${pair.decider} hears nothing from s1`);
+        await done(cluster, 'c2', put(command.key, 'new'));
+        const one = cluster.request('c1', command);
+        await cluster.runFor(4 * PING_EVERY_MS);
         cluster.expect(
           !one.answered,
           `${one.node} reaches only s1, which was replaced, and answers its ${one.request.kind} of ${one.request.key} with '${one.response?.result ?? ''}'. At s2, that key holds 'new'`,
