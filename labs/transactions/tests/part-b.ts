@@ -9,6 +9,7 @@ import {
 import type { Fault } from '@netsplit/simulator';
 import type { Transactions } from '../contract.ts';
 import { THREE_PHASE, TWO_PHASE } from '../scenarios/clusters.ts';
+import { unhelpedVoter } from './causes/unhelped-voter.ts';
 import {
   agreement,
   ATOMIC_COMMITMENT as reading,
@@ -224,6 +225,7 @@ export const partB: readonly LabTest[] = [
       await cluster.runUntil(isInformed, {
         withinMs: WITHIN_MS,
         what: 'every participant that voted yes learns the outcome that another one knows',
+        cause: () => unhelpedVoter(cluster),
       });
     },
     needs: [

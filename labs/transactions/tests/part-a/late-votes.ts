@@ -1,6 +1,6 @@
 // Part A. Votes from before a crash of the coordinator arrive during a repeated request.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
@@ -18,7 +18,7 @@ const guide =
 const VOTERS = ['p1', 'p2', 'p3'];
 const LATE_MS = 4 * PATIENCE_MS;
 
-export const lateVotes = labTest<Transactions>({
+const test = labTest<Transactions>({
   id: 'A10',
   title: 'a restarted coordinator keeps to its abort when old votes arrive',
   reading,
@@ -52,4 +52,13 @@ export const lateVotes = labTest<Transactions>({
       await settle(cluster);
     }
   },
+});
+
+export const lateVotes = explainedTest<Transactions>(test, ({ acts }, violation) => {
+  const [, repeated] = acts.filter((act) => act.kind === 'requested' && act.node === 'c1');
+  if (repeated === undefined || violation.kind !== 'invariant') return undefined;
+  return {
+    sentence: `c1 got the request to commit t1 again in #${repeated.event}`,
+    advice: violation.advice ?? guide,
+  };
 });

@@ -1,0 +1,35 @@
+// Part B. The coordinator is gone, and a participant stays in doubt about an outcome that another one knows.
+
+import type { StallCause } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { type Run, WITHIN_MS } from '../run.ts';
+
+export function unhelpedVoter(cluster: Run): StallCause<Transactions> | undefined {
+  const sinceMs = cluster.nowMs - WITHIN_MS / 2;
+  for (const { node, data, event } of cluster.outputs('prepared')) {
+    const known = cluster
+      .outputs('decided')
+      .filter((act) => act.data?.transaction === data.transaction);
+    const [decision] = known;
+    if (decision === undefined || known.some((act) => act.node === node)) continue;
+    const state = `${node} voted yes on ${data.transaction} in #${event}, and ${decision.node} decided it in #${decision.event}`;
+    const question = cluster
+      .delivered((act) => act.from === node && act.node === decision.node && act.atMs > sinceMs)
+      .at(-1);
+    if (question !== undefined)
+      return {
+        sentence: `${state}. Messages of ${node} still reach ${decision.node}`,
+        at: question,
+      };
+    const restart = cluster.acts.findLast(
+      (act) => act.kind === 'started' && act.node === node && act.event > event,
+    );
+    return {
+      sentence: `${state}. In the last ${WITHIN_MS / 2} ms, ${decision.node} has got no message from ${node}${restart === undefined ? '' : `, which restarted in #${restart.event}`}`,
+      at: restart !== undefined && restart.event > decision.event ? restart : decision,
+      advice:
+        'A participant in doubt keeps asking all other participants, also if it has read its yes from the journal in onStart.',
+    };
+  }
+  return undefined;
+}
