@@ -11,6 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { ends } from './run.ts';
+import { idleHolder } from './part-c/idle-client.ts';
 import { statementsEnd } from './part-c/statement-rules.ts';
 import { aMessageWasCut, networkFaults, someEnded, transactions, unreliable } from './weather.ts';
 import { audit, everyAnswer, oneByOne, sideBySide } from './workloads.ts';
@@ -175,6 +176,7 @@ export const partC: readonly LabTest[] = [
             'A transaction that holds a lock on a key does not queue behind the waiters for that key. It waits only for other holders.',
           );
       }
+      await idleHolder(subject);
     },
   }),
   labTest<Transactions>({

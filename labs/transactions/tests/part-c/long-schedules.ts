@@ -4,6 +4,7 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { isolation } from '../history.ts';
 import { ends } from '../run.ts';
+import { idleSnapshot } from './idle-client.ts';
 import { LOCKS, type Planned, play, SNAPSHOTS } from './schedules.ts';
 
 const RIVALS = 12;
@@ -56,6 +57,7 @@ export const longSchedules: readonly LabTest[] = [
         // The oldest open snapshot is not the only one.
         ['read y, read x', 105, 100],
       );
+      await idleSnapshot(subject);
     },
   }),
 ];

@@ -2,7 +2,7 @@ import { type Act, invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { DATABASE, type Result, type Statement } from '../../given.ts';
 
-/** Twice as long as any test lets a statement wait for a lock. */
+/** Twice as long as any test with this rule lets a statement wait for a lock. */
 const LONGEST_WAIT_MS = 8000;
 
 /** The messages of part C are given, so a failure can list the statements that wait. That list shows a deadlock. */

@@ -2,9 +2,11 @@ import { labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { ORACLE, PATIENCE_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
+import { longCluster } from '../long-cluster.ts';
+import { longWait } from '../long-wait.ts';
 import { answered } from '../run.ts';
+import { IN_D } from '../several-parts/designs.ts';
 import { audit } from '../workloads.ts';
-import { scene } from './row-changes.ts';
 
 export const silentOracle = labTest<Transactions>({
   id: 'D23',
@@ -16,23 +18,21 @@ export const silentOracle = labTest<Transactions>({
       ['x', 'y'],
       ['y', 'x'],
     ] as const) {
-      const cluster = scene(
+      const cluster = longCluster(
         subject,
-        `c2 began after c1, and read ${early} before c1 locked it. Then c1 did not reach the oracle for long. Only a timestamp from the oracle is above the start of c2, so wait for one, or abort.`,
+        IN_D,
+        `c2 began after c1, and read ${early} before c1 locked it. Then c1 did not reach the oracle for two minutes. Only a timestamp from the oracle is above the start of c2, so wait for one, or abort.`,
       );
-      const cut = (from: string, to: string, forMs: number): void => {
-        cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: [[from, to]], forMs });
-      };
-      cut('c1', storeOf(early), 100);
+      cluster.inject({ kind: 'cut', atMs: 0, links: [['c1', storeOf(early)]], forMs: 100 });
       const writer = cluster.request('c1', transact('append x, append y'));
       await cluster.runFor(20);
-      cut('c1', ORACLE, 6 * PATIENCE_MS);
-      cut('c2', storeOf(late), 6 * PATIENCE_MS);
-      await answered(
-        cluster,
-        writer,
-        cluster.request('c2', transact(`read ${early}, read ${late}`)),
-      );
+      cluster.cutOneWay('c1', ORACLE);
+      cluster.cutOneWay('c2', storeOf(late));
+      const reader = cluster.request('c2', transact(`read ${early}, read ${late}`));
+      await cluster.runFor(3 * PATIENCE_MS);
+      await longWait(cluster);
+      cluster.heal();
+      await answered(cluster, writer, reader);
       await audit(cluster, 'c3');
     }
   },

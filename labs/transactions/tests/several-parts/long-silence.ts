@@ -14,6 +14,7 @@ import {
 } from '../commit-rules.ts';
 import { longCluster } from '../long-cluster.ts';
 import { owedDecisions } from '../owed-decisions.ts';
+import { lateRestart, stuckCompensation } from '../part-e/old-saga.ts';
 import { sagaOrder } from '../part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
 import { allAnswered, isolate, type Run, WITHIN_MS } from '../run.ts';
@@ -90,6 +91,8 @@ export const silentService: LabTest = labTest<Transactions>({
     const cluster = subject.cluster({ nodes: SAGA, invariants: [sagaOrder] });
     cluster.request('c1', saga());
     await outlastsSilence(cluster, 's2', 'c1 answers r1', allAnswered);
+    await stuckCompensation(subject);
+    await lateRestart(subject);
   },
 });
 
@@ -99,7 +102,11 @@ export const silentRelease: LabTest = labTest<Transactions>({
   reading: IN_F.reading,
   guide: `First make F13 pass. ${KEEP_TRYING}`,
   run: async (subject) => {
-    const cluster = longCluster(subject, IN_F, 'First make F13 pass.');
+    const cluster = longCluster(
+      subject,
+      IN_F,
+      'First make F13 pass. A lock never expires, and a read waits for it without a limit: its writer may have committed.',
+    );
     await commits(cluster, 'c1', 'append x');
     cluster.request('c2', transact('read x'));
     await outlastsSilence(cluster, 'c1', 'c2 answers r2, which reads the key of r1', allAnswered);

@@ -10,6 +10,7 @@ import { longCluster } from '../long-cluster.ts';
 import { SNAPSHOTS, specOf } from '../part-c/schedules.ts';
 import { sagaOrder } from '../part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
+import { overtakenPrepare } from '../part-f/aborted-writer.ts';
 import { answered, ends, isolate, type Run, WITHIN_MS } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 import { commits } from '../workloads.ts';
@@ -93,7 +94,8 @@ export const oldDecision = recordTest(
   },
 );
 
-const KEEP_VERSIONS = 'A slow reader needs the version of its snapshot. Keep the versions of a key';
+const KEEP_VERSIONS =
+  'A reader never aborts, however long it has waited, so it has no timeout. It needs the version of its snapshot. Keep the versions of a key';
 
 export const oldSnapshotOfC = recordTest(KEEP_VERSIONS, {
   id: 'C21',
@@ -181,6 +183,7 @@ export const oldRelease = recordTest('A store remembers the transactions that ha
     await answered(cluster, cluster.request('c1', transact('append x')));
     await age(cluster, () => write(cluster, 'append x'));
     await readAfterLateMessages(cluster);
+    await overtakenPrepare(subject);
   },
 });
 

@@ -1,15 +1,21 @@
 // Parts B, D, F and G. A long cut strikes at a later step of a protocol, whose retries may have code of their own.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, LONG_PAUSE, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { MASTER, PATIENCE_MS } from '../../given.ts';
 import { assign, nodesOf, transact } from '../../scenarios/clusters.ts';
 import { ATOMIC_COMMITMENT, begin, twoPhaseRules, untilPrepared } from '../commit-rules.ts';
 import { longCluster } from '../long-cluster.ts';
+import { longWait } from '../long-wait.ts';
+import { stuckAbort } from '../part-f/aborted-writer.ts';
+import { stuckMove } from '../part-g/stuck-move.ts';
 import { afterEachSend, allAnswered, type Run, WITHIN_MS } from '../run.ts';
 import { commits } from '../workloads.ts';
 import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
+import { oldLocksOfD, oldLocksOfF, oldLocksOfG } from './old-locks.ts';
+
+type Scene = (subject: Subject<Transactions>) => Promise<void>;
 
 /** After this long, an interval that grows by half at each try is above `WITHIN_MS`. */
 const SILENCE_MS = 2.5 * WITHIN_MS;
@@ -51,7 +57,7 @@ async function outlastsCut(
         sentence: `${last.node} could not reach ${last.to} until ${Math.round(healedAtMs)} ms. The last tries were at ${times.join(', ')} ms, and none followed`,
         at: last,
         advice:
-          'Repeat every kind of message until it has its reply, with no limit on the tries. If the interval grows, stop its growth at half a second.',
+          'Repeat every kind of message until it has its reply, with no limit on the tries or on the time. If the interval grows, stop its growth at half a second.',
       };
     },
   });
@@ -65,7 +71,12 @@ export const silentHelper = labTest<Transactions>({
     'First make B10 pass. A participant in doubt asks all others, however many there are: only one may be left.',
   run: async (subject) => {
     const nodes = nodesOf({ coordinator: 1, participant: 6 });
-    const cluster = subject.cluster({ nodes, invariants: twoPhaseRules, network: { delayMs: 5 } });
+    const cluster = subject.cluster({
+      nodes,
+      invariants: twoPhaseRules,
+      network: { delayMs: 5 },
+      maxEvents: LONG_PAUSE.maxEvents,
+    });
     const knows = (one: NodeId) => () =>
       cluster.outputs('decided').some(({ node }) => node === one);
     const gone = cluster.nodes.filter((node) => node !== 'p1' && node !== 'p6');
@@ -74,11 +85,13 @@ export const silentHelper = labTest<Transactions>({
     for (const from of [...gone, 'p6']) cluster.cutOneWay(from, 'p1');
     await cluster.runUntil(knows('p6'), { withinMs: WITHIN_MS, what: 'p6 learns the outcome' });
     for (const node of gone) cluster.crash(node);
+    await longWait(cluster);
+    await cluster.runFor(WITHIN_MS);
     await outlastsCut(cluster, 'p1', ['p6'], 'p1 learns the outcome from p6', knows('p1'));
   },
 });
 
-function silentWriter(id: string, part: Part, guide: string): LabTest {
+function silentWriter(id: string, part: Part, guide: string, ...more: readonly Scene[]): LabTest {
   return labTest<Transactions>({
     id,
     title: 'a writer ends soon after a very long cut at any of its steps',
@@ -94,12 +107,19 @@ function silentWriter(id: string, part: Part, guide: string): LabTest {
         await cluster.runFor(atMs);
         await outlastsCut(cluster, 'c1', others, 'c1 answers r1 (append x)');
       }
+      for (const scene of more) await scene(subject);
     },
   });
 }
 
-export const silentWriterOfD = silentWriter('D31', IN_D, 'First make D17 pass.');
-export const silentWriterOfF = silentWriter('F25', IN_F, 'First make F13 pass.');
+export const silentWriterOfD = silentWriter('D31', IN_D, 'First make D17 pass.', oldLocksOfD);
+export const silentWriterOfF = silentWriter(
+  'F25',
+  IN_F,
+  'First make F13 pass.',
+  oldLocksOfF,
+  stuckAbort,
+);
 
 const FIRST_OF_G = 'First make G25 pass.';
 
@@ -119,5 +139,8 @@ export const silentGroups = labTest<Transactions>({
     const reader = moving.request('c1', transact('read x'), { atMs: SILENCE_MS });
     const what = `c1 answers ${reader.id} (read x), whose shard moves from g1 to g2`;
     await outlastsCut(moving, 's1', ['s2'], what, () => reader.answered);
+
+    await oldLocksOfG(subject);
+    await stuckMove(subject);
   },
 });
