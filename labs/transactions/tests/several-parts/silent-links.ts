@@ -70,24 +70,29 @@ export const silentHelper = labTest<Transactions>({
   guide:
     'First make B10 pass. A participant in doubt asks all others, however many there are: only one may be left.',
   run: async (subject) => {
-    const nodes = nodesOf({ coordinator: 1, participant: 6 });
-    const cluster = subject.cluster({
-      nodes,
-      invariants: twoPhaseRules,
-      network: { delayMs: 5 },
-      maxEvents: LONG_PAUSE.maxEvents,
-    });
-    const knows = (one: NodeId) => () =>
-      cluster.outputs('decided').some(({ node }) => node === one);
-    const gone = cluster.nodes.filter((node) => node !== 'p1' && node !== 'p6');
-    begin(cluster);
-    await untilPrepared(cluster, 'p1');
-    for (const from of [...gone, 'p6']) cluster.cutOneWay(from, 'p1');
-    await cluster.runUntil(knows('p6'), { withinMs: WITHIN_MS, what: 'p6 learns the outcome' });
-    for (const node of gone) cluster.crash(node);
-    await longWait(cluster);
-    await cluster.runFor(WITHIN_MS);
-    await outlastsCut(cluster, 'p1', ['p6'], 'p1 learns the outcome from p6', knows('p1'));
+    // The longer wait hides an interval that grows without a limit, so it has its own run.
+    for (const waitsLonger of [false, true]) {
+      const nodes = nodesOf({ coordinator: 1, participant: 6 });
+      const cluster = subject.cluster({
+        nodes,
+        invariants: twoPhaseRules,
+        network: { delayMs: 5 },
+        maxEvents: LONG_PAUSE.maxEvents,
+      });
+      const knows = (one: NodeId) => () =>
+        cluster.outputs('decided').some(({ node }) => node === one);
+      const gone = cluster.nodes.filter((node) => node !== 'p1' && node !== 'p6');
+      begin(cluster);
+      await untilPrepared(cluster, 'p1');
+      for (const from of [...gone, 'p6']) cluster.cutOneWay(from, 'p1');
+      await cluster.runUntil(knows('p6'), { withinMs: WITHIN_MS, what: 'p6 learns the outcome' });
+      for (const node of gone) cluster.crash(node);
+      if (waitsLonger) {
+        await longWait(cluster);
+        await cluster.runFor(WITHIN_MS);
+      }
+      await outlastsCut(cluster, 'p1', ['p6'], 'p1 learns the outcome from p6', knows('p1'));
+    }
   },
 });
 
