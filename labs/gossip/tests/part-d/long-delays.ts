@@ -1,6 +1,6 @@
 // Part D: a receipt, a copy or word of an old epoch comes very late.
 
-import { invariant, labTest, type LabTest } from '@netsplit/harness';
+import { invariant, labTest, type LabTest, LONG_PAUSE, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation } from '../../contract.ts';
 import { CYCLE_MS } from '../../given.ts';
@@ -47,9 +47,23 @@ const aTransferWaitsForEver = labTest<Aggregation>({
 
 const LATE_ROUNDS = 130;
 
+/** Both nodes have added a transfer, and both receipts are lost. The copies come after a long partition. */
+async function copyAfterSilence(subject: Subject<Aggregation>): Promise<void> {
+  const cluster = aggregators(subject, 2, {
+    faults: [{ kind: 'rule', atMs: 0, message: 'receipt', verdict: 'drop', forMs: cycles(1.5) }],
+  });
+  await runFirstRound(cluster);
+  cluster.partition(['n1'], ['n2']);
+  await cluster.runFor(LONG_PAUSE.forMs);
+  cluster.heal();
+  // The invariants object if a node adds its copy.
+  await cluster.runFor(cycles(10));
+}
+
 const aVeryLateCopy = labTest<Aggregation>({
   id: 'D12',
-  title: 'a node does not add a copy that comes after a hundred later transfers',
+  title:
+    'a node does not add a copy that comes after a hundred later transfers, or after minutes of silence',
   reading: MASS,
   guide:
     'Remember the greatest number that you have added from each sender, for the whole epoch. A transfer with that number or a smaller one is a copy.',
@@ -68,6 +82,7 @@ const aVeryLateCopy = labTest<Aggregation>({
       withinMs: cycles(10),
       what: 'a late copy has come to n2, and the two nodes hold all mass',
     });
+    await copyAfterSilence(subject);
   },
 });
 
