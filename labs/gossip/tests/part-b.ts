@@ -2,6 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../contract.ts';
 import { ACTIVE_MS, CYCLE_MS, DORMANT_MS, RETENTION_SITES, type Direction } from '../given.ts';
 import { compareStamps } from '../given.ts';
+import { whyNotSpread } from './causes/old-copy.ts';
 import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
 import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/written-again.ts';
@@ -461,7 +462,8 @@ const forgottenInTheEnd = labTest<AntiEntropy>({
         what: 'the copy of "tea" spreads, because nobody remembers that it was deleted',
         cause: () => {
           const [at] = cluster.outputs('awakened');
-          return at && { sentence: `${at.node} still had the certificate, and awakened it`, at };
+          if (at === undefined) return whyNotSpread(cluster);
+          return { sentence: `${at.node} still had the certificate, and awakened it`, at };
         },
       },
     );

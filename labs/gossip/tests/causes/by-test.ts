@@ -12,7 +12,7 @@ import {
 import { unansweredChange, unshownEntry, vanishedItem, wrongDirection } from './entries.ts';
 import { sleepingSite, tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
 import { stoppedFlood } from './stopped-flood.ts';
-import { noTimerAtAll, stoppedTimer } from './stopped-timer.ts';
+import { stoppedTimer } from './stopped-timer.ts';
 import { ignoredReceipt } from './waiting-transfer.ts';
 
 /** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
@@ -47,8 +47,6 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], uncountedCertificate);
     case 'C1':
       return explained([test], stoppedFlood);
-    case 'C3':
-      return explained([test], noTimerAtAll);
     case 'D4':
     case 'D5':
       return explained(explained([test], ignoredReceipt), stoppedTimer);

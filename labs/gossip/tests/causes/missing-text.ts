@@ -5,6 +5,7 @@ import type { DeliveredAct, OutputAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../../contract.ts';
 import { LINK_MS, reached, type Group } from '../broadcasts.ts';
+import { noTimerAtAll } from './stopped-timer.ts';
 
 type Cause = StallCause<TreeBroadcast>;
 type Delivery = OutputAct<TreeBroadcast, 'delivered'>;
@@ -58,8 +59,12 @@ export function whyMissing(
   const isNew = newSince(cluster, first.event);
   const word = arrivals.find((act) => isNew(act.from, act.message));
   if (word === undefined) {
+    const sentence = `${lack}. No new message has come there from a node that has it`;
+    const stopped = noTimerAtAll(cluster);
+    if (stopped !== undefined)
+      return { at: last, ...stopped, sentence: `${sentence}. ${stopped.sentence}` };
     return {
-      sentence: `${lack}. No new message has come there from a node that has it`,
+      sentence,
       at: last,
       advice:
         'A node can only ask for a text that it has heard of. Send a digest of all your texts on the links outside the tree, and to each neighbour in turn even without news. No single node may lie on all paths.',

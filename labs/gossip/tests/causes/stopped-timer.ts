@@ -1,15 +1,23 @@
 // Finds a node that has stopped its periodic work, because it has no timer.
 
-import type { Cluster, Explainer } from '@netsplit/harness';
+import type { Cluster, Explainer, Finding, Protocol } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 
 export function nodesWithTimers(cluster: Pick<Cluster, 'pending'>): ReadonlySet<NodeId> {
   return new Set(cluster.pending().flatMap(({ kind, node }) => (kind === 'timer' ? [node] : [])));
 }
 
-/** For parts B and D, in which each node acts for ever. A node whose timer never fired has not come to that step yet. */
-export const stoppedTimer: Explainer = (cluster, { kind }) => {
-  if (kind === 'invariant') return undefined;
+/** For parts B and D, in which each node acts for ever. */
+export const stoppedTimer: Explainer = (cluster, { kind }) =>
+  kind === 'invariant' ? undefined : lastTimer(cluster);
+
+/** For part C, in which a design may leave the periodic work to some of the nodes. */
+export function noTimerAtAll<P extends Protocol>(cluster: Cluster<P>): Finding<P> | undefined {
+  return nodesWithTimers(cluster).size === 0 ? lastTimer(cluster) : undefined;
+}
+
+/** A node whose timer never fired has not come to that step yet. */
+function lastTimer<P extends Protocol>(cluster: Cluster<P>): Finding<P> | undefined {
   const ticking = nodesWithTimers(cluster);
   const node = cluster.acts.find(
     (act) => act.kind === 'timer' && !ticking.has(act.node) && cluster.isUp(act.node),
@@ -30,12 +38,4 @@ export const stoppedTimer: Explainer = (cluster, { kind }) => {
         at,
         advice: 'A crash ends all timers. Set yours in every onStart, not only in the first.',
       };
-};
-
-/** For part C, in which a design may leave the periodic work to some of the nodes. */
-export const noTimerAtAll: Explainer = (cluster, violation, test) =>
-  violation.kind === 'stalled' &&
-  nodesWithTimers(cluster).size === 0 &&
-  violation.sentence.includes('No new message')
-    ? stoppedTimer(cluster, violation, test)
-    : undefined;
+}

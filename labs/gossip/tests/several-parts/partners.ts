@@ -48,6 +48,13 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
       cluster.request(site, { kind: 'tell', rumour: 'tea', manner });
     await cluster.runFor(cycles(CONTACTS) + 1);
     const contacts = cluster.sent(isRumour);
+    const early = cluster.outputs('tired').find(({ atMs }) => atMs < cycles(CONTACTS - 1));
+    cluster.expect(
+      early === undefined,
+      `${early?.node} lost interest after ${contacts.filter(({ node }) => node === early?.node).length} contacts, although k is ${CONTACTS}`,
+      early,
+      'First make A3 pass. Only the manner of a rumour ends the interest in it. Set no limit on its age or on k.',
+    );
     cluster.expect(
       contacts.length > cluster.nodes.length * (CONTACTS - 1),
       `${SITES} sites had to spread a rumour for ${CONTACTS} cycles, and began ${contacts.length} contacts in all`,
