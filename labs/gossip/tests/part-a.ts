@@ -242,7 +242,8 @@ const everyRumourEnds = clusterProperty<Gossip>({
     ],
     maxFaults: 4,
   }),
-  maxEvents: 20_000,
+  // Eight sites with a timer of 50 ms need 21,000 events for their ticks alone.
+  maxEvents: 40_000,
   invariants: [heardFromSomebody, feedbackIsOfTheCyclesStart, interestIsLostByTheRule],
   check: async (cluster) => {
     // The faults go on: a rumour has to end on a bad network, too.

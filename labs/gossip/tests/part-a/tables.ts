@@ -1,9 +1,10 @@
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { labTest, type Invariant, type LabTest, type Subject } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
-import type { Manner } from '../../given.ts';
+import { cycleAt, type Manner } from '../../given.ts';
 import { cycles, isQuiet, isRumour, learnings, mannerText, names } from '../sites.ts';
 import { sites, type Sites } from '../sites.ts';
-import { heardFromSomebody } from '../rumour-rules.ts';
+import { TICKS_PER_CYCLE } from '../idle-ticks.ts';
+import { heardFromSomebody, interestIsLostByTheRule } from '../rumour-rules.ts';
 
 // Part A: the tables of the paper, measured anew.
 
@@ -37,6 +38,10 @@ export const TABLE_2: readonly Row[] = [
 ];
 
 export const SITES = 1000;
+const FEW_SITES = 10;
+const MOST_CYCLES = 150;
+/** The contacts of one site for one rumour of each manner. The rows of Table 1 add up to 22. */
+const MOST_CONTACTS = 60;
 
 /** The means over all rumours of one manner. */
 export interface Measured {
@@ -53,12 +58,13 @@ export interface Measured {
 export async function rumours(
   subject: Subject<Gossip>,
   options: { manners: readonly Manner[]; each: number; size: number; seed: number },
+  rules: readonly Invariant<Gossip>[] = [],
 ): Promise<{ measured: Measured[]; cluster: Sites }> {
   const { manners, each, size, seed } = options;
   const cluster = sites(subject, size, {
     seed,
-    maxEvents: size * each * 120,
-    invariants: [heardFromSomebody],
+    maxEvents: size * (2 * each * MOST_CONTACTS + MOST_CYCLES * (TICKS_PER_CYCLE + 1)),
+    invariants: [heardFromSomebody, ...rules],
   });
   const named = new Map<string, { heard: number; sent: number }>();
   let begun = 0;
@@ -74,10 +80,13 @@ export async function rumours(
     }
   }
   await cluster.runFor(1);
-  while (!isQuiet(cluster) && cluster.nowMs < cycles(150)) await cluster.runFor(cycles(10));
+  const mayGoOn = (): boolean =>
+    cluster.nowMs < cycles(MOST_CYCLES) &&
+    cluster.sent(isRumour).length < size * each * MOST_CONTACTS;
+  while (!isQuiet(cluster) && mayGoOn()) await cluster.runFor(cycles(10));
   cluster.expect(
     isQuiet(cluster),
-    `${begun} rumours among ${size} sites, and after 150 cycles they have not all ended`,
+    `${begun} rumours among ${size} sites, and after ${cycleAt(cluster.nowMs)} cycles and ${cluster.sent(isRumour).length} contacts they have not all ended`,
     cluster.sent(isRumour).at(-1),
     "Call output('tired', { rumour }) when a site loses interest. Test A3 checks when.",
   );
@@ -117,6 +126,11 @@ function count(
   return named.get(rumour) ?? { heard: 0, sent: 0 };
 }
 
+const interestInEachRumour: Invariant<Gossip> = {
+  ...interestIsLostByTheRule,
+  advice: `Here a site spreads several rumours at once. Keep a manner, a counter and the last answer for each rumour. ${interestIsLostByTheRule.advice}`,
+};
+
 async function expectTable(
   subject: Subject<Gossip>,
   table: readonly Row[],
@@ -124,6 +138,8 @@ async function expectTable(
 ): Promise<void> {
   const { each, seed, name } = options;
   const manners = table.map(({ k }): Manner => ({ ...options.manner, k }));
+  // Unfinished code fails among a few sites already. That run is far quicker to play and to report.
+  await rumours(subject, { manners, each: 1, size: FEW_SITES, seed }, [interestInEachRumour]);
   const { measured, cluster } = await rumours(subject, { manners, each, size: SITES, seed });
   for (const [index, { manner, residue, traffic }] of measured.entries()) {
     const row = cluster.need(table[index], `${name} has no such row`);

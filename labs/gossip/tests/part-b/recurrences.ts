@@ -1,6 +1,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
 import { cycleAt, type Direction } from '../../given.ts';
+import { TICKS_PER_CYCLE } from '../idle-ticks.ts';
 import { changes, replicas, resolveBy, write } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 
@@ -14,7 +15,10 @@ async function susceptible(
   options: { direction: Direction; size: number; seed: number; mostCycles: number },
 ): Promise<number[]> {
   const { direction, size, seed, mostCycles } = options;
-  const cluster = replicas(subject, size, { seed, maxEvents: size * mostCycles * 20 });
+  const cluster = replicas(subject, size, {
+    seed,
+    maxEvents: size * mostCycles * (20 + TICKS_PER_CYCLE),
+  });
   resolveBy(cluster, direction);
   cluster.request('s1', write('tea', 'green'));
   await cluster.runFor(1);
