@@ -5,11 +5,11 @@ import { SETTLE_MS } from '../given.ts';
 import { missingWrite, uncommittedAfterCrashes } from './causes/missing-write.ts';
 import { convergence, everyRun } from './convergence.ts';
 import { writeAfterOldWrite } from './part-f/old-write.ts';
+import { expectedTasks } from './part-f/spoiler-of-f1.ts';
 import { expectAnyTitleToWork } from './part-f/titles.ts';
 import { COMMITMENT, CONFLICTS, LABELS } from './readings.ts';
 import { ask, reboot, replicas, type Replicas, settle } from './replicas.ts';
 import {
-  expectedTasks,
   expectListed,
   isListing,
   listedBy,

@@ -4,6 +4,7 @@ import { invariant, type Invariant, type OutputAct } from '@netsplit/harness';
 import type { NodeId, RequestId } from '@netsplit/simulator';
 import type { Crdts, Outputs, Task, TodoUpdate, TodoWrite } from '../contract.ts';
 import { PRIMARY } from '../given.ts';
+import { expectedTasks } from './part-f/spoiler-of-f1.ts';
 import { fail, type Objection, type Replicas } from './replicas.ts';
 
 export type Listing = Outputs['lists'];
@@ -13,24 +14,6 @@ export const plan = (title: string, ...hours: readonly number[]): TodoUpdate => 
   title,
   hours,
 });
-
-export function expectedTasks(writes: readonly TodoWrite[]): readonly Task[] {
-  const undos = new Map<NodeId, number>();
-  const effective = writes.toReversed().filter(({ device, update }) => {
-    const open = undos.get(device) ?? 0;
-    undos.set(device, update.kind === 'undo' ? open + 1 : Math.max(0, open - 1));
-    return open === 0;
-  });
-  const hours = new Map<string, number | null>();
-  for (const { update } of effective.toReversed()) {
-    if (update.kind === 'finish') hours.delete(update.title);
-    if (update.kind === 'plan' && !hours.has(update.title)) {
-      const taken = new Set(hours.values());
-      hours.set(update.title, update.hours.find((hour) => !taken.has(hour)) ?? null);
-    }
-  }
-  return [...hours].map(([title, hour]) => ({ title, hour }));
-}
 
 export function toldTasks(tasks: unknown): string {
   if (!Array.isArray(tasks)) return 'no list';

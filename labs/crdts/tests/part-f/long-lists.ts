@@ -3,7 +3,8 @@
 import { labTest } from '@netsplit/harness';
 import type { Crdts, TodoUpdate } from '../../contract.ts';
 import { CONFLICTS } from '../readings.ts';
-import { expectedTasks, plan, toldTasks } from '../todo-rules.ts';
+import { plan, toldTasks } from '../todo-rules.ts';
+import { expectedTasks } from './spoiler-of-f1.ts';
 
 const HOURS = [8, 9, 10, 11, 7];
 /** More than the usual limits of a history: 10, 20, 50 and 100. */

@@ -2,7 +2,8 @@
 
 import type { CalledFunctions } from '@netsplit/harness';
 import type { Crdts, TodoWrite } from '../../contract.ts';
-import { expectedTasks, toldTasks, toldWrite } from '../todo-rules.ts';
+import { toldTasks, toldWrite } from '../todo-rules.ts';
+import { expectedTasks } from './spoiler-of-f1.ts';
 
 const RENAMINGS: readonly (readonly [titles: Record<string, string>, advice: string])[] = [
   [{ shop: 'call mum', cook: 'Call' }, 'In todo-list.ts, compare whole titles with ===.'],
