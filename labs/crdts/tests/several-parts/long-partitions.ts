@@ -17,6 +17,8 @@ import { plan, todoRules } from '../todo-rules.ts';
 const LONG_MS = 32_000;
 /** More than the usual limits of a buffer or a message: 64, 100 and 128. */
 const MANY_ADDS = 140;
+/** Adds of one element keep the state small, so they can also pass the limits 200 and 256. */
+const REPEATED_ADDS = 260;
 const KEEP_SENDING =
   'A partition may last for any time, so never give up on a peer, and keep the pause between two rounds short.';
 
@@ -66,6 +68,18 @@ export const countersApart = labTest<Crdts>({
   },
 });
 
+async function expectOldestDeltaToArrive(cluster: Replicas): Promise<void> {
+  cluster.partition(['d1'], ['d2']);
+  await ask(cluster, 'd1', add('tea'));
+  for (let done = 0; done < REPEATED_ADDS; done++) await ask(cluster, 'd1', add('milk'));
+  cluster.heal();
+  await expectSettled(
+    cluster,
+    ['milk', 'tea'],
+    `while it was cut off, d1 added tea once and then milk ${REPEATED_ADDS} times`,
+  );
+}
+
 export const deltasApart = labTest<Crdts>({
   id: 'C16',
   title: 'all deltas of a long partition arrive',
@@ -86,6 +100,7 @@ export const deltasApart = labTest<Crdts>({
     for (let item = 1; item <= MANY_ADDS; item++) await ask(cluster, 'd1', add(`item${item}`));
     cluster.heal();
     await settle(cluster, wrongSet);
+    await expectOldestDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
   },
 });
 
@@ -93,7 +108,7 @@ export const phoneApart = labTest<Crdts>({
   id: 'D16',
   title: 'a phone hands its count off after a long partition',
   reading: HANDOFF,
-  guide: `First make D1 pass. ${KEEP_SENDING} A slot never expires: only a token or the source clock ends it.`,
+  guide: `First make D1 pass. ${KEEP_SENDING} A slot never expires: only a token or the source clock ends it. Nor does a token: only a state of its destination ends it.`,
   run: async (subject) => {
     const cluster = replicas(subject, CHAIN, invariants);
     await ask(cluster, 'p1', count(1));
