@@ -1,13 +1,16 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
+import { expectVersionsKept } from '../causes/wrong-versions.ts';
 import { COPIES, FIVE, others } from '../five.ts';
 import {
   answered,
-  expectKept,
+  firstKeyOf,
   found,
   joinAll,
   kept,
   keepersOf,
+  oneRing,
+  put,
   stored,
   storeOf,
 } from '../store.ts';
@@ -30,7 +33,7 @@ export const copiesFollowTheRing = labTest<ConsistentHashing>({
     for (const key of keys) await stored(store, 'n1', key, `v-${key}`, { w: COPIES });
     const values = new Map(keys.map((key) => [key, [`v-${key}`]]));
     await answered(store, store.request('n5', { kind: 'join', copies: COPIES }));
-    await expectKept(store, FIVE, COPIES, values);
+    await expectVersionsKept(store, FIVE, COPIES, values);
     // n1 writes each key again, though it no longer keeps all of them. Every other write replaces the value that was read.
     for (const [index, key] of keys.entries()) {
       const hasRead = index % 2 === 0;
@@ -41,16 +44,17 @@ export const copiesFollowTheRing = labTest<ConsistentHashing>({
       });
       values.set(key, hasRead ? [`again-${key}`] : [`again-${key}`, `v-${key}`]);
     }
-    await expectKept(store, FIVE, COPIES, values);
+    await expectVersionsKept(store, FIVE, COPIES, values);
     await answered(store, store.request('n2', { kind: 'leave' }));
-    await expectKept(store, others('n2'), COPIES, values);
+    await expectVersionsKept(store, others('n2'), COPIES, values);
     // The keys return to the members that had them before.
     await answered(store, store.request('n5', { kind: 'leave' }));
-    await expectKept(store, others('n2', 'n5'), COPIES, values);
+    await expectVersionsKept(store, others('n2', 'n5'), COPIES, values);
     await answered(store, store.request('n2', { kind: 'join', copies: COPIES }));
-    await expectKept(store, others('n5'), COPIES, values);
+    await expectVersionsKept(store, others('n5'), COPIES, values);
     await writeDuringAHandover(subject);
     await leaveWhileAKeeperIsAway(subject);
+    await handOverBesideAValue(subject);
   },
 });
 
@@ -66,7 +70,12 @@ async function writeDuringAHandover(subject: Subject<ConsistentHashing>): Promis
       keepersOf(['n1', 'n3'], 1, key)[0] === 'n1' && keepersOf(store.nodes, 1, key)[0] === 'n2',
   );
   for (const key of keys) await stored(store, 'n1', key, `first-${key}`);
-  await expectKept(store, ['n1', 'n3'], 1, new Map(keys.map((key) => [key, [`first-${key}`]])));
+  await expectVersionsKept(
+    store,
+    ['n1', 'n3'],
+    1,
+    new Map(keys.map((key) => [key, [`first-${key}`]])),
+  );
   const { nowMs: atMs } = store;
   store.inject({ kind: 'rule', atMs, to: 'n3', message: 'gossip', verdict: 'drop', forMs: 1000 });
   store.request('n2', { kind: 'join', copies: 1 });
@@ -88,7 +97,7 @@ async function writeDuringAHandover(subject: Subject<ConsistentHashing>): Promis
   });
   for (const key of keys) await stored(store, 'n3', key, `second-${key}`);
   await store.runFor(1500);
-  await expectKept(
+  await expectVersionsKept(
     store,
     store.nodes,
     1,
@@ -119,5 +128,22 @@ async function leaveWhileAKeeperIsAway(subject: Subject<ConsistentHashing>): Pro
   );
   store.heal();
   await answered(store, leave);
-  await expectKept(store, ['n1', 'n2'], 2, new Map([[ofOthers, ['one']]]));
+  await expectVersionsKept(store, ['n1', 'n2'], 2, new Map([[ofOthers, ['one']]]));
+}
+
+/** The new owner takes a write of a key before the handover of that key reaches it. */
+async function handOverBesideAValue(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  await answered(store, store.request('n2', { kind: 'leave' }));
+  await oneRing(store);
+  await stored(store, 'n1', key, 'handed');
+  await store.runFor(100);
+  store.partition(['n1'], ['n2']);
+  await answered(store, store.request('n2', { kind: 'join', copies: 1 }));
+  const write = put(store, 'n2', key, 'direct');
+  await store.runFor(100);
+  store.heal();
+  await answered(store, write);
+  await expectVersionsKept(store, store.nodes, 1, new Map([[key, ['direct', 'handed']]]));
 }
