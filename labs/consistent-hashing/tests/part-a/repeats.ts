@@ -16,7 +16,7 @@ export const repeatedKeysAreAnswered = labTest<ConsistentHashing>({
   title: 'a key that is asked for several times gets its owner each time',
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
-    'First make A1 to A3 pass. Return one owner for each entry of `keys`, at the same index. A Set or a Map of the keys has a repeated key only once.',
+    'First make A1 to A3 pass. Return one owner for each entry of `keys`, at the same index. A Set or a Map of the keys has a repeated key only once, and an empty key is false in a condition.',
   run: async (subject) => {
     const functions = subject.functions();
     const owners = functions.call('ringOwners', THREE, KEYS);
@@ -25,6 +25,12 @@ export const repeatedKeysAreAnswered = labTest<ConsistentHashing>({
     functions.expect(
       expected.every((owner, index) => owners[index] === owner),
       `the keys ${KEYS.join(', ')} belong to ${expected.join(', ')}, and ringOwners says ${owners.join(', ')}`,
+    );
+    const ofEmpty = JSON.stringify(functions.call('ringOwners', THREE, ['']));
+    const rightOfEmpty = JSON.stringify(ownersByDefinition(THREE, ['']));
+    functions.expect(
+      ofEmpty === rightOfEmpty,
+      `the empty text is a key like any other: for the keys [""], ringOwners says ${ofEmpty} instead of ${rightOfEmpty}`,
     );
   },
 });

@@ -43,6 +43,11 @@ async function expectMoved(store: Store, owner: string, key: string, value: stri
     if (values.includes(value)) return undefined;
     return `${written}. Then ${owner} joined and owns the key, but has ${JSON.stringify(values)}`;
   });
+  await eventually(store, async () => {
+    const { values } = await kept(store, 'n1', key);
+    if (values.length === 0) return undefined;
+    return `${written}. Its new owner ${owner} has it, but n1 has not deleted its copy`;
+  });
   const { values } = await found(store, 'n1', key);
   store.expect(
     values.includes(value),

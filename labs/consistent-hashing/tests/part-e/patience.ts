@@ -1,7 +1,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { answered, expectKept, firstKeyOf, get, kept, put } from '../store.ts';
+import { manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.ts';
+import { answered, foundBy, listed, expectKept, firstKeyOf, get, kept, put } from '../store.ts';
 import { stored, storeOf } from '../store.ts';
 import { expectOutsiderRefuses } from './refusal.ts';
 
@@ -12,16 +13,17 @@ export const nobodyGivesUp = labTest<ConsistentHashing>({
   title: 'requests and a handover outlast a long partition, and many requests may wait at once',
   reading: { work: 'decandia-2007', section: '4.8.1 Ring Membership' },
   guide:
-    'A member that cannot be reached is still a member. Keep every request and every handover, and send it again until it is answered. Set no limit on the tries, or on how many wait.',
+    'A member that cannot be reached is still a member. Keep every request and every handover, and send it again until it is answered. Set no limit on the tries, on the time, or on how many wait.',
   run: async (subject) => {
     await outlastALongCut(subject);
     await outlastACutWithoutALeave(subject);
     await waitInNumbers(subject);
+    await writeToWhoLeftLongAgo(subject);
   },
 });
 
 async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<void> {
-  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const store = await patientStoreOf(subject, { nodes: 2, copies: 1 });
   const [handed = '', waiting = ''] = manyKeysOf('n2', store.nodes, 2);
   await stored(store, 'n2', handed, 'one');
   store.partition(['n1'], ['n2']);
@@ -37,8 +39,15 @@ async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<voi
     );
     await expectOutsiderRefuses(store, store.request('n2', { kind: 'leave' }), LEAVING);
   }
-  await store.runFor(LONG_CUT_MS);
+  await waitForMinutes(store);
+  store.expect(
+    leave.response?.kind !== 'done',
+    `n2 had the only copy of ${handed} and could not reach n1, but answered its leave with done`,
+    leave,
+    'Keep a key until its new owner has confirmed it, and answer a leave only when no key is left. Neither has a time limit.',
+  );
   store.heal();
+  await allowForBackoff(store, () => write.answered && read.answered && leave.answered);
   await answered(store, write);
   await answered(store, read);
   await answered(store, leave);
@@ -47,13 +56,53 @@ async function outlastALongCut(subject: Subject<ConsistentHashing>): Promise<voi
 
 /** A member that has given up may ask again when it hears of a leave. Here only its timer can make it ask. */
 async function outlastACutWithoutALeave(subject: Subject<ConsistentHashing>): Promise<void> {
-  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const store = await patientStoreOf(subject, { nodes: 2, copies: 1 });
   const [written = '', read = ''] = manyKeysOf('n2', store.nodes, 2);
+  await stored(store, 'n2', read, 'before');
   store.partition(['n1'], ['n2']);
-  const requests = [put(store, 'n1', written, 'one'), get(store, 'n1', read)];
-  await store.runFor(LONG_CUT_MS);
+  const writing = put(store, 'n1', written, 'one');
+  const reading = get(store, 'n1', read);
+  await waitForMinutes(store);
   store.heal();
-  for (const request of requests) await answered(store, request);
+  await allowForBackoff(store, () => writing.answered && reading.answered);
+  await answered(store, writing);
+  await answered(store, reading);
+  const { values } = foundBy(store, reading);
+  store.expect(
+    values.includes('before'),
+    `n2 has "before" under ${read}, and was cut off for minutes. A read at n1 found ${listed(values)}`,
+    reading,
+    'Answer a get with what the owner has sent, however long that takes. Silence does not mean that the key has no value.',
+  );
+  await expectKept(store, store.nodes, 1, oneUnderEach([written]));
+}
+
+/** n1 has not heard of the leave, and still takes n2 for the owner. */
+async function writeToWhoLeftLongAgo(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await patientStoreOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  store.partition(['n1'], ['n2']);
+  store.request('n2', { kind: 'leave' });
+  await waitForMinutes(store);
+  store.inject({
+    kind: 'rule',
+    atMs: store.nowMs,
+    to: 'n1',
+    message: 'gossip',
+    verdict: 'drop',
+    forMs: 500,
+  });
+  // The cut has to drop the gossip that is under way.
+  await store.runFor(10);
+  store.heal();
+  await stored(store, 'n1', key, 'one');
+  await expectKept(
+    store,
+    ['n1'],
+    1,
+    oneUnderEach([key]),
+    'n2 left minutes before this write, but n1 had not heard of that. A node that has left still hands over each key that reaches it: keep its timer running, or set it again.',
+  );
 }
 
 async function waitInNumbers(subject: Subject<ConsistentHashing>): Promise<void> {

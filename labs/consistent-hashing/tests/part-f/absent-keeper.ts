@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { COPIES } from '../five.ts';
+import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.ts';
 import { answered, EVENTUALLY_MS, get, keepersOf, put, stored, storeOf } from '../store.ts';
 
 export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
@@ -43,7 +44,7 @@ export const aMajorityEndsNoHandover = labTest<ConsistentHashing>({
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide: 'First make F7 pass. Delete a key only when all of its keepers have confirmed it.',
   run: async (subject) => {
-    const store = await storeOf(subject, { nodes: COPIES + 1, copies: COPIES });
+    const store = await patientStoreOf(subject, { nodes: COPIES + 1, copies: COPIES });
     const keys = Array.from({ length: 40 }, (_, index) => `k${index + 1}`);
     const key = store.need(
       keys.find((one) => !keepersOf(store.nodes, COPIES, one).includes('n4')),
@@ -52,14 +53,15 @@ export const aMajorityEndsNoHandover = labTest<ConsistentHashing>({
     await stored(store, 'n1', key, 'one', { w: COPIES });
     store.partition(['n1', 'n2', 'n3'], ['n4']);
     const leave = store.request('n3', { kind: 'leave' });
-    await store.runFor(1000);
+    await waitForMinutes(store);
     store.expect(
       !leave.answered,
       `n3 was asked to leave and said ${leave.response?.kind}, while n4, which is to keep ${key} in its place, could not be reached: of three copies only those of n1 and n2 are left`,
       leave,
-      'A majority of confirmations is not enough: it may consist of the keepers that had the key before. Keep your copy until each keeper has confirmed it.',
+      'A majority of confirmations is not enough: it may consist of the keepers that had the key before. Keep your copy until each keeper has confirmed it, however long that takes.',
     );
     store.heal();
+    await allowForBackoff(store, () => leave.answered);
     await answered(store, leave);
   },
 });

@@ -1,6 +1,7 @@
 import { labTest, type StallCause, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { LONG_CUT_MS } from '../backlog.ts';
+import { keyWithWalk, LONG_CUT_MS } from '../backlog.ts';
+import { patientStoreOf, waitForMinutes } from '../long-outage.ts';
 import { type Asked, EVENTUALLY_MS, firstKeyOf, get, put, type Store, storeOf } from '../store.ts';
 import { deed, whyUnanswered } from '../causes/unanswered.ts';
 import { countNoFormerKeeper } from './former-keepers.ts';
@@ -16,6 +17,7 @@ export const aStrictQuorumStaysStrict = labTest<ConsistentHashing>({
     await waitForTheKeeper(subject);
     await waitForMoreMembers(subject);
     await countNoFormerKeeper(subject);
+    await waitForTheSecondKeeper(subject);
   },
 });
 
@@ -52,6 +54,20 @@ async function waitForMoreMembers(subject: Subject<ConsistentHashing>): Promise<
   const requests = [put(store, 'n1', 'k1', 'one', { w: 2 }), get(store, 'n1', 'k1', 2)];
   await store.runFor(300);
   expectNoQuorum(store, requests, 'is the only member, so k1 has one keeper');
+}
+
+/** A smaller quorum would end the wait, and so would n3 as a stand-in. */
+async function waitForTheSecondKeeper(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await patientStoreOf(subject, { nodes: 3, copies: 2 });
+  const key = keyWithWalk(['n1', 'n2', 'n3']);
+  store.partition(['n1', 'n3'], ['n2']);
+  const requests = [put(store, 'n1', key, 'one', { w: 2 }), get(store, 'n1', key, 2)];
+  await waitForMinutes(store);
+  expectNoQuorum(
+    store,
+    requests,
+    `has been cut off for minutes from n2, the only other keeper of ${key}`,
+  );
 }
 
 function expectNoQuorum(store: Store, requests: readonly Asked[], standing: string): void {

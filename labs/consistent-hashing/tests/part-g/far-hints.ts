@@ -8,6 +8,7 @@ import {
   joinAgainWithAHint,
   standInForAStranger,
 } from './changing-members.ts';
+import { reachAStandInAfterLong } from './long-absence.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
 
 export const anyMemberStandsIn = labTest<ConsistentHashing>({
@@ -24,6 +25,7 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await askAStandInThatLeft(subject);
     await standInForAStranger(subject);
     await inheritAHintBesideACopy(subject);
+    await reachAStandInAfterLong(subject);
   },
 });
 

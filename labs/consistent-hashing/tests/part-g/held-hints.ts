@@ -125,3 +125,29 @@ async function expectHintsRead(store: Store, node: NodeId, key: string): Promise
     );
   }
 }
+
+export async function hintAnEmptyValue(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  const story = `n1 stood in for n2 when the empty value "" was written under ${key}`;
+  const advice =
+    'An empty text is false in a condition, but is a value like any other: keep, read and deliver its hint.';
+  store.partition(['n1'], ['n2']);
+  await stored(store, 'n1', key, '', { sloppy: true });
+  const { values } = await found(store, 'n1', key, 1, true);
+  store.expect(
+    values.includes(''),
+    `${story}, and a sloppy read at n1 found ${listed(values)}`,
+    store.operations.at(-1),
+    advice,
+  );
+  store.heal();
+  await eventually(
+    store,
+    async () =>
+      (await kept(store, 'n2', key)).values.includes('')
+        ? undefined
+        : `${story}, and n2 still lacks it`,
+    advice,
+  );
+}

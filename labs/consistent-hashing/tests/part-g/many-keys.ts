@@ -1,7 +1,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { answered, expectKept, put, storeOf } from '../store.ts';
+import { allIn, answered, expectKept, kept, put, type Store, storeOf } from '../store.ts';
+import { compareAfterLong } from './long-absence.ts';
 
 export const manyKeysCatchUp = labTest<ConsistentHashing>({
   id: 'G9',
@@ -16,19 +17,32 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     // With one copy, n1 stands in for n2. With two, n1 is a keeper, and only comparing repairs n2.
     await missManyKeys(subject, 1);
     await missManyKeys(subject, 2);
+    await compareAfterLong(subject);
   },
 });
 
 async function missManyKeys(subject: Subject<ConsistentHashing>, copies: number): Promise<void> {
   const store = await storeOf(subject, { nodes: 2, copies });
-  const keys = manyKeysOf('n2', store.nodes, 40);
+  const keys = manyKeysOf('n2', store.nodes, copies === 1 ? 130 : 40);
   store.partition(['n1'], ['n2']);
   await answered(
     store,
     ...keys.map((key) => put(store, 'n1', key, 'one', { sloppy: copies === 1 })),
   );
   await store.runFor(copies === 1 ? 300 : LONG_CUT_MS);
+  if (copies === 1) await expectAllHeld(store, keys);
   store.heal();
   await store.runFor(600);
   await expectKept(store, store.nodes, copies, oneUnderEach(keys));
+}
+
+async function expectAllHeld(store: Store, keys: readonly string[]): Promise<void> {
+  for (const key of keys) {
+    store.expect(
+      allIn(await kept(store, 'n1', key)).includes('one'),
+      `n1 stood in for n2 in ${keys.length} writes and has not reached n2 since, but has no hint of ${key}`,
+      store.operations.at(-1),
+      'A hint may be the only copy of a write. Keep one for each keeper and each key, however many there are.',
+    );
+  }
 }
