@@ -50,7 +50,10 @@ test.each(['starter/index.ts', 'starter/index copy.ts'])(
 
 test("a handout has the pictures of a lab's page, and none that comes from its solution", async () => {
   const lab = labWith({
-    'README.md': '![a](My%20Ring.PNG) ![b](/solution/plan.svg) ![c](linked/plan.svg)',
+    'README.md':
+      '![a](My%20Ring.PNG) ![b](/solution/plan.svg) ![c](linked/plan.svg) ![d](typo.png) <img width="9" src="e.svg"> ![f][f]\n\n[f]: <f 2.svg>',
+    'e.svg': '<svg/>',
+    'f 2.svg': '<svg/>',
     'solution/plan.svg': '<svg/>',
   });
   const bytes = Buffer.from([0x89, 0x50, 0xff, 0x0d, 0x0a, 0]);
@@ -60,5 +63,9 @@ test("a handout has the pictures of a lab's page, and none that comes from its s
   const { leftOut } = await makeHandout({ course, labs: [lab], out });
   expect(readFileSync(join(out, 'labs/new-lab/My Ring.PNG'))).toEqual(bytes);
   expect(existsSync(join(out, 'labs/new-lab/solution'))).toBe(false);
-  expect(leftOut).toEqual(['labs/new-lab/linked/plan.svg']);
+  for (const name of ['e.svg', 'f 2.svg'])
+    expect(existsSync(join(out, 'labs/new-lab', name))).toBe(true);
+  expect(leftOut).toEqual(
+    ['linked/plan.svg', 'solution/plan.svg', 'typo.png'].map((path) => `labs/new-lab/${path}`),
+  );
 });
