@@ -47,7 +47,7 @@ export interface Handout {
   /** Files of a lab that have a few lines in common with its second solution. */
   readonly overlaps?: readonly Leak[];
   /** Files that a lab's page or starter links to, and that the handout does not have. */
-  readonly leftOut: readonly string[];
+  readonly leftOut?: readonly string[];
   /** The variant of each lab, if one was requested. Undefined for a lab without variants. */
   readonly variants?: Readonly<Record<string, LabVariant | undefined>>;
   /** The packages in `offline/`, if the option `offline` was given. */

@@ -142,7 +142,7 @@ function say(
       ),
     );
   }
-  for (const file of made.leftOut) {
+  for (const file of made.leftOut ?? []) {
     terminal.say(yellow(`  ${file} is left out, although the lab’s page or starter links to it.`));
   }
   terminal.say();
