@@ -18,7 +18,7 @@ const KEYS: readonly Key[] = [
   { title: 'Username', of: ({ login }) => login },
 ];
 
-/** For a roster without any of these columns: its own ids may be Moodle's ID numbers. */
+/** For a roster without ID numbers: its own ids may be Moodle's ID numbers. */
 const OWN_ID: Key = { title: 'ID number', of: ({ id }) => id };
 
 /** The rows of an import file, and the students who cannot have one. */
@@ -61,6 +61,9 @@ export function moodleRows({
     found.splice(0, found.length, { key: OWN_ID, having: uniquelyNamed(final, OWN_ID) });
   const best = found.find(({ having }) => having.size >= most) ?? found[0];
   const chosen = best?.having ?? new Set<StudentGrade>();
+  // The own ids get a column, but choose no rows: Moodle may not know them.
+  if (most > 0 && students.every(({ student }) => student.moodleId === undefined))
+    found.push({ key: OWN_ID, having: uniquelyNamed(final, OWN_ID) });
   const grades = final.filter((grade) => chosen.has(grade));
   return {
     keys: found

@@ -95,6 +95,12 @@ describe('an import into Moodle', () => {
     );
   });
 
+  it('offers the roster’s own ids as ID numbers, if the roster has no others', () => {
+    const enrolled = enrolledOf([ada, bob, eve].map((one) => ({ ...one, moodleId: one.id })));
+    const { grades } = importToMoodle(moodleCsv(aClass()), enrolled, 'ID number');
+    expect(Object.fromEntries(grades)).toEqual({ Ada: 5, Bob: 6, Eve: 0 });
+  });
+
   it('finds every student by each of its columns', () => {
     const roster = [ada, bob, eve].map((one, at) => ({
       ...one,
