@@ -64,7 +64,7 @@ test.skipIf(process.platform === 'win32')(
     const lab = new LoneLab();
     const program = (response: string): string => `
       import { createInterface } from 'node:readline';
-      (await import('node:fs')).appendFileSync('debug.log', 'started');
+      for (const file of ['debug.log', 'Debug.TXT', 'events.jsonl']) (await import('node:fs')).appendFileSync(file, 'started');
       for await (const text of createInterface({ input: process.stdin })) {
         const { type, id } = JSON.parse(text);
         const effects = type === 'request' ? [{ do: 'respond', id, response: ${response} }] : [];

@@ -126,7 +126,7 @@ function identityOf(folder: string): string | undefined {
 /** Whether a file or folder holds no code: what tools keep, such as logs and the traces of failures, which each run writes. */
 const isOfTools = (name: string): boolean =>
   name.startsWith('.') ||
-  name.endsWith('.log') ||
+  /\.(log|txt|csv|jsonl|ndjson|prof)$/i.test(name) ||
   name === 'node_modules' ||
   name === '__pycache__';
 
