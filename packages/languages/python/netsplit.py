@@ -189,7 +189,7 @@ class _Output:
         *lines, self._line = (self._line + text).split("\n")
         for line in lines:
             if self.node is None:
-                print(line, file=sys.stderr)
+                print(line, file=sys.stderr, flush=True)
             else:
                 self.node._do("log", text=line)
         return len(text)
@@ -472,6 +472,8 @@ def run(roles, functions=None):
                 return json.dumps({"result": (functions or {})[line["name"]](*line["args"])})
             except Exception as thrown:
                 return json.dumps({"error": _error(thrown)})
+            finally:
+                output.end_line()
         return handle(line)
 
     for line in _lines:

@@ -428,6 +428,8 @@ fn read_line() -> Value {
 }
 
 fn write_line(value: &Value) {
+    // The text of a `print!` belongs to this answer, also without a line end.
+    std::io::stdout().flush().ok();
     CHANNEL.with(|channel| writeln!(channel.borrow_mut().1, "{}", value)).expect("Netsplit reads the answers")
 }
 

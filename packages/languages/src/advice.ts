@@ -30,11 +30,22 @@ const SELF: Words = { python: 'self', go: 'n', rust: 'self' };
 const METHOD =
   /\bthis\.(?:disk\.)?(send|broadcast|setTimer|cancelTimer|respond|output|note|now|peers|random|write|read|delete|sync|keys)\b/g;
 
-/** Explains Python's error about a module that the student may well have installed. */
-export function withImportAdvice(error: string): string {
-  return /^ModuleNotFoundError: /m.test(error)
-    ? `${error}\nAs in grading, a folder has only the standard library and its own files.`
-    : error;
+/** Errors of a language that have a cause peculiar to Netsplit. */
+const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
+  [
+    /^ModuleNotFoundError: /m,
+    'As in grading, a folder has only the standard library and its own files.',
+  ],
+  [
+    /^fatal error: all goroutines are asleep/m,
+    'A handler cannot wait for a channel or a lock: the next event comes only after it has returned. Keep the open work in a field, and go on in OnMessage or OnTimer. A node needs no locks.',
+  ],
+];
+
+/** Adds advice to an error of a program, if it is a known one. */
+export function withErrorAdvice(error: string): string {
+  const advice = ERRORS.find(([known]) => known.test(error))?.[1];
+  return advice === undefined ? error : `${error}\n${advice}`;
 }
 
 /** Replaces the TypeScript names in a hint or advice with those of a language's library. */

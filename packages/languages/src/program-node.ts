@@ -219,6 +219,7 @@ export class ProgramNode implements HostedNode {
     if (exchange !== first && search?.hasDraws === false) this.#context.draw();
     const { effects, error }: Answer<'event'> = program.answerOf(exchange);
     onEffects?.(this.#context, exchange.answerLength);
+    for (const text of exchange.printed ?? []) this.#context.log(text);
     for (const effect of effects) {
       if (effect.do !== 'log' || isMuted !== true) perform(effect, this.#context);
     }

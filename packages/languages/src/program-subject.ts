@@ -8,7 +8,7 @@ import {
 } from '@netsplit/harness';
 import { createValueCodec, messageOf, NodeError } from '@netsplit/simulator';
 import type { NodeContext } from '@netsplit/simulator/host';
-import { adviceIn, withImportAdvice } from './advice.ts';
+import { adviceIn, withErrorAdvice } from './advice.ts';
 import type { Language } from './language.ts';
 import { ProgramFailed, ThrownByProgram } from './program-failed.ts';
 import { type NodeSettings, ProgramNode, type ProgramNodes } from './program-node.ts';
@@ -76,8 +76,11 @@ function hostingOf(host: ProgramHost, search: NodeSettings['search']): Hosting {
       return (context) =>
         new ProgramNode(nodesFor(context), { role, search, isMuted, onEffects }, context);
     },
-    call: (called, args) => {
-      const answer = nodesFor().program.ask('call', { type: 'call', name: called, args });
+    call: (called, args, print) => {
+      const { program } = nodesFor();
+      const exchange = program.queue('call', { type: 'call', name: called, args });
+      const answer = program.answerOf(exchange);
+      for (const line of exchange.printed ?? []) print?.(line);
       if ('error' in answer) throw new ThrownByProgram(answer.error.message, answer.error.trace);
       return answer.result;
     },
@@ -102,7 +105,7 @@ function hostingOf(host: ProgramHost, search: NodeSettings['search']): Hosting {
     explain: (thrown) =>
       thrown instanceof ThrownByProgram
         ? {
-            message: withImportAdvice(thrown.message),
+            message: withErrorAdvice(thrown.message),
             ...(thrown.trace !== undefined && { excerpt: thrown.trace }),
           }
         : { message: messageOf(thrown) },

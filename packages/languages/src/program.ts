@@ -13,6 +13,8 @@ export interface ProgramProcess {
   /** Starts the time limit for an answer. Past the limit, the process must be ended from another thread. */
   beginWait(): void;
   endWait(): void;
+  /** The lines of its error output since the last call. Absent in the jail, whose batches mix the events of several clusters. */
+  takePrinted?(): readonly string[];
   /** Explains why the process closed a pipe instead of answering this line. */
   whyEnded(asked: string): ProgramFailed;
   close(): void;
@@ -25,6 +27,8 @@ export interface Exchange<Type extends AnswerType = AnswerType> {
   /** Undefined until the program has answered. */
   answer: Answer<Type> | undefined;
   answerLength: number;
+  /** The program's error output during this line's batch, if this line was its last. */
+  printed?: readonly string[] | undefined;
 }
 
 /**
@@ -109,6 +113,8 @@ export class Program {
     try {
       for (const exchange of batch) this.#receive(exchange);
       this.#process.endWait();
+      const last = batch.at(-1);
+      if (last !== undefined) last.printed = this.#process.takePrinted?.();
     } catch (error) {
       if (!(error instanceof ProgramFailed)) throw error;
       this.close(error);

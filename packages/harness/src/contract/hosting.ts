@@ -14,7 +14,7 @@ export interface Hosting {
   /**
    * Calls a function that the contract names.
    *
-   * @param print gets the lines that the function prints. A host in another process leaves it unused.
+   * @param print gets the lines that the function prints. The grader's jail leaves it unused.
    * @returns the function's result, of any type
    */
   call(name: string, args: readonly unknown[], print?: (line: string) => void): unknown;
