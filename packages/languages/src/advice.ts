@@ -30,6 +30,9 @@ const SELF: Words = { python: 'self', go: 'n', rust: 'self' };
 const METHOD =
   /\bthis\.(?:disk\.)?(send|broadcast|setTimer|cancelTimer|respond|output|note|now|peers|random|write|read|delete|sync|keys)\b/g;
 
+/** In Go and Rust, single quotes make a character. */
+const FIRST_ARGUMENT = /(?<=\w\()'([^'"]*)'/g;
+
 /** Errors of a language that have a cause peculiar to Netsplit. */
 const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
   [
@@ -64,5 +67,6 @@ export function adviceIn(language: Language | undefined, advice: string): string
       /\b(on(Start|Message|Timer|Request|Entry|MessageFrom|Tick)|(set|cancel)Timer)\b/g,
       (name) => spelled(name),
     )
-    .replace(/ ([=!])== /g, ' $1= ');
+    .replace(/ ([=!])== /g, ' $1= ')
+    .replace(FIRST_ARGUMENT, language === 'python' ? '$&' : '"$1"');
 }

@@ -138,3 +138,10 @@ test('advice has the names of Python’s Replica', () => {
     'on_entry, on_message_from, on_tick',
   );
 });
+
+test('advice quotes an argument as a string of Go or Rust', () => {
+  const advice = "Call this.cancelTimer('9') for the client's timer.";
+  expect(adviceIn('go', advice)).toBe(`Call n.CancelTimer("9") for the client's timer.`);
+  expect(adviceIn('rust', advice)).toContain('cancel_timer("9")');
+  expect(adviceIn('python', advice)).toContain("cancel_timer('9')");
+});
