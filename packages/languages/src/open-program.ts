@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Contract, Subject } from '@netsplit/harness';
+import type { Contract, Hosting, Subject } from '@netsplit/harness';
 import { runnable } from './build.ts';
 import { LifeRecord } from './flaws/life-record.ts';
 import { misfitMessage } from './flaws/misfit-message.ts';
@@ -16,6 +16,8 @@ import { outlineOf } from './starter/starter.ts';
 
 /** A program as the code under test. */
 export interface ProgramSubject extends Subject {
+  /** Makes its nodes. `findRepair` takes this. */
+  readonly hosting: Hosting;
   /** Whether its nodes can be copied, which exhaustive tests need. */
   readonly copies: boolean;
   /** The language of the library that it uses, if any. */

@@ -31,11 +31,13 @@ interface ProgramHost extends Pick<NodeSettings, 'isMuted' | 'onEffects'> {
 const SLOWEST_ANSWERS = 60;
 
 /** Makes a subject whose nodes live in one or several processes of a program. */
-export function programSubject(host: ProgramHost): Subject {
-  const subject = subjectFor(hostingOf(host, undefined));
+export function programSubject(host: ProgramHost): Subject & { readonly hosting: Hosting } {
+  const hosting = hostingOf(host, undefined);
+  const subject = subjectFor(hosting);
   const wallMs = SLOWEST_ANSWERS * Math.max(host.limitMs, 10_000);
   return {
     ...subject,
+    hosting,
     reword: (advice) => adviceIn(host.language, advice),
     cluster: (spec, place) => subject.cluster({ ...spec, wallMs: spec.wallMs ?? wallMs }, place),
     search: (exploration, options, start) => {

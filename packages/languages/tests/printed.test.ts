@@ -1,12 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { defineContract, labTest, runTests, type Subject } from '@netsplit/harness';
+import { defineContract, labTest, runTests, type Protocol, type Subject } from '@netsplit/harness';
 import { openProgram, type ProgramSubject } from '../src/index.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../src/language.ts';
 import { isInstalled, starterOf } from './programs.ts';
 
 const contract = defineContract({ lab: 'probe', roles: { probe: 'Probe' }, functions: ['say'] });
+
+interface Probe extends Protocol {
+  functions: { say(text: string): unknown };
+}
 
 /** A node prints each request, and `say` prints its argument. */
 const SOURCES = {
@@ -78,7 +82,7 @@ for (const language of LANGUAGE_NAMES) {
 
     test('shows the lines of a function', async () => {
       const failure = await failureOf(async (code) => {
-        const functions = code.functions();
+        const functions = (code as Subject<Probe>).functions();
         for (const text of ['one\r\ntwo', 'three']) functions.call('say', text);
         functions.expect(false, 'say is wrong');
       });

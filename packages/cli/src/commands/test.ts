@@ -267,7 +267,11 @@ async function runOnce(
     if (problems !== undefined) sayTypeProblems(problems, lab, desk, terminal);
     const diagnoses = options.diagnosis && isDiagnosisOn(context);
     const experiment = { tests: all, seed: tested.seed, runs, faultSet: faults };
-    const repair = diagnoses ? await sayRepair(clearest, subject, experiment, context) : undefined;
+    // With --patience, each experiment would stop at the breakpoints again.
+    const repair =
+      diagnoses && options.patience === undefined
+        ? await sayRepair(clearest, loaded, experiment, context)
+        : undefined;
     const diagnosis = diagnoses ? await diagnosisOf(lab, results) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
     if (notRun > 0) {

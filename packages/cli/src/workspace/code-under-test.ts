@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import type { CheckCache, Subject } from '@netsplit/harness';
+import type { CheckCache, Hosting, Subject } from '@netsplit/harness';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Language } from '@netsplit/languages/language';
 import { Option } from 'commander';
@@ -69,6 +69,8 @@ export function folderOf(lab: Lab, source: CodeSource): string {
 /** Code that is ready to run. */
 export interface CodeUnderTest {
   readonly subject: Subject;
+  /** Makes its nodes, for experiments. */
+  readonly hosting: Hosting;
   /** Whether its nodes can be copied. Without that, tests that try every run cannot use them. */
   readonly copies: boolean;
   /** The language of a program's library. */
@@ -87,7 +89,7 @@ export async function loadCode(
   if (!isProgram(source)) {
     const { loadSubject } = await import('@netsplit/harness');
     const subject = await loadSubject({ labDir, source, checks });
-    return { subject, copies: true, checks, close: () => {} };
+    return { subject, hosting: subject.code, copies: true, checks, close: () => {} };
   }
   const [{ openProgram }, { contractOf, pictureOf }] = await Promise.all([
     import('@netsplit/languages'),
@@ -109,6 +111,7 @@ export async function loadCode(
   };
   return {
     subject: again,
+    hosting: subject.hosting,
     copies: subject.copies,
     language: subject.language,
     close: () => subject.close(),

@@ -23,7 +23,7 @@ export interface FoundRepair {
 
 /** A failure, and the way in which its test ran. */
 export interface RepairSearch extends Pick<RunOptions, 'seed' | 'faultSet'> {
-  /** Code that runs in this process. */
+  /** Code in this process, or a program. */
   readonly code: Hosting;
   /** All tests of the lab. */
   readonly tests: readonly LabTest[];
@@ -65,7 +65,7 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
   const test = tests.find(({ id }) => id === failure.test.id);
   // A search copies nodes by their fields, and would lose the state of a repair.
   if (test === undefined || test.kind === 'exhaustive' || !isWorthTrying(failure)) return undefined;
-  const budget = new RunBudget(MOST_EVENTS);
+  const budget = new RunBudget(MOST_EVENTS, code.isRemote);
   const failing = { seed, runs, faultSet, case: failure.counterexample?.scene };
   const further =
     test.kind === 'example'
@@ -86,7 +86,9 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
   return undefined;
 }
 
-function isWorthTrying({ violation, calls }: FailureReport): boolean {
+function isWorthTrying({ violation, calls, hasFlaw = false }: FailureReport): boolean {
+  // A program that does not repeat its runs may pass by chance.
+  if (hasFlaw) return false;
   const { kind, event = 0, noticedAt = event } = violation;
   return (
     calls === undefined && KINDS.has(kind) && !isHang(violation) && noticedAt <= MOST_FAILING_EVENTS
@@ -106,7 +108,9 @@ async function proposals(
   budget: RunBudget,
 ): Promise<readonly Proposal[]> {
   let watched = code;
-  const found = REMEDIES.map((remedy) => {
+  // The fields of a node in another process cannot be set.
+  const remedies = REMEDIES.filter((one) => one !== lastingField || code.isRemote !== true);
+  const found = remedies.map((remedy) => {
     const own = new Map<string, Proposal>();
     watched = withIntervention(watched, (life, role) =>
       remedy(life, (repair) => {

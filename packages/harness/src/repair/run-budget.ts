@@ -8,20 +8,26 @@ import type { RunOptions } from '../testing/test-run.ts';
 type Outcome = 'passed' | 'failed' | 'too long' | 'not run';
 
 /** Only slow handlers reach this limit before that of the events. */
-const MOST_PROCESSOR_MS = 10_000;
+const MOST_MS = 10_000;
 
-/** Runs tests for their verdicts, until they have used up a number of events. A busy machine gets as far as an idle one. */
+const processorMs = (): number => process.cpuUsage().user / 1000;
+const wallMs = (): number => performance.now();
+
+/** Runs tests for their verdicts, until they have used up a number of events. With code in this process, a busy machine gets as far as an idle one. */
 export class RunBudget {
   #eventsLeft: number;
-  readonly #began = process.cpuUsage();
+  readonly #nowMs: () => number;
+  readonly #untilMs: number;
 
-  constructor(events: number) {
+  /** @param isRemote the handlers use the processor time of another process, so the wall time counts instead */
+  constructor(events: number, isRemote = false) {
+    this.#nowMs = isRemote ? wallMs : processorMs;
+    this.#untilMs = this.#nowMs() + MOST_MS;
     this.#eventsLeft = events;
   }
 
   async run(test: LabTest, subject: Subject, options: RunOptions): Promise<Outcome> {
-    const usedMs = process.cpuUsage(this.#began).user / 1000;
-    if (this.#eventsLeft <= 0 || usedMs > MOST_PROCESSOR_MS) return 'not run';
+    if (this.#eventsLeft <= 0 || this.#nowMs() > this.#untilMs) return 'not run';
     try {
       const { events } = await runShared(test, subject, { ...options, shrink: false });
       this.#eventsLeft -= events;

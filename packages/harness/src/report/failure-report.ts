@@ -35,6 +35,8 @@ export interface FailureReport {
   readonly isSearched?: true;
   /** The failure was neither shrunk nor recorded: see `briefAboveEvents` of a test run. */
   readonly isBrief?: true;
+  /** A program has sent a message of a wrong form, or does not repeat its runs. The advice begins with that. */
+  readonly hasFlaw?: boolean;
   /** The lines that the code printed with `console` up to the last of these events. */
   readonly printed?: readonly PrintedLine[];
   /** The calls of the lab's functions, if no cluster failed. */

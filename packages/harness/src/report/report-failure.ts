@@ -93,6 +93,7 @@ export async function reportFailure(
     ...(conclusion === undefined ? {} : { conclusion }),
     lost: recorded && notRepeated(recorded, failure.violation),
     advice: afterFlaw(flaw, adviceFor(failure, test, subject, story)),
+    ...(flaw !== undefined && { hasFlaw: true }),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
   const findings = {
