@@ -33,6 +33,15 @@ const ENTRIES_WITH_HEARTBEATS: readonly Edit[] = [
   ],
 ];
 
+test('null counts as an absent field, as programs in other languages write it', async () => {
+  const noIndex: Edit = ['follower.ts', 'conflictIndex: lastIndex(log) + 1', 'conflictIndex: null'];
+  expect(await verdictsWith([noIndex], 'B21', [1])).toEqual(['passed']);
+  const noRound: Edit = ['follower.ts', 'request, term), round', 'request, term), round: null'];
+  expect(await verdictsWith([noRound], 'F2.17', [1])).toEqual([
+    expect.stringContaining('without a round'),
+  ]);
+});
+
 const NO_PIPELINE: Edit = [
   'replication.ts',
   'if (!progress.isProbing) progress.nextIndex += entries.length;',

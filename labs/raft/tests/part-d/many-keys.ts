@@ -1,13 +1,20 @@
 // A scene of part D: a snapshot holds the whole store.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, leaderOf, propose } from '../cluster-scenes.ts';
-import { append, put } from '../commands.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { append, get, put } from '../commands.ts';
+import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 const KEYS = 130;
+
+/** The first pair has the characters with which programs join texts. */
+const UNUSUAL = [
+  ['c=d:e,f;g|h', 'i=j:k,l;m|n'],
+  ['', 'o'],
+  ['x', ''],
+] as const;
 
 export const aSnapshotHasAllKeys = labTest<Raft>({
   id: 'D33',
@@ -29,5 +36,42 @@ export const aSnapshotHasAllKeys = labTest<Raft>({
     await agreeOn(cluster, put('x', 'caught up'));
     // The invariants compare the results of all servers.
     for (const key of [1, KEYS]) await agreeOn(cluster, append(`key ${key}`, '+'));
+    await keepsAnyText(subject);
   },
 });
+
+/** s3 gets unusual keys and values only in a snapshot. */
+async function keepsAnyText(subject: Subject<Raft>): Promise<void> {
+  // The invariants would blame the snapshot's index for a wrong result.
+  const cluster = raftCluster(subject, { invariants: [] });
+  const by = except(cluster, 's3');
+  await agreeOn(cluster, put('x', 'old'));
+  await expectValue(cluster, 'constructor', '', 'No command has written that key');
+  // With a snapshot of its own, s3 has the old x after its restart.
+  await ask(cluster, 's3', { kind: 'take-snapshot' });
+  cluster.crash('s3');
+  for (const [key, value] of UNUSUAL) await agreeOn(cluster, put(key, value), { by });
+  for (const server of by) await ask(cluster, server, { kind: 'take-snapshot' });
+  cluster.restart('s3');
+  await agreeOn(cluster, put('y', 'caught up'));
+  const story = 'The write came while s3 was down, and is in the snapshots of the others';
+  for (const [key, value] of UNUSUAL) await expectValue(cluster, key, value, story);
+}
+
+async function expectValue(
+  cluster: RaftCluster,
+  key: string,
+  value: string,
+  story: string,
+): Promise<void> {
+  await agreeOn(cluster, get(key));
+  const read = cluster
+    .outputs('applied')
+    .findLast(({ node, data }) => node === 's3' && data.command?.kind === 'get');
+  cluster.expect(
+    read?.data.result === value,
+    `s3 has ${JSON.stringify(read?.data.result)} under the key "${key}", and should have "${value}". ${story}`,
+    read,
+    'A key or a value may be any text, also the empty one. Keep the store in a Map: a plain object has a constructor already. Put all pairs into the snapshot, and do not join them into a text. A follower replaces its whole store with the snapshot.',
+  );
+}

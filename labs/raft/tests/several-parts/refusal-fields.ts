@@ -33,7 +33,8 @@ function expectFirstMissingIndex(cluster: RaftCluster, behind: NodeId): void {
     const { prevLogIndex = 0, conflictIndex } = message;
     // The follower may have an entry of its own there, if it has led.
     const hasLed = cluster.outputs('elected').some(({ node }) => node === behind);
-    if (hasLed || prevLogIndex <= last || conflictIndex === undefined) continue;
+    // A program in another language may write null for an absent field.
+    if (hasLed || prevLogIndex <= last || typeof conflictIndex !== 'number') continue;
     cluster.expect(
       conflictIndex === last + 1,
       `${behind} has accepted entries up to index ${last}, and refused prevLogIndex ${prevLogIndex} with conflictIndex ${conflictIndex} instead of ${last + 1}`,
@@ -78,12 +79,12 @@ export const aRefusalHasTheRound = labTest<Raft>({
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const behind = await catchUpUnderNextLeader(cluster);
     for (const { event, message: request } of cluster.delivered(({ node }) => node === behind)) {
-      if (request.kind !== 'AppendEntries' || request.round === undefined) continue;
+      if (request.kind !== 'AppendEntries' || typeof request.round !== 'number') continue;
       const reply = cluster.sent((act) => act.event === event).at(-1);
       if (reply?.message.kind !== 'AppendEntriesReply' || reply.message.term !== request.term)
         continue;
       cluster.expect(
-        reply.message.round !== undefined,
+        typeof reply.message.round === 'number',
         `${behind} got an AppendEntries of its own term with round ${request.round}, and replied without a round`,
         reply,
       );
