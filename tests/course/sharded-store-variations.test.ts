@@ -25,7 +25,13 @@ const WAITS_FOR_CONFIRMATIONS: readonly Edit[] = [
   [SERVER, '|| this.awaited.size > 0', '$& || this.leaving.length > 0'],
 ];
 
+const AS_AN_OBJECT: readonly Edit[] = [
+  [SERVER, 'store: [...store]', 'store: Object.fromEntries(store)'],
+  [SERVER, 'new Map(store)', 'new Map(Object.entries(store))'],
+];
+
 test.each([
+  ['C1 C29', 'a shard travels as an object, as a dict of Python does', AS_AN_OBJECT],
   [
     'C4 C37 C38',
     'one table keeps the newer answers',

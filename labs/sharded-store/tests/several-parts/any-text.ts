@@ -29,11 +29,11 @@ export const unusualKeysMove = labTest<ShardedStore>({
   title: 'keys and values of any text move unchanged',
   reading,
   guide:
-    "Send the data of a shard as a list of pairs: [...store]. A key may be '__proto__', which an assignment to a plain object loses. Keys and values may contain any separator.",
+    "Send the data of a shard as a list of pairs: [...store]. A key may be 'constructor', which a plain object has already. Keys and values may contain any separator.",
   run: async (subject) => {
     const cluster = store(subject, { groups: 2, clients: 1, invariants });
     const values = new Map([
-      ['__proto__', '1'],
+      ['constructor', '1'],
       ['', '2'],
       [PUNCTUATION, '3'],
       [KEY, PUNCTUATION],
