@@ -23,6 +23,7 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+	"unicode/utf16"
 	"unsafe"
 )
 
@@ -193,6 +194,82 @@ func (v Value) into(pointer any) {
 	if err := json.Unmarshal([]byte(v), pointer); err != nil {
 		panic(fmt.Sprintf("cannot decode %.200s: %v", v, err))
 	}
+}
+
+// Sign returns a copy of content, signed by the node whose handler runs. A struct needs the fields "signer" and "signature".
+func Sign[T any](content T) T {
+	if running == nil || running.effects == nil {
+		panic("a node can sign only while one of its handlers runs")
+	}
+	fields := As[map[string]Value](ValueOf(content))
+	if reflect.Indirect(reflect.ValueOf(content)).Kind() == reflect.Struct && (fields["signer"] == "" || fields["signature"] == "") {
+		panic(fmt.Sprintf(`Sign: %T needs fields with the JSON names "signer" and "signature"`, content))
+	}
+	fields["signer"], fields["signature"] = ValueOf(running.ID), ValueOf("")
+	fields["signature"] = ValueOf(DigestOf(fields))
+	return As[T](ValueOf(fields))
+}
+
+// Verify reports whether the signer has signed exactly this value. Signed values inside it need a check of their own.
+func Verify(signed any) bool {
+	fields, _ := As[any](ValueOf(signed)).(map[string]any)
+	if _, hasSigner := fields["signer"].(string); !hasSigner {
+		return false
+	}
+	signature := fields["signature"]
+	fields["signature"] = ""
+	return signature == hashOf(fields).String()
+}
+
+// DigestOf returns a short hash of a value's JSON. The order of fields does not matter.
+func DigestOf(data any) string { return hashOf(As[any](ValueOf(data))).String() }
+
+type hash struct{ a, b uint32 }
+
+func (h hash) String() string { return "d" + strconv.FormatUint(uint64(h.a>>12)<<32|uint64(h.b), 36) }
+
+func (h hash) mixed(text string, last int32) hash {
+	mix := func(word uint32) {
+		h.a = (h.a ^ word) * 0x7feb352d
+		h.a ^= h.a >> 15
+		h.b = (h.b + h.a + word) * 0x846ca68b
+		h.b ^= h.b >> 16
+	}
+	for _, unit := range utf16.Encode([]rune(text)) {
+		mix(uint32(unit))
+	}
+	mix(uint32(last))
+	return h
+}
+
+func hashOf(decoded any) hash {
+	var sum hash
+	add := func(key string, item any) {
+		part := hashOf(item).mixed(key, -2)
+		sum = hash{sum.a + part.a, sum.b + part.b}
+	}
+	switch value := decoded.(type) {
+	case string:
+		return hash{a: 0x3c6ef372}.mixed(value, -1)
+	case []any:
+		sum.a = 1
+		for i, item := range value {
+			add(strconv.Itoa(i), item)
+		}
+	case map[string]any:
+		sum.a = 2
+		for key, item := range value {
+			add(key, item)
+		}
+	default:
+		// encoding/json writes numbers as JavaScript does, except for -0.
+		if value == 0.0 {
+			value = 0
+		}
+		text, _ := json.Marshal(value)
+		return hash{a: 0x1b873593}.mixed(string(text), -1)
+	}
+	return sum.mixed("", -3)
 }
 
 // Handlers is a pointer to a struct that embeds Node.

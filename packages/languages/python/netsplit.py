@@ -14,8 +14,10 @@ follow from its events: take the time from `self.now()`, and random numbers from
 
 import collections.abc
 import copy
+import decimal
 import enum
 import faulthandler
+import functools
 import io
 import itertools
 import json
@@ -23,6 +25,7 @@ import math
 import numbers
 import pickle
 import random
+import struct
 import sys
 import traceback
 import types
@@ -176,6 +179,61 @@ class Replica(Node):
 
     def _read_log(self):
         self.send("l1", {"kind": "read-log", "after": self.entries_read})
+
+
+def sign(content):
+    """A copy of a dict with two more keys: "signer", the node whose handler runs, and "signature"."""
+    if _output.node is None:
+        raise RuntimeError("a node can sign only while one of its handlers runs")
+    signed = {**content, "signer": _output.node.id, "signature": ""}
+    return {**signed, "signature": digest_of(signed)}
+
+
+def verify(signed):
+    """Whether the signer has signed exactly this dict. Signed dicts inside it need a check of their own."""
+    if not isinstance(signed, dict) or not isinstance(signed.get("signer"), str):
+        return False
+    return signed.get("signature") == digest_of({**signed, "signature": ""})
+
+
+def digest_of(value):
+    """A short hash of a JSON value. The order of a dict's keys does not matter."""
+    a, b = _hash(_encode(value))
+    number, digits = a >> 12 << 32 | b, ""
+    while number or not digits:
+        number, digit = divmod(number, 36)
+        digits = "0123456789abcdefghijklmnopqrstuvwxyz"[digit] + digits
+    return "d" + digits
+
+
+# Python mixes slowly, and nodes check the same signed parts again and again.
+@functools.lru_cache(maxsize=4096)
+def _hash(text):
+    value = json.loads(text)
+    if isinstance(value, str):
+        return _mixed(0x3C6EF372, 0, value, -1)
+    if not isinstance(value, (list, dict)):
+        return _mixed(0x1B873593, 0, _number_text(value) if type(value) in (int, float) else text, -1)
+    start, items = (1, enumerate(value)) if isinstance(value, list) else (2, value.items())
+    parts = [_mixed(*_hash(_encode(item)), str(key), -2) for key, item in items]
+    return _mixed(start + sum(a for a, _ in parts), sum(b for _, b in parts), "", -3)
+
+
+def _mixed(a, b, text, last):
+    units = text.encode("utf-16-le", "surrogatepass")
+    for word in (*struct.unpack(f"<{len(units) // 2}H", units), last):
+        a = (a ^ word) * 0x7FEB352D & 0xFFFFFFFF
+        a ^= a >> 15
+        b = (b + a + word) * 0x846CA68B & 0xFFFFFFFF
+        b ^= b >> 16
+    return a, b
+
+
+def _number_text(number):
+    """A number as JavaScript writes it."""
+    if number == 0:
+        return "0"
+    return format(decimal.Decimal(repr(float(number))).normalize(), "f" if 1e-6 <= abs(number) < 1e21 else "e")
 
 
 class _Output:

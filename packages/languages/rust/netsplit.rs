@@ -125,8 +125,71 @@ impl Node {
         self.disk.keys().cloned().collect()
     }
 
+    /// A copy of `content` whose fields `signer` and `signature` are those of this node. Pass them empty.
+    #[track_caller]
+    pub fn sign<T: Json>(&self, content: &T) -> T {
+        let signed = content.encode().with("signer", &self.id).with("signature", "");
+        let signature = digest_of(&signed);
+        let signed = signed.with("signature", &signature).to();
+        assert!(verify(&signed), "sign: {} needs the fields signer and signature", std::any::type_name::<T>());
+        signed
+    }
+
     fn act<const N: usize>(&mut self, effect: [(&str, Value); N]) {
         self.effects.push(object(effect))
+    }
+}
+
+/// Whether the signer has signed exactly this value. Signed values inside it need a check of their own.
+pub fn verify(signed: &impl Json) -> bool {
+    let value = signed.encode();
+    let signature = value.text("signature").to_owned();
+    matches!(value.get("signer"), Value::Text(_)) && signature == digest_of(&value.with("signature", ""))
+}
+
+/// A short hash of a value's JSON. The order of fields does not matter.
+pub fn digest_of(value: &impl Json) -> String {
+    let (a, b) = hash(&value.encode());
+    let (mut number, mut digest) = (((a >> 12) as u64) << 32 | b as u64, String::from("d"));
+    while number > 0 || digest.len() == 1 {
+        digest.insert(1, b"0123456789abcdefghijklmnopqrstuvwxyz"[(number % 36) as usize] as char);
+        number /= 36;
+    }
+    digest
+}
+
+fn hash(value: &Value) -> (u32, u32) {
+    let add = |sum: (u32, u32), key: &str, item: &Value| {
+        let (a, b) = mixed(hash(item), key, -2);
+        (sum.0.wrapping_add(a), sum.1.wrapping_add(b))
+    };
+    let sum = match value {
+        Value::List(items) => items.iter().enumerate().fold((1, 0), |sum, (at, item)| add(sum, &at.to_string(), item)),
+        Value::Object(fields) => fields.iter().fold((2, 0), |sum, (key, item)| add(sum, key, item)),
+        Value::Text(text) => return mixed((0x3c6ef372, 0), text, -1),
+        Value::Number(number) => return mixed((0x1b873593, 0), &number_text(*number), -1),
+        _ => return mixed((0x1b873593, 0), &value.to_string(), -1),
+    };
+    mixed(sum, "", -3)
+}
+
+fn mixed((mut a, mut b): (u32, u32), text: &str, last: i32) -> (u32, u32) {
+    for word in text.encode_utf16().map(u32::from).chain([last as u32]) {
+        a = (a ^ word).wrapping_mul(0x7feb352d);
+        a ^= a >> 15;
+        b = b.wrapping_add(a).wrapping_add(word).wrapping_mul(0x846ca68b);
+        b ^= b >> 16;
+    }
+    (a, b)
+}
+
+/// A number as JavaScript writes it.
+fn number_text(number: f64) -> String {
+    match number.abs() {
+        size if size == 0.0 => "0".into(),
+        size if size < 1e-6 => format!("{:e}", number),
+        size if size < 1e21 => number.to_string(),
+        _ => format!("{:e}", number).replace('e', "e+"),
     }
 }
 
@@ -194,6 +257,14 @@ impl Value {
     /// The field "kind" of an object, or "".
     pub fn kind(&self) -> &str {
         self.text("kind")
+    }
+
+    fn with(mut self, name: &str, text: &str) -> Value {
+        if let Value::Object(fields) = &mut self {
+            fields.retain(|field| field.0 != name);
+            fields.push((name.into(), text.into()));
+        }
+        self
     }
 
     fn text(&self, name: &str) -> &str {

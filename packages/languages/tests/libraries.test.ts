@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defineContract } from '@netsplit/harness';
+import { digestOf } from '@netsplit/simulator/node';
 import { runnable } from '../src/build.ts';
 import { openProgram, Program, type ProgramSubject } from '../src/index.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../src/language.ts';
@@ -67,6 +68,27 @@ for (const language of LANGUAGE_NAMES) {
         )
         .advance();
       expect(seen).toEqual(new Set([undefined, '[1,0]', '[1,2]', '[1,3]']));
+    });
+
+    test('makes the digests of the simulator', () => {
+      const numbers = [
+        0,
+        1,
+        -7,
+        100,
+        0.1,
+        1 / 3,
+        1e-6,
+        1.5e-7,
+        -1e-100,
+        2 ** 53,
+        1e20,
+        1e21,
+        1.5e300,
+      ];
+      const plain = [...numbers, null, true, false, '', '1', 'null', '<é😀"\n>', [], {}];
+      for (const value of [...plain, plain, { b: plain, a: { '': null, ü: [[]] } }])
+        expect([value, call('digest', value)]).toEqual([value, { result: digestOf(value) }]);
     });
 
     test('returns any text unchanged', () => {

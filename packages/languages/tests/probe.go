@@ -57,6 +57,7 @@ func main() {
 			text, _ := json.Marshal(record)
 			return []any{record, json.RawMessage(text)}
 		},
-		"first": func(texts []string) string { return texts[0] },
+		"digest": func(value netsplit.Value) string { return netsplit.DigestOf(value) },
+		"first":  func(texts []string) string { return texts[0] },
 	})
 }

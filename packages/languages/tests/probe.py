@@ -1,7 +1,7 @@
 """Uses the parts of the library that first-contact does not need."""
 
 from contract import AppendEntries
-from netsplit import Node, run
+from netsplit import Node, digest_of, run
 
 
 class Probe(Node):
@@ -16,4 +16,4 @@ class Probe(Node):
         self.respond(id, [self.starts, self.random.randint(0, 3)])
 
 
-run({"probe": Probe}, {"same": lambda message: AppendEntries(**message), "first": lambda texts: texts[0]})
+run({"probe": Probe}, {"same": lambda message: AppendEntries(**message), "first": lambda texts: texts[0], "digest": digest_of})

@@ -34,6 +34,7 @@ fn main() {
         &[netsplit::role::<Probe>("probe")],
         &[
             ("same", |args| args[0].to::<contract::AppendEntries>().encode()),
+            ("digest", |args| netsplit::digest_of(&args[0]).encode()),
             ("first", |args| args[0].to::<Vec<String>>()[0].encode()),
         ],
     )

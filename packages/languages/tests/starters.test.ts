@@ -145,3 +145,9 @@ test('advice quotes an argument as a string of Go or Rust', () => {
   expect(adviceIn('rust', advice)).toContain('cancel_timer("9")');
   expect(adviceIn('python', advice)).toContain("cancel_timer('9')");
 });
+
+test('each member of a union has the fields that an intersection adds', async () => {
+  const types = readFileSync(join(await starterOf('python', 'crdts'), 'contract.py'), 'utf8');
+  expect(types).toContain('MapUpdate = Union[MapUpdateAddOrRemove, MapUpdateClear]');
+  expect(types).toContain('MapUpdateClear(TypedDict):\n    kind: Literal["clear"]\n    key: str');
+});

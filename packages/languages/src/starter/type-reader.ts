@@ -1,6 +1,7 @@
 import { child, children, type SyntaxNode } from '@netsplit/harness/host';
 import { pascalCase, snakeCase } from '../spelling.ts';
 import { type Declaration, docOf, nameOf } from './declarations.ts';
+import { combinations, kindName, SIGNATURE, type Variant } from './variants.ts';
 import type { Definition, Field, Shape, Signature } from './shape.ts';
 
 /** The place of a type: its file, the name that it gets if it needs one, and the field that has it. */
@@ -112,11 +113,12 @@ export class TypeReader {
 
   #named(node: SyntaxNode | undefined, place: Place): Shape {
     const shape = this.#shape(node, place);
-    if (shape.kind === 'named' && node?.type !== 'TSTypeReference') return shape;
+    const isAlias = node?.type === 'TSTypeReference' && signedContent(node) === undefined;
+    if (shape.kind === 'named' && !isAlias) return shape;
     return this.#define({ kind: 'alias', name: place.name, doc: place.doc ?? '', shape });
   }
 
-  #define(definition: Definition): Shape {
+  #define(definition: Definition): Extract<Shape, { kind: 'named' }> {
     let { name } = definition;
     while (this.#taken.has(name)) name += 'Data';
     this.#taken.add(name);
@@ -159,6 +161,8 @@ export class TypeReader {
         return { kind: 'list', of: common(children(node, 'elementTypes').map(item)) };
       case 'TSUnionType':
         return this.#union(children(node, 'types'), place);
+      case 'TSIntersectionType':
+        return this.#combined(node, place);
       case 'TSInterfaceDeclaration':
       case 'TSTypeLiteral':
         return this.#struct(node, place);
@@ -166,6 +170,7 @@ export class TypeReader {
         const name = nameOf(child(node, 'typeName'));
         const [first, second] = children(child(node, 'typeArguments') ?? node, 'params');
         if (name === 'Readonly') return this.#shape(first, place);
+        if (signedContent(node) !== undefined) return this.#combined(node, place);
         if (name === 'Record') return { kind: 'map', of: item(second) };
         if (name === 'Array' || name === 'ReadonlyArray') return { kind: 'list', of: item(first) };
         return TEXTS.has(name) ? { kind: 'text' } : this.#declared(this.#find(name, place.source));
@@ -176,15 +181,20 @@ export class TypeReader {
   }
 
   #struct(node: SyntaxNode, { source, name, doc = '' }: Place): Shape {
-    const members = membersOf(node);
-    if (members.some((member) => keyOf(member) === '')) return { kind: 'map', of: ANY };
+    if (isMap(node)) return { kind: 'map', of: ANY };
     const inherited = children(node, 'extends').flatMap((parent) => {
       const found = this.#definitionOf(
         this.#declared(this.#find(nameOf(child(parent, 'expression')), source)),
       );
       return found?.kind === 'struct' ? found.fields : [];
     });
-    const own = members.map((member): Field => {
+    const own = this.#fields(node, { source, name });
+    const fields = new Map([...inherited, ...own].map((field) => [field.name, field]));
+    return this.#define({ kind: 'struct', name, doc, fields: [...fields.values()] });
+  }
+
+  #fields(node: SyntaxNode, { source, name }: Place): readonly Field[] {
+    return membersOf(node).map((member): Field => {
       const field = keyOf(member);
       const shape = this.#shape(typeOf(member), { source, name: name + pascalCase(field), field });
       return {
@@ -194,8 +204,48 @@ export class TypeReader {
         isOptional: member['optional'] === true,
       };
     });
-    const fields = new Map([...inherited, ...own].map((field) => [field.name, field]));
-    return this.#define({ kind: 'struct', name, doc, fields: [...fields.values()] });
+  }
+
+  /** `A & (B | C)` becomes a union of two structs, each with the fields of A. */
+  #combined(node: SyntaxNode, place: Place): Shape {
+    const { name, doc = '' } = place;
+    const variants = this.#variants(node, place);
+    const [first, second] = variants;
+    if (first === undefined) return ANY;
+    if (second === undefined) return this.#define({ ...first, kind: 'struct', name, doc });
+    const members = variants.map(
+      (one, at) =>
+        this.#define({ ...one, kind: 'struct', name: name + (kindName(one) ?? at + 1) }).name,
+    );
+    return this.#define({ kind: 'union', name, doc, members });
+  }
+
+  /** The structs that a value of a type may be. Empty if it may be something else. */
+  #variants(node: SyntaxNode | undefined, place: Place): readonly Variant[] {
+    if (node === undefined) return [];
+    const each = (types: readonly SyntaxNode[]) => types.map((type) => this.#variants(type, place));
+    const content = signedContent(node);
+    if (content !== undefined) return combinations([this.#variants(content, place), [SIGNATURE]]);
+    switch (node.type) {
+      case 'TSIntersectionType':
+        return combinations(each(children(node, 'types')));
+      case 'TSParenthesizedType':
+        return this.#variants(typeOf(node), place);
+      case 'TSUnionType': {
+        const all = each(children(node, 'types'));
+        return all.some(({ length }) => length === 0) ? [] : all.flat();
+      }
+      case 'TSTypeLiteral':
+        if (isMap(node)) return [];
+        return [{ doc: docOf(node, place.source), fields: this.#fields(node, place) }];
+      default: {
+        const found = this.#definitionOf(this.#shape(node, place));
+        const names = found?.kind === 'union' ? found.members : [found?.name];
+        return names
+          .flatMap((name) => this.definitions.filter((one) => one.name === name))
+          .filter((one) => one.kind === 'struct');
+      }
+    }
   }
 
   #union(types: readonly SyntaxNode[], place: Place): Shape {
@@ -205,7 +255,7 @@ export class TypeReader {
     if (present.length < types.length) return { kind: 'nullable', of: this.#union(present, place) };
     if (types.length === 1) return this.#shape(types[0], place);
     const shapes = types.map((type, at) => {
-      const tag = membersOf(type).find((member) => keyOf(member) === 'kind');
+      const tag = membersOf(signedContent(type) ?? type).find((member) => keyOf(member) === 'kind');
       const kind = nameOf(child(typeOf(tag ?? type) ?? type, 'literal')) || String(at + 1);
       return this.#shape(type, {
         ...place,
@@ -241,6 +291,14 @@ function common(shapes: readonly Shape[]): Shape {
 }
 
 const keyOf = (member: SyntaxNode): string => nameOf(child(member, 'key'));
+
+const isMap = (node: SyntaxNode): boolean => membersOf(node).some((member) => keyOf(member) === '');
+
+/** The argument of the simulator's `Signed<…>`. Undefined for any other type. */
+function signedContent(node: SyntaxNode): SyntaxNode | undefined {
+  if (nameOf(child(node, 'typeName')) !== 'Signed') return undefined;
+  return children(child(node, 'typeArguments') ?? node, 'params')[0];
+}
 
 /** The type after a node's colon or equals sign. */
 function typeOf(node: SyntaxNode): SyntaxNode | undefined {
