@@ -68,3 +68,20 @@ test('a heartbeat is no loop', async () => {
   expect(report?.conclusion).toBeUndefined();
   expect(report?.advice).toContain('--max-events');
 });
+
+test('messages that multiply in no fixed order are named, with the handler that doubles them', async () => {
+  class Doubler extends asker(0) {
+    override onMessage(from: NodeId, { kind, index }: Message): void {
+      const next = (): Message => ({
+        kind: this.random.chance(0.5) ? 'Ask' : 'No',
+        index: index + 1,
+      });
+      this.send(from, next());
+      if (kind === 'No' && index > 16) this.send(from, next());
+    }
+  }
+  const report = await reportOf(Doubler);
+  expect(report?.conclusion).toMatch(
+    /cause each other without a pause\. At #\d+, one No made n\d send 2 of them/,
+  );
+});

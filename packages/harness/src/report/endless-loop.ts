@@ -17,6 +17,9 @@ const TURNS = 4;
 /** In microseconds. A timer that waits longer is a heartbeat, and no loop. */
 const SHORTEST_PAUSE = 1000;
 
+const ONLY_NEWS =
+  'Let a node send only if the message has brought news, or leave the next attempt to a timer. If the code is right and needs more events, raise --max-events';
+
 /** Finds messages that cause each other without a pause, or a timer that sets itself at once. Undefined if most of the last events are no such loop. */
 export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
   const last = trace.events.slice(-LAST_EVENTS).filter(({ kind }) => kind !== 'drop');
@@ -30,7 +33,7 @@ export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
     const events = chain.slice(-2 * length);
     return { events, conclusion: turn.map(stepWords).join('. '), advice: adviceOn(events) };
   }
-  return undefined;
+  return multiplying(last, trace);
 
   function stepWords(event: TraceEvent, at: number, turn: readonly TraceEvent[]): string {
     const next = turn[(at + 1) % turn.length] ?? event;
@@ -39,6 +42,29 @@ export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
     const deed = next.kind === 'timer' ? `sets the timer ${next.timer}` : `sends ${nameIn(next)}`;
     return `${event.node} ${deed} at once when ${when}${at === turn.length - 1 ? ', again and again' : ''}`;
   }
+}
+
+/** Messages that cause each other in no fixed order, and a handler that answers one of them with several. */
+function multiplying(last: readonly TraceEvent[], trace: Trace): EndlessLoop | undefined {
+  const chains = last
+    .map((end) => chainTo(end, trace))
+    .filter(
+      (chain) =>
+        chain.length === LONGEST_TURN * TURNS && chain.every(({ kind }) => kind === 'message'),
+    );
+  const chain = chains.at(-1);
+  if (chain === undefined || chains.length * 2 < last.length) return undefined;
+  const names = new Set(chain.map(nameIn));
+  const countIn = ({ effects }: TraceEvent): number =>
+    effects.filter((effect) => effect.do === 'send' && names.has(nameOf(effect.message))).length;
+  const at = chain.findLastIndex((event) => countIn(event) > 1);
+  const doubling = chain[at];
+  if (doubling === undefined) return undefined;
+  return {
+    events: chain.slice(Math.max(0, at - LONGEST_TURN), at + 1),
+    conclusion: `The messages ${listed([...names])} cause each other without a pause. At #${doubling.n}, one ${nameIn(doubling)} made ${doubling.node} send ${countIn(doubling)} of them`,
+    advice: ONLY_NEWS,
+  };
 }
 
 /** An event with its causes, oldest first, as far back as they follow each other without a pause. */
@@ -82,5 +108,5 @@ function adviceOn(turns: readonly TraceEvent[]): string {
   const half = texts.length / 2;
   return texts.slice(half).every((text, at) => text === texts[at])
     ? `The same ${names} go round: no node learns anything from them. Let the receiver change what it sends next, or leave the next attempt to a timer`
-    : `Nothing slows ${names} down. Let a node send only if the message has brought news, or leave the next attempt to a timer. If the code is right and needs more events, raise --max-events`;
+    : `Nothing slows ${names} down. ${ONLY_NEWS}`;
 }

@@ -1,4 +1,5 @@
 import type { NodeId, RequestId, Trace, TraceEvent } from '@netsplit/simulator';
+import { didNothing } from './did-nothing.ts';
 import type { Asked } from './heartbeats.ts';
 import { leftOver } from './left-over.ts';
 import { listed } from './listed.ts';
@@ -98,10 +99,13 @@ function withoutTimer(timers: ReturnType<typeof openTimers>, trace: Trace): Stal
   const { node, lastLost } = latest;
   const [have, them] = idle.length === 1 ? ['has', 'it'] : ['have', 'them'];
   const end = lastLost.kind === 'timer' ? 'fired' : 'was cancelled';
+  const unreached = didNothing(lastLost, trace)
+    ? " That handler did nothing at all: if your code has the line, check the conditions before it, and the timer's name."
+    : '';
   return {
     at: lastLost,
     events: idle.map((one) => one.lastLost),
     conclusion: `${listed(said)} ${have} no timer, so nothing makes ${them} act; the last one ${end} at #${lastLost.n}`,
-    advice: `Let ${node} set its timer again before the handler of #${lastLost.n} ends.`,
+    advice: `Let ${node} set its timer again before the handler of #${lastLost.n} ends.${unreached}`,
   };
 }

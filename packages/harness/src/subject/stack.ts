@@ -132,6 +132,11 @@ function cureFor(name: string, message: string): string | undefined {
   if (name === 'RangeError' && message.includes('call stack')) {
     return 'a function calls itself, or goes round in a circle of calls, and never ends';
   }
+  if (/^send\('\d+', …\): there is no such node/.test(message)) {
+    return 'this looks like a position in a list. for … in gives positions; for … of gives the items';
+  }
+  const [, object = ''] = /^(this\.\w+) is not a function/.exec(message) ?? [];
+  if (METHODS.has(object)) return `call one of its methods. ${METHODS.get(object)}`;
   const [, owner = ''] = /^([\w.]+)\.\w+ is not a function/.exec(message) ?? [];
   const methods = name === 'TypeError' ? METHODS.get(owner) : undefined;
   return methods === undefined ? undefined : `check the name. ${methods}`;
