@@ -98,6 +98,18 @@ describe('netsplit test', () => {
     expect(await asked(lab, 'test')).not.toHaveProperty('repair');
   });
 
+  test('names a suspicious line after a failure, and fails no code for it', async () => {
+    const lab = new LoneLab();
+    const slip = 'export const last = (list: number[]) => list[-1];\n';
+    lab.write('src/index.ts', slip + lab.read('starter/index.ts'));
+    expect((await typed(lab, 'test')).stdout).toMatch(/index\.ts:1:46\n.*use \.at\(-1\)/);
+    lab.write('src/index.ts', slip + lab.read('solution/index.ts'));
+    expect(await typed(lab, 'test')).toMatchObject({
+      exitCode: 0,
+      stdout: expect.not.stringContaining('.at(-1)'),
+    });
+  });
+
   test('keeps it to itself with --no-diagnosis, and where a grader switched it off', async () => {
     const lab = await mistaken();
     expect((await typed(lab, 'test', '--no-diagnosis')).stdout).not.toContain('classic mistake');

@@ -12,6 +12,7 @@ import { sayCoverage } from './test/coverage.ts';
 import { totalsOf } from './test/totals.ts';
 import { diagnosisOf, isDiagnosisOn, sayDiagnosis } from './test/diagnosis.ts';
 import { sayRepair } from './test/repair.ts';
+import { saySlips } from './test/slips.ts';
 import { ExitCode } from '../exit-code.ts';
 import { preferTrace } from '../runs/latest-failure.ts';
 import { chosenNumbers } from '../runs/statements.ts';
@@ -266,6 +267,7 @@ async function runOnce(
     const problems = await typeCheck?.problems;
     if (problems !== undefined) sayTypeProblems(problems, lab, desk, terminal);
     const diagnoses = options.diagnosis && isDiagnosisOn(context);
+    const slips = diagnoses && failed.length > 0 ? await saySlips(loaded, lab, context) : undefined;
     const experiment = { tests: all, seed: tested.seed, runs, faultSet: faults };
     // With --patience, each experiment would stop at the breakpoints again.
     const repair =
@@ -307,6 +309,7 @@ async function runOnce(
       coverage,
       diagnosis: diagnosis ?? null,
       repair,
+      slips,
     });
     const isSound = failed.length === 0 && (problems ?? []).length === 0 && !hasFailedSession;
     return isSound ? ExitCode.ok : ExitCode.failures;

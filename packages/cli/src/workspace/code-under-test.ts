@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import type { CheckCache, Hosting, Subject } from '@netsplit/harness';
+import type { CheckCache, Hosting, SourceFile, Subject } from '@netsplit/harness';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Language } from '@netsplit/languages/language';
 import { Option } from 'commander';
@@ -71,6 +71,8 @@ export interface CodeUnderTest {
   readonly subject: Subject;
   /** Makes its nodes, for experiments. */
   readonly hosting: Hosting;
+  /** Absent for a program. */
+  readonly files?: readonly SourceFile[];
   /** Whether its nodes can be copied. Without that, tests that try every run cannot use them. */
   readonly copies: boolean;
   /** The language of a program's library. */
@@ -89,7 +91,14 @@ export async function loadCode(
   if (!isProgram(source)) {
     const { loadSubject } = await import('@netsplit/harness');
     const subject = await loadSubject({ labDir, source, checks });
-    return { subject, hosting: subject.code, copies: true, checks, close: () => {} };
+    return {
+      subject,
+      hosting: subject.code,
+      files: subject.code.files,
+      copies: true,
+      checks,
+      close: () => {},
+    };
   }
   const [{ openProgram }, { contractOf, pictureOf }] = await Promise.all([
     import('@netsplit/languages'),

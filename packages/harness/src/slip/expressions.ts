@@ -1,0 +1,48 @@
+// Slips that show in a single expression.
+
+import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { methodCall, type Slip } from './slip.ts';
+
+const COPYING = new Set(['filter', 'concat', 'slice', 'toSorted', 'toReversed', 'toSpliced']);
+
+export function expressionSlips(node: SyntaxNode): readonly Slip[] {
+  return [assignedCondition, negativeIndex, unusedResult].flatMap((rule) => rule(node) ?? []);
+}
+
+function assignedCondition(node: SyntaxNode): Slip | undefined {
+  const at = node.type === 'IfStatement' ? child(node, 'test') : undefined;
+  if (at?.type !== 'AssignmentExpression' || at['operator'] !== '=') return undefined;
+  // `if ((next = queue.shift()))` is meant.
+  if (child(at, 'right')?.type === 'CallExpression') return undefined;
+  return { at, what: 'this condition assigns a value', cure: 'compare with ===' };
+}
+
+function negativeIndex(node: SyntaxNode): Slip | undefined {
+  const at = node.type === 'MemberExpression' ? child(node, 'property') : undefined;
+  if (at?.type !== 'UnaryExpression' || at['operator'] !== '-') return undefined;
+  const index = child(at, 'argument')?.['value'];
+  if (typeof index !== 'number') return undefined;
+  return {
+    at,
+    what: `[-${index}] does not count from the end of a list`,
+    cure: `use .at(-${index})`,
+  };
+}
+
+function unusedResult(node: SyntaxNode): Slip | undefined {
+  const at = node.type === 'ExpressionStatement' ? child(node, 'expression') : undefined;
+  if (at === undefined) return undefined;
+  if (at.type === 'BinaryExpression')
+    return {
+      at,
+      what: `the result of ${String(at['operator'])} is not used`,
+      cure: 'add a return, or assign with =',
+    };
+  const { receiver, method = '' } = methodCall(at) ?? {};
+  if (!COPYING.has(method) || receiver?.type === 'ThisExpression') return undefined;
+  return {
+    at,
+    what: `${method} leaves a list as it is, and returns a new one`,
+    cure: 'assign the result',
+  };
+}
