@@ -151,3 +151,8 @@ test('each member of a union has the fields that an intersection adds', async ()
   expect(types).toContain('MapUpdate = Union[MapUpdateAddOrRemove, MapUpdateClear]');
   expect(types).toContain('MapUpdateClear(TypedDict):\n    kind: Literal["clear"]\n    key: str');
 });
+
+test('the Replica of paxos is not taken for the reader of a replicated log', async () => {
+  const program = readFileSync(join(await starterOf('python', 'paxos'), 'node.py'), 'utf8');
+  expect(program).toContain('class MovableReplica(Node)');
+});

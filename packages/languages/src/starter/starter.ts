@@ -46,7 +46,10 @@ export async function outlineOf(labDir: string): Promise<LabOutline> {
       typeof value === 'string' || (typeof value === 'number' && Number.isFinite(value));
     return isExported && isPlain ? [{ name, doc, value }] : [];
   });
-  const replicas = replicasIn(join(labDir, 'starter'));
+  // A lab may ask for a class of that name itself.
+  const replicas = Object.values(roles).includes('Replica')
+    ? []
+    : replicasIn(join(labDir, 'starter'));
   return {
     lab,
     roles,
