@@ -16,7 +16,7 @@ const ANY: Shape = { kind: 'any' };
 
 /** TypeScript has one type of number. A field counts as whole if its name ends with one of these words. */
 const WHOLE =
-  /(^|_)(term|index|commit|count|number|sequence|page|round|slot|epoch|view|shard|incarnation|size|buckets|copies|answers)$/;
+  /(^|_)(term|index|commit|count|number|sequence|page|round|slot|epoch|view|shard|incarnation|size|buckets|copies|answers|confirmations|points|bits|nonce|below|f)$/;
 
 const TEXTS = new Set(['NodeId', 'RequestId', 'TimerName']);
 

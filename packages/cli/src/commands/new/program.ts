@@ -31,7 +31,7 @@ export async function newProgram(
   );
   terminal.say(`${contract} has the lab’s requests, responses, outputs and constants.`);
   terminal.say(
-    `If ${desk.shown(join(lab.dir, 'given.ts'))} gives functions or classes, translate those that you need.`,
+    `If ${desk.shown(join(lab.dir, 'given.ts'))} gives functions or classes, translate those that you need exactly: the tests rely on their results, messages and timer names.`,
   );
   terminal.say();
   terminal.say(bold('Type next:'));
