@@ -44,7 +44,7 @@ export const partE: readonly LabTest[] = [
       title: 'the edits of one writer give the same text at every replica',
       reading: FUGUE,
       guide:
-        'In text.ts, give each character an id. A change names the ids that it removes, and the parent and side of each character that it inserts. An emoji takes two positions, as in a string.',
+        'In text.ts, give each character an id. A change names the ids that it removes, and the parent and side of each character that it inserts. Positions count UTF-16 units, as in a string of JavaScript, so an emoji takes two.',
     },
     [
       [
