@@ -146,6 +146,20 @@ const aViewWaitsForItsPrimary = labTest<PrimaryBackup>({
     cluster.crash('s2');
     await cluster.runFor(A_WHILE_MS);
     expectNoViewSince(cluster, view, 's2 has crashed, and had not heard that it is primary');
+
+    // Only the backup hears of the second view. The rules of views fail these scenes if a third one begins.
+    for (const silent of ['s1', 's2']) {
+      const unaware = service(subject, { servers: 2, invariants });
+      unaware.cutOneWay('s2', VIEW_SERVICE);
+      await reachView(unaware, 's1', null, 'it is the only server that pings');
+      await unaware.runFor(4 * PING_EVERY_MS);
+      unaware.heal();
+      for (const from of [VIEW_SERVICE, 's2']) unaware.cutOneWay(from, 's1');
+      await reachView(unaware, 's1', 's2', 's2 pings as well now');
+      await unaware.runFor(4 * PING_EVERY_MS);
+      unaware.cutOneWay(silent, VIEW_SERVICE);
+      await unaware.runFor(NEXT_VIEW_WITHIN_MS);
+    }
   },
 });
 
@@ -238,7 +252,7 @@ const pingsAreFew = labTest<PrimaryBackup>({
   title: 'while nothing fails, views do not change, and a server pings once in each interval',
   reading,
   guide:
-    'Each view is one output. A server sends a ping when it starts, when it learns of a view, and once every PING_EVERY_MS.',
+    'Each view is one output. A server sends a ping when it starts, when it learns of a newer view, and once every PING_EVERY_MS.',
   run: async (subject) => {
     const cluster = service(subject, { servers: 3, invariants });
     await settleAs(cluster, 's1', 's2');
