@@ -5,11 +5,12 @@ import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../given.ts';
 import { chainRules } from './chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from './chain.ts';
-import { answerTo, append, done, expectValue, get, put } from './clients.ts';
+import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from './clients.ts';
 import { expectLinearizable } from './history.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.ts';
 import type { Asked } from './service.ts';
+import { told } from './told.ts';
 import { wrongServer } from './causes/wrong-server.ts';
 
 const invariants = chainRules;
@@ -141,7 +142,7 @@ const theMiddleFails = labTest<PrimaryBackup>({
   title: 'a server in the middle fails with writes that it has not passed on',
   reading: failures,
   guide:
-    'Keep what you have passed on until you hear that the tail has it. A new neighbour gets all of that first, and leaves out what it has already.',
+    'Keep what you have passed on until you hear that the tail has it: the confirmation of one write says nothing of later ones. A new neighbour gets all of that first, and leaves out what it has already.',
   run: async (subject) => {
     const cluster = await chainOf(subject, { servers: 4, clients: 3, invariants });
     await done(cluster, 'c1', put('x', 'a'));
@@ -173,8 +174,36 @@ const theMiddleFails = labTest<PrimaryBackup>({
     await done(cluster, 'c2', append('x', 'd'), ', though s2 has crashed');
     await expectValue(cluster, 'c3', 'x', 'abcd', 'each was appended once');
     expectLinearizable(cluster);
+    await confirmOneOfTwo(subject);
   },
 });
+
+/** Two writes are in Sent at the head. The first reaches the tail, and the second is lost with the middle server. */
+async function confirmOneOfTwo(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 3, clients: 2, invariants });
+  for (const client of ['c1', 'c2']) await done(cluster, client, put('x', 'a'));
+  const first = cluster.request('c1', put('x', 'b'));
+  await cluster.runFor(2 * MESSAGE_MS + 1);
+  cluster.cutOneWay('s1', 's2');
+  const second = cluster.request('c2', put('y', 'c'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.crash('s2');
+  await reachChain(cluster, ['s1', 's3'], 's2 has crashed');
+  await answerTo(cluster, first);
+  const advice =
+    'Check that s1 still has that write in Sent, and sends it to its new neighbour. A confirmation takes out only the writes up to its number: later ones stay.';
+  const lost = 'its write was lost between s1 and s2, while the write before it reached the tail';
+  await cluster.runUntil(() => second.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: `c2 answers ${told(second.request)}`,
+    cause: () => ({
+      sentence: lost,
+      at: cluster.delivered(({ from, node }) => from === 's2' && node === 's1').at(-1),
+      advice,
+    }),
+  });
+  await expectValue(cluster, 'c1', 'y', 'c', `c2 was told so. At first, ${lost}`, () => advice);
+}
 
 const noGaps = labTest<PrimaryBackup>({
   id: 'C6',
