@@ -1,7 +1,7 @@
-import { loadSubject, runTests } from '@netsplit/harness';
+import { LabFailure, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failuresWith, testsOf } from './edited-reference.ts';
+import { editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of an example that fails.
 
@@ -321,6 +321,7 @@ test(
 );
 
 test.each([
+  ['A5', 'the-backup-acknowledges', /s1 cannot have acknowledged view 2/],
   ['B10', 'forwards-without-an-order', /word \d+ of that value/],
   ['B17', 'forwards-without-an-order', /second arrived at #\d+, and the first only at #\d+/],
   ['B20', 'waits-for-a-backup-that-is-gone', /finishes the commands that waited/],
@@ -333,4 +334,80 @@ test.each([
   const tests = (await testsOf('primary-backup')).filter((one) => one.id === id);
   const failure = (await runTests({ tests, subject }))[0]?.failure;
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+test.each([
+  [
+    'A1',
+    'an idle server that gets no part',
+    'view-service.ts',
+    ': this.idle(primary)',
+    ': null',
+    /the idle s2 \(#\d+\).*second view needs/,
+  ],
+  [
+    'A1',
+    'a primary that counts as idle',
+    'view-service.ts',
+    'server !== primary?.server && ',
+    '',
+    /leave out the primary/,
+  ],
+  [
+    'B38',
+    'a queue full of retries',
+    'server.ts',
+    'if (isKnown) return;',
+    '',
+    /clients that waited for nothing.*waits already/,
+  ],
+  [
+    'C1',
+    'a client that finds no tail',
+    'chain-client.ts',
+    '? -1 : 0',
+    '? 1 : 0',
+    /c1 has heard from m1.*picks the server/,
+  ],
+  [
+    'C5',
+    'a confirmation that empties Sent at the head',
+    'chain-server.ts',
+    'place > message.place',
+    '$& && !this.isAt(0)',
+    /only the writes up to its number/,
+  ],
+  [
+    'C8',
+    'a copy without the number of the last write',
+    'chain-server.ts',
+    'this.applied = message.applied;',
+    '',
+    /number of the last write/,
+  ],
+  [
+    'C15',
+    'a list Sent that only grows',
+    'chain-server.ts',
+    'this.sent = [];\n    this.report();',
+    'this.report();',
+    /messages at one timer.*C23/,
+  ],
+  [
+    'D1',
+    'a majority of all peers',
+    'register-client.ts',
+    'this.servers().length',
+    'this.peers.length',
+    /this\.peers has the other clients/,
+  ],
+])('%s explains %s', async (id, _mistake, file, was, now, said) => {
+  const subject = await editedReference('primary-backup', [[file, was, now]]);
+  const example = (await testsOf('primary-backup')).find((one) => one.id === id);
+  // A whole report would record the run, which takes seconds for the long ones.
+  const thrown = await example
+    ?.run(subject, { seed: 1, runs: 1, maxEvents: 10_000 })
+    .catch((error: unknown) => error);
+  const violation = thrown instanceof LabFailure ? thrown.violation : undefined;
+  expect(`${violation?.sentence}. ${violation?.advice}`).toMatch(said);
 });

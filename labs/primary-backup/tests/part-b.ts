@@ -136,7 +136,7 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
 /** Advice if a value has a letter twice, and the test appended each once. */
 function adviceOnRepeats(value: string): string | undefined {
   if (new Set(value).size === value.length) return undefined;
-  return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command, as the primary does.';
+  return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command under the name of its client, as the primary does. Both perform a command only if its number is higher than the remembered one.';
 }
 
 const theBackupHasItFirst = labTest<PrimaryBackup>({

@@ -2,8 +2,10 @@
 
 import { explained as explainedWithRules } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
+import { noSecondView, ownBackup } from './choice-of-backup.ts';
 import { leftoverWrite } from './earlier-place.ts';
 import { explained, inTests } from './explained.ts';
+import { noServerAsked, noWriteAfterTheCopy } from './first-commands.ts';
 import {
   copyWithoutOutput,
   missedAsBackup,
@@ -29,14 +31,22 @@ import {
 import { lostState } from '../several-parts/state-transfer.ts';
 
 export const explainedA = explained(
-  partA,
+  explainedWithRules(partA, ownBackup),
   noFirstLineUp,
   stuckLineUp,
+  inTests(['A1'], noSecondView),
   inTests(['A6'], restartedPrimary),
 );
 
 export const explainedB = explained(
-  [...explainedWithRules(partB, inTests(['B2'], copyWithoutOutput)), lostState],
+  [
+    ...explainedWithRules(
+      partB,
+      inTests(['B1'], noServerAsked),
+      inTests(['B2'], copyWithoutOutput),
+    ),
+    lostState,
+  ],
   stuckLineUp,
   stuckCommand,
   stuckQueue,
@@ -45,11 +55,16 @@ export const explainedB = explained(
 );
 
 export const explainedC = explained(
-  [...partC, ...chainPlaces, ...secondServers.C],
+  [
+    ...explainedWithRules(partC, inTests(['C1'], noServerAsked)),
+    ...chainPlaces,
+    ...secondServers.C,
+  ],
   noFirstLineUp,
   inTests(['C3'], lostBetweenServers),
   readWithoutState,
   inTests(['C8'], leftoverWrite),
+  inTests(['C8'], noWriteAfterTheCopy),
   stuckLineUp,
   stuckCommand,
   stuckQueue,

@@ -144,7 +144,7 @@ export function stuckRound(cluster: Service, violation: Violation): Finding | un
     sentence: `${replied.length} of ${servers.length} servers replied to the last message that ${client} sent them. That is a majority, and ${client} has not gone on (#${reply?.event})`,
     at: reply,
     advice:
-      'Follow the last reply through RegisterClient.onMessage. It has to count for the present question. A majority for the first question begins the second, and a majority for the second answers the request and begins the next one.',
+      'Follow the last reply through RegisterClient.onMessage. It has to count for the present question. A majority is more than half of the servers: this.peers has the other clients, too. A majority for the first question begins the second, with no replies counted yet. A majority for the second answers the request and begins the next one.',
   };
 }
 

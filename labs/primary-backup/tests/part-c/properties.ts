@@ -3,6 +3,7 @@
 import {
   clusterProperty,
   crashes,
+  explainedStops,
   labTest,
   type LabTest,
   type Need,
@@ -15,6 +16,7 @@ import { chainRules } from '../chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
 import { append, get, Workers } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { growingSent } from '../causes/backlog.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
 
@@ -160,5 +162,5 @@ const repeatedCrashes = labTest<PrimaryBackup>({
 export const partCProperties: readonly LabTest[] = [
   linearizable,
   linearizableAcrossCrashes,
-  repeatedCrashes,
+  ...explainedStops([repeatedCrashes], growingSent),
 ];

@@ -3,6 +3,8 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
+import { queuedRetries } from '../causes/backlog.ts';
+import { explained } from '../causes/explained.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { MANY_EVENTS } from '../long-runs.ts';
@@ -124,7 +126,7 @@ const longNames = labTest<PrimaryBackup>({
 });
 
 export const crowds = {
-  B: [crowd('B38', storeOfB, pairOfB)],
+  B: explained([crowd('B38', storeOfB, pairOfB)], queuedRetries),
   C: [crowd('C39', storeOfC, pairOfC)],
   D: [crowd('D22', storeOfD), longNames],
 };
