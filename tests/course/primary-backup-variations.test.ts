@@ -107,3 +107,12 @@ test('a new server of a chain may ask for the state only every half second', asy
   ];
   expect(sentencesOf(await failuresWith('primary-backup', edits, 'C28 C43'))).toEqual([]);
 });
+
+test('the store may travel as an object, as a dict of Python does', async () => {
+  const edits: Edit[] = [
+    ['server.ts', 'store: [...store]', 'store: Object.fromEntries(store)'],
+    ['server.ts', 'new Map(store)', 'new Map(Object.entries(store))'],
+    ['server.ts', 'of store)', 'of Object.entries(store))'],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'B49'))).toEqual([]);
+});

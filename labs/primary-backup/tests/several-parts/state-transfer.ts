@@ -45,7 +45,7 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
     ['y', 'old', 'A copy has the whole store, also the values that its sender got with a copy.'],
     ['z', ANY_TEXT, `${AS_PAIRS}: in a joined text, a value may contain the separator.`],
     [ANY_TEXT, 'b', `${AS_PAIRS}: in a joined text, a key may contain the separator.`],
-    ['__proto__', 'c', `${AS_PAIRS}: an assignment to a plain object loses this key.`],
+    ['constructor', 'c', `${AS_PAIRS}: a plain object seems to have this key already.`],
   ] as const;
   for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
   cluster.cutOneWay('s1', 'c1');
