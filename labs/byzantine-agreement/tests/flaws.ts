@@ -54,8 +54,10 @@ export function shortfall<Message extends PbftMessage>(
   const others = new Set<string>();
   for (const message of messages) {
     const why = signerFlaw(group, message) ?? objection(message);
-    if (why === undefined) counted.add(message.signer);
-    else others.add(`; one of ${message.signer} ${why}`);
+    if (why !== undefined) others.add(`; one of ${message.signer} ${why}`);
+    else if (counted.has(message.signer))
+      others.add(`; a second one of ${message.signer} does not count, whoever has sent it`);
+    else counted.add(message.signer);
   }
   if (counted.size >= needed) return undefined;
   const from = counted.size === 0 ? 'no replica' : `only ${[...counted].sort().join(', ')}`;

@@ -20,9 +20,12 @@ import {
   prePrepareFlaw,
   requestWords,
   viewChangeFlaw,
+  voteFlaw,
   WRONG_DIGEST,
 } from './flaws.ts';
-import { type Objection, SENDER_ADVICE } from './pbft-rule-texts.ts';
+import { type Objection, O_ADVICE, RULES, SENDER_ADVICE } from './pbft-rule-texts.ts';
+
+const TAKEN = 'has given that number to';
 
 type Vote = PrePrepare | Prepare | Commit;
 
@@ -85,7 +88,15 @@ function toPhase(vote: Vote, known: Evidence): Objection | undefined {
   const flaw = kind === 'prepare' ? known.lacksPrePrepare(vote) : known.notPrepared(vote);
   if (kind === 'prepare' && flaw === NO_PRE_PREPARE)
     return ['accepted', flaw, SENDER_ADVICE.prepare];
+  if (kind === 'prepare' && flaw && isInO(vote, known))
+    return ['accepted', `${flaw}. It came in the O of a new-view`, O_ADVICE.checked];
   return flaw ? [kind === 'prepare' ? 'accepted' : 'prepared', flaw] : undefined;
+}
+
+function isInO(vote: Vote, known: Evidence): boolean {
+  return known
+    .all('new-view')
+    .some(({ prePrepares }) => prePrepares.some((one) => !voteFlaw(known.group, one, vote)));
 }
 
 function toView({ kind, view, sequence, digest }: Vote, known: Evidence): Objection | undefined {
@@ -115,9 +126,11 @@ function toView({ kind, view, sequence, digest }: Vote, known: Evidence): Object
     const other = newView.prePrepares.find(
       (one) => one.sequence === sequence && one.digest !== digest,
     );
-    return other && `has given that number to ${requestWords(other.request)}`;
+    return other && `${TAKEN} ${requestWords(other.request)}`;
   });
-  return flaws.includes(undefined) ? undefined : ['newView', `the new-view ${flaws.at(-1)}`];
+  if (flaws.includes(undefined)) return undefined;
+  const last = flaws.at(-1);
+  return ['newView', `the new-view ${last}`, last?.startsWith(TAKEN) ? O_ADVICE.first : undefined];
 }
 
 function toWindow({ sequence }: Vote, known: Evidence): Objection | undefined {
@@ -202,6 +215,9 @@ function toViewChange(message: ViewChange, known: Evidence): Objection | undefin
     omitted && [
       'viewChange',
       `sent a view-change without the certificate for number ${omitted.sequence}, which prepared there in view ${omitted.view}`,
+      omitted.digest === digestOf(null)
+        ? `${RULES.viewChange[1]} ${SENDER_ADVICE.nullCertificate}`
+        : undefined,
     ]
   );
 }

@@ -72,8 +72,18 @@ export const SENDER_ADVICE = {
     'Reply only to a request that you have executed. The fields client and timestamp are the signer and the timestamp of that request.',
   request:
     'Only clients sign requests. A backup passes a request on unchanged, with its client’s signature.',
+  nullCertificate:
+    'This one is for a null request. Without it, an older certificate would win that number.',
   proof:
     'A view-change has the number of your last stable checkpoint, or 0, and the 2f + 1 equal messages that made it stable. Keep them also if they came inside a new-view.',
+} as const;
+
+/** Advice for a vote that concerns the O of a new-view. */
+export const O_ADVICE = {
+  checked:
+    'A pre-prepare in O needs the same checks as one that comes alone: its signature, its signer, the digest and the client’s signature. verify(newView) does not check the messages inside it.',
+  first:
+    'The numbers of O are taken, also those with null. Accept O before you handle the pre-prepares that came early, and before you number a new request.',
 } as const;
 
 /** A broken rule, a sentence that lacks only the node's name at its beginning, and advice that replaces the rule's. */

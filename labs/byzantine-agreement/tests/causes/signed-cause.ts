@@ -111,7 +111,10 @@ function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
         'The choice must depend on the set of orders alone, not on which came first. If it does, a lieutenant has refused a valid order: accept a message that comes before its round, and a second one of the same sender.',
       ],
     ];
-  return decision === first.order
-    ? []
-    : [[`${first.words}, which is its only valid order`, first.act]];
+  if (decision === first.order) return [];
+  const spoiler = inboxOf(outcome, node).refused.find(({ order }) => order === first.order);
+  const earlier = spoiler
+    ? `. An earlier message with that order did not count: ${spoiler.flaw}`
+    : '';
+  return [[`${first.words}, which is its only valid order${earlier}`, first.act]];
 }

@@ -13,6 +13,10 @@ const ADVICE = {
     'A block counts only if it has its proof of work, its parent counts, and the chain before it has not spent its coin.',
   mostWork:
     "Keep every block with a proof, also before its parent comes. Compare chains by the sum of their work, and output 'adopts' for a new tip.",
+  waiting:
+    "Keep every block that waits, however many there are. When a block joins a chain, try all blocks that wait for it, and all that wait for those. Go on after an invalid one. Output 'adopts' for the one whose chain has the greatest sum of work.",
+  confirmations:
+    'Confirmations count blocks, not work: from the payment’s block to the present tip, both included.',
   tie: 'Change the tip only for a chain with strictly more work, summed over its blocks.',
   mined:
     'Make the block with solve(), on your tip. Leave the payment out only if the chain of your tip has spent its coin.',
@@ -32,6 +36,8 @@ class Ledger {
   readonly #chains = new Map<string, readonly Block[]>([[GENESIS, []]]);
   #tip = GENESIS;
   #mostWork = 0;
+  /** The last block of the best chain came before one of its ancestors. */
+  #hasBestWaited = false;
 
   /** Judges all acts of one event together, because their order within a handler is free. */
   judge(acts: readonly Act<Mining>[]): Objection | undefined {
@@ -51,8 +57,8 @@ class Ledger {
     const wrong = last && this.#toTip(last.data?.hash, last.data?.block);
     if (wrong || this.#work === this.#mostWork) return wrong;
     return [
-      `stays on a chain with work ${this.#work}, although it has all blocks of a valid one with work ${this.#mostWork}`,
-      ADVICE.mostWork,
+      `stays on a chain with work ${this.#work}, although it has all blocks of a valid one with work ${this.#mostWork}${this.#hasBestWaited ? ', whose last block had to wait for an ancestor' : ''}`,
+      this.#hasBestWaited ? ADVICE.waiting : ADVICE.mostWork,
     ];
   }
 
@@ -64,15 +70,16 @@ class Ledger {
     return workOf(this.#chain);
   }
 
-  #learn(block: Block): void {
+  #learn(block: Block, hasWaited = false): void {
     const hash = digestOf(block);
     if (this.#chains.has(hash) || misfit(block, 'Block', 'block')) return;
     this.#seen.set(hash, block);
     if (this.#flawOf(block) !== undefined) return;
     const chain = [...(this.#chains.get(block.parent) ?? []), block];
     this.#chains.set(hash, chain);
+    if (workOf(chain) > this.#mostWork) this.#hasBestWaited = hasWaited;
     this.#mostWork = Math.max(this.#mostWork, workOf(chain));
-    for (const other of this.#seen.values()) if (other.parent === hash) this.#learn(other);
+    for (const other of this.#seen.values()) if (other.parent === hash) this.#learn(other, true);
   }
 
   #flawOf(block: Block | undefined): string | undefined {
@@ -138,7 +145,7 @@ class Ledger {
         : `says ${JSON.stringify(to)} (confirmations: ${count})`;
     return [
       `answered that ${JSON.stringify(coin)} went to ${JSON.stringify(response.to)} (confirmations: ${response.confirmations}), but its chain ${inChain}`,
-      ADVICE.receipt,
+      at !== -1 && response.to === to ? ADVICE.confirmations : ADVICE.receipt,
     ];
   }
 }
