@@ -177,6 +177,34 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'has not sent m2 its tip',
     'Set the timer again',
   ],
+  [
+    'a proof has one signer twice',
+    'D6',
+    ['proofs.ts', 'new Set(signers).size', 'signers.length'],
+    'a second one of',
+    'check every view-change',
+  ],
+  [
+    'early pre-prepares go before O',
+    'D7',
+    ['replica.ts', 'this.isChanging = false;', 'this.isChanging = false; this.retryEarly();'],
+    'has given that number',
+    'Accept O before',
+  ],
+  [
+    'a miner connects only one waiting child',
+    'E9',
+    ['miner.ts', 'this.add(next, child)', 'return this.add(next, child)'],
+    'had to wait for an ancestor',
+    'all blocks that wait',
+  ],
+  [
+    'the confirmations leave out a block',
+    'E5',
+    ['miner.ts', 'depth + 1', 'Math.max(0, depth)'],
+    'confirmations',
+    'both included',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {
@@ -184,6 +212,24 @@ describe('the reports of lab byzantine-agreement', () => {
     const [failure] = await failuresWith(LAB, [edit], id);
     expect(failure?.violation.sentence).toContain(sentence);
     expect(failure?.advice).toContain(advice);
+  });
+
+  it('a backup does not verify the members of O', async () => {
+    const edits: Edit[] = [
+      ['proofs.ts', ' && isValidPrePrepare(one, group)', ''],
+      [NORMAL, 'if (!isValidPrePrepare(', 'if (view === 0 && !isValidPrePrepare('],
+    ];
+    const [failure] = await failuresWith(LAB, edits, 'D6');
+    expect(failure?.violation.sentence).toContain('in the O of a new-view');
+  });
+
+  it('a replica may ignore messages that another replica passes on', async () => {
+    const edit: Edit = [
+      'replica.ts',
+      '!verify(message)',
+      "!verify(message) || (message.kind !== 'request' && from !== message.signer)",
+    ];
+    expect(sentencesOf(await failuresWith(LAB, [edit], 'C12 D20 D21'))).toEqual([]);
   });
 
   it('a replica may keep one vote of each signer for a view and number', async () => {
@@ -212,6 +258,12 @@ it.each([
 it.each([
   ['D32', 'early-pre-prepare-not-checked', /each of its pre-prepares.*one is signed by s4/],
   ['D36', 'new-view-turns-state-back', /only if you have not executed its number/],
+  ['B8', 'forged-chain-blocks-true', /An earlier message.*signature of g2 is invalid/],
+  ['C12', 'forged-vote-blocks-true', /before you note a message as seen/],
+  ['D20', 'states-compared-as-json', /not with JSON.stringify/],
+  ['D21', 'view-change-counts-for-sender', /new-view.*second one of s1.*whoever has sent it/],
+  ['D21', 'checkpoint-counts-for-sender', /view-change.*second one of s1/],
+  ['D22', 'null-certificate-not-sent', /for a null request/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');

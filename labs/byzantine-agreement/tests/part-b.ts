@@ -179,6 +179,7 @@ const falseThenTrue = battleTest('general-signed', {
     const moves: Move[] = [[87, 'g1', 'g2', written(order)]];
     const spoilers: Move[] = [
       [20, 'g1', 'g3', forged(written(order))],
+      [20, 'g1', 'g3', forged(countersigned(written(order), 'g2'))],
       [92, 'g1', 'g3', written(order)],
     ];
     return spoilers.flatMap((spoiler) =>

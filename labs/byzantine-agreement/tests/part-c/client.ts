@@ -4,6 +4,7 @@ import { type LabTest, labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
 import { type ClientRequest, type Reply, RETRY_MS } from '../../given.ts';
+import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false-copies.ts';
 import { CLIENT } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { signAs } from '../signatures.ts';
@@ -72,15 +73,27 @@ const unusualReplies = labTest<Pbft>({
       const { timestamp } = presentRequest(client);
       // The rules object if the client counts a reply twice, or one for a later request.
       const first = reply('s1', timestamp, text);
-      await client.gets(reply('s4', timestamp + 1, text), first);
+      await client.gets(first);
       await client.getsFrom('s4', first);
-      await client.gets(reply('s2', timestamp, text));
+      await client.gets(reply('s4', timestamp + 1, text), reply('s2', timestamp, text));
       client.cluster.expect(
         asked.answered,
         `c1 has not answered, although s1 and s2 replied "${text}"`,
         client.cluster.delivered().at(-1),
       );
     }
+
+    const client = new Solo(subject, 'c1');
+    const asked = client.cluster.request('c1', { kind: 'append', text: 'a' });
+    await client.gets();
+    const { timestamp } = presentRequest(client);
+    await getsAfterFalseCopies(client, reply('s1', timestamp, 'a'), reply('s2', timestamp, 'a'));
+    client.cluster.expect(
+      asked.answered,
+      `c1 has not answered, although s1 and s2 replied "a"; ${AFTER_FALSE_COPIES}`,
+      client.cluster.delivered().at(-1),
+      VERIFY_FIRST,
+    );
   },
 });
 

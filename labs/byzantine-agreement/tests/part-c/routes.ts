@@ -1,11 +1,12 @@
 // The receivers of a request, and messages that come from another node than their signer.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { groupOf, RETRY_MS } from '../../given.ts';
+import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false-copies.ts';
 import { CLIENT, NORMAL_CASE } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { A, forged, prepares, proposal } from '../script.ts';
+import { A, commits, forged, prepares, proposal } from '../script.ts';
 
 const receivers = labTest<Pbft>({
   id: 'C11',
@@ -37,6 +38,24 @@ const receivers = labTest<Pbft>({
   },
 });
 
+async function expectTrueMessagesToCount(subject: Subject<Pbft>): Promise<void> {
+  const first = proposal(1, A);
+  const backup = new Solo(subject, 's2');
+  for (const [replica, messages, kind, held] of [
+    [new Solo(subject, 's1'), [A], 'pre-prepare', 'a valid request'],
+    [backup, [first], 'prepare', 'a valid pre-prepare'],
+    [backup, prepares(first, 's3'), 'commit', 'its own prepare and that of s3'],
+    [backup, commits(first, 's1', 's3'), 'reply', 'its own commit and those of s1 and s3'],
+  ] as const) {
+    await getsAfterFalseCopies(replica, ...messages);
+    replica.expectSent(
+      { kind },
+      `it has ${held}; ${AFTER_FALSE_COPIES}`,
+      `First make C1 to C4 pass. ${VERIFY_FIRST}`,
+    );
+  }
+}
+
 const RETURNS = 10;
 
 const passedOn = labTest<Pbft>({
@@ -62,6 +81,8 @@ const passedOn = labTest<Pbft>({
     const first = proposal(1, A);
     const ofSeven = await new Solo(subject, 's2', 7).gets(first, ...prepares(first, 's3', 's4'));
     await ofSeven.getsFrom('s5', ...prepares(first, 's4'));
+
+    await expectTrueMessagesToCount(subject);
   },
 });
 

@@ -37,6 +37,20 @@ const twoDigits = labTest<Pbft>({
       'Count a view-change however far ahead its view is. Find the lowest view with Math.min: sort() without a function puts 11 before 9.',
     );
 
+    const rivals = [proposal(5, A, 11), proposal(1, A, 51)];
+    const backup = await new Solo(subject, 's3').gets(
+      newView(1, [...TWO, viewChange('s4', 1)]),
+      ...rivals,
+      proposal(15, B, 1),
+      ...rivals,
+      ...stable(8),
+    );
+    backup.expectSent(
+      { kind: 'prepare', view: 1, sequence: 15 },
+      'checkpoint 8 is stable, and it has that pre-prepare; those of s4 are for other views and numbers',
+      'First make D1 and D6 pass. Put a separator between view and number in a key: 1 and 15 must not give the same text as 11 and 5.',
+    );
+
     // The rules judge the certificates in its view-change, and the O of each new-view.
     await new Solo(subject, 's3').gets(
       ...stable(4),

@@ -34,6 +34,8 @@ const nullRequests = labTest<Pbft>({
       { kind: 'checkpoint', sequence: 4 },
       'numbers 1 to 4 have committed, with null requests',
     );
+    // The rules object if its view-change lacks the certificate of a null request.
+    await backup.gets(viewChange('s1', 3), viewChange('s4', 3));
   },
 });
 

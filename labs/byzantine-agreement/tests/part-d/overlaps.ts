@@ -44,6 +44,7 @@ const severalCheckpoints = labTest<Pbft>({
     behind.expectSent(
       { kind: 'prepare', sequence: 13 },
       'it has three messages for checkpoint 8, two of which came before checkpoint 4 was stable',
+      'When a checkpoint becomes stable, keep the messages of later ones. A replica’s message for one checkpoint must not replace its message for another.',
     );
 
     const twice = await new Solo(subject, 's3').gets(
@@ -55,11 +56,17 @@ const severalCheckpoints = labTest<Pbft>({
     twice.expectSent(
       { kind: 'prepare', sequence: 17 },
       'checkpoint 8 lets it execute numbers 9 to 12, and its own message then makes checkpoint 12 stable',
+      'Keep a pre-prepare however far ahead it is. Count again after your own checkpoint message, and handle the messages that waited each time the water marks move.',
     );
 
     // Its own view-change shows which checkpoint the replica takes for stable.
     await new Solo(subject, 's3').gets(...MIXED, ...TWO);
     await new Solo(subject, 's3', 7).gets(nth(9), ...checkpoints(4, ...OTHERS));
+    await new Solo(subject, 's3', 7).gets(
+      ...checkpoints(4, ...OTHERS, 's5'),
+      ...TWO,
+      viewChange('s4', 1),
+    );
   },
 });
 

@@ -19,6 +19,11 @@ import {
   proposal,
   viewChange,
 } from '../script.ts';
+import {
+  expectAnyOrderOfKeys,
+  expectCopiesToCountOnce,
+  expectFalseCopiesToBlockNothing,
+} from './copies.ts';
 
 const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
 const EMPTY = newView(1, [...TWO, viewChange('s4', 1)]);
@@ -126,6 +131,8 @@ const wholeProof = labTest<Pbft>({
       newView(1, [...TWO, viewChange('s4', 1, [], STABLE)]),
       ...LEAVE,
     );
+
+    await expectAnyOrderOfKeys(subject);
   },
 });
 
@@ -188,6 +195,9 @@ const cleanProofs = labTest<Pbft>({
 
     // "b" takes the number of "a", but does not prepare. The certificate of "a" stays the latest, with its own pre-prepare.
     await new Solo(subject, 's3').gets(...prepared, EMPTY, proposal(1, B, 1), ...LEAVE);
+
+    await expectCopiesToCountOnce(subject);
+    await expectFalseCopiesToBlockNothing(subject);
   },
 });
 
