@@ -117,3 +117,47 @@ test('the time of a ballot may grow in small steps, and be drawn at random', asy
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, 'F11'))).toEqual([]);
 });
+
+const REPEATS: Edit[] = [
+  ['proposer.ts', "wish = '';", '$& last = null;'],
+  [
+    'proposer.ts',
+    'private sendAll(message: SynodMessage): void {',
+    "$& this.last = message; this.setTimer('repeat', 25);",
+  ],
+  [
+    'proposer.ts',
+    'onTimer(_timer: TimerName): void {',
+    "$& if (_timer === 'repeat') return this.sendAll(this.last);",
+  ],
+  ['proposer.ts', "this.cancelTimer('retry');", "$& this.cancelTimer('repeat');"],
+  [
+    'patient-proposer.ts',
+    "if (timer === 'retry')",
+    "if (timer === 'repeat') super.onTimer(timer); else $&",
+  ],
+];
+
+test('a proposer that repeats a Prepare begins no ballot', async () => {
+  expect(sentencesOf(await failuresWith('paxos', REPEATS, 'F5 F10 F14'))).toEqual([]);
+});
+
+test('an adversary may deliver repeated Accepts after all other messages', async () => {
+  const othersFirst: Edit = [
+    'adversary.ts',
+    'const latest',
+    "const other = underWay.findIndex(({ message }) => message.kind !== 'Accept'); if (other >= 0) return other; $&",
+  ];
+  const slower: Edit = ['proposer.ts', '2 * ROUND_TRIP_MS, 8 * ROUND_TRIP_MS', '200, 400'];
+  expect(sentencesOf(await failuresWith('paxos', [...REPEATS, slower, othersFirst], 'F2'))).toEqual(
+    [],
+  );
+});
+
+test('patience may begin at three seconds, and grow in small steps', async () => {
+  const edits: Edit[] = [
+    ['patient-proposer.ts', '2 * this.patienceOf(other)', '5 + this.patienceOf(other)'],
+    ['patient-proposer.ts', '?? 2 * HEARTBEAT_MS', '?? 3000'],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'F14'))).toEqual([]);
+});

@@ -15,6 +15,7 @@ import type { DelayedSynod } from '../contract.ts';
 import type { UnderWay } from '../given.ts';
 import { ballotsOf, type Delayed, delayed, longestWait, playOn } from '../scenarios/adversary.ts';
 import { endLoss } from './end-of-loss.ts';
+import { ballotsAfter } from './part-f/new-ballots.ts';
 import { synodLaws } from './synod-laws.ts';
 
 // They look at the messages of part A, and Alive is none of them.
@@ -42,6 +43,21 @@ function patient(count: number): Record<string, string> {
   );
 }
 
+/**
+ * Delivers the waiting copies of a message that has just arrived. They tell its receiver nothing new. One by one, the copies of a
+ * proposer that repeats its requests could pile up faster than a fair adversary delivers them.
+ */
+function deliverCopies(cluster: Delayed, acts: Delayed['acts']): void {
+  const arrived = acts.find((act) => act.kind === 'delivered');
+  if (arrived === undefined) return;
+  const text = JSON.stringify(arrived.message);
+  for (const event of cluster.pending()) {
+    const { from, node, atMs, body } = event;
+    if (from !== arrived.from || node !== arrived.node || atMs > cluster.nowMs) continue;
+    if (JSON.stringify(body) === text) cluster.take(event);
+  }
+}
+
 /** Lets the adversary play, and fails the test if a value is chosen or a message never arrives. */
 function staysUndecided(subject: Subject<DelayedSynod>, cluster: Delayed): void {
   const functions = subject.functions();
@@ -49,7 +65,9 @@ function staysUndecided(subject: Subject<DelayedSynod>, cluster: Delayed): void 
     functions.call('nextToArrive', underWay);
   const ballots = ballotsOf(cluster);
   while (ballots().length < BALLOTS) {
+    const before = cluster.acts.length;
     const goesOn = playOn(cluster, choose);
+    deliverCopies(cluster, cluster.acts.slice(before));
     const [answer] = cluster.operations.some(({ answered }) => answered) ? cluster.responses() : [];
     cluster.expect(
       answer === undefined,
@@ -161,7 +179,7 @@ const oneIsTrusted = labTest<DelayedSynod>({
     await cluster.runFor(40_000);
     const from = cluster.eventCount;
     await cluster.runFor(20_000);
-    const later = cluster.sent(({ event, message }) => event > from && message.kind === 'Prepare');
+    const later = ballotsAfter(cluster, from);
     const [first, ...others] = new Set(later.map(({ node }) => node));
     cluster.expect(
       others.length === 0,

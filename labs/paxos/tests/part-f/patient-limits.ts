@@ -11,6 +11,8 @@ import type { DelayedSynod, Propose } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ballotsOf } from '../causes/patient-stalls.ts';
 import { synodLaws } from '../synod-laws.ts';
+import { expectGrowingPatience } from './growing-patience.ts';
+import { ballotsAfter } from './new-ballots.ts';
 
 const work = 'chandra-toueg-1996';
 const accuracy = { work, section: 'Failure detector properties: accuracy' };
@@ -49,7 +51,7 @@ async function expectOneLeader(
   const from = cluster.eventCount;
   // Time-outs that double fire at least once more.
   await cluster.runFor(6000);
-  const prepares = cluster.sent(({ message }) => message.kind === 'Prepare');
+  const prepares = ballotsAfter(cluster, 0);
   cluster.expect(
     prepares.length > 0,
     `${one} and ${other} were asked for a value, and neither has sent Prepare`,
@@ -178,7 +180,7 @@ const CALM_MS = 12_000;
 
 const longSilences = labTest<DelayedSynod>({
   id: 'F14',
-  title: 'proposers learn to wait through silences of two seconds',
+  title: 'proposers learn to wait through silences of two seconds and more',
   reading: accuracy,
   guide:
     'Nobody tells you the longest silence. Each time that a suspected proposer is heard again, wait longer for it, without an upper limit.',
@@ -186,10 +188,8 @@ const longSilences = labTest<DelayedSynod>({
     const cluster = withProposers(subject, 2);
     cluster.crash('a1');
     for (const proposer of ['p1', 'p2']) cluster.request(proposer, RED);
-    const preparesAfter = (from: number): ReturnType<typeof cluster.sent> =>
-      cluster.sent(({ event, message }) => event > from && message.kind === 'Prepare');
     await cluster.runFor(CALM_MS);
-    const leader = preparesAfter(0).at(-1)?.node;
+    const leader = ballotsAfter(cluster, 0).at(-1)?.node;
     cluster.expect(
       leader !== undefined,
       'p1 and p2 were asked for a value, and neither has sent Prepare',
@@ -197,7 +197,7 @@ const longSilences = labTest<DelayedSynod>({
       'First make F3 pass.',
     );
     const rivalAfter = (from: number): ReturnType<typeof cluster.sent>[number] | undefined =>
-      preparesAfter(from).findLast(({ node }) => node !== leader);
+      ballotsAfter(cluster, from).findLast(({ node }) => node !== leader);
     let rival;
     for (let silences = 0; silences < MOST_SILENCES; silences += SILENCES_IN_A_ROW) {
       const from = cluster.eventCount;
@@ -208,7 +208,7 @@ const longSilences = labTest<DelayedSynod>({
         await cluster.runFor(3 * HEARTBEAT_MS);
       }
       rival = rivalAfter(from);
-      if (rival === undefined) return;
+      if (rival === undefined) return expectGrowingPatience(cluster, leader === 'p1' ? 'p2' : 'p1');
     }
     // In another design, the two may have agreed on the other one as their leader.
     const from = cluster.eventCount;
