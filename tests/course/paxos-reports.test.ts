@@ -416,3 +416,15 @@ test.each([
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(sentence);
 });
+
+test('B4 tells a leader with one open slot to open several', async () => {
+  const edit: Edit = ['replica.ts', '!this.isUnderWay(request)', 'this.proposals.size === 0'];
+  const [failure] = await failuresWith('paxos', [edit], 'B4');
+  expect(failure?.violation.advice).toMatch(/without waiting for the slots before it/);
+});
+
+test('D14 names the proposal that did not wait for the new members', async () => {
+  const edit: Edit = ['movable-replica.ts', 'this.leader = null;', ''];
+  const [failure] = await failuresWith('paxos', [edit], 'D14');
+  expect(failure?.violation.sentence).toMatch(/In between it heard no majority of these members/);
+});

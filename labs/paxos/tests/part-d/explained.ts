@@ -14,6 +14,7 @@ import {
   countedTooSoon,
   missedChange,
 } from '../causes/member-missteps.ts';
+import { ledOnOldPromises } from '../causes/old-promises.ts';
 import { partD } from '../part-d.ts';
 import { severalChanges } from './several-changes.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
@@ -22,6 +23,7 @@ import { unseenChanges } from './unseen-changes.ts';
 const causes = [
   chosenByOthers,
   countedTooSoon,
+  ledOnOldPromises,
   answeredEarly,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
 ];
