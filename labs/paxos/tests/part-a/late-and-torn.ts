@@ -149,6 +149,22 @@ const aLateAcceptance = labTest<Synod>({
 /** More effects than an acceptor needs to handle a message: writes, a sync, deletions and the answer. */
 const MOST_EFFECTS = 6;
 
+const COPY_WAITS =
+  'In this scene each Accept arrives twice, and a1 crashes right after its first Accepted. If you save on a timer, the answer to a copy has to wait for that save, too.';
+
+async function crashAfterACopy(subject: Subject<Synod>): Promise<void> {
+  const cluster = synod(subject, {
+    acceptors: 1,
+    invariants: invariants.map((law) => ({ ...law, advice: COPY_WAITS })),
+  });
+  cluster.inject({ kind: 'link', atMs: 0, from: 'p1', to: 'a1', duplicateProbability: 1 });
+  propose(cluster, 'p1', 'red');
+  await acceptedBy(cluster, 'red', 'a1');
+  cluster.crash('p1');
+  await restart(cluster, 'a1');
+  await chosenFor(cluster, propose(cluster, 'p2', 'blue'));
+}
+
 const savedBeforeSaid = labTest<Synod>({
   id: 'A17',
   title: 'an acceptor that crashes while it answers has not said more than it remembers',
@@ -177,6 +193,7 @@ const savedBeforeSaid = labTest<Synod>({
         `p1 answered that '${said}' is chosen, and p2 that '${value}' is`,
       );
     }
+    await crashAfterACopy(subject);
   },
 });
 

@@ -16,6 +16,7 @@ import {
   type SynodCluster,
 } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
+import { restartAfterAJump } from './ballot-jump.ts';
 
 const reading = { work: 'lamport-2001', section: '§2.5' };
 
@@ -146,6 +147,7 @@ const ballotOfARetry = labTest<Synod>({
     cutOff(cluster, 'a1');
     await restart(cluster, 'p1');
     await chosenFor(cluster, propose(cluster, 'p1', 'blue'));
+    await restartAfterAJump(subject);
   },
 });
 

@@ -1,9 +1,18 @@
-// Part B: the requests for one slot are lost, while newer slots are open at every moment.
+// Part B: the requests for one slot are lost or wait in a batch, while newer commands keep coming.
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
-import { doneWith, except, getDone, lastHeardBy, logCluster, put, told } from '../log-cluster.ts';
+import {
+  doneWith,
+  except,
+  getDone,
+  lastHeardBy,
+  type LogCluster,
+  logCluster,
+  put,
+  told,
+} from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { runAtMost } from '../steering.ts';
 
@@ -22,9 +31,35 @@ const WITHIN_MS = 2000;
 /** A heartbeat right after the loss finds no newer slot, so the tries begin at different times. */
 const TRIES_AFTER_MS = [1, 18, 35];
 
+/** Step 2: four messages, and less than 8 ms in which the leader collects commands. */
+const ONE_COMMAND_MS = 2 * ROUND_TRIP_MS + 8;
+
+/** Only the first command is timed, because a leader may limit its open slots. */
+async function expectNoLongBatch(cluster: LogCluster): Promise<void> {
+  for (const earlier of cluster.operations) await doneWith(cluster, earlier);
+  await cluster.runFor(5 * ROUND_TRIP_MS);
+  const alone = cluster.request('c1', put('x', 'c'));
+  await doneWith(cluster, alone);
+  // B4 judges a command that is slow by itself.
+  if (cluster.nowMs - alone.invokedAtMs >= ONE_COMMAND_MS) return;
+  await cluster.runFor(5 * ROUND_TRIP_MS);
+  const asked = cluster.request('c1', put('x', 'd'));
+  const others = cluster.nodesOf('client').filter((client) => client !== 'c1');
+  for (const [at, client] of others.entries())
+    cluster.request(client, put(client, 'd'), { atMs: cluster.nowMs + at + 1 });
+  await doneWith(cluster, asked);
+  const tookMs = cluster.nowMs - asked.invokedAtMs;
+  cluster.expect(
+    tookMs < 2 * ROUND_TRIP_MS + others.length,
+    `the four messages of a command take ${2 * ROUND_TRIP_MS} ms. ${others.length} further commands followed ${told(asked.request)}, one each millisecond, and c1 answered only after ${Math.round(tookMs)} ms`,
+    asked,
+    'A leader may collect commands for up to 7 ms, counted from the first one. setTimer replaces a running timer of the same name: if each command sets the timer of the batch anew, the batch waits for as long as commands keep coming.',
+  );
+}
+
 export const buriedSlot: LabTest = labTest<ReplicatedLog>({
   id: 'B75',
-  title: 'a lost request is repeated while newer slots are open',
+  title: 'newer commands put off neither a request nor its repetition',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
     'First make B24 pass. Repeat the accept requests of all open slots, and do not let a new command postpone that. A busy leader always has a newer slot, and nobody can apply it before the old one.',
@@ -51,6 +86,7 @@ export const buriedSlot: LabTest = labTest<ReplicatedLog>({
         `c1 was asked for ${told(asked.request)}, and the messages from ${leader} to the other replicas were lost for ${LOST_MS} ms. ${others.length} other clients got commands after c1. Nothing has failed for ${WITHIN_MS} ms, and c1 has not answered`,
         asked,
       );
+      if (afterMs === TRIES_AFTER_MS.at(-1)) await expectNoLongBatch(cluster);
     }
   },
 });

@@ -7,6 +7,7 @@ import { ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, logCluster } from '../log-cluster.ts';
 import { lawsWith } from '../steering.ts';
+import { hearOfAForeignChoice } from './foreign-choice.ts';
 
 const guide =
   'A replica may promise a higher ballot while it waits for the promises of its own. Then its own ballot is over: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
@@ -26,7 +27,7 @@ function proposeToR2(hand: ByHand, client: NodeId, leader: NodeId): void {
 
 export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
   id: 'B71',
-  title: 'a replica that has promised a higher ballot gets nothing chosen in its own',
+  title: 'a replica that a higher ballot has overtaken gets nothing chosen in its own',
   reading: { work: 'lamport-2001', section: '§2.2' },
   guide,
   run: async (subject) => {
@@ -42,5 +43,6 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
       proposeToR2(hand, 'c1', candidate);
       proposeToR2(hand, 'c2', rival);
     }
+    hearOfAForeignChoice(subject);
   },
 });

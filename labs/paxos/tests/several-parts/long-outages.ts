@@ -2,7 +2,10 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
+import { LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
 import {
+  ANSWER_WITHIN_MS,
+  type Asked,
   except,
   getDone,
   lastHeardBy,
@@ -12,6 +15,7 @@ import {
   restart,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
+import { connectOnly, runAtMost } from '../steering.ts';
 import { chosenFor, propose, restart as restartInSynod, synod } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
@@ -59,6 +63,46 @@ async function leaveAlone(cluster: LogCluster): Promise<void> {
   await restart(cluster, 'r1', 'r2');
 }
 
+/** This leaves room for a back-off with a limit of several seconds. */
+const RECOVERY_MS = 3 * ANSWER_WITHIN_MS;
+
+async function expectRecovery(
+  cluster: LogCluster,
+  asked: Asked,
+  outage: string,
+  advice: string,
+): Promise<void> {
+  await runAtMost(cluster, RECOVERY_MS, () => asked.answered);
+  cluster.expect(
+    asked.answered,
+    `${outage}. Now c1 has reached a majority for ${RECOVERY_MS} ms, and has not answered`,
+    asked,
+    advice,
+  );
+}
+
+/** After many ballots that failed, r2 and r3 promise a higher one to r1, which crashes. So they need one more. */
+async function expectAnotherBallot(cluster: LogCluster): Promise<void> {
+  connectOnly(cluster, 'r1');
+  // A restart ends a time-out that has grown. So with such code, r1 gets the highest ballot.
+  for (let count = 0; count < 2; count++) {
+    await cluster.runFor(20_000);
+    await restart(cluster, 'r1');
+  }
+  cluster.heal();
+  for (const from of except(cluster, 'r1'))
+    for (const to of except(cluster, from)) cluster.cutOneWay(from, to);
+  await cluster.runFor(2 * LEADER_TIMEOUT_MAX_MS);
+  cluster.crash('r1');
+  cluster.heal();
+  await expectRecovery(
+    cluster,
+    cluster.request('c1', put('x', 'a')),
+    'each replica was alone for 40 seconds, and then r1 crashed',
+    'A replica without a leader begins another ballot after each time-out. Draw it between LEADER_TIMEOUT_MIN_MS and LEADER_TIMEOUT_MAX_MS, however many ballots have failed.',
+  );
+}
+
 /** The leader gets a command when all other replicas have crashed. */
 async function expectNoLoneAnswer(cluster: LogCluster): Promise<void> {
   await getDone(cluster, 'c1', put('x', 'a'));
@@ -77,11 +121,18 @@ async function expectNoLoneAnswer(cluster: LogCluster): Promise<void> {
     asked,
     'A command is chosen only when a majority of all replicas has accepted it. No wait lowers that majority: a replica cannot tell crashed peers from a cut.',
   );
+  await restart(cluster, ...except(cluster, leader));
+  await expectRecovery(
+    cluster,
+    asked,
+    `${leader} got a command, and all other replicas were down for 66 seconds`,
+    'A leader repeats an accept request until the slot is chosen, and a client repeats its command until it is answered. Do not limit the number of tries. If the wait between them grows, give it an upper limit of about a second.',
+  );
 }
 
 export const lonelyCandidate: LabTest = labTest<ReplicatedLog>({
   id: 'B36',
-  title: 'during a long outage a replica neither runs out of ballots nor decides alone',
+  title: 'during a long outage a replica does not run out of ballots, decide alone or stop trying',
   reading,
   guide,
   run: async (subject) => {
@@ -89,6 +140,7 @@ export const lonelyCandidate: LabTest = labTest<ReplicatedLog>({
     await leaveAlone(cluster);
     await getDone(cluster, 'c1', put('x', 'a'));
     await expectNoLoneAnswer(logCluster(subject, { invariants: [], maxEvents: 400_000 }));
+    await expectAnotherBallot(logCluster(subject, { invariants: logLaws, maxEvents: 400_000 }));
   },
 });
 
