@@ -16,6 +16,13 @@ test('verify --record names a mutant that its own test does not catch', async ()
   });
 });
 
+function listCountedTest(lab: LoneLab): void {
+  lab.write('tests/two.ts', lab.read('tests/index.ts'));
+  const manifest = JSON.parse(lab.read('lab.json'));
+  manifest.tests.push({ id: 'B2', part: 'B', kind: 'example', points: 1, property: 'It counts.' });
+  lab.write('lab.json', JSON.stringify(manifest));
+}
+
 /** Adds a test B2 that fails each code if `fails` is true, and counts its runs in a file. */
 function addCountedTest(lab: LoneLab, fails: string, sentence: string): void {
   lab.write('runs', '');
@@ -36,10 +43,7 @@ export const tests = [...two, labTest({
 
 test('verify --record runs a reworded test only on the code that failed it', async () => {
   const lab = new LoneLab();
-  lab.write('tests/two.ts', lab.read('tests/index.ts'));
-  const manifest = JSON.parse(lab.read('lab.json'));
-  manifest.tests.push({ id: 'B2', part: 'B', kind: 'example', points: 1, property: 'It counts.' });
-  lab.write('lab.json', JSON.stringify(manifest));
+  listCountedTest(lab);
   const record = async (fails: string, sentence: string) => {
     addCountedTest(lab, fails, sentence);
     expect(await lab.document(RECORD)).toMatchObject({ exitCode: 0 });
@@ -56,4 +60,15 @@ test('verify --record runs a reworded test only on the code that failed it', asy
     true,
     'expectation: the server has said nothing',
   ]);
+});
+
+test('verify --record prints the error if a test cannot judge its mutant', async () => {
+  const lab = new LoneLab();
+  const file = 'mutants/never-asks-again.diff';
+  lab.write(file, lab.read(file).replace('caught-by: B1', 'caught-by: B2'));
+  listCountedTest(lab);
+  addCountedTest(lab, 'missing.length', 'unused');
+  expect((await typed(lab, ...RECORD)).stdout).toMatch(
+    /B2 cannot judge never-asks-again: .*missing/,
+  );
 });

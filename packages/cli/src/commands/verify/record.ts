@@ -51,10 +51,7 @@ export async function recordAll(
     const run = mutants.length > MOST_NAMED ? `${mutants.length} mutants` : recorded.join(', ');
     const what = run === '' ? 'nothing has changed' : `tests ran on ${run}`;
     terminal.say(`${bold(lab.name)} ${what} ${dim('(mutants/failures.json)')}`);
-    for (const { mutant, test } of uncaught)
-      terminal.say(
-        yellow(`  ! ${test} does not catch ${mutant}, although its caught-by line says so`),
-      );
+    for (const one of uncaught) terminal.say(yellow(`  ! ${sentenceOf(one)}`));
   }
   terminal.answer({ labs: done });
   return ExitCode.ok;
@@ -65,6 +62,14 @@ const MOST_NAMED = 4;
 interface Uncaught {
   readonly mutant: string;
   readonly test: string;
+  /** Present if the test itself has thrown. */
+  readonly error?: string | undefined;
+}
+
+function sentenceOf({ mutant, test, error }: Uncaught): string {
+  return error === undefined
+    ? `${test} does not catch ${mutant}, although its caught-by line says so`
+    : `${test} cannot judge ${mutant}: ${error}`;
 }
 
 async function uncaughtMutants({ dir }: Lab): Promise<readonly Uncaught[]> {
@@ -73,7 +78,7 @@ async function uncaughtMutants({ dir }: Lab): Promise<readonly Uncaught[]> {
   const uncaught: Uncaught[] = [];
   for (const mutant of await listMutants(dir)) {
     for (const test of missedTests(table, await readMutant(dir, mutant)))
-      uncaught.push({ mutant, test });
+      uncaught.push({ mutant, test, error: table.mutants[mutant]?.fails[test] });
   }
   return uncaught;
 }
