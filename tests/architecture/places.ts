@@ -192,10 +192,11 @@ export const PLACES: readonly Place[] = [
       'labs/*/tests/**',
       'labs/*/scenarios/**',
       ...HARNESS,
+      ...SIMULATOR,
       ...TESTING,
     ],
     packages: 'any',
-    why: 'a lab solved in another language passes its tests',
+    why: 'a lab solved in another language passes its tests, and a library signs as the simulator does',
   },
   {
     where: 'packages/maelstrom/src/**',
