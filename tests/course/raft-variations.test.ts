@@ -508,3 +508,21 @@ test('a timeout of exactly ELECTION_TIMEOUT_MIN_MS passes A9', async () => {
   ];
   expect(await verdictsWith([oftenTheLeast], 'A9', [1])).toEqual(['passed']);
 });
+
+test('D1 accepts a server that applies its entries in batches, on a timer', async () => {
+  const edits: Edit[] = [
+    [
+      'commit.ts',
+      'export function applyCommitted(step: Step): void {',
+      `$&
+         if (!step.state.isDue) step.effects.push({ kind: 'timer', name: 'apply', delayMs: 50 });
+         step.state.isDue = true;
+       }
+       export function applyBatch(step: Step): void {
+         step.state.isDue = false;`,
+    ],
+    ['server.ts', 'import { takeSnapshot }', "import { applyBatch } from './commit.ts';\n$&"],
+    ['server.ts', 'else onTransferTimer', "else if (timer === 'apply') applyBatch(step); $&"],
+  ];
+  expect(await verdictsWith(edits, 'D1', [1])).toEqual(['passed']);
+});

@@ -46,18 +46,23 @@ const theLogStaysSmall = labTest<Raft>({
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: safetyInvariants });
     const leader = await leaderOf(cluster);
-    const half = 2.5 * SNAPSHOT_AFTER_ENTRIES;
+    let half = 2.5 * SNAPSHOT_AFTER_ENTRIES;
     await proposeMany(cluster, leader, half, 'first');
-    const halfMs = cluster.nowMs;
+    let halfMs = cluster.nowMs;
     await proposeMany(cluster, leader, half, 'second');
+    // A server that applies entries in batches may reach its largest size late. Then the run goes on for as long again.
+    if (serversOf(cluster).some((server) => diskUse(cluster, server, halfMs).hasGrown)) {
+      half *= 2;
+      halfMs = cluster.nowMs;
+      await proposeMany(cluster, leader, half, 'third');
+    }
     for (const server of serversOf(cluster)) {
-      const first = mostOnDisk(cluster, server, 0, halfMs);
-      const second = mostOnDisk(cluster, server, halfMs, cluster.nowMs);
+      const { first, second, hasGrown } = diskUse(cluster, server, halfMs);
       const taken = cluster.outputs('snapshot-taken').filter(({ node }) => node === server);
       const onlyLeader =
         taken.length === 0 && cluster.outputs('snapshot-taken').some(({ node }) => node === leader);
       cluster.expect(
-        first > 0 && second < 1.25 * first,
+        !hasGrown,
         `in the first ${half} commands ${server} had at most ${first} characters on its disk at once, in the next ${half} ` +
           `${second}: the store holds no more than before, and the log should not either` +
           (onlyLeader ? `. The leader ${leader} has taken snapshots, and ${server} none` : ''),
@@ -77,6 +82,13 @@ const theLogStaysSmall = labTest<Raft>({
     }
   },
 });
+
+/** Compares the largest sizes of a server's disk before and after `halfMs`. */
+function diskUse(cluster: RaftCluster, server: NodeId, halfMs: number) {
+  const first = mostOnDisk(cluster, server, 0, halfMs);
+  const second = mostOnDisk(cluster, server, halfMs, cluster.nowMs);
+  return { first, second, hasGrown: second >= 1.25 * first };
+}
 
 const aRestartBeginsAtTheSnapshot = labTest<Raft>({
   id: 'D2',
