@@ -145,3 +145,12 @@ test('F20 does not claim that a writer used x if it aborted at y first', async (
     expect.stringContaining('may have held the lock'),
   ]);
 }, 120_000);
+
+test("B12 and B17 accept a participant that outputs 'prepared' again when it becomes committable", async () => {
+  const edit: Edit = [
+    'three-phase.ts',
+    'share.state = kind;',
+    "{ $& this.output('prepared', { transaction }); }",
+  ];
+  expect(sentencesOf(await failuresWith('transactions', [edit], 'B12 B17'))).toEqual([]);
+}, 120_000);

@@ -31,7 +31,10 @@ export function expectNobodyUncertain(cluster: Run): void {
       (act.kind === 'output' && act.output === 'decided' && act.data.outcome === 'committed'),
   );
   if (commit === undefined) return;
-  for (const { node, event } of cluster.outputs('prepared')) {
+  const outputs = cluster.outputs('prepared');
+  // A participant may repeat this output. Only its first one marks the vote.
+  const votes = outputs.filter((act) => act === outputs.find(({ node }) => node === act.node));
+  for (const { node, event } of votes) {
     const hasHeard =
       node === commit.node ||
       cluster
