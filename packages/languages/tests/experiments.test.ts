@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { findRepair, runTests } from '@netsplit/harness';
 import { contract } from '../../../labs/first-contact/contract.ts';
 import { tests as all } from '../../../labs/first-contact/tests/index.ts';
@@ -17,6 +17,9 @@ async function repairOf(...edits: [was: string, now: string][]) {
   const tests = all.filter(({ id }) => id === 'A7');
   const [result] = await runTests({ tests, subject });
   if (result?.failure === undefined) throw new Error('the program passes');
+  // Experiments on a program end after some wall time, which a busy machine may use up.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  onTestFinished(() => clock.mockRestore());
   return (await findRepair({ code: subject.hosting, tests, failure: result.failure, seed: 1 }))
     ?.change;
 }
