@@ -11,7 +11,7 @@ export interface StateChange {
   /** The changed value as code would write it: `sessions.get(c1).next`. */
   readonly label: string;
   /**
-   * `resized`: an array changed at its end, or a Set by several members. `before` and `after` are then
+   * `resized`: an array gained or lost items, or a Set several members. `before` and `after` are then
    * sizes.
    */
   readonly kind: 'changed' | 'added' | 'removed' | 'resized';
@@ -45,13 +45,49 @@ export function changesAcrossCrash(restart: TraceEvent, trace: Trace): readonly 
 
 function changesIn(patch: Patch, before: Encoded, after: Encoded): readonly StateChange[] {
   const changes = new Map<string, StateChange>();
-  const paths = patch.map(([path]) => arrayOf(path, before) ?? path);
+  let paths = patch.map(([path]) => arrayOf(path, before) ?? path);
+  for (const array of resizedArrays(patch, before)) {
+    const others = paths.filter((path) => !isInside(path, array));
+    const isMany = paths.length - others.length > FEW_CHANGES;
+    if (isMany && hasOnlyMoved(valueAt(before, array), valueAt(after, array))) paths = others;
+  }
   for (const path of paths) {
     const changed = isOneOfMany(path, paths) ? path.slice(0, -1) : path;
     const label = labelOf(changed);
     if (!changes.has(label)) changes.set(label, change(label, changed, before, after));
   }
   return [...changes.values()];
+}
+
+/** So many changes inside a resized array are told one by one: they show which item came or went. */
+const FEW_CHANGES = 2;
+
+/** A longer list of arrays would cost the square of the patch, and a sentence has room for only a few. */
+const MOST_ARRAYS = 8;
+
+function resizedArrays(patch: Patch, before: Encoded): readonly (readonly PathStep[])[] {
+  const arrays = patch.map(([path]) => arrayOf(path, before)).filter((path) => path !== undefined);
+  return [...new Map(arrays.map((path) => [JSON.stringify(path), path])).values()].slice(
+    0,
+    MOST_ARRAYS,
+  );
+}
+
+function isInside(path: readonly PathStep[], array: readonly PathStep[]): boolean {
+  return (
+    path.length > array.length &&
+    JSON.stringify(path.slice(0, array.length)) === JSON.stringify(array)
+  );
+}
+
+/** Whether the longer array has all items of the shorter one, in their order: after `shift`, each index holds another item. */
+function hasOnlyMoved(before: Encoded | undefined, after: Encoded | undefined): boolean {
+  if (!Array.isArray(before) || !Array.isArray(after)) return false;
+  const [shorter, longer] = before.length < after.length ? [before, after] : [after, before];
+  const texts = shorter.map((item) => JSON.stringify(item));
+  let found = 0;
+  for (const item of longer) if (JSON.stringify(item) === texts[found]) found += 1;
+  return found === texts.length;
 }
 
 /** Whether several members of one Set changed. They are then reported as one change. */

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import {
+  hostNode,
+  Node,
+  readTrace,
+  sentence,
+  Simulation,
+  TraceText,
+  TraceWriter,
+} from '../src/index.ts';
+
+function sentenceAfter(change: (queue: { id: number }[]) => unknown): string {
+  class Waiter extends Node<never> {
+    queue = Array.from({ length: 50 }, (_, id) => ({ id }));
+
+    override onStart(): void {
+      this.setTimer('go', 1);
+    }
+
+    override onTimer(): void {
+      change(this.queue);
+    }
+  }
+  const text = new TraceText();
+  const nodes = [{ id: 'n1', create: (context: never) => hostNode(Waiter, context) }];
+  new Simulation({ seed: 1, nodes, record: new TraceWriter(text) }).runFor(2);
+  const trace = readTrace(text.toString()).trace!;
+  return sentence(trace.events.at(-1)!, trace);
+}
+
+test('items that only move up or down in a list are no changes', () => {
+  expect(sentenceAfter((queue) => queue.shift())).toMatch(/fired: queue 50 → 49 items$/);
+  expect(sentenceAfter((queue) => queue.splice(9, 0, { id: -1 }))).toMatch(
+    /fired: queue 50 → 51 items$/,
+  );
+});
+
+test('items that change while their list shrinks are changes', () => {
+  expect(sentenceAfter((queue) => queue.fill({ id: 99 }, 0, 3).pop())).toContain(
+    'queue[0].id 0 → 99',
+  );
+});
