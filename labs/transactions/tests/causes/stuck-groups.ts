@@ -28,6 +28,8 @@ const TO_RETRY =
   'A request, its entry or its answer may be lost, so a client repeats its request until it has the answer. Servers repeat their open messages in onTick.';
 const TO_ASK =
   "The master's own message may be lost. A client without an answer asks for the latest configuration.";
+const TO_END_ATTEMPTS =
+  'If these entries are further attempts, find out why each one aborts. A key may be locked for an attempt that has ended. Or rivals abort each other in step: let the older one win, or wait for a random time.';
 const TO_MOVE =
   'Repeat the messages of a move until the shard is in the log of its new group, and acknowledge it only then. The old group keeps the shard for that, also after later configurations.';
 
@@ -185,6 +187,10 @@ function lastStep(cluster: Run, asked: Asked): Cause | undefined {
   if (at === undefined || at.atMs < asked.invokedAtMs) return undefined;
   const last = `The last new entry of any log came from ${at.from} in #${at.event}`;
   const tried = lastTry(cluster, asked);
+  if (tried === undefined && at.atMs > cluster.nowMs - RECENT_MS) {
+    const sentence = `The logs still get new entries, the last from ${at.from} in #${at.event}`;
+    return { sentence, at, advice: TO_END_ATTEMPTS };
+  }
   if (tried === undefined) {
     const missing = `${last}. The step after it is missing, or waits for a lock`;
     if (!hasFaults(cluster)) return { sentence: missing, at };
