@@ -22,8 +22,12 @@ function sentenceAfter(change: (queue: { id: number }[]) => unknown): string {
     }
   }
   const text = new TraceText();
-  const nodes = [{ id: 'n1', create: (context: never) => hostNode(Waiter, context) }];
-  new Simulation({ seed: 1, nodes, record: new TraceWriter(text) }).runFor(2);
+  const nodes = [
+    { id: 'n1', create: (context: Parameters<typeof hostNode>[1]) => hostNode(Waiter, context) },
+  ];
+  const simulation = new Simulation({ seed: 1, nodes, record: new TraceWriter(text) });
+  simulation.runFor(2);
+  simulation.close();
   const trace = readTrace(text.toString()).trace!;
   return sentence(trace.events.at(-1)!, trace);
 }
