@@ -2,10 +2,10 @@
 
 import { labTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
-import { shardOf } from '../../given.ts';
 import { arrival } from '../arrival.ts';
 import { KEY, moveTo, SHARD, storeWithShard } from '../one-shard.ts';
 import { answerTo, append, ask, expectValue, done, move, put, start, stop } from '../store.ts';
+import { MANY_KEYS, overtakingCommands, overtakingPieces } from './mixed-up-links.ts';
 
 const MANY = 40;
 const MISSED = 20;
@@ -22,6 +22,7 @@ export const longQueue = labTest<ShardedStore>({
     for (const [at, one] of asked.entries())
       await answerTo(cluster, one, `, request ${at + 1} of ${MANY} that it got at once`);
     await expectValue(cluster, KEY, `1${'2'.repeat(MANY)}`, `c1 appended 2 to it ${MANY} times`);
+    await overtakingCommands(subject);
   },
 });
 
@@ -30,17 +31,15 @@ export const largeShard = labTest<ShardedStore>({
   title: 'a shard with forty keys moves whole',
   reading: { work: 'chang-2006', section: '5.3 Tablet Serving' },
   guide:
-    'Send all keys of the shard. If you send them in pieces, serve the shard only when all pieces are in the log.',
+    'Send all keys of the shard. If you send them in pieces, serve and confirm the shard only when all pieces are in the log. They may come twice, and in any order.',
   run: async (subject) => {
     const cluster = await storeWithShard(subject, ['g1', 'g2']);
-    const keys = Array.from({ length: 20 * MANY }, (_, at) => `k${at}`)
-      .filter((key) => shardOf(key) === SHARD)
-      .slice(0, MANY);
-    for (const key of keys) await done(cluster, put(key, key));
+    for (const key of MANY_KEYS) await done(cluster, put(key, key));
     await moveTo(cluster, 'g2');
     // A limit cuts off the oldest keys or the newest.
-    for (const key of [...keys.slice(0, 3), ...keys.slice(-3)])
+    for (const key of [...MANY_KEYS.slice(0, 3), ...MANY_KEYS.slice(-3)])
       await expectValue(cluster, key, key, `the shard moved to g2 with more than ${MANY} keys`);
+    await overtakingPieces(cluster);
   },
 });
 
