@@ -1,0 +1,77 @@
+// Two shortcuts that the reference of paxos does not take, and their usual mistakes.
+
+import { expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+const REPLICA = 'replica.ts';
+const before = (text: string, added: string): Edit => [REPLICA, text, `${added}\n${text}`];
+
+const READS_WITHOUT_A_SLOT: Edit[] = [
+  before(
+    '} else if (!this.isUnderWay(request)) {',
+    `} else if (request.command.kind === 'get') {
+      const check = { kind: 'check', ballot: this.ballot, id: this.checks++ };
+      this.reads.push({ ...check, request, upTo: this.next - 1, by: new Set() });
+      this.tellAll(check);`,
+  ),
+  before(
+    "case 'chosen':",
+    `case 'check':
+      if (message.ballot >= this.promised) this.tell(from, { ...message, kind: 'checked' });
+      return;
+    case 'checked':
+      for (const read of this.reads) if (read.id === message.id && read.ballot === message.ballot) read.by.add(from);
+      return this.serve();`,
+  ),
+  before(
+    'private isUnderWay(',
+    `checks = 0;
+    reads = [];
+    serve() {
+      const due = this.reads.filter(({ by, upTo }) => this.isMajority(by) && this.applied >= upTo);
+      this.reads = this.reads.filter((read) => !due.includes(read));
+      for (const { request: { client, number, command } } of due)
+        this.tell(client, { kind: 'reply', number, result: this.perform(command) });
+    }`,
+  ),
+];
+
+const SENDS_ITS_STORE: Edit[] = [
+  before(
+    'for (let slot = applied + 1; slot <= Math.min(asked',
+    "if (asked - applied > 20) return this.tell(from, { kind: 'store', state: this.state() });",
+  ),
+  before(
+    "case 'chosen':",
+    `case 'store':
+      if (message.state.applied > this.applied && this.ballot === 0) this.install(message.state);
+      return;`,
+  ),
+  [
+    'log-learner.ts',
+    'protected state()',
+    "install(state) { save(this.disk, 'state', state); this.restore(state); this.applyAll(); } state()",
+  ],
+];
+
+const BOTH = [...READS_WITHOUT_A_SLOT, ...SENDS_ITS_STORE];
+
+test('B78 and B79 accept reads without a slot, and a whole store for a replica that is behind', async () => {
+  expect(sentencesOf(await failuresWith('paxos', BOTH, 'B78 B79'))).toEqual([]);
+});
+
+test.each([
+  ['B78', 'a read that passes open slots', ' && this.applied >= upTo', '', /crashed right after/],
+  ['B78', 'an old confirmation', 'read.id === message.id && ', '', /had sent before that write/],
+  [
+    'B79',
+    'a store without the clients',
+    'install(message.state)',
+    'install({ ...message.state, latest: [] })',
+    /sent again/,
+  ],
+  ['B79', 'an old store', 'message.state.applied > this.applied && ', '', /applied slot \d+ after/],
+])('%s rejects %s', async (id, _, was, now, sentence) => {
+  const failures = await failuresWith('paxos', [...BOTH, [REPLICA, was, now]], id);
+  expect(sentencesOf(failures).join()).toMatch(sentence);
+});
