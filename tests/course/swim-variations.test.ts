@@ -97,6 +97,18 @@ function onANewName(statement: string): Edit {
   ];
 }
 
+function afterANewName(statements: string): Edit {
+  return [
+    'member.ts',
+    'this.generation + 1);\n    this.spread(this.myself());',
+    `$& ${statements}`,
+  ];
+}
+
+const NEW_PERIOD = afterANewName(
+  'this.probe = undefined; this.silentProxies = []; this.beginPeriod();',
+);
+
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
   ['a failed probe costs a point for each silent proxy and no other', 'E2 E7', MEMBERLIST_HEALTH],
   [
@@ -128,6 +140,17 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Ed
         "if (this.now() === 0) this.setTimer(timer, 1); else if (timer === 'period')",
       ],
     ],
+  ],
+  [
+    'a probe costs no health if its target is confirmed meanwhile',
+    'E2',
+    [['prober.ts', 'this.hasProbed(probe', 'if (this.isMember(nodeOf(probe.member))) $&']],
+  ],
+  ['a new name begins a new period', 'E2', [NEW_PERIOD]],
+  [
+    'a ping announces a new name',
+    'E2',
+    [afterANewName("this.say(this.others()[0], { kind: 'ping', number: this.nextNumber() });")],
   ],
   ['a new name begins with the best health', 'E2', [onANewName('this.health = 0')]],
   ['a new name costs a point of health', 'E2', [onANewName('this.suffer(1)')]],
@@ -498,6 +521,18 @@ test('C6 points to the order of heard and known news if no member was ever suspe
   const advice =
     typeof guide === 'function' ? guide({ kind: 'vacuous', sentence: '', mark, runs: 800 }) : guide;
   expect(advice).toMatch(/No member has output the state 'suspect'.*not the other way round/);
+});
+
+test('A7 accepts a member that drops an unanswered probe when it takes a new name', async () => {
+  const [result] = await runTests({
+    tests: tests.filter(({ id }) => id === 'A7'),
+    subject: await editedReference('swim', [NEW_PERIOD]),
+    seed: 50,
+    runs: 20,
+    twice: false,
+  });
+  expect(result?.failure?.violation.sentence).toBeUndefined();
+  expect(result?.status).toBe('passed');
 });
 
 test('B4 passes the reference when nobody probes the crashed member for five periods', async () => {

@@ -1,7 +1,8 @@
-import { clusterProperty, labTest, type LabTest } from '@netsplit/harness';
+import { clusterProperty, explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { MOST_UPDATES, PERIOD_MS, spreadRounds } from '../given.ts';
 import { badWeather } from './bad-weather.ts';
+import { unreadNews } from './causes/unread-news.ts';
 import { allCrashesAreKnown, group, isReport, JUST_BEFORE_MS, names } from './group.ts';
 import { periods, reportsOf, toldWithinMs, type Group, type Report } from './group.ts';
 import {
@@ -215,8 +216,10 @@ const newsSpreadsLikeAnInfection = labTest<Swim>({
       })),
     });
     const healthy = THOUSAND - CRASHED;
-    const heard = (): number => cluster.outputs('believes').length;
-    while (cluster.nowMs < periods(CURVE_PERIODS + 8) && heard() < healthy * CRASHED) {
+    // A member may report one crash twice: as a suspicion, and as a confirmation.
+    const isKnown = (victim: string): boolean =>
+      new Set(reportsOf(cluster, victim).map(({ node }) => node)).size >= healthy;
+    while (cluster.nowMs < periods(CURVE_PERIODS + 8) && !victims.every(isKnown)) {
       await cluster.runFor(PERIOD_MS);
     }
     const curves = victims.map((node) => curveOf(cluster, node, CURVE_PERIODS));
@@ -270,6 +273,6 @@ export const partB: readonly LabTest[] = [
   aMessageIsBounded,
   newsIsRetired,
   loadIsConstant,
-  newsSpreadsLikeAnInfection,
+  explainedTest(newsSpreadsLikeAnInfection, unreadNews),
   newsSurvivesTheNetwork,
 ];

@@ -3,7 +3,7 @@
 import { type Act, invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
-import { nodeOf, PERIOD_MS } from '../../given.ts';
+import { nodeOf, PERIOD_MS, type MemberId } from '../../given.ts';
 import { isBad } from '../group.ts';
 
 interface OpenProbe {
@@ -18,6 +18,7 @@ interface OpenProbe {
 }
 
 interface Prober {
+  name: MemberId;
   /** The last event that was not a message. A ping sent in it is the member's own probe. */
   ownEvent: number;
   /** Probes that still have to be acked or reported. A new belief about the target ends that, too. */
@@ -29,11 +30,11 @@ interface Prober {
 }
 
 const KEEP_THE_PROBE =
-  'Keep the probe until its own ack comes or the period is over, and then judge it. An ack or news about another member does not end it.';
+  'Keep the probe until its own ack comes or the period is over, and then judge it. An ack or news about another member does not end it. As a proxy, ping once, when the ping-req arrives: a ping from a timer counts as your own probe.';
 
 /**
  * The counterpart of `noReportWithoutAReason`. If a member's belief about its target changes during the probe, the member
- * may report the failed probe or not: both are correct.
+ * may report the failed probe or not: both are correct. So may a member that takes a new name (part D).
  */
 export const everyProbeIsJudged = invariant<Swim>(
   'a member whose probe was not acked is reported when the period is over',
@@ -58,13 +59,23 @@ export const everyProbeIsJudged = invariant<Swim>(
       }
       if (act.kind === 'crashed') probers.delete(node);
       if (act.kind === 'started') {
-        probers.set(node, { ownEvent: event, open: [], reported: new Set(), beganMs: new Map() });
+        probers.set(node, {
+          name: node,
+          ownEvent: event,
+          open: [],
+          reported: new Set(),
+          beganMs: new Map(),
+        });
       }
       const prober = probers.get(node);
       if (prober === undefined) return;
       if (act.kind === 'timer') prober.ownEvent = event;
       if (act.kind === 'output') {
         const other = nodeOf(act.data.member);
+        if (other === node && act.data.member !== prober.name) {
+          prober.name = act.data.member;
+          prober.open = [];
+        }
         prober.open = prober.open.filter(({ to }) => to !== other);
         if (event !== prober.ownEvent) for (const probe of prober.open) probe.news ??= act;
         if (isBad(act.data.state)) prober.reported.add(other);

@@ -40,6 +40,8 @@ interface Probe {
   readonly sinceMs: number;
   /** `by another life` of the target: the member may count that as an answer or not. */
   answered: 'no' | 'by another life' | 'yes';
+  /** The member learned in this period that its target is out of the group. It may then drop the probe. */
+  isNeedless: boolean;
   /** The proxies that have sent neither ack nor nack. */
   readonly silent: Set<NodeId>;
   asked: number;
@@ -70,6 +72,8 @@ interface Patient {
   readonly names: Map<NodeId, MemberId>;
   /** The last event that was not a message. A ping sent in it is the member's own probe. */
   ownEvent: number;
+  /** The last message, the member's name before it, and the target that the message still asks it to ping. */
+  heard?: { readonly event: number; readonly name: MemberId; errand: NodeId | undefined };
 }
 
 const COUNT_THE_HEALTH =
@@ -92,15 +96,19 @@ export const paceFollowsHealth = invariant<Swim>(
       if (patient === undefined) return;
       if (act.kind === 'timer') patient.ownEvent = event;
       if (act.kind === 'output') hear(patient, node, act.data);
-      if (act.kind === 'delivered') answer(patient.probe, act);
+      if (act.kind === 'delivered') {
+        answer(patient.probe, act);
+        const errand = act.message.kind === 'ping-req' ? act.message.target : undefined;
+        patient.heard = { event, name: patient.names.get(node) ?? node, errand };
+      }
       if (act.kind !== 'sent') return;
       const { message } = act;
       if (message.kind === 'ping-req' && message.target === patient.probe?.to) {
         ask(patient, act, message.number, report);
       }
-      if (message.kind === 'ping' && event === patient.ownEvent && !patient.failed.has(act.to)) {
-        ping(patient, act, message.number, report);
-      }
+      if (message.kind !== 'ping' || patient.failed.has(act.to)) return;
+      if (event === patient.ownEvent) ping(patient, act, message.number, report);
+      else if (mayBeginAPeriod(patient, act)) patients.delete(node);
     };
   },
   { advice: `${COUNT_THE_HEALTH} Then set the timer to PERIOD_MS times (health + 1).` },
@@ -154,6 +162,7 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
   }
   const fresh = {
     answered: 'no',
+    isNeedless: false,
     silent: new Set<NodeId>(),
     asked: 0,
     refuted: 0,
@@ -161,6 +170,17 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
   } as const;
   const member = patient.names.get(to) ?? to;
   patient.probe = { numbers: new Set([number]), to, member, sinceMs: atMs, answers: [], ...fresh };
+}
+
+/**
+ * A member that takes a new name may begin a period at once, or only announce the name. Both pings look the same, so its pace is
+ * not judged after one. A ping for another member is neither.
+ */
+function mayBeginAPeriod({ heard }: Patient, { event, to, message }: SentAct<Swim>): boolean {
+  if (heard?.event !== event || heard.name === message.from) return false;
+  if (heard.errand !== to) return true;
+  heard.errand = undefined;
+  return false;
 }
 
 /** The next probe may have the same target. It has a new number, and comes after a multiple of PERIOD_MS. */
@@ -178,6 +198,9 @@ function hear(
   const other = nodeOf(member);
   const isNewName = member !== (patient.names.get(other) ?? other);
   patient.names.set(other, member);
+  if (other === patient.probe?.to && (isNewName || state === 'confirmed' || state === 'left')) {
+    patient.probe.isNeedless = true;
+  }
   if (other === node) {
     const isRefutation = state === 'alive' && incarnation > FIRST_INCARNATION;
     if (isRefutation && patient.probe !== undefined) patient.probe.refuted += 1;
@@ -208,6 +231,7 @@ function healthBy(rules: readonly Rule[], last: Period | undefined): Health {
   const within = (value: number): number => Math.min(Math.max(value, 0), WORST_HEALTH);
   // At either end of the scale it matters whether an ack or a refutation counts first.
   const values = [
+    ...(probe.isNeedless ? [health + refuted] : []),
     ...(answered === 'yes' ? [] : failures.map((points) => health + refuted + points)),
     ...(answered === 'no'
       ? []
