@@ -13,6 +13,25 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edit: Edit])[] = [
     'C7',
     ['broadcaster.ts', TURN, `${TURN} this.untold = new Set(this.neighbours);`],
   ],
+  [
+    'a node asks its neighbours for their texts at its start',
+    'C2 C8 C16',
+    [
+      'broadcaster.ts',
+      'this.eager = new Set(this.neighbours);',
+      "$& for (const to of this.neighbours) this.send(to, { kind: 'graft', digest: {} });",
+    ],
+  ],
+  [
+    'the first contact begins at the start',
+    'B2',
+    ['replica.ts', "this.setTimer('cycle', untilNextCycle(this.now()));", 'this.onTimer();'],
+  ],
+  [
+    'the first round begins at the start',
+    'D1',
+    ['aggregator.ts', "this.setTimer('round', untilNextCycle(this.now()));", 'this.onTimer();'],
+  ],
   ['a batch waits for 40 ms', 'C8', ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 40']],
   [
     'a transfer of a later epoch is added only when it comes again',

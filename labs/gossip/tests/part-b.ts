@@ -110,14 +110,17 @@ const eachDirection = labTest<AntiEntropy>({
       // Only s1 begins contacts: what s2 begins does not arrive.
       cluster.inject({ kind: 'rule', atMs: 0, from: 's2', message: 'compare', verdict: 'drop' });
       resolveBy(cluster, direction);
+      // A site may begin a contact at its start, before it knows the direction. That contact must find nothing.
+      await cluster.runFor(cycles(0.5));
+      const { nowMs } = cluster;
       cluster.request('s1', write('mine', 'of s1'));
-      cluster.request('s1', write('both', 'newer'), { atMs: 2 });
-      cluster.request('s2', write('both', 'older'), { atMs: 1 });
-      cluster.request('s2', write('yours', 'of s2'), { atMs: 1 });
+      cluster.request('s1', write('both', 'newer'), { atMs: nowMs + 2 });
+      cluster.request('s2', write('both', 'older'), { atMs: nowMs + 1 });
+      cluster.request('s2', write('yours', 'of s2'), { atMs: nowMs + 1 });
       // Both sites write at the same moment. The stamp with the greater site name wins, at both.
-      cluster.request('s1', write('at once', 'of s1'), { atMs: 3 });
-      cluster.request('s2', write('at once', 'of s2'), { atMs: 3 });
-      await cluster.runFor(cycles(3));
+      cluster.request('s1', write('at once', 'of s1'), { atMs: nowMs + 3 });
+      cluster.request('s2', write('at once', 'of s2'), { atMs: nowMs + 3 });
+      await cluster.runFor(cycles(2.5));
       const ignored = cluster.operations.find(
         ({ request, answered }) => request.kind === 'resolve' && !answered,
       );

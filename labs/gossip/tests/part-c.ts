@@ -14,6 +14,7 @@ import {
 import type { Group } from './broadcasts.ts';
 import { deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered } from './broadcasts.ts';
 import { whyLate, whyMissing } from './causes/missing-text.ts';
+import { FIRST_TEXT_AT_MS } from './part-c/first-text.ts';
 
 // Part C: broadcast under a budget.
 
@@ -208,6 +209,7 @@ async function settled(
   { role, seed, from }: { role: string; seed: number; from: NodeId },
 ): Promise<Group> {
   const cluster = nodes(subject, NODES, { role, seed });
+  await cluster.runFor(FIRST_TEXT_AT_MS);
   broadcast(cluster, from, 'the first');
   await cluster.runUntil(() => reached(cluster, 'the first').length === NODES, {
     withinMs: SETTLED_MS,

@@ -28,7 +28,7 @@ export const laterTrees: readonly LabTest[] = [
     title: 'after half of the nodes have restarted, a text keeps to the budget of messages again',
     reading: { work: 'leitao-2007', section: 'Gossip and Tree Construction' },
     guide:
-      'A node that comes back takes all its links for links of the tree, and a graft adds a link, too. So prune whenever a known text arrives, not only while the first tree grows. Prune at both ends: leave the link out yourself, and tell the sender.',
+      'A node that comes back takes all its links for links of the tree, and a graft adds a link, too. So prune whenever a known text arrives, not only while the first tree grows. Prune at both ends: leave the link out yourself, and tell the sender, even if you have told it before.',
     run: async (subject, { seed }) => {
       const cluster = nodes(subject, NODES, { seed });
       await spread(cluster, 'the first');

@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, nodes, reached } from '../broadcasts.ts';
+import { FIRST_TEXT_AT_MS } from './first-text.ts';
 
 /** No node of nine is more than two links from b1. The tree of C8 has ways of four. */
 const GROUP = 9;
@@ -21,6 +22,7 @@ export const steadyStream = labTest<TreeBroadcast>({
     'Set the timer of a batch only for the first text that waits: setTimer replaces a pending timer, so a steady stream would put it off for ever. When the timer fires, send the batch and empty it, so that the next text sets the timer again.',
   run: async (subject, { seed }) => {
     const cluster = nodes(subject, GROUP, { seed, role: 'thrifty' });
+    await cluster.runFor(FIRST_TEXT_AT_MS);
     const first = broadcast(cluster, 'b1', 'the first');
     await cluster.runFor(SETTLED_MS);
     cluster.expect(
