@@ -65,6 +65,44 @@ const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])
       }`,
     ],
   ],
+  [
+    'a phone that stops its rounds when it has retired',
+    'D11',
+    ['handoff-counter.ts', 'this.retiring = undefined;', "$& this.cancelTimer('gossip');"],
+  ],
+  [
+    'a buffer of two deltas, and acknowledgements that wait for a slow round',
+    'C10',
+    ...slowRounds('deltas.ts'),
+    ['deltas.ts', 'this.buffer.push(delta);', 'this.buffer = [...this.buffer, delta].slice(-2);'],
+    ['deltas.ts', 'override onStart', 'due = []; $&'],
+    [
+      'deltas.ts',
+      "this.send(from, { kind: 'Ack', sequence: message.sequence });",
+      'this.due.push([from, message.sequence]);',
+    ],
+    [
+      'deltas.ts',
+      'onTimer(): void {',
+      "$& for (const [to, sequence] of this.due.splice(0)) this.send(to, { kind: 'Ack', sequence });",
+    ],
+  ],
+  [
+    'null as the delta of a remove without an effect',
+    'C1',
+    [
+      'deltas.ts',
+      'delta = setDelta;',
+      `delta = (store, update, writer) =>
+        update.kind === 'add' || itemsOf(store).includes(update.element) ? setDelta(store, update, writer) : null;`,
+    ],
+    [
+      'deltas.ts',
+      'join<string>',
+      '(one, other) => join(one ?? emptyStore(), other ?? emptyStore())',
+    ],
+    ['deltas.ts', 'value = itemsOf', 'value = (store) => itemsOf(store ?? emptyStore())'],
+  ],
 ];
 
 it.for(DESIGNS)('crdts accepts %s in %s', { timeout: 120_000 }, async ([, ids, ...edits]) => {

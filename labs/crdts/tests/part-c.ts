@@ -34,11 +34,11 @@ const deltasInAnyOrder = functionProperty<Crdts, { steps: Step[]; early: number[
     let group = history.after(0);
     for (const [index, step] of order.entries()) {
       const { delta, seen } = history.after(step);
-      const state = functions.need(
-        delta,
+      functions.expect(
+        delta !== undefined,
         'deltaSet returned no delta: its class needs the method delta, and no method update',
       );
-      const next = { state, seen: new Set([...seen].slice(-1)) };
+      const next = { state: delta, seen: new Set([...seen].slice(-1)) };
       group = index % 2 === 0 ? history.merge(group, next) : history.merge(next, group);
       const name = `the merge of the deltas that made the states ${order.slice(0, index + 1).join(', ')}`;
       const made = [...group.seen];

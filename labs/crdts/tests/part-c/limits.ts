@@ -38,10 +38,11 @@ async function expectSmallMessages(cluster: Replicas, advice: string): Promise<v
   }
 }
 
-/** The handout allows a buffer of one delta. Its replica sends the whole state after two quick updates. */
-async function buffersTwoDeltas(cluster: Replicas): Promise<boolean> {
+/** The handout allows a small buffer. Its replica sends the whole state after six quick updates. */
+async function buffersSixDeltas(cluster: Replicas): Promise<boolean> {
   const since = cluster.eventCount;
-  for (const element of ['jam', 'rice']) await ask(cluster, 'd1', add(element));
+  for (const element of ['jam', 'rice', 'oil', 'salt', 'eggs', 'figs'])
+    await ask(cluster, 'd1', add(element));
   await cluster.runFor(1000);
   return cluster
     .sent()
@@ -50,7 +51,7 @@ async function buffersTwoDeltas(cluster: Replicas): Promise<boolean> {
 
 /** Each acknowledgement arrives after the next update. The long element outweighs the short deltas that are under way. */
 async function expectOvertakenAcknowledgementToCount(cluster: Replicas): Promise<void> {
-  // The updates are so slow that a buffer of two deltas has all unacknowledged ones.
+  // The updates are so slow that a buffer of six deltas has all unacknowledged ones, even if acknowledgements wait for a slow round.
   const [everyMs, quietMs, length] = [400, 800, 5 * SMALL];
   cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: everyMs + 20 });
   await ask(cluster, 'd1', add('item'.padEnd(length, '.')));
@@ -162,7 +163,7 @@ export const limitsOfDeltas: readonly LabTest[] = [
         'The first messages of d2 have just arrived. An old acknowledgement must not replace a newer one: keep the maximum.',
       );
 
-      if (!(await buffersTwoDeltas(late))) return;
+      if (!(await buffersSixDeltas(late))) return;
       await expectOvertakenAcknowledgementToCount(replicas(subject, { delta: 2 }, setRules));
     },
   }),

@@ -3,17 +3,11 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
-import {
-  CHAIN,
-  expectHandedOff,
-  expectRetired,
-  invariants,
-  runToMessage,
-} from '../handoff-rules.ts';
+import { CHAIN, expectHandedOff, invariants, runToMessage } from '../handoff-rules.ts';
 import { HANDOFF } from '../readings.ts';
 import { ask, cut, replicas, type Replicas } from '../replicas.ts';
 import { count } from '../specifications.ts';
-import { expectCountToStay } from './retirement.ts';
+import { expectSafeAfterOutage } from './retirement.ts';
 
 const LATE_MS = 1500;
 
@@ -22,11 +16,7 @@ async function expectSafeAnswer(cluster: Replicas, forMs: number, advice: string
   for (const gateway of cluster.nodesOf('gateway')) cluster.cutOneWay('p1', gateway);
   const retirement = cluster.request('p1', { kind: 'retire' });
   await cluster.runFor(forMs);
-  const isEarly = retirement.answered;
-  if (isEarly) cluster.crash('p1');
-  cluster.heal();
-  await expectRetired(cluster, [retirement]);
-  await expectCountToStay(cluster, retirement, isEarly ? advice : undefined);
+  await expectSafeAfterOutage(cluster, retirement, advice);
 }
 
 async function stayOffline(cluster: Replicas): Promise<void> {

@@ -26,6 +26,19 @@ export async function expectCountToStay(
   });
 }
 
+/** Heals the network, and expects the answer of p1 and its count. `ifEarly` is the advice if p1 has answered before. */
+export async function expectSafeAfterOutage(
+  cluster: Replicas,
+  retirement: Operation<Crdts>,
+  ifEarly: string,
+): Promise<void> {
+  const isEarly = retirement.answered;
+  if (isEarly && cluster.isUp('p1')) cluster.crash('p1');
+  cluster.heal();
+  await expectRetired(cluster, [retirement]);
+  await expectCountToStay(cluster, retirement, isEarly ? ifEarly : undefined);
+}
+
 /** A phone may leave its token to the cache of the other gateway, if that cache survives a crash. */
 export async function expectSafeWithOtherGateway(subject: Subject<Crdts>): Promise<void> {
   for (const [away, other] of [
@@ -39,17 +52,12 @@ export async function expectSafeWithOtherGateway(subject: Subject<Crdts>): Promi
       cluster.partition([away], ['p1', other, 'h1']);
       const retirement = cluster.request('p1', { kind: 'retire' });
       await runToMessage(cluster, 'p1', 10, () => retirement.answered);
-      const isEarly = retirement.answered;
-      if (isEarly) cluster.crash('p1');
+      if (retirement.answered) cluster.crash('p1');
       await reboot(cluster, other);
-      cluster.heal();
-      await expectRetired(cluster, [retirement]);
-      await expectCountToStay(
+      await expectSafeAfterOutage(
         cluster,
         retirement,
-        isEarly
-          ? `p1 answered while ${away} was away, and then ${other} restarted. Answer retire when the phone holds no count and no token. Only a state of its destination ends a token. A cached copy is safe only on a disk.`
-          : undefined,
+        `p1 answered while ${away} was away, and then ${other} restarted. Answer retire when the phone holds no count and no token. Only a state of its destination ends a token. A cached copy is safe only on a disk.`,
       );
     }
   }

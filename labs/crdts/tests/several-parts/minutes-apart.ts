@@ -3,9 +3,9 @@
 import { labTest, type Subject, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
-import { CHAIN, expectRetired, invariants, runToMessage } from '../handoff-rules.ts';
+import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
 import { labelOf } from '../labels.ts';
-import { expectCountToStay } from '../part-d/retirement.ts';
+import { expectSafeAfterOutage } from '../part-d/retirement.ts';
 import { HANDOFF, LABELS } from '../readings.ts';
 import { ask, cut, type Objection, replicas, type Replicas, settle, shownBy } from '../replicas.ts';
 import { wrongCount } from '../rules.ts';
@@ -42,16 +42,10 @@ async function retireWhileAway(cluster: Replicas, messages: number): Promise<voi
   cluster.partition(['p1'], ['g1', 'h1']);
   const retirement = cluster.request('p1', { kind: 'retire' });
   await outlastPatience(cluster);
-  const isEarly = retirement.answered;
-  if (isEarly) cluster.crash('p1');
-  cluster.heal();
-  await expectRetired(cluster, [retirement]);
-  await expectCountToStay(
+  await expectSafeAfterOutage(
     cluster,
     retirement,
-    isEarly
-      ? 'p1 answered while it was cut off. A phone waits without a time limit, until it holds no count and no token.'
-      : undefined,
+    'p1 answered while it was cut off. A phone waits without a time limit, until it holds no count and no token.',
   );
 }
 
