@@ -131,7 +131,7 @@ export type Response =
       readonly values: readonly string[];
       /** Part G. The values that this node holds for keepers that could not be reached: keeper → values. No list is empty. */
       readonly hints: Readonly<Record<NodeId, readonly string[]>>;
-      /** The members that this node knows of. */
+      /** The members that this node knows of, in any order. */
       readonly members: readonly NodeId[];
     };
 

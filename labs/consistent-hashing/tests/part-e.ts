@@ -3,6 +3,7 @@ import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing, Request } from '../contract.ts';
 import { FOUNDER } from '../given.ts';
+import { keyWithWalk } from './backlog.ts';
 import { expectArrived } from './causes/missing-value.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
 import { expectOutsiderRefuses } from './part-e/refusal.ts';
@@ -148,10 +149,13 @@ const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
     const store = await storeOf(subject, { nodes: 3, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);
     await answered(store, store.request('n3', { kind: 'leave' }));
+    const doneIn = store.responses().at(-1)?.event ?? Infinity;
     for (const key of KEYS) {
       const { values } = await kept(store, 'n3', key);
+      // A message that arrives between the answer and the look may hand the key back.
+      const later = store.delivered(({ node, event }) => node === 'n3' && event > doneIn);
       store.expect(
-        values.length === 0,
+        values.length === 0 || later.length > 0,
         `n3 said that it is done with leaving, and still keeps ${key}`,
       );
     }
@@ -170,8 +174,25 @@ const whoLeavesGivesItsKeysAway = labTest<ConsistentHashing>({
     await expectOutsiderRefuses(store, put(store, 'n3', 'k1', 'v-k1'), 'has left');
     await expectOutsiderRefuses(store, store.request('n3', { kind: 'leave' }), 'has left');
     await writeToAMemberThatLeft(subject);
+    await leaveWhileAnOwnerIsAway(subject);
   },
 });
+
+/** n1 confirms some keys of n3, and n2 cannot confirm the others. */
+async function leaveWhileAnOwnerIsAway(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 1 });
+  const keys = [keyWithWalk(['n3', 'n1', 'n2']), keyWithWalk(['n3', 'n2', 'n1'])] as const;
+  for (const key of keys) await stored(store, 'n3', key, `v-${key}`);
+  store.partition(['n1', 'n3'], ['n2']);
+  const leave = store.request('n3', { kind: 'leave' });
+  await store.runFor(1000);
+  store.expect(
+    leave.response?.kind !== 'done',
+    `n3 said that it is done with leaving, although it could not reach n2, the new owner of ${keys[1]}`,
+    leave,
+    'A member that is done is switched off. Answer a leave only when the new owner of each key has confirmed it.',
+  );
+}
 
 /** n2 has not heard that n3 left, and sends it a write. If n3 confirms the write, it has to hand it on. */
 async function writeToAMemberThatLeft(subject: Subject<ConsistentHashing>): Promise<void> {

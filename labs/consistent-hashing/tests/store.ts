@@ -52,7 +52,7 @@ export async function joinAll(
     // The answer to a look lists the members, whatever the key is.
     const views = names.map((name) => store.request(name, { kind: 'look', key: '' }));
     await answered(store, ...views);
-    if (views.every(({ response }) => String(membersIn(response)) === String(names))) return;
+    if (views.every(({ response }) => isSameSet(membersIn(response), names))) return;
     await store.runFor(100);
   }
   const [some] = names;
@@ -61,6 +61,10 @@ export async function joinAll(
     `5 seconds after ${names.join(', ')} have joined, not all of them know all the others: look at ${some}, for instance. ` +
       'Does a join call this.setMember(true)? Do an onMessage or onTimer of yours keep the ready-made gossip from running?',
   );
+}
+
+function isSameSet(some: readonly string[], others: readonly string[]): boolean {
+  return some.every((one) => others.includes(one)) && others.every((one) => some.includes(one));
 }
 
 function membersIn(response: Response | undefined): readonly NodeId[] {
@@ -204,7 +208,7 @@ export function firstKeyOf(owner: NodeId, members: readonly NodeId[]): string {
 }
 
 /** A problem, with the look that shows it. */
-interface Seen {
+export interface Seen {
   readonly sentence: string;
   readonly look?: Asked;
   /** A value that the node of the look should have handed over. */
@@ -277,7 +281,7 @@ export async function misplaced(
     const { values: has, hints } = keptBy(store, operation);
     const keepers = keepersOf(members, copies, key);
     const should = keepers.includes(node) ? (values.get(key) ?? []) : [];
-    if (String([...new Set(has)]) !== String([...new Set(should)].sort())) {
+    if (!isSameSet(has, should)) {
       const sentence = `${key} belongs to ${keepers.join(', ')}, and ${node} keeps ${listed(has)} of it instead of ${listed(should)}`;
       const everywhere = looks
         .filter((look) => look.key === key)
@@ -319,7 +323,7 @@ export async function oneRing(store: Store): Promise<readonly NodeId[]> {
     for (const node of store.nodes) views.push([node, (await kept(store, node, '')).members]);
     members = views.flatMap(([node, view]) => (view.includes(node) ? [node] : []));
     for (const [node, view] of views) {
-      if (!members.includes(node) || String(view) === String(members)) continue;
+      if (!members.includes(node) || isSameSet(view, members)) continue;
       return `there are two rings: ${members.join(', ')} are members by their own word, and ${node} knows ${view.join(' and ') || 'nothing'}`;
     }
     return undefined;
@@ -342,7 +346,7 @@ export async function expectFound(
     const should = values.get(request.key) ?? [];
     const has = [...new Set(foundBy(store, operation).values)];
     store.expect(
-      String(has) === String(should),
+      isSameSet(has, should),
       `${listed(should)} was written under ${request.key} and acknowledged, and a read at ${node} found ${listed(has)}`,
     );
   }

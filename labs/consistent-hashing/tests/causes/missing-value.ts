@@ -2,7 +2,8 @@
 
 import type { NodeId } from '@netsplit/simulator';
 import { STAND_INS } from '../five.ts';
-import { EVENTUALLY_MS, eventually, keepersOf, listed, misplaced, type Store } from '../store.ts';
+import { listed, type Store } from '../store.ts';
+import { expectKeptOrExplain } from './wrong-look.ts';
 
 type StoreAct = Store['acts'][number];
 
@@ -43,17 +44,11 @@ export async function expectArrived(
   values: ReadonlyMap<string, readonly string[]>,
   ifNotArrived: string,
 ): Promise<void> {
-  const untilMs = store.nowMs + EVENTUALLY_MS;
-  await eventually(store, async () => {
-    const seen = await misplaced(store, members, copies, values);
-    if (seen?.look === undefined || store.nowMs < untilMs) return seen;
-    const { node, request, response } = seen.look;
-    if (request.kind !== 'look' || response?.kind !== 'kept') return seen;
-    const { key } = request;
-    const isKeeper = keepersOf(members, copies, key).includes(node);
-    const value = values.get(key)?.find((one) => isKeeper && !response.values.includes(one));
-    if (value === undefined) return { ...seen, advice: adviceOnSurplus(isKeeper, response.hints) };
-    const lack = `${node} is a keeper of ${key}, and has ${listed(response.values)} under it`;
+  await expectKeptOrExplain(store, members, copies, values, (seen, look) => {
+    const { node, key, isKeeper } = look;
+    const value = values.get(key)?.find((one) => isKeeper && !look.values.includes(one));
+    if (value === undefined) return { ...seen, advice: adviceOnSurplus(isKeeper, look.hints) };
+    const lack = `${node} is a keeper of ${key}, and has ${listed(look.values)} under it`;
     const arrival = arrivalOf(store, value, [node]);
     if (arrival === undefined) {
       const sentence = `${whyNotArrived(store, value, node)}. ${lack}`;

@@ -5,18 +5,8 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Put } from '../../contract.ts';
 import type { Version } from '../../given.ts';
 import { COPIES, KEEPERS } from '../five.ts';
-import {
-  type Asked,
-  eventually,
-  EVENTUALLY_MS,
-  type Found,
-  found,
-  keepersOf,
-  kept,
-  listed,
-  misplaced,
-  type Store,
-} from '../store.ts';
+import { type Asked, type Found, found, kept, listed, type Store } from '../store.ts';
+import { expectKeptOrExplain } from './wrong-look.ts';
 
 type StoreAct = Store['acts'][number];
 
@@ -66,15 +56,10 @@ export async function expectVersionsKept(
   copies: number,
   values: ReadonlyMap<string, readonly string[]>,
 ): Promise<void> {
-  const untilMs = store.nowMs + EVENTUALLY_MS;
-  await eventually(store, async () => {
-    const seen = await misplaced(store, members, copies, values);
-    if (seen?.look === undefined || store.nowMs < untilMs) return seen;
-    const { node, request, response } = seen.look;
-    if (request.kind !== 'look' || response?.kind !== 'kept') return seen;
-    const { key } = request;
-    if (!keepersOf(members, copies, key).includes(node)) return seen;
-    const mismatch = { key, has: response.values, should: values.get(key) ?? [] };
+  await expectKeptOrExplain(store, members, copies, values, (seen, look) => {
+    const { node, key, isKeeper } = look;
+    if (!isKeeper) return seen;
+    const mismatch = { key, has: look.values, should: values.get(key) ?? [] };
     const cause = wrongVersion(store, mismatch) ?? wrongCopy(store, node, mismatch);
     if (cause)
       store.expect(
