@@ -38,3 +38,65 @@ test('C5 accepts a client that waits a second and a server that drops early requ
   const results = await runTests({ tests, subject, seed: 10, twice: false });
   expect(sentencesOf(results.flatMap(({ failure }) => failure ?? []))).toEqual([]);
 });
+
+const RESPOND = 'this.respond(waiting.id, reply.response);';
+const RETRY = 'this.ask(Number(timer));';
+
+/** Only messages of their own confirm answers, and the server replies to each. */
+const confirming = (afterAnswer: string, afterSending: string): readonly Edit[] => [
+  ['index.ts', 'this.forget(session, ask.answeredBelow);', ''],
+  [
+    'index.ts',
+    "if (ask.kind !== 'ask') return;",
+    "if (ask.kind === 'got') { this.forget(this.sessionOf(client), ask.below); return this.send(client, ask); }",
+  ],
+  [
+    'index.ts',
+    "if (reply.kind !== 'reply')",
+    "if (reply.below === this.answeredBelow()) this.cancelTimer('again'); $&",
+  ],
+  ['index.ts', RESPOND, `$& ${afterAnswer}`],
+  [
+    'index.ts',
+    RETRY,
+    `if (Number(timer) > 0) return $& this.send(SERVER, { kind: 'got', below: this.answeredBelow() }); ${afterSending}`,
+  ],
+];
+
+test.each([
+  [
+    'on a timer',
+    "if (!this.owes) this.setTimer('got', 60); this.owes = true;",
+    'this.owes = false;',
+  ],
+  ['until the server replies', "this.onTimer('got');", "this.setTimer('again', 50);"],
+])(
+  'a client may confirm its answers %s',
+  async (_how, afterAnswer, afterSending) => {
+    const edits = confirming(afterAnswer, afterSending);
+    expect(sentencesOf(await failuresWith('first-contact', edits, 'A4 A6 B7 B9 C5'))).toEqual([]);
+  },
+  60_000,
+);
+
+test.each<[string, Edit[], string]>([
+  ['just before the answer', [['index.ts', '2.5 * ROUND_TRIP_MS', '20']], 'asked again at 20 ms'],
+  [
+    'after the answer',
+    [
+      ['index.ts', 'this.cancelTimer(String(reply.number));', 'this.last = waiting.request;'],
+      [
+        'index.ts',
+        RETRY,
+        "$& if (this.last) this.send(SERVER, { kind: 'ask', number: Number(timer), request: this.last });",
+      ],
+    ],
+    'as long as the request',
+  ],
+])(
+  'A4 does not take one retry %s for a confirmation',
+  async (_when, edits, words) => {
+    expect(sentencesOf(await failuresWith('first-contact', edits, 'A4')).join()).toContain(words);
+  },
+  60_000,
+);

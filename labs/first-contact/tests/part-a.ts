@@ -183,12 +183,12 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
     await answered(cluster, 'all ten requests are answered', ...operations);
     const answeredAtMs = cluster.nowMs;
     await cluster.runFor(5000);
-    // A protocol may confirm each answer with a separate message, so clients may send two messages for each request.
+    // A client may confirm each answer with a separate message, at once or on a timer, and the server may reply to that.
     const fromServer = cluster.sent(({ node }) => node === SERVER);
     const fromClients = cluster.sent(({ node }) => node !== SERVER);
     const late = fromClients.filter(({ atMs }) => atMs > answeredAtMs + ROUND_TRIP_MS);
     cluster.expect(
-      late.length === 0,
+      late.every(({ atMs }) => atMs <= answeredAtMs + LONGEST_PAUSE_MS),
       `the clients sent ${late.length} more messages in the 5 seconds after all requests were answered: ` +
         'an answer ends the retries of its request',
       late[0],
@@ -201,14 +201,29 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       early,
     );
     cluster.expect(
-      fromServer.length <= operations.length,
-      `${SERVER} sent ${fromServer.length} messages for ${operations.length} requests that each reached it once`,
-      fromServer[operations.length],
+      fromServer.length <= fromClients.length,
+      `${SERVER} sent ${fromServer.length} messages, and the clients sent it only ${fromClients.length}`,
+      fromServer[fromClients.length],
+      'Let the server send one reply for each message that it gets, to the sender of that message.',
     );
+    await expectNoEarlyRetry(subject);
     await expectSecondReplyIgnored(subject);
     await expectRequestsForgotten(subject);
   },
 });
+
+/** Before the first reply, a client has nothing to confirm. So its second message is a retry. */
+async function expectNoEarlyRetry(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { network: { delayMs: ROUND_TRIP_MS / 2 } });
+  await ask(cluster, 'c1', { kind: 'echo', text: 'hello' });
+  const [reply] = cluster.delivered(({ node }) => node === 'c1');
+  const [, retry] = cluster.sent(({ node, event }) => node === 'c1' && event < (reply?.event ?? 0));
+  cluster.expect(
+    retry === undefined,
+    `c1 asked again at ${retry?.atMs} ms, though nothing was lost: a reply may take ${ROUND_TRIP_MS} ms`,
+    retry,
+  );
+}
 
 /** Fails a client that throws or responds again when a reply comes for a request that is answered. The simulator reports both. */
 async function expectSecondReplyIgnored(subject: Subject<FirstContact>): Promise<void> {
@@ -219,7 +234,7 @@ async function expectSecondReplyIgnored(subject: Subject<FirstContact>): Promise
   await cluster.runFor(lateMs);
 }
 
-/** Fails a client that keeps each answered request. The texts are long, so that a client may keep numbers and ids. */
+/** Fails a client that keeps or repeats answered requests. The texts are long, so that a client may keep and send numbers and ids. */
 async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<void> {
   const echoes = 20;
   const textLength = 200;
@@ -227,8 +242,18 @@ async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<
   const sizes: number[] = [];
   for (let made = 0; made <= echoes; made++) {
     await ask(cluster, 'c1', { kind: 'echo', text: `text ${made}`.padEnd(textLength, '.') });
+    const quietFromMs = cluster.nowMs + ROUND_TRIP_MS / 2;
     // A client may clear up when its timer fires.
     await cluster.runFor(LONGEST_PAUSE_MS);
+    const [copy] = cluster.sent(
+      ({ node, atMs, message }) =>
+        node === 'c1' && atMs > quietFromMs && sizeOf(message) >= textLength,
+    );
+    cluster.expect(
+      copy === undefined,
+      'c1 had its answer, and later sent a message as long as the request: an answer ends the retries of its request',
+      copy,
+    );
     sizes.push(sizeOf(cluster.inspect('c1')));
   }
   const grownBy = (sizes.at(-1) ?? 0) - (sizes[0] ?? 0);
@@ -355,10 +380,8 @@ const retriesArePatient = invariant<FirstContact>(
       const own = cluster.operations.filter(
         (operation) => operation.node === node && operation.invokedAtMs <= act.atMs,
       );
-      const waits = own.map(
-        ({ invokedAtMs, answeredAtMs = act.atMs }) => (answeredAtMs - invokedAtMs) / ROUND_TRIP_MS,
-      );
-      // For each request: the first message, a retry for each round trip without an answer, and a message that confirms the answer.
+      const waits = own.map(({ invokedAtMs }) => (act.atMs - invokedAtMs) / ROUND_TRIP_MS);
+      // For each request: the first message, a message that confirms the answer, and a retry of either in each round trip.
       const patient = waits.reduce((sum, roundTrips) => sum + 2 + Math.floor(roundTrips), 0);
       if (count <= patient) return;
       report(
@@ -410,10 +433,13 @@ const everyRequestIsAnswered = clusterProperty<FirstContact>({
   },
   check: async (cluster) => {
     await cluster.runFor(5000);
-    const late = cluster.sent(({ atMs }) => atMs > cluster.nowMs - 1000)[0];
+    const recent = () => cluster.sent(({ atMs }) => atMs > cluster.nowMs - 1000)[0];
+    // The network still loses messages, so a confirmation may need many attempts.
+    if (recent() !== undefined) await cluster.runFor(EVENTUALLY_MS / 2);
+    const late = recent();
     cluster.expect(
       late === undefined,
-      `${late?.node} is still sending 4 seconds after every request was answered`,
+      `${late?.node} is still sending half a minute after every request was answered`,
       late,
       'An answer ends the retries of its request: forget the request and cancel its timer when the answer comes.',
     );

@@ -9,6 +9,7 @@ import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting.ts';
+import { furtherLine, lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
@@ -296,7 +297,7 @@ const memoryStaysBounded = labTest<FirstContact>({
       first,
       "Count the answers that the server keeps, of all clients together, and say that number with output('remembers', { answers }).",
     );
-    const over = gauge.find(({ data }) => data.answers > MOST_REMEMBERED);
+    const over = await lastingExcess(cluster, MOST_REMEMBERED, furtherLine);
     cluster.expect(
       over === undefined,
       `${SERVER} remembers ${over?.data.answers} answers, and c1 has only one request open at a time: ` +
@@ -480,7 +481,7 @@ const allIsForgottenInTheEnd = clusterProperty<FirstContact>({
     // The last answer of each client may stay unconfirmed, if only its next request would confirm it.
     const most = 2 * clients.length;
     cluster.expect(
-      (left?.data.answers ?? 0) <= most,
+      (await lastingExcess(cluster, most, furtherLine)) === undefined,
       `${SERVER} still remembers ${left?.data.answers} answers in the end, though its clients ` +
         `(${clients.join(', ')}) have had all of theirs: no more than ${most} can be in doubt`,
       left,

@@ -20,6 +20,7 @@ import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fie
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
 import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
+import { lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED } from './memory.ts';
 import { aClientHadSeveralRequestsOpen, aMessageOvertookAnother } from './needs.ts';
 import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts';
@@ -363,7 +364,7 @@ async function expectCountsForgotten(subject: Subject<FirstContact>): Promise<vo
     await ask(cluster, 'c1', add('apples', round + 1));
     await ask(cluster, 'c1', read('apples'));
   }
-  const over = cluster.outputs('remembers').find(({ data }) => data.answers > MOST_REMEMBERED);
+  const over = await lastingExcess(cluster, MOST_REMEMBERED, () => read('apples'));
   cluster.expect(
     over === undefined,
     `${SERVER} remembers ${over?.data.answers} answers to additions and readings, and c1 has only one request open at a time`,

@@ -5,6 +5,7 @@ import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import { type Exchange, pageOf } from '../exchange.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
+import { adviceOnOddField } from './odd-fields.ts';
 
 /** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines, in which the first reply is lost. */
 export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
@@ -74,6 +75,8 @@ export const neverDeletes: Explainer<FirstContact> = (cluster, { event }) => {
   const over = gauge.find(({ data }) => data.answers > MOST_REMEMBERED);
   if (over === undefined || over.event !== event) return undefined;
   if (gauge.at(-1)?.data.answers !== printed.length) return undefined;
+  // A field that holds NaN or the like is the nearer cause.
+  if (adviceOnOddField(cluster) !== undefined) return undefined;
   const rising = risingFields(cluster, printed[0]?.event, over.event);
   if (rising.length < 2) return undefined;
   return {

@@ -26,7 +26,7 @@ export const aBusyClientConfirms = labTest<FirstContact>({
     const over = cluster.outputs('remembers').find(({ data }) => data.answers > MOST_WHILE_BUSY);
     cluster.expect(
       over === undefined,
-      `${SERVER} remembers ${over?.data.answers} answers, though nothing was lost and c1 never had more than two requests open`,
+      `${SERVER} remembers ${over?.data.answers} answers, though nothing was lost and c1 never had more than two requests open: the limit is ${MOST_WHILE_BUSY}`,
       over,
       'If B7 passes, check whether your code forgets only when the client has no other request open. A busy client never gets there. Let each message carry the smallest open number, and let the server delete all answers below it.',
     );
