@@ -95,6 +95,15 @@ test.each([
     /last ping that m1 heard/,
     /that very ping/,
   ],
+  ['D1', 'register-server.ts', "value: ''", 'value: null', /were \[null/, /holds the empty text/],
+  [
+    'D1',
+    'register-client.ts',
+    'latest.version.number + 1',
+    '1',
+    /write before it reached s1 at #22/,
+    /numbers of the two writes/,
+  ],
   [
     'D1',
     'register-client.ts',

@@ -33,13 +33,12 @@ const oneServerServes = labTest<PrimaryBackup>({
     'The client asks the view service which server is primary, and sends it the command. The primary applies it with perform of given.ts, and answers.',
   run: async (subject) => {
     const cluster = service(subject, { servers: 1, clients: 1, invariants });
-    const results: string[] = [];
-    for (const command of [get('x'), put('x', 'a'), append('x', 'b'), get('x'), get('y')]) {
-      results.push(await done(cluster, 'c1', command));
-    }
+    for (const command of [get('x'), put('x', 'a'), append('x', 'b'), get('x'), get('y')])
+      await done(cluster, 'c1', command);
+    const results = cluster.operations.map(({ response }) => response?.result);
     cluster.expect(
-      results.join() === ',a,ab,ab,',
-      `x was read, set to a, appended b to, and read again, then y was read: the answers were '${results.join("', '")}'`,
+      ['', 'a', 'ab', 'ab', ''].every((due, at) => results[at] === due),
+      `x was read, set to a, appended b to, and read again, then y was read: the answers were ${JSON.stringify(results)}`,
     );
   },
 });

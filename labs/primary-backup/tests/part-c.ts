@@ -32,13 +32,12 @@ const aChainServes = labTest<PrimaryBackup>({
     for (const servers of [1, 3]) {
       const cluster = await chainOf(subject, { servers, clients: 1, invariants });
       const chain = latestChain(cluster);
-      const results: string[] = [];
-      for (const command of [get('x'), put('x', 'a'), append('x', 'b'), get('x'), get('y')]) {
-        results.push(await done(cluster, 'c1', command));
-      }
+      for (const command of [get('x'), put('x', 'a'), append('x', 'b'), get('x'), get('y')])
+        await done(cluster, 'c1', command);
+      const results = cluster.operations.map(({ response }) => response?.result);
       cluster.expect(
-        results.join() === ',a,ab,ab,',
-        `x was read, set to a, appended b to, and read again, then y was read: the answers were '${results.join("', '")}'`,
+        ['', 'a', 'ab', 'ab', ''].every((due, at) => results[at] === due),
+        `x was read, set to a, appended b to, and read again, then y was read: the answers were ${JSON.stringify(results)}`,
       );
       await cluster.runFor(2 * NEXT_CHAIN_WITHIN_MS);
       cluster.expect(

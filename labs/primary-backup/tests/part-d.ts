@@ -62,12 +62,12 @@ const writesAndReads = labTest<PrimaryBackup>({
   run: async (subject) => {
     for (const servers of [1, 3, 5]) {
       const cluster = registers(subject, { servers });
-      const results: string[] = [];
       for (const command of [get('x'), put('x', 'a'), get('x'), put('x', 'b'), get('x'), get('y')])
-        results.push(await done(cluster, 'c1', command));
+        await done(cluster, 'c1', command);
+      const results = cluster.operations.map(({ response }) => response?.result);
       cluster.expect(
-        results.join() === ',a,a,b,b,',
-        `x was read, set to a, read, set to b, and read, then y was read: the answers were '${results.join("', '")}'`,
+        ['', 'a', 'a', 'b', 'b', ''].every((due, at) => results[at] === due),
+        `x was read, set to a, read, set to b, and read, then y was read: the answers were ${JSON.stringify(results)}`,
       );
       await expectValue(cluster, 'c2', 'x', 'b', 'c1 wrote it');
     }

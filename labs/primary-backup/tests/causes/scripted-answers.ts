@@ -35,16 +35,61 @@ export function firstWrongAnswer(cluster: Service, { kind }: Violation): Finding
     const right = perform(store, request);
     if (response?.result !== right) {
       const sentence = `The first wrong answer is that to ${told(request)} at #${answer.event}: '${right}' is due`;
+      if (right === '' && typeof response?.result !== 'string') {
+        const advice =
+          "Respond with { kind: 'done', result }, where the result is always a text. A key that was never written holds the empty text ''.";
+        return { sentence, at: answer, advice };
+      }
       if (!store.has(request.key) && [...store.values()].includes(response?.result ?? '')) {
         const advice = `Nobody has written ${request.key}, and that answer is the value of another key. A server keeps each key apart, and a client keeps no value or answer from one command to the next.`;
         return { sentence, at: answer, advice };
       }
+      const missed = request.kind === 'get' ? missedWrite(cluster, before, answer) : undefined;
+      if (missed !== undefined) return { ...missed, sentence: `${sentence}. ${missed.sentence}` };
       const isOld = before?.node === node && before.response.result === response?.result;
       return { sentence, at: answer, advice: adviceOn(cluster, request.kind === 'get', isOld) };
     }
     before = answer;
   }
   return undefined;
+}
+
+/** Part D. Leads from a read that misses the write before it to the event in which a server should have kept that write. */
+function missedWrite(
+  cluster: Service,
+  write: RespondedAct<PrimaryBackup> | undefined,
+  read: RespondedAct<PrimaryBackup>,
+): Finding | undefined {
+  const writes = cluster.operations.filter(({ request }) => request.kind === 'put');
+  const place = writes.findIndex(({ id }) => id === write?.id);
+  const older = writes[place - 1]?.response?.result ?? '';
+  if (write === undefined || place < 0 || read.response?.result !== older) return undefined;
+  if (cluster.nodesOf('server-with-register').length !== 1) return undefined;
+  const got = cluster
+    .delivered(({ from, event }) => from === write.node && event < write.event)
+    .at(-1);
+  if (got === undefined) return undefined;
+  const sentence = `The last message of the write before it reached ${got.node} at #${got.event}`;
+  if (
+    cluster
+      .outputs('stored')
+      .some(({ event, data }) => event === got.event && data.value === write.response.result)
+  ) {
+    return {
+      sentence: `${sentence}, which said that it stored the value`,
+      at: read,
+      advice: `Check that #${got.event} changes a field of ${got.node}. If so, the read loses the value: the server has to reply with it, and the client has to write back and answer the value with the highest number.`,
+    };
+  }
+  const check =
+    place === 0
+      ? 'Check that a server keeps the value under its key, and that the first write has a higher number than a key that was never written.'
+      : 'The first write worked, so compare the numbers of the two writes. A write takes the highest number that it has heard, plus 1. A server stores and tells the number with the value.';
+  return {
+    sentence,
+    at: got,
+    advice: `${check} If #${got.event} does store the value, check that the read answers what the server replies.`,
+  };
 }
 
 function adviceOn(cluster: Service, isRead: boolean, isOld: boolean): string {
