@@ -11,6 +11,20 @@ const REPLY = 'this.reply(request.signer);';
 
 const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advice: string][] = [
   [
+    'a replica does not count its own checkpoint',
+    'D1',
+    ['replica.ts', 'this.onCheckpoint(checkpoint);', ''],
+    'also refuses a later pre-prepare',
+    'Count your own checkpoint',
+  ],
+  [
+    'a pre-prepare still waits after the water marks have moved',
+    'D1',
+    ['replica.ts', 'this.low !== low || ', ''],
+    'accepts a later pre-prepare',
+    'handle it again',
+  ],
+  [
     'a certificate is judged by the primary of view 0',
     'D5',
     ['proofs.ts', 'signer === prePrepare.signer', 'signer === primaryOf(0, group)'],

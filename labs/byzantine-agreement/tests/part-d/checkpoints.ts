@@ -1,4 +1,4 @@
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { emptyService } from '../../given.ts';
 import { CHECKPOINTS } from '../readings.ts';
@@ -15,6 +15,34 @@ import {
   proposal,
 } from '../script.ts';
 
+/** If s3 does not vote for the number that has waited, a fresh pre-prepare shows whether its water marks have moved. */
+async function expectWindowMoved(backup: Solo): Promise<void> {
+  if (backup.sent({ kind: 'prepare', sequence: 9 }) !== undefined) return;
+  const lastCheckpoint = backup.cluster.delivered(({ node }) => node === 's3').at(-1);
+  await backup.gets(nth(10));
+  const hasMoved = backup.sent({ kind: 'prepare', sequence: 10 }) !== undefined;
+  backup.cluster.expect(
+    false,
+    `s3 sent no prepare for number 9 when s1, s2 and s3 had signed checkpoint 4. It ${hasMoved ? 'accepts' : 'also refuses'} a later pre-prepare for number 10`,
+    lastCheckpoint,
+    hasMoved
+      ? 'The water marks have moved. Keep a pre-prepare that is above the high water mark, and handle it again right after h has moved.'
+      : 'The water marks have not moved. Count your own checkpoint among the 2f + 1, and compare states with digestOf. A forged message, or one with another state, must not block the others. Then set h to the number of the checkpoint.',
+  );
+}
+
+/** A replica may take a state that f + 1 others have signed, and sign it too. Without its signature, 2f messages prove nothing. */
+async function expectNoUnsignedVote(subject: Subject<Pbft>): Promise<void> {
+  const backup = await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's2'), nth(9));
+  const vote = backup.sent({ kind: 'prepare', sequence: 9 });
+  backup.cluster.expect(
+    vote === undefined || backup.sent({ kind: 'checkpoint', signer: 's3' }) !== undefined,
+    's3 sent a prepare for number 9, but that needs the stable checkpoint 4, which only s1 and s2 have signed',
+    vote,
+    'Move the water marks only with 2f + 1 signed checkpoints. Your own counts only if you have signed it, and a replica that is behind has not. Without that proof, the others may ignore your next view-change.',
+  );
+}
+
 const waterMarks = labTest<Pbft>({
   id: 'D1',
   title: 'a checkpoint is stable with 2f + 1 equal messages, and moves the water marks',
@@ -23,11 +51,16 @@ const waterMarks = labTest<Pbft>({
     'Multicast a checkpoint after each multiple of CHECKPOINT_EVERY. Keep messages above the high water mark, and handle them when a checkpoint becomes stable.',
   run: async (subject) => {
     const backup = await new Solo(subject, 's3').gets(...[2, 3, 4, 5, 1].map(nth).flatMap(phases));
-    backup.expectSent({ kind: 'checkpoint', sequence: 4 }, 'it has executed that number');
+    backup.expectSent(
+      { kind: 'checkpoint', sequence: 4 },
+      'numbers 1 to 5 have committed',
+      'Number 1 committed last, so one message lets s3 execute all five. Check for a multiple of CHECKPOINT_EVERY after each number, inside that loop, and multicast the state of that moment.',
+    );
     await backup.gets(nth(8), ...phases(nth(9)), nth(13));
     backup.expectSent(
       { kind: 'prepare', sequence: 8 },
       'the high water mark itself is within the window',
+      'Vote for the numbers from h + 1 to h + WINDOW, both included, also while lower ones are missing. Before the first stable checkpoint, h is 0.',
     );
     await backup.gets(
       ...checkpoints(4, 's1', 's1', 'c2'),
@@ -35,12 +68,18 @@ const waterMarks = labTest<Pbft>({
       ...checkpoints(4, 's4').map((one) => amended(one, { state: emptyService() })),
       ...checkpoints(4, 's2'),
     );
+    await expectWindowMoved(backup);
     backup.expectSent(
       { kind: 'commit', sequence: 9 },
       'checkpoint 4 is stable, and it has the pre-prepare and a prepare',
+      'The prepare of s4 came while number 9 was above the high water mark. Keep such votes, also when you discard the log up to h, and count them when you accept their pre-prepare.',
     );
     await backup.gets(proposal(4, letter(6)), ...phases(nth(6)));
-    backup.expectSent({ kind: 'reply', result: 'abcdef' }, 'numbers 1 to 6 have committed');
+    backup.expectSent(
+      { kind: 'reply', result: 'abcdef' },
+      'numbers 1 to 6 have committed',
+      's3 had executed number 5 when checkpoint 4 became stable. Take the state of a checkpoint only if you have not executed its number, and discard the log only up to that number.',
+    );
 
     const skipping = await new Solo(subject, 's3').gets(
       ...[1, 2, 3, 4].flatMap((at) => phases(proposal(at, letter(1)))),
@@ -48,6 +87,7 @@ const waterMarks = labTest<Pbft>({
     skipping.expectSent(
       { kind: 'checkpoint', sequence: 4 },
       'that number has committed, with a repeated request',
+      'A request that changes nothing still uses up its number. Check for a multiple of CHECKPOINT_EVERY after such a number, too.',
     );
   },
 });
@@ -97,6 +137,7 @@ const catchingUp = labTest<Pbft>({
       { kind: 'reply', timestamp: 17 },
       'checkpoint 16 is stable, and numbers 17 and 18 have committed',
     );
+    await expectNoUnsignedVote(subject);
   },
 });
 
