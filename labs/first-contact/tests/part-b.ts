@@ -17,6 +17,7 @@ import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts
 import { adviceOnOddField } from './causes/odd-fields.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import {
+  CONFIRM_AND_DELETE,
   neverDeletes,
   printedAgainAfterAnother,
   whyPrintedAgain,
@@ -303,11 +304,7 @@ const memoryStaysBounded = labTest<FirstContact>({
       `${SERVER} remembers ${over?.data.answers} answers, and c1 has only one request open at a time: ` +
         'it keeps answers that c1 has had long ago',
       over,
-      (over && adviceOnOddField(cluster)) ??
-        'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
-          "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
-          'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
-          'confirms only one answer may be lost: then that answer stays for ever.',
+      (over && adviceOnOddField(cluster)) ?? CONFIRM_AND_DELETE,
     );
     expectNoGrowth(cluster, grownBy);
     await expectOneCountForAll(subject);

@@ -5,7 +5,6 @@ import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import { type Exchange, pageOf } from '../exchange.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
-import { adviceOnOddField } from './odd-fields.ts';
 
 /** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines, in which the first reply is lost. */
 export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
@@ -68,15 +67,21 @@ export const printedAgainAfterAnother: Explainer<FirstContact> = (cluster, { adv
   };
 };
 
+export const CONFIRM_AND_DELETE =
+  'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
+  "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
+  'the number rises. If it rises and no answer is removed, the mistake is in the code that deletes. A message that ' +
+  'confirms only one answer may be lost: then that answer stays for ever.';
+
 /** Finds a server whose count of answers never falls, though its only client sends a second number that rises. */
-export const neverDeletes: Explainer<FirstContact> = (cluster, { event }) => {
+export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }) => {
   const gauge = cluster.outputs('remembers');
   const printed = cluster.outputs('printed');
   const over = gauge.find(({ data }) => data.answers > MOST_REMEMBERED);
   if (over === undefined || over.event !== event) return undefined;
   if (gauge.at(-1)?.data.answers !== printed.length) return undefined;
-  // A field that holds NaN or the like is the nearer cause.
-  if (adviceOnOddField(cluster) !== undefined) return undefined;
+  // Other advice names a nearer cause, such as a field that holds NaN.
+  if (advice !== CONFIRM_AND_DELETE) return undefined;
   const rising = risingFields(cluster, printed[0]?.event, over.event);
   if (rising.length < 2) return undefined;
   return {
