@@ -9,7 +9,7 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
-import { deliveredTexts, fifoOrder, undelivered, whyUndelivered } from '../fifo.ts';
+import { deliveredTexts, expectRest, fifoOrder, undelivered, whyUndelivered } from '../fifo.ts';
 import { numbered } from '../many-peers.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from '../part-b.ts';
 
@@ -19,6 +19,10 @@ const TEXTS = Array.from({ length: 260 }, (_, index) => `text ${index + 1}`);
 const BUFFERFUL = 140;
 /** Long enough for many attempts. */
 const PATIENCE_MS = 2000;
+/** Numbers that begin again after a power of two, up to this one, give the next text the number of the first. */
+const FULL_CIRCLE = 256;
+/** Enough for that many texts, one at a time. */
+const LATE_MS = 8000;
 const A_MINUTE_MS = 60_000;
 const KEEP_THE_NUMBERS =
   'Both ends keep their numbers for good, also while the link is idle. The other end counts on, and an old copy may still arrive.';
@@ -49,17 +53,52 @@ const manyTextsWait = labTest<FifoLinks>({
     await head.runFor(2);
     transmit(head, 'p1', 'p2', ...TEXTS.slice(1));
     await expectAllDelivered(head);
+    await expectAnOldTextConfirmed(subject);
+    await expectNoNumberUsedAgain(subject);
   },
 });
 
-/** Finds a text that was delivered in place of one that is a power of two before it. */
+/** Only the first acknowledgement is lost. If the first text comes again, the receiver is far ahead. */
+async function expectAnOldTextConfirmed(subject: Subject<FifoLinks>): Promise<void> {
+  const cluster = endpoints(subject, {
+    network: CALM,
+    faults: [{ kind: 'rule', atMs: 0, from: 'p2', to: 'p1', nth: 1, verdict: 'drop' }],
+  });
+  transmit(cluster, 'p1', 'p2', ...TEXTS.slice(0, BUFFERFUL));
+  await expectAllDelivered(cluster);
+  await expectRest(cluster);
+}
+
+/** The first text, or its acknowledgement, arrives many texts later. */
+async function expectNoNumberUsedAgain(subject: Subject<FifoLinks>): Promise<void> {
+  for (const from of ['p1', 'p2']) {
+    const cluster = endpoints(subject, {
+      network: CALM,
+      faults: [{ kind: 'rule', atMs: 0, from, nth: 1, verdict: 'delay', byMs: LATE_MS }],
+    });
+    transmit(cluster, 'p1', 'p2', ...TEXTS.slice(0, 1));
+    await cluster.runFor(PATIENCE_MS);
+    transmit(cluster, 'p1', 'p2', ...TEXTS.slice(1, FULL_CIRCLE));
+    await cluster.runFor(LATE_MS - PATIENCE_MS);
+    const atMs = cluster.nowMs;
+    cluster.inject({ kind: 'link', atMs, from: 'p1', to: 'p2', lossProbability: 1, forMs: 100 });
+    transmit(cluster, 'p1', 'p2', ...TEXTS.slice(FULL_CIRCLE, FULL_CIRCLE + 1));
+    await expectAllDelivered(
+      cluster,
+      `The first message of ${from} arrived ${LATE_MS} ms late, when text no. ${FULL_CIRCLE + 1} was just lost. It must not count for that text: compare whole numbers, and never use one twice on a link.`,
+    );
+  }
+}
+
+/** Finds a text that was delivered in place of one that is a power of two before or after it. */
 function numbersWrapAround(cluster: Cluster<FifoLinks>): Finding<FifoLinks> | undefined {
   const texts = deliveredTexts(cluster, 'p1', 'p2');
-  const apart = TEXTS.indexOf(texts.at(-1) ?? '') - (texts.length - 1);
-  if (apart < 16 || !Number.isInteger(Math.log2(apart))) return undefined;
+  const index = TEXTS.indexOf(texts.at(-1) ?? '');
+  const apart = Math.abs(index - (texts.length - 1));
+  if (index < 0 || apart < 16 || !Number.isInteger(Math.log2(apart))) return undefined;
   return {
     sentence: `The two texts are ${apart} apart`,
-    advice: `See whether the numbers, or the places of a buffer, begin again after ${apart}. Any number of texts may wait, so never use a number twice on one link.`,
+    advice: `See whether the numbers, or the places of a buffer, begin again after ${apart} or sooner. Any number of texts may wait, and a copy may be late by any time, so never use a number twice on one link.`,
   };
 }
 

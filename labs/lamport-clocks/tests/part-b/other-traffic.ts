@@ -10,6 +10,8 @@ import { deliveredTexts, fifoOrder, whyUndelivered } from '../fifo.ts';
 interface Traffic {
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The time between two texts, if it is not `EVERY_MS`. */
+  readonly everyMs?: number;
   readonly advice: string;
 }
 
@@ -38,6 +40,14 @@ const OTHER_LINKS: readonly Traffic[] = [
       'Neither a text to p3 nor its acknowledgement may put off the retry to p2. Give each receiver a timer of its own, or never set a shared timer anew while it runs.',
   },
   {
+    from: 'p1',
+    to: 'p3',
+    // Each text is confirmed before the next, so this link is busy and idle in turns.
+    everyMs: ROUND_TRIP_MS,
+    advice:
+      'The link to p3 must not put off the retry to p2: neither when a text is the first to wait there, nor when its last one is confirmed. Give each receiver a timer of its own, or leave a shared timer alone while any text waits.',
+  },
+  {
     from: 'p3',
     to: 'p1',
     advice:
@@ -58,7 +68,7 @@ export async function expectProgressUnderTraffic(subject: Subject<FifoLinks>): P
     cluster.expect(
       false,
       `the first text of p1 to p2 was lost, and p2 did not deliver it in ${TRAFFIC_MS} ms, in which ${traffic.from} was ` +
-        `given a text for ${traffic.to} every ${EVERY_MS} ms. ${sentence}`,
+        `given a text for ${traffic.to} every ${traffic.everyMs ?? EVERY_MS} ms. ${sentence}`,
       at,
       advice,
     );
@@ -78,7 +88,7 @@ function withALostText(subject: Subject<FifoLinks>): Cluster<FifoLinks> {
 
 async function isDeliveredDuring(cluster: Cluster<FifoLinks>, traffic?: Traffic): Promise<boolean> {
   for (let count = 2; cluster.nowMs < TRAFFIC_MS; count++) {
-    await cluster.runFor(EVERY_MS);
+    await cluster.runFor(traffic?.everyMs ?? EVERY_MS);
     if (isDelivered(cluster)) return true;
     if (traffic === undefined) continue;
     cluster.request(traffic.from, { kind: 'transmit', to: traffic.to, text: `text ${count}` });
