@@ -6,6 +6,7 @@ import { answerTo, append, done, expectValue, put } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
+import { outlastALease } from './leases.ts';
 
 /** Several commands fit into one millisecond. */
 const MESSAGE_MS = 0.0625;
@@ -43,5 +44,6 @@ export const clocks = labTest<PrimaryBackup>({
       await expectValue(cluster, 'c1', 'x', 'a', 's2 was the backup when c1 wrote it');
     }
     await writeQuickly(subject);
+    await outlastALease(subject);
   },
 });

@@ -1,6 +1,6 @@
 // Parts B to D: many clients, and many requests to one client.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { queuedRetries } from '../causes/backlog.ts';
@@ -12,6 +12,7 @@ import { join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { reachOnly, registers } from '../part-d.ts';
 import { type Asked, cutOff, NEXT_VIEW_WITHIN_MS, type Service } from '../service.ts';
 import { type AnyStore, expectAnswer, storeOfB, storeOfC, storeOfD } from '../stores.ts';
+import { interruptACopy } from './interrupted-copy.ts';
 
 /** More than 64, a likely limit of a list. */
 const MANY = 70;
@@ -68,6 +69,26 @@ async function copyAll(pair: Pair, cluster: Service, writes: readonly Asked[]): 
   }
 }
 
+/** A client may have many commands under way at once. It hears no answer for a while, and repeats them all. */
+async function repeatMany(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 1);
+  await done(cluster, 'c1', get('z'));
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, forMs: PING_EVERY_MS, links: [['s1', 'c1']] });
+  const writes = Array.from({ length: MANY }, (_, at) =>
+    cluster.request('c1', append(`x${at + 1}`, 'a')),
+  );
+  const situation = `c1 got ${MANY} requests at once, and the first answers of s1 were lost`;
+  for (const write of writes) {
+    await expectAnswer(cluster, write, situation);
+    cluster.expect(
+      write.response?.result === 'a',
+      `c1 appended a once, and is told that ${write.request.key} holds '${write.response?.result}'. ${situation}`,
+      write,
+      'A server keeps the answer to each command that its client may still repeat. If a client has many commands under way, the last few answers are not enough.',
+    );
+  }
+}
+
 const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
@@ -93,7 +114,10 @@ const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
         await expectValue(cluster, 'c2', request.key, `b${node.slice(1)}`, `${node} wrote it`);
       if (unanswered) await returnAndRepeat(cluster, unanswered);
       expectLinearizable(cluster);
-      if (pair) await copyAll(pair, cluster, [...queued, ...writes]);
+      if (pair === undefined) return;
+      await copyAll(pair, cluster, [...queued, ...writes]);
+      await interruptACopy(pair, subject);
+      await repeatMany(pair, subject);
     },
   });
 

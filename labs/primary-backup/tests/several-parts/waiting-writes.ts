@@ -1,15 +1,47 @@
-// Parts B and C: writes of one key wait together, so a server may send them as one batch.
+// Parts B and C: writes of one key wait together, so a server may send them as one batch, or side by side.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
-import { PING_EVERY_MS } from '../../given.ts';
-import { answerTo, append, done, get, put } from '../clients.ts';
+import { PING_EVERY_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff } from '../service.ts';
 
 /** The first write keeps the others waiting. The answers to the appends show which writes came before them. */
 const WRITES = [put('y', 'z'), put('x', 'a'), append('x', 'b'), append('x', 'c'), put('x', 'd')];
+
+/** If two puts are under way together, the second one or its confirmation overtakes the first. Their answers show no order. */
+async function overtakeAPut(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  for (const [from, to] of [
+    ['s1', 's2'],
+    ['s2', 's1'],
+  ] as const) {
+    const cluster = await both(pair, subject, 2);
+    for (const client of ['c1', 'c2']) await done(cluster, client, get('x'));
+    await cluster.runFor(ROUND_TRIP_MS);
+    const atMs = cluster.nowMs;
+    cluster.inject({ kind: 'rule', atMs, from, to, nth: 1, verdict: 'delay', byMs: 4 });
+    const writes = [
+      cluster.request('c1', put('x', 'a')),
+      cluster.request('c2', put('x', 'b'), { atMs: atMs + 1 }),
+    ];
+    for (const write of writes) await answerTo(cluster, write);
+    const before = await done(cluster, 'c1', get('x'));
+    // The server that has answered this read goes.
+    const reader = pair.leader === 'primary' ? 's1' : 's2';
+    cluster.crash(reader);
+    await expectValue(
+      cluster,
+      'c1',
+      'x',
+      before,
+      `c1 read that before ${reader} crashed, and after two puts at once, during which a message from ${from} to ${to} was late`,
+      () =>
+        'Both servers perform all writes of a key in the same order, puts too. Neither the writes nor their confirmations need to arrive in the order in which they were sent.',
+    );
+  }
+}
 
 const overwritten = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
@@ -49,6 +81,7 @@ const overwritten = (id: string, pair: Pair): LabTest =>
         );
         expectLinearizable(cluster);
       }
+      await overtakeAPut(pair, subject);
     },
   });
 
