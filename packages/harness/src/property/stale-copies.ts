@@ -36,6 +36,7 @@ export class StaleCopies implements Scheduler {
   /** The content of the message that `next` has just returned. The simulation adds its copy next. */
   #copied: string | undefined;
 
+  /** Each cluster needs a scheduler of its own. */
   constructor(spec: StaleCopiesSpec) {
     this.#spec = spec;
   }
