@@ -154,3 +154,35 @@ test("B12 and B17 accept a participant that outputs 'prepared' again when it bec
   ];
   expect(sentencesOf(await failuresWith('transactions', [edit], 'B12 B17'))).toEqual([]);
 }, 120_000);
+
+const joinsACall = (kind: string): Edit => [
+  'percolator.ts',
+  'own.calls += 1;',
+  `own.calls += 1;
+  for (const other of [...this.running.values()]) {
+    if (reply.kind !== 'timestamp' || other === own || other.tasks[0]?.kind !== '${kind}-timestamp') continue;
+    other.calls += 1;
+    this.onTimestamp(other, other.tasks[0], reply.timestamp + 0.5);
+  }`,
+];
+
+test.each(['start', 'commit'])(
+  'D33 rejects a %s timestamp from a call that was under way',
+  async (kind) => {
+    const [failure] = await failuresWith('transactions', [joinsACall(kind)], 'D33');
+    expect(failure?.text).toContain(`A ${kind} timestamp must come from`);
+  },
+);
+
+const sharedLocks = (counts: string): Edit => [
+  'shard.ts',
+  'shard.queue.find(({ steps }) => steps.some(({ key }) => keys.includes(key)))',
+  `shard.queue.find((one, at) => one.id === transaction.id || (${counts} && one.steps.some((step) =>
+    keys.includes(step.key) && [step, ...transaction.steps].some(({ kind, key }) => kind === 'append' && key === step.key))))`,
+];
+
+test('G41 accepts shared locks, unless only the first holder counts', async () => {
+  expect(await failuresWith('transactions', [sharedLocks('true')], 'G41')).toEqual([]);
+  const failures = await failuresWith('transactions', [sharedLocks('at === 0')], 'G41');
+  expect(sentencesOf(failures).join()).toContain('G-single');
+});
