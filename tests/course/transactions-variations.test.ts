@@ -186,3 +186,25 @@ test('G41 accepts shared locks, unless only the first holder counts', async () =
   const failures = await failuresWith('transactions', [sharedLocks('at === 0')], 'G41');
   expect(sentencesOf(failures).join()).toContain('G-single');
 });
+
+test('A10 rejects a coordinator that syncs on a timer, and answers a repeated request before that', async () => {
+  const edits: Edit[] = [
+    [
+      'two-phase.ts',
+      'this.disk.sync();',
+      "this.setTimer('sync ' + transaction, 10); } tell(transaction, outcome) { this.disk.sync();",
+    ],
+    [
+      'two-phase.ts',
+      'override onTimer(transaction: string): void {',
+      "onTimer(transaction) { const [, due] = transaction.split(' '); if (due) return this.tell(due, this.outcomeOf(due));",
+    ],
+    [
+      'two-phase.ts',
+      'if (outcome !== undefined) return this.send(',
+      'this.disk.sync(); if (outcome !== undefined) return this.send(',
+    ],
+  ];
+  const [failure] = await failuresWith('transactions', edits, 'A10');
+  expect(failure?.text).toContain('only after the sync');
+});

@@ -1,6 +1,6 @@
-// Part A. Votes from before a crash of the coordinator arrive during a repeated request.
+// Part A. A commit request is repeated just before a crash of the coordinator, or while votes from before the crash arrive.
 
-import { explainedTest, labTest } from '@netsplit/harness';
+import { explainedTest, labTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
@@ -18,9 +18,28 @@ const guide =
 const VOTERS = ['p1', 'p2', 'p3'];
 const LATE_MS = 4 * PATIENCE_MS;
 
+/** For a coordinator that syncs several decisions together: the request comes again right after the votes. */
+async function repeatedBeforeTheSync(subject: Subject<Transactions>): Promise<void> {
+  const advice =
+    'First make A5 pass. this.disk.read also gives a decision that is not synced yet. Answer a repeated request only after the sync.';
+  const cluster = subject.cluster({
+    nodes: TWO_PHASE,
+    invariants: [validity, agreement(advice)],
+    network: { delayMs: 5 },
+  });
+  begin(cluster);
+  await untilPrepared(cluster, ...VOTERS);
+  await cluster.runFor(5.1);
+  cluster.request('c1', { kind: 'commit', transaction: 't1' });
+  await cluster.runFor(0.1);
+  cluster.crash('c1');
+  cluster.restart('c1');
+  await settle(cluster);
+}
+
 const test = labTest<Transactions>({
   id: 'A10',
-  title: 'a restarted coordinator keeps to its abort when old votes arrive',
+  title: 'a restarted coordinator keeps to its decision, also when old votes arrive',
   reading,
   guide,
   run: async (subject) => {
@@ -51,6 +70,7 @@ const test = labTest<Transactions>({
       cluster.request('c1', { kind: 'commit', transaction: 't1' });
       await settle(cluster);
     }
+    await repeatedBeforeTheSync(subject);
   },
 });
 
