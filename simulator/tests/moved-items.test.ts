@@ -28,8 +28,8 @@ function sentenceAfter(change: (queue: { id: number }[]) => unknown): string {
   const simulation = new Simulation({ seed: 1, nodes, record: new TraceWriter(text) });
   simulation.runFor(2);
   simulation.close();
-  const trace = readTrace(text.toString()).trace!;
-  return sentence(trace.events.at(-1)!, trace);
+  const { trace } = readTrace(text.toString());
+  return trace?.events.map((event) => sentence(event, trace)).at(-1) ?? '';
 }
 
 test('items that only move up or down in a list are no changes', () => {
@@ -40,7 +40,5 @@ test('items that only move up or down in a list are no changes', () => {
 });
 
 test('items that change while their list shrinks are changes', () => {
-  expect(sentenceAfter((queue) => queue.fill({ id: 99 }, 0, 3).pop())).toContain(
-    'queue[0].id 0 → 99',
-  );
+  expect(sentenceAfter((queue) => queue.splice(0, 2, { id: 99 }))).toContain('queue[0].id 0 → 99');
 });

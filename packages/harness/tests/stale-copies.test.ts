@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 
 /** n1 sends a, a, b, b, c, c, d and d, one every 10 ms. */
 class Speller extends Node<string> {
-  left = [...'aabbccdd'];
+  left = 'aabbccdd'.split('');
   heard = '';
 
   override onStart(): void {
