@@ -1,9 +1,10 @@
 // Part E: the first try of a handover is lost, and the members keep getting writes.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
+import { handOverUnderLoss } from '../alternate-loss.ts';
 import { oneUnderEach } from '../backlog.ts';
 import { eventually, expectKept, firstKeyOf, keepersOf } from '../store.ts';
 import { kept, put, stored, storeOf } from '../store.ts';
@@ -15,42 +16,48 @@ const BUSY_MS = 5000;
 
 export const aBusyMemberHandsOver = labTest<ConsistentHashing>({
   id: 'E13',
-  title: 'a member sends a key to its new owner again while writes keep coming',
+  title:
+    'a member sends a key to its new owner again while writes keep coming, or when only other keys have arrived',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide: 'First make E5 pass. Send a key again by a timer until its new owner has confirmed it.',
   run: async (subject) => {
-    const store = await storeOf(subject, { nodes: 2, members: 1, copies: 1 });
-    const key = firstKeyOf('n2', store.nodes);
-    await stored(store, 'n1', key, 'one');
-    store.cutOneWay('n1', 'n2');
-    store.request('n2', { kind: 'join', copies: 1 });
-    await eventually(store, async () => {
-      const { members } = await kept(store, 'n1', key);
-      return members.includes('n2') ? undefined : 'n1 has not heard that n2 has joined';
-    });
-    // The cut has to drop the first try, which may still be under way.
-    await store.runFor(ROUND_TRIP_MS);
-    store.heal();
-    const untilMs = store.nowMs + BUSY_MS;
-    // n2 is busy, too. Otherwise its comparisons of part G would fetch the key.
-    const unwritten = store.nodes.map((node) => ({ node, keys: freshKeysOf(node, store.nodes) }));
-    while (store.nowMs < untilMs) {
-      for (const { node, keys } of unwritten) put(store, node, keys.next().value, 'one');
-      await store.runFor(WRITE_EVERY_MS);
-      if ((await kept(store, 'n2', key)).values.includes('one')) return;
-    }
-    const lastLook = store.operations.at(-1);
-    // A member that never sends the key again fails here, with other advice.
-    await expectKept(store, store.nodes, 1, oneUnderEach([key]));
-    store.expect(
-      false,
-      `n2 joined during a short cut, and then each member was asked to write another key every ${WRITE_EVERY_MS} ms. ` +
-        `${key} reached its new owner n2 only when the writes stopped, ${BUSY_MS / 1000} seconds later`,
-      lastLook,
-      'setTimer replaces a pending timer of the same name. If each write sets the timer of the handover, it never fires at a busy member. Set it only when it is not pending.',
-    );
+    await handOverWhileBusy(subject);
+    await handOverUnderLoss(subject);
   },
 });
+
+async function handOverWhileBusy(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, members: 1, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  await stored(store, 'n1', key, 'one');
+  store.cutOneWay('n1', 'n2');
+  store.request('n2', { kind: 'join', copies: 1 });
+  await eventually(store, async () => {
+    const { members } = await kept(store, 'n1', key);
+    return members.includes('n2') ? undefined : 'n1 has not heard that n2 has joined';
+  });
+  // The cut has to drop the first try, which may still be under way.
+  await store.runFor(ROUND_TRIP_MS);
+  store.heal();
+  const untilMs = store.nowMs + BUSY_MS;
+  // n2 is busy, too. Otherwise its comparisons of part G would fetch the key.
+  const unwritten = store.nodes.map((node) => ({ node, keys: freshKeysOf(node, store.nodes) }));
+  while (store.nowMs < untilMs) {
+    for (const { node, keys } of unwritten) put(store, node, keys.next().value, 'one');
+    await store.runFor(WRITE_EVERY_MS);
+    if ((await kept(store, 'n2', key)).values.includes('one')) return;
+  }
+  const lastLook = store.operations.at(-1);
+  // A member that never sends the key again fails here, with other advice.
+  await expectKept(store, store.nodes, 1, oneUnderEach([key]));
+  store.expect(
+    false,
+    `n2 joined during a short cut, and then each member was asked to write another key every ${WRITE_EVERY_MS} ms. ` +
+      `${key} reached its new owner n2 only when the writes stopped, ${BUSY_MS / 1000} seconds later`,
+    lastLook,
+    'setTimer replaces a pending timer of the same name. If each write sets the timer of the handover, it never fires at a busy member. Set it only when it is not pending.',
+  );
+}
 
 function* freshKeysOf(owner: NodeId, members: readonly NodeId[]): Generator<string, never> {
   for (let count = 1; ; count++) {

@@ -16,6 +16,7 @@ export const aLateAnswerCountsForNoOther = labTest<ConsistentHashing>({
   run: async (subject) => {
     await confirmLate(subject);
     await answerLate(subject);
+    await readWhileAReadWaits(subject);
   },
 });
 
@@ -74,6 +75,27 @@ async function confirmLate(subject: Subject<ConsistentHashing>): Promise<void> {
     write.response?.kind !== 'stored',
     `n1 said stored to the write of "two" under ${key} (w = 2), which reached no other keeper. Only n3's answer to the earlier write of "one" was still under way`,
     write,
+  );
+}
+
+async function readWhileAReadWaits(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 3 });
+  const key = firstKeyOf('n2', store.nodes);
+  for (const keeper of ['n2', 'n3']) delayAnswersOf(store, keeper);
+  get(store, 'n1', key, 2);
+  await store.runFor(ASKED_MS);
+  isolateN1(store);
+  await stored(store, 'n2', key, 'one', { w: 2 });
+  const read = get(store, 'n1', key, 2);
+  await store.runFor(2 * LATE_MS);
+  store.heal();
+  await answered(store, read);
+  const { values } = foundBy(store, read);
+  store.expect(
+    values.includes('one'),
+    `n2 and n3 stored "one" under ${key} (w = 2), while a read at n1 waited for their answers. After that n1 was asked to read ${key} again (r = 2), and found ${listed(values)}`,
+    read,
+    'A get may count only answers to questions that were sent after it began. It cannot share the answers of a get that is already waiting.',
   );
 }
 

@@ -1,8 +1,12 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
+import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { allIn, answered, expectKept, kept, put, type Store, storeOf } from '../store.ts';
+import { allIn, answered, expectKept, kept, put, type Store, stored, storeOf } from '../store.ts';
 import { compareAfterLong } from './long-absence.ts';
+
+/** Long enough for a comparison to begin. */
+const LATE_MS = 1500;
 
 export const manyKeysCatchUp = labTest<ConsistentHashing>({
   id: 'G9',
@@ -18,6 +22,8 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await missManyKeys(subject, 1);
     await missManyKeys(subject, 2);
     await compareAfterLong(subject);
+    await handOffUnderLoss(subject);
+    await compareWithLateAnswers(subject);
   },
 });
 
@@ -34,6 +40,26 @@ async function missManyKeys(subject: Subject<ConsistentHashing>, copies: number)
   store.heal();
   await store.runFor(600);
   await expectKept(store, store.nodes, copies, oneUnderEach(keys));
+}
+
+/** A member may rest once its peer has confirmed everything. Here that confirmation is older than the last write. */
+async function compareWithLateAnswers(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  const [first = '', second = ''] = manyKeysOf('n1', store.nodes, 2);
+  store.inject({ kind: 'link', atMs: store.nowMs, from: 'n2', to: 'n1', delayMs: LATE_MS });
+  await stored(store, 'n1', first, 'one');
+  await store.runFor(LATE_MS - 100);
+  store.cutOneWay('n1', 'n2');
+  await stored(store, 'n1', second, 'one');
+  await store.runFor(2 * LATE_MS);
+  store.heal();
+  await expectKept(
+    store,
+    store.nodes,
+    2,
+    oneUnderEach([first, second]),
+    `n2 missed the write of ${second}, while its earlier messages to n1 were under way. An answer to a comparison says nothing about later writes, so compare again.`,
+  );
 }
 
 async function expectAllHeld(store: Store, keys: readonly string[]): Promise<void> {
