@@ -1,11 +1,12 @@
 // Part F: the log of tentative writes gets long, or gets writes without an effect.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { invariant, labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
-import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
+import { GOSSIP_MS, PRIMARY, SETTLE_MS } from '../../given.ts';
+import { runWithAlternateLoss } from '../alternate-loss.ts';
 import { COMMITMENT, CONFLICTS } from '../readings.ts';
 import { ask, cut, replicas, type Replicas, settle } from '../replicas.ts';
-import { expectListed, listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
+import { expectListed, isListing, listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
 
 /** More than the usual limits of a message: 20, 50, 64 and 100. */
 const MANY_WRITES = 105;
@@ -24,6 +25,57 @@ async function expectLongLogToArrive(cluster: Replicas): Promise<void> {
   cluster.partition(['t1'], ['t2', 't3']);
   await ask(cluster, 't2', plan('call', 8));
   await cluster.runFor(3 * GOSSIP_MS);
+  cluster.heal();
+  await settle(cluster, uncommitted);
+}
+
+/** The rule of one commit order would fail as well, with advice that is meant for the primary. */
+const noCommitIsSkipped = invariant<Crdts>(
+  'a device lists a commit only with all earlier commits',
+  (report) => {
+    let order: readonly string[] = [];
+    return (act) => {
+      if (act.kind !== 'output' || act.output !== 'lists' || !isListing(act.data)) return;
+      const { committed } = act.data;
+      if (act.node === PRIMARY) order = committed;
+      const gap = committed.findIndex(
+        (id, index) => order.includes(id, index + 1) && id !== order[index],
+      );
+      if (gap >= 0)
+        report(
+          `${act.node} has skipped commit ${gap + 1} of ${PRIMARY}, and lists a later one in its place`,
+        );
+    };
+  },
+  {
+    advice:
+      'Append commits only if they continue yours without a gap. If they travel in several messages, an earlier one may be lost.',
+  },
+);
+
+/**
+ * A long log crosses a lossy link twice: to t3 while it is tentative, and to t4 as commits. In between it reaches t1, with a write of
+ * another device behind it. The rules of the cluster check that no device lists a write without the earlier ones.
+ */
+async function expectNoGaps(cluster: Replicas): Promise<void> {
+  const expectAllAt = (device: string, part: 'tentative' | 'committed'): Promise<unknown> =>
+    cluster.runUntil(() => (listedBy(cluster, device)?.data[part].length ?? 0) >= MANY_WRITES, {
+      withinMs: SETTLE_MS,
+      what: `${device} lists the ${MANY_WRITES} writes of t2 as ${part}: it is connected with t2`,
+    });
+  cluster.partition(['t1'], ['t2'], ['t3'], ['t4']);
+  for (let number = 1; number <= MANY_WRITES; number++) await ask(cluster, 't2', plan('shop', 9));
+  cluster.heal();
+  cluster.partition(['t1'], ['t2', 't3'], ['t4']);
+  await runWithAlternateLoss(cluster, 't2', 't3');
+  await expectAllAt('t3', 'tentative');
+  await ask(cluster, 't3', plan('call', 8));
+  cluster.heal();
+  cluster.partition(['t1', 't2', 't3'], ['t4']);
+  await expectAllAt('t1', 'committed');
+  cluster.heal();
+  cluster.partition(['t1', 't4'], ['t2', 't3']);
+  await runWithAlternateLoss(cluster, 't1', 't4');
   cluster.heal();
   await settle(cluster, uncommitted);
 }
@@ -49,6 +101,7 @@ export const tentativeWrites: readonly LabTest[] = [
       await settle(cluster, uncommitted);
 
       await expectLongLogToArrive(replicas(subject, { todo: 3 }, todoRules));
+      await expectNoGaps(replicas(subject, { todo: 4 }, [noCommitIsSkipped, ...todoRules]));
     },
   }),
   labTest<Crdts>({

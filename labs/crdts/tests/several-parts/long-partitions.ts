@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
+import { runWithAlternateLoss } from '../alternate-loss.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
 import { labelOf } from '../labels.ts';
 import { CONVERGENCE, HANDOFF, INTERVALS, LABELS } from '../readings.ts';
@@ -99,6 +100,7 @@ export const deltasApart = labTest<Crdts>({
     cluster.partition(['d1'], ['d2']);
     for (let item = 1; item <= MANY_ADDS; item++) await ask(cluster, 'd1', add(`item${item}`));
     cluster.heal();
+    await runWithAlternateLoss(cluster, 'd1', 'd2');
     await settle(cluster, wrongSet);
     await expectOldestDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
   },
