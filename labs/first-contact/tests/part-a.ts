@@ -206,9 +206,9 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       fromServer[fromClients.length],
       'Let the server send one reply for each message that it gets, to the sender of that message.',
     );
-    await expectNoEarlyRetry(subject);
     await expectSecondReplyIgnored(subject);
     await expectRequestsForgotten(subject);
+    await expectNoEarlyRetry(subject);
   },
 });
 
