@@ -119,6 +119,8 @@ export const busyCleaner = labTest<Transactions>({
     const reader = transact('read x, read x2');
     await answeredUnderLoad(cluster, cluster.request('c1', reader), {
       ...LOAD,
+      // Each waiting reader keeps asking the store, so more of them make a failing run slow.
+      everyMs: 0.8 * PATIENCE_MS,
       request: () => reader,
       situation: 'c2 crashed after its first prewrite',
     });
