@@ -50,6 +50,8 @@ test.each([
   expect(heardWith(more)).toBe(heard.replaceAll(' ', ''));
 });
 
-test('StaleCopies loses no event while a receiver is paused', () => {
-  expect(heardWith({}, [{ kind: 'pause', node: 'n2', atMs: 15, forMs: 30 }])).toMatch(/b.*c.*dd$/);
+test('StaleCopies neither floods a paused receiver nor loses its messages', () => {
+  const heard = heardWith({}, [{ kind: 'pause', node: 'n2', atMs: 15, forMs: 30 }]);
+  expect(heard.length).toBeLessThanOrEqual(heardWith({}).length);
+  expect(heard).toMatch(/^aa.*b.*b.*c.*c.*dd$/);
 });

@@ -28,13 +28,13 @@ export class StaleCopies implements Scheduler {
   readonly #spec: StaleCopiesSpec;
   readonly #timed = new TimedScheduler();
   readonly #lost = new Set<string>();
-  /** The content of a delivered message → its next copy. */
-  readonly #copies = new Map<string, Pending>();
+  /** The content of a delivered message → its next copy, unless a paused node has got that. */
+  readonly #copies = new Map<string, Pending | undefined>();
   /** The copies that arrive before anything else, from the end of this list. */
   #burst: Pending[] = [];
   #copiesLeft = MOST_COPIES;
-  /** The content of the message that `next` has just returned. The simulation adds its copy next. */
-  #copied: string | undefined;
+  /** The message that `next` has just returned. If the simulation takes it, it adds a copy next. */
+  #offered: Pending | undefined;
 
   /** Each cluster needs a scheduler of its own. */
   constructor(spec: StaleCopiesSpec) {
@@ -53,9 +53,16 @@ export class StaleCopies implements Scheduler {
 
   /** Takes a new event, or keeps the copy of a message. */
   add(event: Pending): void {
-    if (this.#copied === undefined) this.#timed.add(event);
-    else this.#copies.set(this.#copied, event);
-    this.#copied = undefined;
+    if (this.#offered === undefined || event.kind !== 'message') return this.#timed.add(event);
+    this.#offered = undefined;
+    const content = contentOf(event);
+    if (!this.#copies.has(content) && this.#copies.size % this.#spec.every === 0) {
+      this.#burst = [...this.#copies.values()]
+        .filter((copy): copy is Pending => copy?.node === event.node)
+        .slice(-REMEMBERED);
+      this.#copiesLeft -= this.#burst.length;
+    }
+    this.#copies.set(content, event);
   }
 
   /** Removes an event that will not happen. */
@@ -65,9 +72,7 @@ export class StaleCopies implements Scheduler {
 
   /** Chooses a copy if one is due, else the earliest event. */
   next(untilUs: number): Pending | undefined {
-    // A paused node has not taken the last message, so there is no copy of it.
-    if (this.#copied !== undefined) this.#copies.delete(this.#copied);
-    this.#copied = undefined;
+    if (this.#offered !== undefined) this.#withdraw(this.#offered);
     const copy = this.#burst.pop();
     if (copy !== undefined) return this.#withCopy(copy);
     const event = this.#timed.next(untilUs);
@@ -79,18 +84,22 @@ export class StaleCopies implements Scheduler {
       event.byHand = 'drop';
       return event;
     }
-    if (this.#copies.size % this.#spec.every === 0)
-      this.#burst = [...this.#copies.values()]
-        .filter(({ node }) => node === event.node)
-        .slice(-REMEMBERED);
-    this.#copiesLeft -= this.#burst.length;
     return this.#withCopy(event);
   }
 
   #withCopy(message: Pending): Pending {
     message.byHand = 'repeat';
-    this.#copied = contentOf(message);
+    this.#offered = message;
     return message;
+  }
+
+  /** The receiver is paused, so the simulation keeps the message, and adds it again later. */
+  #withdraw(message: Pending): void {
+    message.byHand = undefined;
+    // The content stays known, or this copy would set off further ones when it comes back.
+    const content = contentOf(message);
+    if (this.#copies.has(content)) this.#copies.set(content, undefined);
+    this.#offered = undefined;
   }
 
   #disturbs({ kind, from, node, atUs }: Pending): boolean {
