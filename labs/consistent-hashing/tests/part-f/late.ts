@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { answered, firstKeyOf, found, foundBy, get, listed, put } from '../store.ts';
+import { answered, type Asked, firstKeyOf, found, foundBy, get, listed, put } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
 
 const LATE_MS = 200;
@@ -78,11 +78,8 @@ async function confirmLate(subject: Subject<ConsistentHashing>): Promise<void> {
   );
 }
 
-async function readWhileAReadWaits(subject: Subject<ConsistentHashing>): Promise<void> {
-  const store = await storeOf(subject, { nodes: 3, copies: 3 });
-  const key = firstKeyOf('n2', store.nodes);
-  for (const keeper of ['n2', 'n3']) delayAnswersOf(store, keeper);
-  get(store, 'n1', key, 2);
+/** The others store a value without n1. Then n1 reads it, while earlier answers are still under way. */
+async function readAfterAWrite(store: Store, key: string): Promise<Asked> {
   await store.runFor(ASKED_MS);
   isolateN1(store);
   await stored(store, 'n2', key, 'one', { w: 2 });
@@ -90,6 +87,15 @@ async function readWhileAReadWaits(subject: Subject<ConsistentHashing>): Promise
   await store.runFor(2 * LATE_MS);
   store.heal();
   await answered(store, read);
+  return read;
+}
+
+async function readWhileAReadWaits(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 3 });
+  const key = firstKeyOf('n2', store.nodes);
+  for (const keeper of ['n2', 'n3']) delayAnswersOf(store, keeper);
+  get(store, 'n1', key, 2);
+  const read = await readAfterAWrite(store, key);
   const { values } = foundBy(store, read);
   store.expect(
     values.includes('one'),
@@ -104,13 +110,7 @@ async function answerLate(subject: Subject<ConsistentHashing>): Promise<void> {
   const key = firstKeyOf('n2', store.nodes);
   delayAnswersOf(store, 'n3');
   await found(store, 'n1', key, 2);
-  await store.runFor(ASKED_MS);
-  isolateN1(store);
-  await stored(store, 'n2', key, 'one', { w: 2 });
-  const read = get(store, 'n1', key, 2);
-  await store.runFor(2 * LATE_MS);
-  store.heal();
-  await answered(store, read);
+  const read = await readAfterAWrite(store, key);
   const { values } = foundBy(store, read);
   store.expect(
     values.includes('one'),
