@@ -63,7 +63,7 @@ describe('netsplit replay', () => {
       lab.read('src/index.ts').replace('this.send(from, word)', "this.send(from, word + '!')"),
     );
     const { exitCode, stdout } = await typed(lab, 'replay', trace);
-    expect(stdout).toContain('The code has changed since this was recorded.');
+    expect(stdout).toContain('The code has changed since this was recorded');
     expect(stdout).toContain('It goes another way at event #4.');
     expect(stdout).toMatch(/recorded {2}s1 got hello from c1; sent hello to c1/);
     expect(stdout).toMatch(/now {7}s1 got hello from c1; sent "hello!" to c1/);
@@ -200,17 +200,30 @@ test('a run that reached its limit of events fails again for that reason', async
 });
 
 describe('the replay of a failure whose test has changed', () => {
-  test('names the test as the cause, and gives its present verdict', async () => {
+  test('repeats the run, names the change, and gives a verdict only if the test judged', async () => {
     const old = new LoneLab();
     await typed(old, 'test', 'A1');
-    const replayed = async (from: string, to: string): Promise<string> => {
+    const replayed = async (from: string, to: string, ...options: string[]): Promise<string> => {
       const lab = new LoneLab();
       lab.write('src/index.ts', old.read('src/index.ts'));
       lab.write('tests/index.ts', lab.read('tests/index.ts').replace(from, to));
-      return (await typed(lab, 'replay', `${old.dir}/.netsplit/failures/echo-A1.trace.ndjson`))
-        .stdout;
+      return (
+        await typed(lab, 'replay', `${old.dir}/.netsplit/failures/echo-A1.trace.ndjson`, ...options)
+      ).stdout;
     };
     const later = await replayed('const asked', 'await cluster.runFor(5); $&');
+    expect.soft(later).toMatch(/The same as recorded: \d+ events\.\nThe recorded failure: /);
+    expect.soft(later).toContain('This replay checked no rule.');
+    expect
+      .soft(
+        await replayed(
+          'await cluster.runUntil',
+          "await cluster.runFor(0); cluster.expect(false, 'too soon'); $&",
+          '--lines',
+          '1-3',
+        ),
+      )
+      .toBe(await replayed('', '', '--lines', '1-3'));
     expect.soft(later).toContain('The test decides this event');
     expect.soft(later).not.toContain('the code behaves differently');
     expect

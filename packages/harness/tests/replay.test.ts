@@ -68,6 +68,82 @@ describe('a replay', () => {
     expect(again).toMatchObject({ kind: 'same', events: report.events });
   });
 
+  describe('of a scenario that has changed', () => {
+    const nodes = { c1: 'client', s1: 'server' };
+    const about = { id: 'changed', title: 'A changed scenario', story: [] };
+    const then = scenario<Counter>({
+      ...about,
+      run: async (subject) => {
+        const cluster = subject.cluster({ nodes, seed: 7, network: { delayMs: 7 } });
+        // The run ends before the inputs at 900 ms.
+        cluster.request('c1', { kind: 'add' }, { atMs: 900 });
+        cluster.inject({ kind: 'heal', atMs: 900 });
+        cluster.request('c1', { kind: 'add' });
+        cluster.inject({ kind: 'cut', atMs: 0, links: [['s1', 'c1']], forMs: 40 });
+        await cluster.runFor(300);
+        cluster.inject({ kind: 'heal', atMs: 900 });
+        cluster.crash('c1');
+        cluster.request('c1', { kind: 'add' });
+        cluster.restart('c1');
+        cluster.request('c1', { kind: 'add' }, { atMs: 310 });
+        await cluster.runFor(50);
+      },
+    });
+    const scenarios = [
+      scenario<Counter>({ ...about, run: (subject) => subject.cluster({ nodes }).runFor(20) }),
+    ];
+    const recording = async (): Promise<string> => {
+      const text = new TraceText();
+      const origin = { kind: 'scenario', scenario: 'changed' };
+      await then.run(forgetful, { recorder: () => new TraceWriter(text, { origin }) });
+      return text.toString();
+    };
+
+    test('takes the requests and faults from the trace', async () => {
+      expect(await replay(await recording(), forgetful, { scenarios })).toMatchObject({
+        kind: 'same',
+        changedOrigin: expect.stringContaining('another network') as unknown,
+      });
+    });
+
+    test('names the event in which changed code differs', async () => {
+      const right = subjectOf(counter, { lab: 'counter' });
+      expect(await replay(await recording(), right, { scenarios })).toMatchObject({
+        kind: 'different',
+        field: expect.stringMatching(/^effects/) as unknown,
+      });
+    });
+
+    test('makes no billion placeholders for a damaged number', async () => {
+      const damaged = (await recording()).replace('"cause":[0,4]', '"cause":[0,4000000000]');
+      expect(await replay(damaged, forgetful, { scenarios })).toMatchObject({ kind: 'different' });
+    });
+  });
+
+  test('names the event of a scenario in which changed code no longer sends', async () => {
+    const asked = scenario<Counter>({
+      id: 'asked',
+      title: 'A client asks',
+      story: [],
+      run: async (subject) => {
+        const cluster = subject.cluster({ nodes: { c1: 'client', s1: 'server' } });
+        cluster.request('c1', { kind: 'add' });
+        await cluster.runFor(50);
+      },
+    });
+    const text = new TraceText();
+    const origin = { kind: 'scenario', scenario: 'asked' };
+    await asked.run(forgetful, { recorder: () => new TraceWriter(text, { origin }) });
+    class SilentServer extends ForgetfulServer {
+      override onMessage(): void {}
+    }
+    const silent = subjectOf({ client: Client, server: SilentServer });
+    expect(await replay(text.toString(), silent, { scenarios: [asked] })).toMatchObject({
+      kind: 'different',
+      event: 4,
+    });
+  });
+
   test('gives the reason if a recording cannot be replayed', async () => {
     const { trace } = await recordedFailure();
     const refusal = (text: string, subject = forgetful): Promise<unknown> =>

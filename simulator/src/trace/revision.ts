@@ -1,8 +1,9 @@
 /**
- * The revision of the simulator's rules, which each trace names. It rises when a correction changes the run of some seed.
+ * The revision of the simulator's rules, which each trace names. It rises when a correction of the simulator, or of the code that a lab
+ * gives, changes the run of some seed.
  *
  * 1. Traces without a revision.
- * 2. In a crash with `disk: 'reordered'`, no write overtakes a slow sync.
+ * 2. In a crash with `disk: 'reordered'`, no write overtakes a slow sync. The journal that lab raft gives syncs its records at a restart.
  * 3. A message that meets a full queue uses no bandwidth. A property restarts all nodes that recover before it checks its goal.
  * 4. A jump of the clock moves neither a service's timers nor its `performance.now()`, which begins at 0 after a restart. Runs of labs are unchanged.
  */

@@ -170,7 +170,11 @@ async function replayTrace(
     property,
     fingerprint: { recorded: trace.end?.fingerprint, now: now?.end?.fingerprint },
     ...(outcome.kind === 'same'
-      ? { events: outcome.events, violation: outcome.violation }
+      ? {
+          events: outcome.events,
+          violation: outcome.violation,
+          changedOrigin: outcome.changedOrigin,
+        }
       : { firstDifference: { event: outcome.event, why: outcome.why } }),
   });
   return outcome.kind === 'same' ? ExitCode.ok : ExitCode.failures;
@@ -187,14 +191,14 @@ interface Runs {
 }
 
 function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'>): void {
-  const { bold, green, yellow, dim } = terminal.colours;
+  const { bold, yellow, dim } = terminal.colours;
   const { recorded, now, subject } = runs;
   if (recorded.header.codeHash !== undefined && recorded.header.codeHash !== subject.codeHash) {
     terminal.say(
       dim(
         subject.name === 'solution' && recorded.header.subject !== 'solution'
           ? 'This was recorded on other code than the reference.'
-          : 'The code has changed since this was recorded.',
+          : "The code has changed since this was recorded: yours, or the lab's given.ts.",
       ),
     );
   }
@@ -224,14 +228,7 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
     );
   }
   terminal.say();
-  if (outcome.kind === 'same') {
-    const fingerprint = now?.end?.fingerprint ?? recorded.end?.fingerprint ?? '';
-    const events = `${outcome.events} events, fingerprint ${fingerprint}`;
-    terminal.say(green(bold(`The same as recorded: ${events}.`)));
-    if (outcome.violation !== undefined)
-      terminal.say(`It failed again: ${outcome.violation.sentence}`);
-    return;
-  }
+  if (outcome.kind === 'same') return saySame(outcome, runs, { terminal });
   terminal.say(yellow(bold(`It goes another way at event #${outcome.event}.`)));
   terminal.say(outcome.why);
   const then = recorded.eventAt(outcome.event);
@@ -243,7 +240,7 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
   const [made, present] = [recorded, now ?? recorded].map(({ header }) => header.revision ?? 1);
   if (made !== present) {
     terminal.say(
-      `Revision ${made} of the simulator made this trace, and this is revision ${present}. That changes a few runs.`,
+      `Revision ${made} of the simulator made this trace, and this is revision ${present}. Corrections of the simulator and of the labs' given code have changed a few runs.`,
     );
   }
   if (recorded.header.codeHash === subject.codeHash) {
@@ -251,6 +248,27 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
       'The code seems to be the same as then. So the lab or Netsplit has changed, or the code depends on something outside the simulation, such as the time or random numbers of this machine.',
     );
   }
+}
+
+function saySame(
+  { events, violation, changedOrigin }: Extract<Replay, { kind: 'same' }>,
+  { recorded, now }: Runs,
+  { terminal }: Pick<Context, 'terminal'>,
+): void {
+  const { bold, green, dim } = terminal.colours;
+  const fingerprint = now?.end?.fingerprint ?? recorded.end?.fingerprint ?? '';
+  const proof = changedOrigin === undefined ? `, fingerprint ${fingerprint}` : '';
+  terminal.say(green(bold(`The same as recorded: ${events} events${proof}.`)));
+  if (violation !== undefined) terminal.say(`It failed again: ${violation.sentence}`);
+  if (changedOrigin === undefined) return;
+  const [failure] = recorded.violations;
+  if (violation === undefined && failure !== undefined)
+    terminal.say(`The recorded failure: ${failure.message}`);
+  const origin = testOf(recorded) === undefined ? 'scenario' : 'test';
+  terminal.say(
+    `The requests and faults came from the recording, because the ${origin} plays another run now:`,
+  );
+  terminal.say(dim(`  ${changedOrigin}`));
 }
 
 const timeOf = (us: number): string => `${(us / 1000).toFixed(1)} ms`;
@@ -270,10 +288,9 @@ function sayTestDecides(
     (outcome.violation !== undefined || recorded.violations.length === 0)
   )
     return;
-  const meaning =
-    outcome.kind === 'same'
-      ? 'This run no longer fails.'
-      : 'Another run is neither right nor wrong.';
+  let meaning = 'This run no longer fails.';
+  if (outcome.kind === 'different') meaning = 'Another run is neither right nor wrong.';
+  else if (outcome.changedOrigin !== undefined) meaning = 'This replay checked no rule.';
   terminal.say(`${meaning} The test decides: npx netsplit test ${labWord} ${test}`);
 }
 

@@ -63,6 +63,12 @@ export class LineLog {
     },
   };
 
+  /** Drops the statements so far, before the same events run again. */
+  clear(): void {
+    for (const kept of this.#events.values()) kept.length = 0;
+    this.#cut.clear();
+  }
+
   #begin(index: number, depth: number): Begun | undefined {
     const n = this.present();
     const kept = this.#events.get(n);

@@ -35,6 +35,7 @@ export async function linesInEvents(
       // Only the recorded cluster has a scheduler that replays.
       if (place?.scheduler?.(place.ordinal) === undefined) return subject.cluster(spec, place);
       const cluster = probed.cluster(spec, place);
+      log.clear();
       log.present = () => cluster.eventCount;
       return cluster;
     },

@@ -21,6 +21,7 @@ export async function withAddedStates(
     cluster: (spec, place) => subject.cluster({ wallMs: MOST_WALL_MS, ...spec }, place),
   };
   const again = await replay(trace, limited, { tests, withState: true });
-  if (again.kind !== 'same' || again.violation === undefined) return undefined;
+  if (again.kind !== 'same' || (again.violation ?? again.changedOrigin) === undefined)
+    return undefined;
   return withFindings(again.text, violationIn(trace)?.violation ?? {});
 }

@@ -10,7 +10,24 @@ const SETUP = [
   ['nodes', 'other nodes'],
   ['network', 'another network'],
   ['faults', 'other faults'],
+  ['seed', 'another seed'],
 ] as const;
+
+interface Runs {
+  readonly recorded: Trace;
+  readonly now: Trace;
+}
+
+/** Whether the test or scenario may have caused a difference in this field, and the recording can do without it. */
+export function mayOriginDiffer(field: string, runs: Runs): boolean {
+  // Only its search knows the clocks and random numbers of such a run.
+  if (runs.recorded.header.seed === AS_SEARCHED) return false;
+  return !/^(?:effects|error)\b/.test(field) || otherSetup(runs) !== undefined;
+}
+
+function otherSetup({ recorded, now }: Runs): string | undefined {
+  return SETUP.find(([part]) => !isSame(recorded.header[part], now.header[part]))?.[1];
+}
 
 /**
  * The first difference of a replay in words, with the part that the test has in it.
@@ -20,7 +37,7 @@ const SETUP = [
  */
 export function differenceWords(
   { event: n, field, sentence }: TraceDifference,
-  { recorded, now }: { readonly recorded: Trace; readonly now: Trace },
+  { recorded, now }: Runs,
   {
     isMissing,
     violation,
@@ -37,7 +54,7 @@ export function differenceWords(
   }
   // A search chooses its requests and faults by what the code does.
   if (recorded.header.seed === AS_SEARCHED) return said.join('. ');
-  const [, other] = SETUP.find(([part]) => !isSame(recorded.header[part], now.header[part])) ?? [];
+  const other = otherSetup({ recorded, now });
   const { kind } = Object(recorded.header.origin) as { readonly kind?: unknown };
   const maker = kind === 'scenario' ? 'scenario' : 'test';
   if (other !== undefined) said.push(`The ${maker} gives the run ${other} now`);

@@ -19,10 +19,11 @@ import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { Origin } from './record.ts';
-import { differenceWords } from './replay-difference.ts';
+import { playRecordedInputs } from './recorded-inputs.ts';
+import { differenceWords, mayOriginDiffer } from './replay-difference.ts';
 import { schedulerOf } from './replay-scheduler.ts';
 import type { Scenario } from '../scenario/scenario.ts';
-import type { Violation } from '../contract/violation.ts';
+import { Violated, type Violation } from '../contract/violation.ts';
 
 /** The result of running a recorded run again. */
 export type Replay =
@@ -31,6 +32,11 @@ export type Replay =
       readonly events: number;
       /** The violation that the run ended with, if any. */
       readonly violation?: Violation;
+      /**
+       * Present if the test or scenario plays another run now: its first difference in words. The requests and faults then came from the
+       * recording, and no rule was checked. The fingerprint may differ, because it depends on the moment at which a request is given.
+       */
+      readonly changedOrigin?: string;
       /** The trace of the run just made. */
       readonly text: string;
     }
@@ -59,7 +65,8 @@ export class NotReplayable extends Error {
 }
 
 /**
- * Runs the test or scenario of a trace again with the same scheduling choices, and compares the two runs event by event.
+ * Runs the test or scenario of a trace again with the same scheduling choices, and compares the two runs event by event. If the test or
+ * scenario plays another run now, the requests and faults come from the trace.
  *
  * @param trace the trace's text
  * @throws {NotReplayable} if the trace names none of these tests and scenarios
@@ -70,7 +77,46 @@ export async function replay(
   options: ReplayOptions,
 ): Promise<Replay> {
   const recorded = readable(trace);
-  return repeatIfPaused(() => replayOnce(recorded, subject, options));
+  const outcome = await repeatIfPaused(() => replayOnce(recorded, subject, options));
+  if (outcome.kind === 'same') return outcome;
+  if (!mayOriginDiffer(outcome.field, { recorded, now: runOf(outcome.text, recorded) }))
+    return outcome;
+  const alone = await repeatIfPaused(() => replayInputs(recorded, subject, options));
+  if (alone.kind === 'same') return { ...alone, changedOrigin: outcome.why };
+  // A field that differs with the recorded inputs shows a change of the code.
+  return alone.event > outcome.event || alone.field !== '' ? alone : outcome;
+}
+
+/** Repeats a recording without its test or scenario. */
+async function replayInputs(
+  recorded: Trace,
+  subject: Subject,
+  options: ReplayOptions,
+): Promise<Replay> {
+  const text = new TraceText();
+  let violation: Violation | undefined;
+  let divergence: ReplayDivergence | undefined;
+  try {
+    await playRecordedInputs(recorded, subject, {
+      ordinal: 0,
+      recorder: () => writerFor(recorded, text, options),
+      scheduler: () => schedulerOf(recorded),
+    });
+  } catch (thrown) {
+    // Any other error means that today's lab refuses an input, such as a role. The comparison then finds the run cut short.
+    if (thrown instanceof Violated) violation = thrown.violation;
+    else if (thrown instanceof ReplayDivergence) divergence = thrown;
+  }
+  return compare(recorded, text.toString(), violation, divergence);
+}
+
+function writerFor(
+  { header, events }: Trace,
+  text: TraceText,
+  options: ReplayOptions,
+): TraceWriter {
+  const withState = options.withState ?? events.some((event) => 'state' in event);
+  return new TraceWriter(text, aboutOf(header), { withState });
 }
 
 async function replayOnce(
@@ -82,11 +128,8 @@ async function replayOnce(
   const origin = originOf(recorded.header, subject);
   const text = new TraceText();
   const cluster = origin.kind === 'test' ? origin.cluster : 0;
-  const withState = options.withState ?? recorded.events.some((event) => 'state' in event);
   const recorder = (ordinal: number): TraceWriter | undefined =>
-    ordinal === cluster
-      ? new TraceWriter(text, aboutOf(recorded.header), { withState })
-      : undefined;
+    ordinal === cluster ? writerFor(recorded, text, options) : undefined;
   const scheduler = (ordinal: number): ReplayScheduler | undefined =>
     ordinal === cluster ? schedulerOf(recorded) : undefined;
 
@@ -228,8 +271,7 @@ function compare(
   violation: Violation | undefined,
   divergence: ReplayDivergence | undefined,
 ): Replay {
-  // The text is empty if the run differs from the first event on.
-  const now = text === '' ? new Trace({ ...EMPTY, header: recorded.header }) : readable(text);
+  const now = runOf(text, recorded);
   const difference = compareTraces(withoutLogs(recorded), withoutLogs(now), {
     states: false,
     names: ['the recording', 'the run now'],
@@ -245,6 +287,11 @@ function compare(
   );
   const why = text === '' && divergence === undefined ? whyNotReached(violation) : told;
   return { kind: 'different', event, field, why, text };
+}
+
+/** The text is empty if the run differs from the first event on. */
+function runOf(text: string, { header }: Trace): Trace {
+  return text === '' ? new Trace({ ...EMPTY, header }) : readable(text);
 }
 
 function whyNotReached(violation: Violation | undefined): string {

@@ -139,7 +139,11 @@ export function scenario<P extends Protocol>(spec: ScenarioSpec<P>): Scenario {
         const restMs = (options.forMs ?? 0) - (clusters[0]?.nowMs ?? 0);
         if (restMs > 0) await clusters[0]?.runFor(restMs);
       } catch (thrown) {
-        if (!(thrown instanceof Violated)) throw thrown;
+        if (!(thrown instanceof Violated)) {
+          // A replay that cannot go on needs the trace so far, to name the first difference.
+          clusters[0]?.close('the scenario failed');
+          throw thrown;
+        }
         violation = thrown.violation;
       }
       const [cluster] = clusters;
