@@ -36,6 +36,9 @@ import { crowds } from './part-e/crowds.ts';
 import { slowQuorums } from './part-c/slow-quorums.ts';
 import { slowProofs } from './part-d/slow-proofs.ts';
 import { oldTip } from './part-e/old-tip.ts';
+import { lyingClient } from './part-c/lying-client.ts';
+import { traitorFirst } from './part-d/traitor-first.ts';
+import { sideBranches } from './part-e/side-branches.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -51,6 +54,7 @@ export const tests: readonly LabTest[] = [
   ...partCDisguises,
   ...manyRequests,
   slowQuorums,
+  lyingClient,
   ...partDCheckpoints,
   ...partDViews,
   ...partDProgress,
@@ -70,10 +74,12 @@ export const tests: readonly LabTest[] = [
   idleWork,
   manyEarly,
   slowProofs,
+  traitorFirst,
   ...partE,
   relay,
   ...partELimits,
   waitingSpends,
   ...crowds,
   oldTip,
+  sideBranches,
 ];

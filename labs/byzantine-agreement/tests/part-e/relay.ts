@@ -1,4 +1,4 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Mining } from '../../contract.ts';
 import {
   ANNOUNCE_MS,
@@ -17,6 +17,30 @@ const byM3 = (parent: string, work: number): Block =>
 const ROOT = byM3(GENESIS, 1);
 const LIGHT = byM3(digestOf(ROOT), 1);
 const HEAVY = byM3(digestOf(ROOT), 2);
+
+/** A traitor's gap stays open for ever. */
+async function expectSecondQuestion(subject: Subject<Mining>): Promise<void> {
+  const cluster = miners(subject, 3, ['m2', 'm3']);
+  const orphan = byM3(digestOf(byM3(GENESIS, 3)), 3);
+  for (const [sender, block] of [
+    ['m3', orphan],
+    ['m2', LIGHT],
+  ] as const) {
+    cluster.request(sender, { kind: 'send', to: ['m1'], message: { kind: 'block', block } });
+    await cluster.runFor(2 * ANNOUNCE_MS);
+  }
+  cluster.expect(
+    cluster
+      .sent()
+      .some(
+        ({ to, message }) =>
+          to === 'm2' && message.kind === 'get-block' && message.hash === LIGHT.parent,
+      ),
+    'm2 sent a block whose parent is missing, and m1 has not asked m2 for it. The parent of an earlier block from m3 is missing, too',
+    cluster.delivered(({ node }) => node === 'm1').at(-1),
+    'Ask for the gap in the chain of the block that has just come. Another gap may never close, because a traitor can withhold a block.',
+  );
+}
 
 export const relay = labTest<Mining>({
   id: 'E9',
@@ -66,5 +90,6 @@ export const relay = labTest<Mining>({
       );
       await exchange([question], answer, 'm2 asked for the parent of m1’s tip, and has not got it');
     }
+    await expectSecondQuestion(subject);
   },
 });
