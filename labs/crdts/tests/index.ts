@@ -41,6 +41,8 @@ import { partE } from './part-e.ts';
 import { longIds, longWait, sharedWait } from './part-e/many.ts';
 import { editsEverywhere } from './part-e/positions.ts';
 import { besideTombstones } from './part-e/tombstones.ts';
+import { shortcuts } from './part-e/shortcuts.ts';
+import { quietCounters, quietHubs } from './several-parts/quiet-replicas.ts';
 import { wordsAtTombstones } from './part-e/words-at-tombstones.ts';
 import { partF } from './part-f.ts';
 import { exactLabels } from './part-f/exact-labels.ts';
@@ -86,6 +88,7 @@ const plain: readonly LabTest[] = [
   manyWriters,
   manyCounters,
   interruptedMerge,
+  quietCounters,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -127,6 +130,7 @@ const plain: readonly LabTest[] = [
   ...openTokens,
   manyGateways,
   oldSlot,
+  quietHubs,
   ...partE,
   editsEverywhere,
   longWait,
@@ -134,6 +138,7 @@ const plain: readonly LabTest[] = [
   besideTombstones,
   sharedWait,
   wordsAtTombstones,
+  ...shortcuts,
   ...partF,
   ...outagesOfDevices,
   waitingRequests,

@@ -91,5 +91,17 @@ export const sharedWait = labTest<Crdts>({
       edits('e1', 1, 'c'),
       ...gets('e3', 1, 2, 0),
     ]);
+    // A remove may name consecutive ids as one range, of which only one end has arrived.
+    for (const order of [
+      [0, 2, 1],
+      [1, 2, 0],
+    ]) {
+      expectRightSession(functions, [
+        edits('e1', 0, 'a'),
+        edits('e1', 1, 'b'),
+        edits('e1', 0, '', 2),
+        ...gets('e3', ...order),
+      ]);
+    }
   },
 });
