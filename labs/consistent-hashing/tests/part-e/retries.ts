@@ -3,6 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, eventually, foundBy, get, keepersOf, kept } from '../store.ts';
 import { EVENTUALLY_MS, expectKept, listed, put, stored, storeOf } from '../store.ts';
+import { expectOvertakenWriteKept } from '../overtaken-writes.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
 const REQUEST_EVERY_MS = 15;
@@ -39,6 +40,7 @@ export const aBusyMemberAsksAgain = labTest<ConsistentHashing>({
       write,
       'setTimer replaces a pending timer of the same name, so a timer that every request sets never fires at a busy member. Give each request a timer of its own, or set the common timer only when it is not pending.',
     );
+    await expectOvertakenWriteKept(subject);
   },
 });
 

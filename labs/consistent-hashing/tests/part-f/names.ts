@@ -3,6 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { answeredAlone, storedAlone } from '../own-answer.ts';
 import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from '../store.ts';
 import { stored, storeOf } from '../store.ts';
+import { expectEqualValuesCovered } from './equal-values.ts';
 
 const OVERWRITES = 25;
 const WRITES_OF_EACH = 12;
@@ -19,6 +20,7 @@ export const aWriteReplacesWhatItSaw = labTest<ConsistentHashing>({
     await writeAfterComingBack(subject);
     await missManyWrites(subject);
     await writeOnThreeSides(subject);
+    await expectEqualValuesCovered(subject);
   },
 });
 

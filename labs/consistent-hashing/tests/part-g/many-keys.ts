@@ -4,6 +4,7 @@ import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { allIn, answered, expectKept, kept, put, type Store, stored, storeOf } from '../store.ts';
 import { compareAfterLong } from './long-absence.ts';
+import { expectGapRepaired } from '../overtaken-writes.ts';
 
 /** Long enough for a comparison to begin. */
 const LATE_MS = 1500;
@@ -24,6 +25,7 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await compareAfterLong(subject);
     await handOffUnderLoss(subject);
     await compareWithLateAnswers(subject);
+    await expectGapRepaired(subject);
   },
 });
 
