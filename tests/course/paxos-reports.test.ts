@@ -428,3 +428,20 @@ test('D14 names the proposal that did not wait for the new members', async () =>
   const [failure] = await failuresWith('paxos', [edit], 'D14');
   expect(failure?.violation.sentence).toMatch(/In between it heard no majority of these members/);
 });
+
+test.each([
+  ['B1', 'replica.ts', 'this.next += 1;', 'this.next = 2;', /sent that command to other replicas/],
+  ['B9', 'replica.ts', 'this.proposals.delete(slot);', '', /in its fields \(proposals\)/],
+  ['B62', 'log-acceptor.ts', 'slot >= first)', 'slot >= first).slice(0, 64)', /took over 64 slots/],
+  ['B62', 'log-learner.ts', 'slot <= everywhere', 'slot <= this.applied', /took it off its disk/],
+  [
+    'B65',
+    'log-acceptor.ts',
+    'if (this.isOpen(slot))',
+    'this.erase(slot + 1); if (this.isOpen(slot))',
+    /took that vote off its disk/,
+  ],
+])('%s says where a slot went wrong in %s', async (id, file, was, now, sentence) => {
+  const [failure] = await failuresWith('paxos', [[file, was, now]], id);
+  expect(failure?.violation.sentence).toMatch(sentence);
+});

@@ -24,7 +24,7 @@ import { leaderChanges } from './part-b/leader-changes.ts';
 import { logProperties } from './part-b/log-properties.ts';
 import { laggardAmong } from './causes/log-stalls.ts';
 import { longScenes } from './part-b/long-scenes.ts';
-import { onDisk, sizeOf } from './part-b/memory.ts';
+import { largeFields, onDisk, sizeOf } from './part-b/memory.ts';
 
 const invariants = logLaws;
 
@@ -282,8 +282,9 @@ const oldSlotsGo = labTest<ReplicatedLog>({
     for (let number = 0; number < 4; number++) await getDone(cluster, 'c1', put('x', number));
     await cluster.runFor(2000);
     for (const replica of cluster.nodesOf('replica')) {
+      const fields = cluster.inspect(replica);
       for (const [where, size, advice] of [
-        ['in its fields', sizeOf(cluster.inspect(replica)), FORGET],
+        [`in its fields${largeFields(fields, LONG)}`, sizeOf(fields), FORGET],
         ['on its disk', onDisk(cluster, replica), DELETE],
       ] as const) {
         if (size < LONG) continue;

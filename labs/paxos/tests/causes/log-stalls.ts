@@ -163,9 +163,34 @@ function openHole(cluster: LogCluster, slot: number, hole: number): Cause {
     : { sentence: `${open}. ${accepted}`, advice: `${COUNT_VOTES} ${advice}` };
 }
 
-function notProposed(cluster: LogCluster, { node }: Asked): Cause | undefined {
+/** A replica got the command from its client and sent it to several others, so it is no redirection. */
+function proposedInVain(
+  cluster: LogCluster,
+  { node, request, invokedAtMs }: Asked,
+): Cause | undefined {
+  if (cluster.faults.length > 0) return undefined;
+  const text = JSON.stringify(request);
+  for (const at of cluster.delivered(({ from, atMs }) => from === node && atMs >= invokedAtMs)) {
+    const copies = cluster.sent(
+      ({ event, message }) => event === at.event && JSON.stringify(message).includes(text),
+    );
+    if (new Set(copies.map(({ to }) => to)).size < 2) continue;
+    return {
+      sentence: `${at.node} sent that command to other replicas at #${at.event}, and none has output 'accepted' for it`,
+      at,
+      advice:
+        'Look at the slot and the ballot of that request. Each command needs a new slot, behind all that are used or applied. A replica accepts it unless it has promised a higher ballot.',
+    };
+  }
+  return undefined;
+}
+
+function notProposed(cluster: LogCluster, asked: Asked): Cause | undefined {
+  const { node } = asked;
   // Code that shows no votes may have come further.
   if (cluster.outputs('accepted').length === 0) return undefined;
+  const sent = proposedInVain(cluster, asked);
+  if (sent !== undefined) return sent;
   return {
     sentence: `No replica has output 'accepted' for that command${cluster.nodesOf('replica').length > 0 ? '' : `. ${stateOfMembers(cluster)}`}`,
     advice: `No leader proposes it. If no replica leads, check that each begins a ballot after its time-out, above all that it has promised or heard of, and leads with a majority of promises. If one leads, check that ${node} gets to it, and that it does not take the command for a copy.`,

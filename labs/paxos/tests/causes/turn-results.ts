@@ -75,6 +75,11 @@ export function leftOutAfterARestart(
     const own = new Set(applied.filter((act) => act.node === node).map((act) => act.data.slot));
     const missing = applied.find((act) => act.data.slot < data.slot && !own.has(act.data.slot));
     if (missing === undefined) continue;
+    // If another replica passed that slot first, this one may only have learned the no-op.
+    const first = applied.find(
+      (act) => act.data.slot === data.slot && act.data.result === data.result,
+    );
+    if (first?.node !== node) continue;
     return {
       sentence: `${node} crashed at #${crash.event}, and applied slot ${data.slot} at #${at}. It never applied ${told(missing.data.command)} in slot ${missing.data.slot}`,
       advice: `Find out why ${node} took slot ${missing.data.slot} for a no-op. A slot without a command on your disk may have one at another replica, also if it is your own. ${advice}`,

@@ -30,6 +30,7 @@ import { aloneAndIdle, answersOnlyCopies, nobodyStands } from '../causes/first-l
 import { firstCommand } from '../causes/first-command.ts';
 import { behindWithoutLoss, nothingSaved } from '../causes/missing-steps.ts';
 import { appliedNotSaved, proposedAgainstChosen } from '../causes/known-values.ts';
+import { deletedTooEarly, erasedVote, shortPromise } from '../causes/lost-slots.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { wrongAnswer, wrongStore } from '../causes/wrong-results.ts';
 
@@ -65,14 +66,13 @@ const specialCases = [
   statedVotes,
   sharedBallots,
   oldVoteOfALeader,
-  ...longAbsences,
-  getOfALeader,
-  laterVotesStay,
 ];
 
 export const explainedB: readonly LabTest[] = [
   ...explained(partB, ...causes, nobodyStands, aloneAndIdle, firstCommand, answersOnlyCopies),
   ...explained(specialCases, ...causes.map(withGuide)),
+  ...explained(longAbsences, shortPromise, deletedTooEarly, ...causes.map(withGuide)),
+  ...explained([getOfALeader, laterVotesStay], erasedVote, ...causes.map(withGuide)),
   busyClient,
   ...explained([startOfAFollower], ...causes.map(withGuide)),
 ];

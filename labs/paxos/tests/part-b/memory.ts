@@ -8,6 +8,12 @@ export function sizeOf(value: unknown): number {
   return Object.entries(value).reduce((sum, [name, part]) => sum + name.length + sizeOf(part), 0);
 }
 
+/** Names the fields of a node that have at least this size, as an addition to a sentence. */
+export function largeFields(fields: unknown, size: number): string {
+  const large = Object.entries(fields ?? {}).filter(([, value]) => sizeOf(value) >= size);
+  return large.length === 0 ? '' : ` (${large.map(([name]) => name).join(', ')})`;
+}
+
 /** The number of characters on a node's disk, computed from its writes. */
 export function onDisk(cluster: LogCluster, node: NodeId): number {
   const sizes = new Map<string, number>();

@@ -112,7 +112,8 @@ const copiesOfVotes = labTest<ReplicatedLog>({
   id: 'E32',
   title: 'a vote for a no-op that arrives twice counts once',
   reading,
-  guide: 'A message may arrive twice. Keep the names of the replicas that have voted.',
+  guide:
+    'A message may arrive twice. Keep the names of the replicas that have voted. A late copy of a promise has the same ballot, and is no vote.',
   run: inRounds(async (subject) => {
     const cluster = turnCluster(subject, 5);
     crash(cluster, 'r5');
