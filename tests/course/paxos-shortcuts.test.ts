@@ -75,3 +75,10 @@ test.each([
   const failures = await failuresWith('paxos', [...BOTH, [REPLICA, was, now]], id);
   expect(sentencesOf(failures).join()).toMatch(sentence);
 });
+
+test('D30 accepts a read that the members confirm, and no other', async () => {
+  const anyTwo: Edit = [REPLICA, 'this.isMajority(by)', 'by.size >= 2'];
+  expect(await failuresWith('paxos', READS_WITHOUT_A_SLOT, 'D30')).toEqual([]);
+  const failures = await failuresWith('paxos', [...READS_WITHOUT_A_SLOT, anyTwo], 'D30');
+  expect(sentencesOf(failures).join()).toMatch(/c1 read 'old'/);
+});

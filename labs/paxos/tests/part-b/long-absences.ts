@@ -21,7 +21,7 @@ import {
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { ALONE_MS, favour, lawsWith, runAtMost } from '../steering.ts';
-import { CATCH_UP_MS, expectToCatchUp } from './catching-up.ts';
+import { CATCH_UP_MS, DELETED_WITHIN_MS, expectToCatchUp } from './catching-up.ts';
 
 const reading = { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' };
 
@@ -78,12 +78,40 @@ async function missOpenSlots(subject: Subject<ReplicatedLog>): Promise<void> {
   await getDone(cluster, 'c1', append('y', 'b'), CATCH_UP_MS);
 }
 
+const LATE_MS = 500;
+
+/** A saved store may be ahead of the slots that all have applied. The slots between have to survive a restart. */
+async function missARestart(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, { invariants: logLaws });
+  await getDone(cluster, 'c1', put('x', 'a'));
+  const leader = lastHeardBy(cluster, 'c1');
+  const [away = ''] = except(cluster, leader);
+  // The others hear how far this replica has got only when they are further.
+  cluster.inject({
+    kind: 'link',
+    atMs: cluster.nowMs,
+    from: away,
+    to: leader,
+    delayMs: LATE_MS,
+    forMs: LATE_MS,
+  });
+  await getDone(cluster, 'c1', put('x', 'b'));
+  await cluster.runFor(LEADER_TIMEOUT_MIN_MS);
+  cluster.crash(away);
+  await getDone(cluster, 'c1', put('y', 'c'));
+  await cluster.runFor(LATE_MS + DELETED_WITHIN_MS);
+  await restart(cluster, ...except(cluster, away));
+  await getDone(cluster, 'c1', put('y', 'd'));
+  cluster.restart(away);
+  await expectToCatchUp(cluster, away, 'c1');
+}
+
 const absentReplica = labTest<ReplicatedLog>({
   id: 'B62',
   title: `a replica that has missed ${COMMANDS} commands catches up, also if it tries to lead`,
   reading,
   guide:
-    'Keep a slot until every replica has applied it, however long one is silent and however long the log grows. A new leader has to learn all slots that it has missed, so do not cut a promise short.',
+    'Keep a slot until every replica has applied it, however long one is silent and however long the log grows. After a restart, also load the slots that your own store holds already. A new leader has to learn all slots that it has missed, so do not cut a promise short.',
   run: async (subject) => {
     for (const isCandidate of [false, true]) {
       const cluster = logCluster(subject, {
@@ -105,6 +133,7 @@ const absentReplica = labTest<ReplicatedLog>({
       await expectToCatchUp(cluster, away, 'c2');
     }
     await missOpenSlots(subject);
+    await missARestart(subject);
   },
 });
 

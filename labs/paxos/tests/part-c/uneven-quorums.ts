@@ -1,6 +1,6 @@
 // Part C: quorums of different sizes, and a quorum of phase 1 that contains none of phase 2.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { FlexibleSynod } from '../../contract.ts';
 import { CHOSEN_WITHIN_MS } from '../synod.ts';
 
@@ -75,6 +75,23 @@ const NEEDS_ALL = { promises: [['a1', 'a2', 'a3'], ['a4']], acceptances: [ACCEPT
 
 const ONLY_IF_EMPTY = ". With 'red' it waited; JavaScript takes the empty text for false";
 
+/** Acceptors may send Accepted to all proposers, also to one that knows no quorums yet. */
+async function askAListener(subject: Subject<FlexibleSynod>): Promise<void> {
+  const cluster = subject.cluster({ nodes: { ...NODES, p2: NODES.p1 }, network: { delayMs: 5 } });
+  cluster.crash('a4');
+  for (const proposer of ['p1', 'p2']) {
+    cluster.request(proposer, { kind: 'propose', value: 'red', quorums: NEEDS_ALL });
+    await cluster.runFor(500);
+  }
+  const early = cluster.operations.find(({ answered }) => answered);
+  cluster.expect(
+    early === undefined,
+    `${early?.node} answered that a value is chosen. The only quorum of phase 2 is {a1 a2 a3 a4}, and a4 is down`,
+    early,
+    'If a proposer learns from the ballots of others, it needs a quorum of phase 2 there too. Before its first request it knows no quorums, so it can conclude nothing from Accepted.',
+  );
+}
+
 export const namedByAMajority: LabTest = labTest<FlexibleSynod>({
   id: 'C10',
   title: 'a proposal that a majority names in its promises may not be chosen yet',
@@ -98,5 +115,6 @@ export const namedByAMajority: LabTest = labTest<FlexibleSynod>({
         what: 'p1 answers which value is chosen: all acceptors are up',
       });
     }
+    await askAListener(subject);
   },
 });

@@ -8,7 +8,11 @@ import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { COORDINATED, DELAY_MS, turnCluster, turnLaws } from '../turn-laws.ts';
 
-function replicasByHand(subject: Subject<ReplicatedLog>, count: number, advice: string): ByHand {
+export function replicasByHand(
+  subject: Subject<ReplicatedLog>,
+  count: number,
+  advice: string,
+): ByHand {
   const roles = Array.from(
     { length: count },
     (_, at) => [`r${at + 1}`, 'rotating-replica'] as const,

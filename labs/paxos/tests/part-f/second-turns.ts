@@ -9,7 +9,7 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { DelayedSynod } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { synodLaws } from '../synod-laws.ts';
 
 const role = 'patient-proposer';
@@ -19,6 +19,9 @@ const BOTH_ORDERS = [
 ] as const;
 /** Leaves room for time-outs that have doubled since the start. */
 const WITHIN_MS = 120_000;
+
+/** These rules look at the messages of part A, and ignore Alive. */
+const laws = synodLaws as unknown as readonly Invariant<DelayedSynod>[];
 
 const KEEP_APART =
   'Learn carries the chosen value. The value of your own last ballot may be another one, so keep the two apart.';
@@ -42,8 +45,7 @@ const learnIsTrue = invariant<DelayedSynod>(
 async function rivals(subject: Subject<DelayedSynod>): Promise<Cluster<DelayedSynod>> {
   const cluster = subject.cluster({
     nodes: { a1: 'acceptor', p1: role, p2: role, p3: role },
-    // The rules look at the messages of part A, and ignore Alive.
-    invariants: [...(synodLaws as unknown as readonly Invariant<DelayedSynod>[]), learnIsTrue],
+    invariants: [...laws, learnIsTrue],
     network: { delayMs: 5 },
   });
   cluster.crash('p3');
@@ -68,6 +70,42 @@ async function expectAnswer(
   );
 }
 
+/** A promise that names another value reaches a proposer after it has sent Accept and heard its rival again. */
+async function promiseAfterTheLead(
+  subject: Subject<DelayedSynod>,
+  first: string,
+  second: string,
+): Promise<void> {
+  const advice =
+    'A ballot keeps its value when its proposer gives up the lead. If you clear that value, ignore all later promises for the ballot.';
+  const cluster = subject.cluster({
+    nodes: { a1: 'acceptor', a2: 'acceptor', a3: 'acceptor', p1: role, p2: role },
+    invariants: laws.map((law) => ({
+      ...law,
+      advice: `${advice} In general: ${law.advice ?? ''}`,
+    })),
+    network: { delayMs: 5 },
+  });
+  const propose = async (node: string, value: string): Promise<void> => {
+    cluster.request(node, { kind: 'propose', value });
+    await cluster.runUntil(
+      () => cluster.sent((act) => act.node === node && act.message.kind === 'Accept').length > 0,
+      { withinMs: WITHIN_MS, what: `${node} sends Accept: it hears no other proposer` },
+    );
+    await cluster.runFor(ROUND_TRIP_MS / 2);
+  };
+  for (const [from, to] of BOTH_ORDERS) cluster.cutOneWay(from, to);
+  for (const to of ['a2', 'a3'])
+    cluster.inject({ kind: 'rule', atMs: 0, message: 'Accept', to, verdict: 'drop' });
+  cluster.inject({ kind: 'link', atMs: 0, from: 'a1', to: second, delayMs: 2 * HEARTBEAT_MS });
+  await propose(first, 'red');
+  for (const acceptor of cluster.nodesOf('acceptor')) cluster.cutOneWay(first, acceptor);
+  await propose(second, 'blue');
+  cluster.heal();
+  for (const acceptor of cluster.nodesOf('acceptor')) cluster.cutOneWay(first, acceptor);
+  await cluster.runFor(3 * HEARTBEAT_MS);
+}
+
 const leadsAgain = labTest<DelayedSynod>({
   id: 'F15',
   title: 'a proposer that has given up the lead takes it again',
@@ -86,6 +124,7 @@ const leadsAgain = labTest<DelayedSynod>({
         await expectAnswer(cluster, left, `${gone} was cut off, came back, and has crashed`);
       }
     }
+    for (const [first, second] of BOTH_ORDERS) await promiseAfterTheLead(subject, first, second);
   },
 });
 

@@ -1,0 +1,82 @@
+// Part B: a replica may answer a candidate with several messages, and only some of them may arrive.
+
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { ReplicatedLog } from '../../contract.ts';
+import { ByHand, expectAnAnswer } from '../by-hand.ts';
+import { beforeTheScene } from '../causes/guides.ts';
+import { append, type LogCluster, logCluster, put } from '../log-cluster.ts';
+import { ALONE_MS, lawsWith } from '../steering.ts';
+
+/** More than the usual limits of a message: 64 and 100. */
+const MANY = 104;
+
+/** The handout lets a leader collect commands for this time. */
+const BATCH_MS = 7;
+
+const CHOSEN_WINS =
+  'In this scene r1 has an old vote for a slot, and r3 knows that another value is chosen there. If r3 answers the new ballot of r1 with several messages, only the later ones arrive. So the promise itself has to name the chosen value, and that value beats every vote.';
+
+const ALL_PIECES = `In this scene r1 has missed over ${MANY} slots. If a replica answers its ballot with several messages, the first half is lost and the second arrives twice. A promise in pieces counts only when you have each piece: neither the last piece nor the number of arrivals shows that.`;
+
+/** The link doubles each reply of the voter, and then loses the first half of the copies. */
+function hearSecondHalf(cluster: LogCluster, hand: ByHand, voter: NodeId): void {
+  const before = cluster.eventCount;
+  hand.deliverFirst('r1', voter, Infinity);
+  const replies = cluster
+    .pending()
+    .filter(({ from, node, cause }) => from === voter && node === 'r1' && cause > before);
+  for (const reply of replies.slice(Math.floor(replies.length / 2))) cluster.take(reply);
+}
+
+function leadAfterMissing(subject: Subject<ReplicatedLog>, further: number, advice: string): void {
+  const spec = { replicas: 5, clients: 2, invariants: lawsWith(advice), isByHand: true };
+  const cluster = logCluster(subject, spec);
+  for (const from of ['r3', 'r5'])
+    cluster.inject({ kind: 'link', atMs: 0, from, to: 'r1', duplicateProbability: 1 });
+  const hand = new ByHand(cluster);
+  hand.wakeUntilSent('r1');
+  hand.roundTrip('r1', 'r2', 'r4');
+  hand.askThrough('c1', 'r1', append('x', 'a'));
+  hand.wake('r1', BATCH_MS);
+  hand.wakeUntilSent('r2');
+  hand.roundTrip('r2', 'r3', 'r4');
+  hand.askThrough('c2', 'r2', append('x', 'b'));
+  hand.wake('r2', BATCH_MS);
+  hand.roundTrip('r2', 'r3', 'r4');
+  // r4 and r5 do not hear that b is chosen, so they accept another value in a higher ballot.
+  hand.lose('r2', 'r5');
+  // The cut keeps the list of waiting messages short, which each step reads.
+  cluster.partition(['r2'], ['r1', 'r4']);
+  for (let at = 0; at < further; at++) {
+    hand.deliverFirst('r2', 'c2', Infinity);
+    hand.ask('c2', put('y', at));
+    hand.deliverFirst('c2', 'r2', Infinity);
+    hand.wake('r2', BATCH_MS);
+    hand.roundTrip('r2', 'r3', 'r5');
+  }
+  hand.wakeUntilSent('r2');
+  hand.roundTrip('r2', 'r3');
+  hand.restart('r1');
+  hand.wake('r1', ALONE_MS);
+  for (const voter of ['r3', 'r5']) hand.lose('r1', voter);
+  hand.wakeUntilSent('r1');
+  hand.lose('r1', 'r4');
+  for (const voter of ['r3', 'r5']) hearSecondHalf(cluster, hand, voter);
+  hand.wake('r1', BATCH_MS);
+  hand.roundTrip('r1', 'r4', 'r5');
+}
+
+const halfHeard = labTest<ReplicatedLog>({
+  id: 'B80',
+  title: 'a candidate that gets only a part of an answer replaces no chosen value',
+  reading: { work: 'lamport-2001', section: '§3' },
+  guide: 'First make B62 pass.',
+  run: async (subject) => {
+    await expectAnAnswer(logCluster(subject));
+    leadAfterMissing(subject, 0, CHOSEN_WINS);
+    leadAfterMissing(subject, MANY, ALL_PIECES);
+  },
+});
+
+export const partialPromises: LabTest = explainedTest(halfHeard, beforeTheScene);
