@@ -1,3 +1,4 @@
+import { utimesSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -225,6 +226,14 @@ describe('netsplit test', () => {
     expect(stdout.match(/src\/index\.ts:\d+:\d+/g)).toHaveLength(5);
     expect(stdout).toContain('… and 2 more');
     expect(exitCode).toBe(1);
+  });
+
+  test('lists the type errors of the file that was saved last first', async () => {
+    const lab = new LoneLab();
+    lab.write('src/earlier.ts', "export const n: number = 'x';\n");
+    utimesSync(`${lab.dir}/src/earlier.ts`, 1, 1);
+    lab.write('src/index.ts', `${lab.read('solution/index.ts')}export const m: number = 'x';\n`);
+    expect((await typed(lab, 'test')).stdout).toMatch(/index\.ts:\d+[^]*earlier\.ts:1/);
   });
 
   test('does not check the types of the reference', async () => {

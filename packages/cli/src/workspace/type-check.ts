@@ -1,3 +1,4 @@
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { TypeProblem } from '@netsplit/harness';
@@ -25,9 +26,16 @@ async function check(lab: Lab, signal: AbortSignal): Promise<readonly TypeProble
       signal,
       keepIn: join(homeOf(lab), '.netsplit', 'types', lab.name),
     });
-    return checked.kind === 'checked' ? checked.problems : undefined;
+    return checked.kind === 'checked' ? latestFileFirst(checked.problems, lab) : undefined;
   } catch {
     // It was stopped, or the disk is full. The tests run all the same.
     return undefined;
   }
+}
+
+/** Only the first few are printed, and those of another part explain no failure of this one. */
+function latestFileFirst(problems: readonly TypeProblem[], lab: Lab): readonly TypeProblem[] {
+  const savedMs = ({ file }: TypeProblem): number =>
+    statSync(join(lab.dir, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  return problems.toSorted((one, other) => savedMs(other) - savedMs(one));
 }
