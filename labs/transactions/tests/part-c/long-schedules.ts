@@ -5,6 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { isolation } from '../history.ts';
 import { ends } from '../run.ts';
 import { idleSnapshot } from './idle-client.ts';
+import { prunedVersions } from './pruned-versions.ts';
 import { LOCKS, type Planned, play, SNAPSHOTS } from './schedules.ts';
 
 const RIVALS = 12;
@@ -58,6 +59,7 @@ export const longSchedules: readonly LabTest[] = [
         ['read y, read x', 105, 100],
       );
       await idleSnapshot(subject);
+      await prunedVersions(subject);
     },
   }),
 ];

@@ -36,7 +36,7 @@ async function laterWriters(cluster: Run): Promise<void> {
 }
 
 function slowReader(id: string, part: Part): LabTest {
-  const guide = `${LATER_WRITERS} transactions commit while the reader waits for a store, and one more after ${CUT_MS} ms. Keep all versions of a key, however old they are.`;
+  const guide = `${LATER_WRITERS} transactions commit while the reader waits for a store, and one more after ${CUT_MS} ms. Keep all versions of a key, however old they are, also after a read of a later snapshot.`;
   return labTest<Transactions>({
     id,
     title: 'a slow reader keeps its snapshot over many commits',
@@ -53,6 +53,7 @@ function slowReader(id: string, part: Part): LabTest {
       await cluster.runFor(CUT_MS);
       await answered(cluster, cluster.request('c2', transact(WRITER)));
       await cluster.runFor(10);
+      await answered(cluster, cluster.request('c2', transact('read x, read y')));
       await healFor(cluster, reader);
       await ends(cluster, reader, 'committed', 'it only reads');
     },
