@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
+import { expectCrossedRemovesToMeet } from '../part-b/equal-contexts.ts';
 import { CONVERGENCE, SETS } from '../readings.ts';
 import { ask, expectSettled, fail, reboot, replicas, type Replicas, shownBy } from '../replicas.ts';
 import { updatesAreLocal } from '../rules.ts';
@@ -84,7 +85,7 @@ export const stateWithSameValue = labTest<Crdts>({
   title: 'a state that changes only dots or the context is merged, and such an add is saved',
   reading: SETS,
   guide:
-    'Keep the result of every merge, even if the value stays the same. An element may get a second dot, which a later remove must cancel, too.',
+    'Keep the result of every merge, even if the value stays the same. An element may get a second dot, which a later remove must cancel, too. If you compare digests first, they must cover the dots: a remove leaves the context as it was.',
   run: async (subject) => {
     const cluster = replicas(subject, { set: 2 }, setRules);
     cluster.partition(['s1'], ['s2']);
@@ -99,5 +100,6 @@ export const stateWithSameValue = labTest<Crdts>({
     );
     await expectSecondAddToSurvive(replicas(subject, { set: 2 }, setRules), 's1', 's2');
     await expectEmptySetToTravel(replicas(subject, { set: 3 }, setRules));
+    await expectCrossedRemovesToMeet(subject);
   },
 });
