@@ -17,6 +17,7 @@ import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
+import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
 import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
@@ -63,6 +64,7 @@ const countersCount = labTest<FirstContact>({
     );
     await expectAllKindsTogether(subject);
     await expectAnyName(subject);
+    await expectASecondReadingIsFresh(subject);
   },
 });
 

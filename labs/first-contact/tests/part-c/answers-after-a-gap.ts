@@ -1,9 +1,11 @@
 // Part C: one message makes the server store several answers.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
-import { ANSWER_WITHIN_MS, exchange, silence } from '../exchange.ts';
+import { ANSWER_WITHIN_MS, answeredInTurn, exchange, silence } from '../exchange.ts';
+import { lastingExcess } from '../kept-answers.ts';
+import { MOST_REMEMBERED } from '../memory.ts';
 
 export const eachStoredAnswerIsTold = labTest<FirstContact>({
   id: 'C8',
@@ -29,5 +31,22 @@ export const eachStoredAnswerIsTold = labTest<FirstContact>({
       made.at(-1),
       "Store the answer to each request, also to one that has waited. Say output('remembers', { answers }) after the last of them is stored.",
     );
+    await expectAnEarlyRequestToConfirm(subject);
   },
 });
+
+/** The first request that can confirm some answers arrives before its turn, because the one before it is lost. */
+async function expectAnEarlyRequestToConfirm(subject: Subject<FirstContact>): Promise<void> {
+  const addition = { kind: 'add', counter: 'apples', amount: 1 } as const;
+  const cluster = exchange(subject, { faults: [{ ...silence('c1', SERVER, 2), atMs: 1 }] });
+  for (let count = 0; count <= MOST_REMEMBERED; count++) cluster.request('c1', addition);
+  for (const atMs of [2, 20]) cluster.request('c1', addition, { atMs });
+  await answeredInTurn(cluster, 'each addition is answered, though one was lost once');
+  const excess = await lastingExcess(cluster, MOST_REMEMBERED, () => addition);
+  cluster.expect(
+    excess === undefined,
+    `c1 has had all its answers, and ${SERVER} still remembers ${cluster.outputs('remembers').at(-1)?.data.answers}. One request had arrived before its turn`,
+    cluster.delivered(({ node, atMs }) => node === SERVER && atMs > 20)[0],
+    'First make B7 and C5 pass. Then use the confirmation in every message, also in a request that has to wait for its turn.',
+  );
+}
