@@ -21,6 +21,8 @@ export const nothingDueIsHeldBack = labTest<CausalBroadcast>({
     await expectRemarksPass(subject, 'p2', 'p3');
     await expectRemarksPass(subject, 'p3', 'p2');
     await expectADialogueIsFreed(subject);
+    await expectAHeldAnswerHidesNoCause(subject);
+    await expectAnOldAnswerHidesNoCause(subject);
   },
 });
 
@@ -57,6 +59,31 @@ async function expectADialogueIsFreed(subject: Subject<CausalBroadcast>): Promis
     cluster.request(node, { kind: 'broadcast', text: `answer ${count}` }, { atMs: 6 * count });
   }
   await cluster.runFor(endMs + 60);
+  cluster.heal();
+  await everythingIsDelivered(cluster, 2000);
+}
+
+/** p3 has delivered the question, and holds back an answer to it. Its own answer has to name the question all the same. */
+async function expectAHeldAnswerHidesNoCause(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = withAQuestion(subject, ['p4']);
+  cluster.cutOneWay('p4', 'p3');
+  cluster.request('p4', { kind: 'broadcast', text: 'remark' });
+  cluster.request('p2', { kind: 'broadcast', text: 'answer to both' }, { atMs: 20 });
+  cluster.request('p3', { kind: 'broadcast', text: 'answer' }, { atMs: 40 });
+  await cluster.runFor(60);
+  cluster.heal();
+  await everythingIsDelivered(cluster, 2000);
+}
+
+/** p3 delivers two questions, and then an answer to the first. Its own answer has to name the second, which p4 lacks. */
+async function expectAnOldAnswerHidesNoCause(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = withAQuestion(subject, []);
+  await cluster.runFor(20);
+  cluster.cutOneWay('p1', 'p4');
+  cluster.request('p1', { kind: 'broadcast', text: 'second question' });
+  cluster.request('p2', { kind: 'broadcast', text: 'answer' }, { atMs: 22 });
+  cluster.request('p3', { kind: 'broadcast', text: 'second answer' }, { atMs: 40 });
+  await cluster.runFor(40);
   cluster.heal();
   await everythingIsDelivered(cluster, 2000);
 }

@@ -4,6 +4,7 @@ import { labTest, type Act, type Cluster, type Subject } from '@netsplit/harness
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
+import { expectAWordAfterARelease, expectRoundsOfTies } from '../part-c/owed-acknowledgements.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
 import { handedOver, transmitted } from '../causes/payloads.ts';
 
@@ -20,7 +21,7 @@ const STREAM_MS = 1000;
 
 export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
   id: 'C11',
-  title: 'a request is granted while later ones still lack their acknowledgements',
+  title: 'a request is granted while later ones still lack their acknowledgements, or keep coming',
   reading: { work: 'lamport-1978', section: 'Ordering the Events Totally, rule 5 (ii)' },
   guide:
     'Rule 5 (ii) compares what you have heard with the time of the first request in your queue: not with a later ' +
@@ -39,6 +40,9 @@ export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
       cluster.heal();
       await everyoneIsServed(cluster, 2000);
     }
+    await expectEntryInAStream(subject);
+    await expectRoundsOfTies(subject);
+    await expectAWordAfterARelease(subject);
   },
 });
 
@@ -76,13 +80,33 @@ async function expectDeliveryInAStream(subject: Subject<TotalOrderBroadcast>): P
     await cluster.runFor(EVERY_MS);
     if (cluster.outputs('delivered').some(({ node }) => node === 'p1')) return;
   }
-  const stalled = `p1 made a broadcast every ${EVERY_MS} ms for ${STREAM_MS} ms, and has delivered none`;
+  blameTheStream(cluster, 'broadcast', 'has delivered none');
+}
+
+/** p1 makes requests without a pause. Its first request must not wait for the end of the stream. */
+async function expectEntryInAStream(subject: Subject<Mutex>): Promise<void> {
+  const cluster = contenders(subject, {});
+  while (cluster.nowMs < STREAM_MS) {
+    cluster.request('p1', { kind: 'use', forMs: 1 });
+    await cluster.runFor(EVERY_MS);
+    if (cluster.outputs('entered').length > 0) return;
+  }
+  blameTheStream(cluster, 'request', 'has not entered');
+}
+
+/** Fails a run in which p1 got nowhere. It names a process that has acknowledged nothing, if there is one. */
+function blameTheStream<P extends Queueing>(
+  cluster: Cluster<P>,
+  kind: 'request' | 'broadcast',
+  outcome: string,
+): void {
+  const stalled = `p1 made a ${kind} every ${EVERY_MS} ms for ${STREAM_MS} ms, and ${outcome}`;
   for (const peer of ['p2', 'p3']) {
     cluster.expect(
       transmitted(cluster.acts, peer, 'p1').length > 0,
       `${stalled}. ${peer} has acknowledged none of them`,
       handedOver(cluster.acts, 'p1', peer)[1]?.act,
-      'Acknowledge each broadcast at once. If a timer sends your acknowledgements, never set that timer anew while it runs: it would not fire while broadcasts keep coming.',
+      `Acknowledge each ${kind} at once. If a timer sends your acknowledgements, never set that timer anew while it runs: it would not fire while ${kind}s keep coming.`,
     );
   }
   cluster.expect(false, stalled, lastWordForTheFirst(cluster));
