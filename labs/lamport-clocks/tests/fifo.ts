@@ -198,7 +198,7 @@ export async function expectRest(cluster: Cluster<FifoLinks>): Promise<void> {
       watchMs < LONGEST_WATCH_MS,
       `all texts were delivered ${Math.round(restMs - beganMs)} ms ago, and ${late.node} still sends messages to ${late.to}`,
       late,
-      'Acknowledge every text that comes, a copy too, and never an acknowledgement. Forget a text when it is confirmed, and send nothing when no text is left.',
+      'Acknowledge every text that comes, a copy too, and never an acknowledgement. Forget a text when it is confirmed, and send nothing when no text is left. If an acknowledgement says how far the receiver has come, it confirms all earlier texts too.',
     );
   }
 }

@@ -5,6 +5,7 @@ import type { Act, Cluster, OutputAct, RequestedAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { ignoredReceipt } from './causes/ignored-receipt.ts';
+import { keepsAcknowledgements, permissionGiven } from './causes/kept-acknowledgements.ts';
 import { orderOverLinks } from './link-order.ts';
 import { longWait, ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
 import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
@@ -72,6 +73,12 @@ function enteredTooEarly(
   const [earlier, later] = first.data.time > second.data.time ? [second, first] : [first, second];
   const passed = passedOver(acts, later, earlier.node);
   if (passed !== undefined) return { entry: later, ...passed };
+  if (keepsAcknowledgements(acts)) {
+    const one = permissionGiven(acts, later, earlier.node);
+    const other = permissionGiven(acts, earlier, later.node);
+    const advice = [...new Set([one.advice, other.advice])].join(' ');
+    return { entry: later, why: `${one.why}, and ${other.why}`, advice };
+  }
   const heard = `${later.node} had heard of the request of ${earlier.node}`;
   return {
     entry: later,

@@ -161,7 +161,7 @@ const tiesAreBrokenAlike = labTest<LamportClocks>({
   reading: TOTAL_ORDER,
   guide:
     "Answer 'arrange' with the stamps in order: by time, and where times are equal by the name of " +
-    'the process. Respond with a new list.',
+    'the process. Answer with this.respond(id, list): a list that onRequest returns reaches nobody.',
   run: async (subject) => {
     const cluster = subject.cluster({ nodes: THREE });
     const stamps = ['p2', 'p3', 'p1'].flatMap((process) =>

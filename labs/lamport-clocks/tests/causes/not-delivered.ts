@@ -40,13 +40,36 @@ export function wrongVector(
   for (const from of nodes) {
     const peer = nodes.find((other) => other !== from) ?? from;
     for (const [index, sent] of transmitted(acts, from, peer).entries()) {
-      const wrong = wrongEntry(cluster, sent, index + 1);
+      const wrong = wrongEntry(cluster, withImpliedEntries(cluster, sent), index + 1);
       if (wrong === undefined) continue;
       const sentence = `The vector that ${from} sent at #${sent.act.event} ${wrong}`;
       return { sentence, at: sent.act, advice: COUNT_DELIVERIES };
     }
   }
   return undefined;
+}
+
+/** Fills in the entries that a vector may leave out, because a broadcast that it names already waits for the same causes. */
+function withImpliedEntries(
+  { acts, nodes }: Cluster<CausalBroadcast>,
+  { act, payload }: Carried<CausalBroadcast>,
+): Carried<CausalBroadcast> {
+  const named = nodes.flatMap((node) => {
+    const number = (payload.vector[node] ?? 0) - (node === act.node ? 1 : 0);
+    return acts.filter((one) => one.kind === 'requested' && one.node === node)[number - 1] ?? [];
+  });
+  const known = ({ node, event }: Act<CausalBroadcast>, process: NodeId): number =>
+    deliveries(
+      acts.filter((one) => one.event <= event),
+      node,
+      process,
+    );
+  const vector = { ...payload.vector };
+  for (const process of nodes.filter((node) => vector[node] === undefined)) {
+    const causes = known(act, process);
+    if (named.some((cause) => known(cause, process) === causes)) vector[process] = causes;
+  }
+  return { act, payload: { ...payload, vector } };
 }
 
 /** Describes the first wrong entry in the vector of a broadcast. `number` counts the broadcasts of its sender. */
@@ -111,7 +134,7 @@ export function whyHeldBack(
       sentence: `${sentence}. The broadcast came too early, and is due since #${lastCause.event}`,
       at: lastCause,
       advice:
-        'Keep a broadcast that comes too early: several of one sender may wait. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing.',
+        'Keep a broadcast that comes too early: several of one sender may wait. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. Keep the sender with each, and use that sender in the rule, not the sender of the latest message.',
     };
   }
   const before = acts.filter(({ event }) => event < act.event);
@@ -171,6 +194,8 @@ export function whyNotSettled(
     .toSorted((a, b) => a.event - b.event)
     .at(-1);
   if (silent.length > 0) {
+    const back = timeWentBack(acts, from, node);
+    if (back !== undefined) return { ...back, sentence: `${lacks}. ${back.sentence}` };
     return {
       sentence: `${lacks}. ${node} has heard something later from every other process but ${from}, whose last word is the broadcast itself`,
       at,

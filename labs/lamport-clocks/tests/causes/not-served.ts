@@ -3,6 +3,7 @@
 import type { Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
+import { keepsAcknowledgements, permissionMissing } from './kept-acknowledgements.ts';
 import { linksBypassed } from './link-misuse.ts';
 import { requestsOf } from '../mutual-exclusion.ts';
 import { handedOver, transmitted, type Carried } from './payloads.ts';
@@ -49,6 +50,14 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
   if (first === undefined) return undefined;
   const { node } = first;
   const waits = `${node} waits with a request of time ${time}, and nobody is inside`;
+  if (keepsAcknowledgements(cluster.acts)) {
+    const missing = permissionMissing(
+      cluster.acts,
+      cluster.nodes,
+      firsts.map((one) => one.node),
+    );
+    return { ...missing, sentence: `${waits}. ${missing.sentence}` };
+  }
   const words = cluster.nodes
     .filter((peer) => peer !== node)
     .map((peer) => ({ peer, latest: handedOver(cluster.acts, peer, node).at(-1) }));
@@ -64,7 +73,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
       sentence: `${waits}. ${silent.peer} got that request at #${told.act.event}, and ${node} has heard nothing later than time ${time} from it`,
       at: told.act,
       advice:
-        'Rule 2: acknowledge each request. Move the clock by IR2 first, so that the acknowledgement has a greater time than the request.',
+        'Rule 2: acknowledge each request. Move the clock by IR2 first, so that the acknowledgement has a greater time than the request. If you delay acknowledgements or leave some out, find out why this one was never sent.',
     };
   }
   const unreleased = notReleased(cluster);
@@ -112,7 +121,7 @@ function notReleased(cluster: Cluster<Mutex>): Cause {
         sentence: `${node} left at #${left.event}, and has sent ${peer} no release for that`,
         at: left,
         advice:
-          "Rule 3: when you leave, tell all others with transmitToAll({ kind: 'release', time }). Until then your request stays first in their queues.",
+          "Rule 3: when you leave, tell all others with transmitToAll({ kind: 'release', time }). Until then your request stays first in their queues. If you keep acknowledgements back in place of releases, send those that are due each time you leave.",
       };
     }
   }

@@ -3,6 +3,7 @@
 import type { Act, OutputAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
+import { keepsAcknowledgements, permissionGiven } from './kept-acknowledgements.ts';
 import { handedOver } from './payloads.ts';
 
 /** A program might take a request for dead after this time. */
@@ -25,6 +26,10 @@ export function passedOver(
   const [request] = waiting;
   if (request === undefined || request.payload.time >= data.time) return undefined;
   const why = `${node} had got a request of ${other} with the time ${request.payload.time} at #${request.act.event}, and entered for its own, of time ${data.time}`;
+  if (keepsAcknowledgements(acts)) {
+    const given = permissionGiven(acts, entry, other);
+    return { ...given, why: `${why}. ${given.why}` };
+  }
   const release = releases.findLast(({ act }) => act.event >= request.act.event);
   const several =
     waiting.length > 1

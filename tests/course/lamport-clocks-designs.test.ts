@@ -1,0 +1,90 @@
+// Lab lamport-clocks passes other designs than the reference's, and explains their mistakes in their own terms.
+
+import { expect, test } from 'vitest';
+import { failuresWith, sentencesOf, type Edit } from './edited-reference.ts';
+
+const LAB = 'lamport-clocks';
+const ACKNOWLEDGE = "this.transmit(from, { kind: 'acknowledge', time: this.time });";
+const RELEASE = "this.transmitToAll({ kind: 'release', time: this.time });";
+const contender = (was: string, now: string): Edit => ['contender.ts', was, now];
+
+const RICART_AGRAWALA = [
+  contender(
+    'inside = false;',
+    `inside = false; kept = []; words = {}; served = 0;
+    blocks(stamp) { return this.queue.length > 0 && compare(this.queue[0], stamp) < 0; }
+    answer(stamp, keeps) { const from = stamp.process; if (keeps) this.kept.push(stamp); else ${ACKNOWLEDGE} }`,
+  ),
+  contender('this.queue.push({ time, process: from });', 'const stamp = { time, process: from };'),
+  contender(`${ACKNOWLEDGE}\n`, 'this.answer(stamp, this.blocks(stamp));'),
+  contender("=== 'release'", "=== 'acknowledge'"),
+  contender('this.removeFirstOf(from);', 'this.words[from] = (this.words[from] ?? 0) + 1;'),
+  contender(
+    RELEASE,
+    'this.served++; for (const one of this.kept.splice(0)) this.answer(one, this.blocks(one));',
+  ),
+  contender('(this.heard.get(peer) ?? 0) <= first.time', '(this.words[peer] ?? 0) <= this.served'),
+];
+const DELAYED = [
+  contender('inside = false;', 'inside = false; owed = [];'),
+  contender(ACKNOWLEDGE, "if (this.owed.push(from) === 1) this.setTimer('word', 10);"),
+  contender(
+    'onAlarm(): void {',
+    `onAlarm(name) { if (name === 'word') { for (const from of this.owed.splice(0)) ${ACKNOWLEDGE} return; }`,
+  ),
+];
+const sendsEntries = (condition: string): Edit => [
+  'causal-process.ts',
+  'this.transmitToAll({ vector, text });',
+  `const news = Object.entries(vector).filter(([process, count]) => ${condition});
+   this.transmitToAll({ vector: Object.fromEntries(news), text }); this.last = vector;`,
+];
+
+type Row = readonly [id: string, text: string, edits: readonly Edit[]];
+
+test.each<Row>([
+  ['C11', 'acknowledgements in place of releases', RICART_AGRAWALA],
+  ['C11', 'delayed acknowledgements', DELAYED],
+  ['D12', 'vectors of changed entries', [sendsEntries('count !== this.last?.[process]')]],
+])('%s passes %s', async (id, _design, edits) => {
+  expect(sentencesOf(await failuresWith(LAB, edits, id))).toEqual([]);
+});
+
+test.each<Row>([
+  [
+    'C11',
+    'p1 had acknowledged request no. 2 of p3',
+    [...RICART_AGRAWALA, contender('this.blocks(one)', 'this.queue[0]?.time < one.time')],
+  ],
+  [
+    'C11',
+    'p1 lacks the acknowledgement of p2',
+    [...RICART_AGRAWALA, contender('this.blocks(one)', 'this.queue[0]?.time <= one.time')],
+  ],
+  [
+    'C11',
+    'why this one was never sent',
+    [...DELAYED, contender(RELEASE, `${RELEASE} this.cancelTimer('word');`)],
+  ],
+  ['C2', 'no release for that', [contender("kind: 'release'", "kind: 'acknowledge'")]],
+  [
+    'D12',
+    'counts 0 of the broadcasts of p3',
+    [sendsEntries('process === this.id || !this.last?.[process]')],
+  ],
+  [
+    'E3',
+    'carries the time of its own sending',
+    [
+      ['total-process.ts', "'acknowledge', time: this.time", "'acknowledge', time: message.time"],
+      [
+        'total-process.ts',
+        'peer === process || (this.heard.get(peer) ?? 0) >',
+        '(this.heard.get(peer) ?? 0) >=',
+      ],
+    ],
+  ],
+])('%s says: %s', async (id, says, edits) => {
+  const [failure] = await failuresWith(LAB, edits, id);
+  expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);
+});
