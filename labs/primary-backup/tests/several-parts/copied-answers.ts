@@ -1,0 +1,74 @@
+// Parts B and C: the values of a store do not tell which answers a copy needs.
+
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { PrimaryBackup } from '../../contract.ts';
+import { PING_EVERY_MS } from '../../given.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
+import { MANY_EVENTS } from '../long-runs.ts';
+import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
+import { cutOff, type Service } from '../service.ts';
+
+/** More than 100, a likely size of a piece. */
+const CLIENTS = 103;
+
+/** s1 serves alone, and x holds 'a'. `writer` appends to it and misses the answer, c1 restores the value, and `writer` repeats its append at s2. */
+async function repeatAfterACopy(
+  pair: Pair,
+  cluster: Service,
+  writer: NodeId,
+  situation: string,
+): Promise<void> {
+  await done(cluster, writer, get('x'));
+  cluster.cutOneWay('s1', writer);
+  const write = cluster.request(writer, append('x', 'b'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  // A write that s1 has not performed yet may still take effect later.
+  if ((await done(cluster, 'c1', get('x'))) !== 'ab') return;
+  await done(cluster, 'c1', put('x', 'a'));
+  cluster.heal();
+  cutOff(cluster, writer);
+  await join(pair, cluster, 's1', 's2');
+  await done(cluster, 'c1', get('x'), ': s2 had time to copy the state');
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.crash('s1');
+  await cluster.runFor(PING_EVERY_MS);
+  cluster.heal();
+  await answerTo(cluster, write, ': its first answer was lost, and s2 has taken over');
+  const why = `c1 wrote it after it had read the append of ${writer}. Then s2 copied ${situation}, and took over. ${writer} had missed its answer, and repeated the append`;
+  await expectValue(cluster, 'c1', 'x', 'a', why);
+}
+
+async function copyEqualValues(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pair, subject, 2);
+  await done(cluster, 'c1', put('x', 'a'));
+  cutOff(cluster, 's2');
+  await pair.reach(cluster, 's1', null, `${pair.decider} hears nothing from s2`);
+  await repeatAfterACopy(pair, cluster, 'c2', 'a state with the values that it had already');
+}
+
+async function copyManyAnswers(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, CLIENTS, MANY_EVENTS);
+  for (let at = 1; at < CLIENTS; at++) await done(cluster, `c${at}`, put('x', 'a'));
+  await repeatAfterACopy(
+    pair,
+    cluster,
+    `c${CLIENTS}`,
+    `a state with one key and ${CLIENTS} clients`,
+  );
+}
+
+const everyAnswer = (id: string, pair: Pair): LabTest =>
+  labTest<PrimaryBackup>({
+    id,
+    title: 'a copy has every answer, also if the store looks unchanged or has only one key',
+    reading: pair.reading,
+    guide:
+      'A copy has the last answer to each client. Two servers with equal values may still have different answers. If the state travels in pieces, the answers may need more pieces than the keys.',
+    run: async (subject) => {
+      await copyEqualValues(pair, subject);
+      await copyManyAnswers(pair, subject);
+    },
+  });
+
+export const copiedAnswers = { B: everyAnswer('B60', pairOfB), C: everyAnswer('C53', pairOfC) };
