@@ -420,3 +420,10 @@ test.each([
   const violation = thrown instanceof LabFailure ? thrown.violation : undefined;
   expect(`${violation?.sentence}. ${violation?.advice}`).toMatch(said);
 });
+
+test('D7 shows an answer that is no text as it is', async () => {
+  const edit = ['register-server.ts', "value: '',", 'value: null,'] as const;
+  const [failure] = await failuresWith('primary-backup', [edit], 'D7');
+  expect(failure?.violation.sentence).toContain('answered null');
+  expect(failure?.advice).toContain("''");
+});

@@ -78,10 +78,16 @@ export function expectLinearizable(cluster: Service): void {
       checkLinearizability([...history, ...repeats], store, options).verdict === 'linearizable'
     );
   };
+  cluster.expect(
+    typeof response?.result === 'string',
+    `${node} was asked for ${told(request)}, and answered ${endOf(JSON.stringify(response?.result))}, which is no text`,
+    culprit.operation,
+    "Answer { kind: 'done', result } with a text. A key that nobody has written holds ''.",
+  );
   const { sentence, advice } = whyWrong(cluster, culprit, timed, fitsWithRepeatOf);
   cluster.expect(
     false,
-    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${endOf(response?.result ?? '')}' at ` +
+    `${node} was asked at ${Math.round(invokedAtMs)} ms for ${told(request)}, and answered '${endOf(response?.result)}' at ` +
       `${Math.round(answeredAtMs)} ms. ${sentence}`,
     culprit.operation,
     advice,
