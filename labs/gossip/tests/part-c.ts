@@ -154,6 +154,7 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
       });
     }
     await cluster.runFor(CUT_MS);
+    expectNoSecondDelivery(cluster);
     expectSides(cluster, texts, near, far);
     const healedAtMs = cluster.nowMs;
     cluster.heal();
@@ -167,6 +168,7 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
       },
     });
     await cluster.runFor(SETTLED_MS);
+    expectNoSecondDelivery(cluster);
     const messages = cluster
       .sent(({ atMs }) => atMs >= healedAtMs)
       .map(({ message }) => JSON.stringify(message));
@@ -183,6 +185,21 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
     );
   },
 });
+
+/** For runs without restarts, in which all texts differ. */
+function expectNoSecondDelivery(cluster: Group): void {
+  const firstEvents = new Map<string, number>();
+  for (const act of cluster.outputs('delivered')) {
+    const delivery = `${act.node} delivered "${act.data.text}"`;
+    cluster.expect(
+      !firstEvents.has(delivery),
+      `${delivery} at #${firstEvents.get(delivery)} and again at #${act.event}, and it was broadcast once`,
+      act,
+      'One message may bring new texts and known ones. Ask keep(texts, text) for each, and deliver only the new ones.',
+    );
+    firstEvents.set(delivery, act.event);
+  }
+}
 
 function expectSides(
   cluster: Group,

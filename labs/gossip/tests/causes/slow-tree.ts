@@ -64,6 +64,7 @@ export function whySlow(cluster: Group, limits: Limits): Cause | undefined {
   const hops = hopsOf(cluster);
   return (
     onlyAnswers(hops) ??
+    repeatedBatch(hops) ??
     longWait(hops, LONGEST_WAY, limits.maxMs) ??
     longWait(hops, USUAL_WAY, limits.medianMs) ??
     heldBatch(hops, limits.medianMs) ??
@@ -81,6 +82,22 @@ function onlyAnswers(hops: readonly Hop[]): Cause | undefined {
     at: hop.act,
     advice:
       'If texts wait for a batch, check that each batch sets its timer: empty the batch when you send it, and reset any flag for that timer. Otherwise the tree has no links left: prune only for a text that is not new.',
+  };
+}
+
+/** Before any graft was answered, a text took the same link twice. It would look like a text that waited long. */
+function repeatedBatch(hops: readonly Hop[]): Cause | undefined {
+  const linkOf = ({ act, text }: Hop): string => `${act.node} ${act.to} ${text}`;
+  const firstAnswer = hops.findIndex(({ isAnswer }) => isAnswer);
+  const pushes = firstAnswer === -1 ? hops : hops.slice(0, firstAnswer);
+  const firsts = new Map(pushes.toReversed().map((hop) => [linkOf(hop), hop]));
+  const hop = pushes.find((one) => firsts.get(linkOf(one)) !== one);
+  if (hop === undefined) return undefined;
+  return {
+    sentence: `${hop.act.node} sent ${hop.text} to ${hop.act.to} (#${firsts.get(linkOf(hop))?.act.event}), and sent it there again unasked`,
+    at: hop.act,
+    advice:
+      'Send a text along each link once: a copy prunes the link. If texts wait for a batch, empty the batch when you send it.',
   };
 }
 

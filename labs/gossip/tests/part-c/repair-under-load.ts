@@ -3,6 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, nodes, reached } from '../broadcasts.ts';
+import { ignoredText } from '../causes/ignored-text.ts';
 
 /** Nine nodes keep the run short. Each has four neighbours. */
 const GROUP = 9;
@@ -32,10 +33,12 @@ export const repairUnderLoad: readonly LabTest[] = [
         what: 'b1 has crashed, and the 8 others deliver "text 1" while more texts are broadcast',
         cause: () => {
           const node = alive.find((one) => !reached(cluster, 'text 1').includes(one));
-          return {
-            sentence: `${node} has not delivered it`,
-            at: cluster.delivered((act) => act.node === node).at(-1),
-          };
+          return (
+            ignoredText(cluster, 'text 1') ?? {
+              sentence: `${node} has not delivered it`,
+              at: cluster.delivered((act) => act.node === node).at(-1),
+            }
+          );
         },
       });
     },
