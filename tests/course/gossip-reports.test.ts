@@ -371,6 +371,34 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       '{ rumour });\n    if (this.learnedIn.size === 1) this.setTimer(',
     ],
   ],
+  [
+    'a known text that is delivered with a new one',
+    'C4',
+    /at #\d+ and again at #\d+.*only the new ones/,
+    ['broadcaster.ts', '{ text } of news', '{ text } of texts'],
+    ['broadcaster.ts', 'unknownTo(this.texts, message.digest)', 'this.texts.list'],
+  ],
+  [
+    'a text that is dropped after a later one',
+    'C18',
+    /did not deliver it.*a greater number/,
+    [
+      'broadcaster.ts',
+      'keep(this.texts, text)',
+      'text.number > (this.texts.numbers[text.source]?.at(-1)?.[1] ?? 0) && $&',
+    ],
+  ],
+  [
+    'a batch that is sent again',
+    'C8',
+    /again unasked.*empty the batch/,
+    [
+      'thrifty-broadcaster.ts',
+      'this.waiting.length === 0',
+      'this.waiting.length === (this.sent ?? 0)',
+    ],
+    ['thrifty-broadcaster.ts', 'this.waiting = [];', 'this.sent = this.waiting.length;'],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -9,6 +9,7 @@ import { changes, lastChange, read, remove, replicas, resolveBy } from '../repli
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles, names } from '../sites.ts';
+import { loseMessages, overtakeAnItem } from './missed-items.ts';
 
 const DORMANT = { work: 'demers-1987', section: 'Dormant Death Certificates' };
 
@@ -60,6 +61,10 @@ const everyItemSpreads = labTest<AntiEntropy>({
         );
       }
       await writeTheSameValue(cluster);
+    }
+    for (const direction of ['push', 'pull'] as const) {
+      await loseMessages(subject, direction);
+      await overtakeAnItem(subject, direction);
     }
   },
 });

@@ -5,10 +5,11 @@ import type { AntiEntropy } from '../../contract.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { allAgree, remove, replicas, write } from '../replicas.ts';
 import { cycles } from '../sites.ts';
+import { missAVersion, missCertificates } from './same-checksums.ts';
 
 export const sharedEntries = labTest<AntiEntropy>({
   id: 'B22',
-  title: 'a site neither sends nor asks for an item or a certificate that both sites have',
+  title: 'sites exchange no entry that both have, and equal copies exchange no digest',
   reading: { work: 'demers-1987', section: 'Basic Techniques: Anti-entropy' },
   guide:
     'An entry is newer only if its stamp is greater. Of two certificates with the same stamp, the one that was activated later is newer. Send and ask for newer entries only.',
@@ -39,5 +40,7 @@ export const sharedEntries = labTest<AntiEntropy>({
         act,
       );
     }
+    await missAVersion(subject);
+    await missCertificates(subject);
   },
 });

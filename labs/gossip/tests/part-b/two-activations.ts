@@ -6,6 +6,7 @@ import { ACTIVE_MS, CYCLE_MS } from '../../given.ts';
 import { remove, resolveBy, write, type Replicas } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { delay, drop, pair } from './pairs.ts';
+import { expectNoDigest, RUNNING_CHECKSUM } from './same-checksums.ts';
 
 /** The two ways by which the activation of s1 comes to s2, and the site that must begin no contact. */
 const WAYS = [
@@ -39,11 +40,29 @@ export async function meetTwoActivations(subject: Subject<AntiEntropy>): Promise
           act,
           site === 's1'
             ? 'An awakened certificate spreads for ACTIVE_MS from its new activation. An update may bring it with an earlier activation. At equal stamps, take a certificate only if its activatedMs is greater than yours.'
-            : 'At equal stamps, the certificate with the greater activatedMs is newer, also if both are active. Use that comparison in three places: for the entries that you give, the keys that you want, and the entries that you take.',
+            : 'At equal stamps, the certificate with the greater activatedMs is newer, also if both are active. Use that comparison in three places: for the entries that you give, the keys that you want, and the entries that you take. Some updates were lost before: give or want an entry again whenever a digest shows the difference.',
         );
       }
     }
   }
+  await keepTheLaterActivation(subject);
+}
+
+/** Both sites have the later activation when the time of the earlier one ends. */
+async function keepTheLaterActivation(subject: Subject<AntiEntropy>): Promise<void> {
+  const cluster = pair(subject);
+  await awakenBoth(cluster);
+  const [earlier, later] = cluster.outputs('awakened');
+  if (earlier === undefined || later === undefined) return;
+  await cluster.runFor(cycles(2));
+  const story = `${earlier.node} awakened the certificate of "tea" at ${earlier.atMs} ms, and ${later.node} at ${later.atMs} ms (#${later.event}). They have met since, and both should spread it until ${later.atMs + ACTIVE_MS} ms`;
+  await expectNoDigest(cluster, cycles(2), story, RUNNING_CHECKSUM);
+  await expectNoDigest(
+    cluster,
+    later.atMs + ACTIVE_MS - CYCLE_MS - cluster.nowMs,
+    story,
+    'Count ACTIVE_MS from the activatedMs of the certificate that you have now. If a timer or a queue ends certificates, the time of the earlier activation must not end the later one, although their stamps are equal.',
+  );
 }
 
 /** Late digests with the old item awaken s2, and four cycles later s1. The update of s2 reaches s1 after that. */

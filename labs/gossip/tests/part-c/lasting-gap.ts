@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, nodes, reached } from '../broadcasts.ts';
+import { fetchAnEarlierText } from './earlier-text.ts';
 
 /** The same time as in C6. */
 const CAUGHT_UP_MS = 60_000;
@@ -39,5 +40,14 @@ export const lastingGap = labTest<TreeBroadcast>({
       ? ''
       : ', although "second" was lost with b1';
     await delivers('b3', 'third', `b3 gets "third" from b2${gap}`);
+    await fetchAnEarlierText(subject, seed, {
+      happen: async (group) => {
+        broadcast(group, 'b1', 'second');
+        await group.runFor(300);
+      },
+      story: 'broadcast "second" while it was cut off',
+      advice:
+        'The greatest number of a source does not say which texts a node has. Digests, grafts and their answers must cover all ranges, also those before a gap.',
+    });
   },
 });

@@ -1,9 +1,10 @@
 // Part C: a node restarts several times within a second, and broadcasts in each life.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
-import { broadcast, nodes, reached } from '../broadcasts.ts';
+import { broadcast, nodes, reached, type Group } from '../broadcasts.ts';
 import { whyLost } from '../causes/lost-text.ts';
+import { fetchAnEarlierText } from './earlier-text.ts';
 
 const LIVES = 4;
 /** The same time as in C6. */
@@ -24,10 +25,43 @@ export const shortLives = labTest<TreeBroadcast>({
         what: `b2 delivers the text that b1 broadcasts in its life ${life}`,
         cause: () => (life === 1 ? undefined : whyLost(cluster, text)),
       });
-      cluster.crash('b1');
-      await cluster.runFor(100);
-      cluster.restart('b1');
-      await cluster.runFor(10);
+      await restartB1(cluster);
     }
+    await fetchAnEarlierText(subject, seed, {
+      happen: restartB1,
+      story: 'restarted',
+      advice:
+        'Keep announcing, asking for and handing out the texts of every source, also when you know a later life of its node.',
+    });
+    await tellSimilarNamesApart(subject, seed);
   },
 });
+
+async function restartB1(cluster: Group): Promise<void> {
+  cluster.crash('b1');
+  await cluster.runFor(100);
+  cluster.restart('b1');
+  await cluster.runFor(10);
+}
+
+/** Without a separator, life 11 of b1 and life 1 of b11 are both "b111". */
+async function tellSimilarNamesApart(subject: Subject<TreeBroadcast>, seed: number): Promise<void> {
+  const cluster = nodes(subject, 11, { seed, network: { delayMs: 10 } });
+  await cluster.runFor(10);
+  for (let life = 1; life < 11; life++) await restartB1(cluster);
+  broadcast(cluster, 'b11', 'cake');
+  const at = broadcast(cluster, 'b1', 'tea');
+  await cluster.runUntil(() => reached(cluster, 'tea').includes('b11'), {
+    withinMs: CAUGHT_UP_MS,
+    what: 'b11 delivers "tea", which b1 broadcasts in its life 11',
+    cause: () =>
+      reached(cluster, 'tea').some((node) => reached(cluster, 'cake').includes(node))
+        ? whyLost(cluster, 'tea')
+        : {
+            sentence: 'b11 broadcast "cake" in its life 1, and no node has delivered both',
+            at,
+            advice:
+              'Compare the sources of the two texts. Put a separator between the node and its life: "b1" + 11 and "b11" + 1 are the same text.',
+          },
+  });
+}
