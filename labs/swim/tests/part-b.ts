@@ -221,23 +221,34 @@ const newsSpreadsLikeAnInfection = labTest<Swim>({
       new Set(reportsOf(cluster, victim).map(({ node }) => node)).size >= healthy;
     while (cluster.nowMs < periods(CURVE_PERIODS + 8) && !victims.every(isKnown)) {
       await cluster.runFor(PERIOD_MS);
-    }
-    const curves = victims.map((node) => curveOf(cluster, node, CURVE_PERIODS));
-    const expected = infection(healthy, CURVE_PERIODS + 3);
-    for (let period = 1; period <= CURVE_PERIODS; period++) {
-      const know = mean(curves.map((curve) => curve[period] ?? 0));
-      const least = 0.99 * (expected[period - 1] ?? 0);
-      const ahead = expected[period + 3] ?? healthy;
-      // A bound of nearly all members would be too strict at the end of the curve: allow all.
-      const most = ahead < 0.9 * healthy ? ahead : healthy;
-      cluster.expect(
-        know >= least && know <= most,
-        `${period} periods after the first detection of a crash, ${know.toFixed(1)} of ${THOUSAND} members know of it (mean of ${CRASHED} crashes): expected are ${(expected[period] ?? 0).toFixed(1)}, and the stated error allows from ${least.toFixed(1)} to ${most.toFixed(1)}`,
-        cluster.outputs('believes').find(({ atMs }) => atMs % PERIOD_MS !== 0),
+      // A period of so many members is slow, so a wrong curve ends the run as soon as it shows.
+      const lastFoundMs = Math.max(
+        ...victims.map((node) => reportsOf(cluster, node)[0]?.atMs ?? cluster.nowMs),
       );
+      const over = Math.floor((cluster.nowMs - lastFoundMs) / PERIOD_MS);
+      if (over > 0) expectCurve(cluster, victims, Math.min(over, CURVE_PERIODS));
     }
+    expectCurve(cluster, victims, CURVE_PERIODS);
   },
 });
+
+function expectCurve(cluster: Group, victims: readonly string[], upToPeriods: number): void {
+  const healthy = THOUSAND - CRASHED;
+  const curves = victims.map((node) => curveOf(cluster, node, upToPeriods));
+  const expected = infection(healthy, upToPeriods + 3);
+  for (let period = 1; period <= upToPeriods; period++) {
+    const know = mean(curves.map((curve) => curve[period] ?? 0));
+    const least = 0.99 * (expected[period - 1] ?? 0);
+    const ahead = expected[period + 3] ?? healthy;
+    // A bound of nearly all members would be too strict at the end of the curve: allow all.
+    const most = ahead < 0.9 * healthy ? ahead : healthy;
+    cluster.expect(
+      know >= least && know <= most,
+      `${period} periods after the first detection of a crash, ${know.toFixed(1)} of ${THOUSAND} members know of it (mean of ${CRASHED} crashes): expected are ${(expected[period] ?? 0).toFixed(1)}, and the stated error allows from ${least.toFixed(1)} to ${most.toFixed(1)}`,
+      cluster.outputs('believes').find(({ atMs }) => atMs % PERIOD_MS !== 0),
+    );
+  }
+}
 
 const newsSurvivesTheNetwork = clusterProperty<Swim>({
   id: 'B6',
