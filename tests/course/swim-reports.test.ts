@@ -342,6 +342,16 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       "...known, member: nodeOf(known.member), state: 'confirmed'",
     ],
   ],
+  [
+    'a proxy that repeats its ping',
+    'E2',
+    /was asked to ping m6.*As a proxy, ping once/,
+    [
+      'lifeguard.ts',
+      'if (errand !== undefined)',
+      "if (errand !== undefined) this.say('m6', { kind: 'ping', number: this.nextNumber() }); $&",
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

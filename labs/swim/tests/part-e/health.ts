@@ -47,6 +47,8 @@ interface Probe {
   asked: number;
   /** The events in which an ack or a nack came in this period, with any number. */
   readonly answers: number[];
+  /** Node → the event of the last ping-req for it in this period. */
+  readonly errands: Map<NodeId, number>;
   /** How many suspicions of itself the member refuted in this period. */
   refuted: number;
   /** How many new names the member took in this period. Each may keep the health, reset it, or cost a point. */
@@ -99,6 +101,7 @@ export const paceFollowsHealth = invariant<Swim>(
       if (act.kind === 'delivered') {
         answer(patient.probe, act);
         const errand = act.message.kind === 'ping-req' ? act.message.target : undefined;
+        if (errand !== undefined) patient.probe?.errands.set(errand, event);
         patient.heard = { event, name: patient.names.get(node) ?? node, errand };
       }
       if (act.kind !== 'sent') return;
@@ -148,7 +151,14 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     }
     if (lastedMs === 0) return;
     const fitting = rules.filter((rule) => isPace(lastedMs, PERIOD_MS, healthBy([rule], last)));
-    if (fitting.length === 0) {
+    const askedAt = probe.errands.get(to);
+    if (askedAt !== undefined && healthShown(lastedMs, PERIOD_MS) === undefined) {
+      report(
+        `${node} was asked to ping ${to} (#${askedAt}), and pinged it from a timer, ${Math.round(lastedMs)} ms after its own period began`,
+        act,
+        `As a proxy, ping once, when the ping-req arrives: a ping from a timer counts as your own probe. If this ping is your next probe, the period before it should have lasted ${told(PERIOD_MS, health)}.`,
+      );
+    } else if (fitting.length === 0) {
       const isOtherRule = isPace(lastedMs, PERIOD_MS, healthBy(RULES, last));
       report(
         `${node} began a period at ${Math.round(probe.sinceMs)} ms that lasted ${Math.round(lastedMs)} ms. Before that period, ${story(last)}, so it should last ${told(PERIOD_MS, health)}${isOtherRule ? ` by ${rules[0]?.name}, the only one that fits its earlier periods` : ''}${answersIn(last)}${isOtherRule ? patient.choice : ''}`,
@@ -164,6 +174,7 @@ function ping(patient: Patient, act: SentAct<Swim>, number: number, report: Repo
     answered: 'no',
     isNeedless: false,
     silent: new Set<NodeId>(),
+    errands: new Map<NodeId, number>(),
     asked: 0,
     refuted: 0,
     renamed: 0,
