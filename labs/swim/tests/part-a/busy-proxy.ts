@@ -3,12 +3,14 @@ import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
 import { names, periods } from '../group.ts';
 import { amongPuppets, deliver, nextSent, sentSince } from '../puppets.ts';
+import { answerALowerNumber } from './lower-numbers.ts';
 
 const SIZE = 6;
 
 export const busyProxy = labTest<Swim>({
   id: 'A11',
-  title: 'a member asks its proxies though it keeps pinging for others',
+  title:
+    'a member asks its proxies though it keeps pinging for others, and acks pings in any order',
   reading: { work: 'das-2002', section: '§3.1, SWIM Failure Detector' },
   guide:
     'First make A9 pass. setTimer replaces a running timer of the same name. A ping for another member must not set the timer of your own probe anew: the period may then end before you have asked a proxy.',
@@ -30,5 +32,6 @@ export const busyProxy = labTest<Swim>({
       `m1 probed ${probe.to} (#${probe.event}), got no ack of it for ${periods(0.9)} ms, and asked no proxy. Meanwhile ${askers.length} members asked it to ping ${target}`,
       cluster.delivered(({ node, message }) => node === 'm1' && message.kind === 'ping-req').at(-1),
     );
+    await answerALowerNumber(subject, 'ping', 'm2');
   },
 });

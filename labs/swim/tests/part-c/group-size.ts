@@ -41,3 +41,24 @@ export async function countTheSuspects(subject: Subject<Swim>): Promise<void> {
     },
   });
 }
+
+/** The group shrinks between two suspicions, so the second is due first. */
+export async function overtakeASuspicion(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 9);
+  const first = await tell(cluster, [news('m4', 'suspect')]);
+  await tell(
+    cluster,
+    ['m7', 'm8', 'm9'].map((node) => news(node, 'confirmed')),
+  );
+  await expectWait(cluster, {
+    member: 'm3',
+    since: await tell(cluster, [news('m3', 'suspect')]),
+    least: spreadRounds(6),
+    story: `m1 suspected m4 in a group of 9 (#${first.event}), and then heard that 3 members failed`,
+    mistake: {
+      lasts: spreadRounds(9),
+      advice:
+        'That is when the suspicion of m4 ends. A later suspicion may be due sooner. If all share one timer, set it to the earliest end whenever a suspicion begins.',
+    },
+  });
+}

@@ -2,7 +2,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
-import { countNoFailed, countTheSuspects } from './group-size.ts';
+import { countNoFailed, countTheSuspects, overtakeASuspicion } from './group-size.ts';
 import { refuteAmongFailures, waitInALargeGroup } from './large-groups.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
@@ -229,6 +229,7 @@ const eachSuspicionHasItsWait = labTest<Swim>({
       });
     }
     await waitInALargeGroup(subject);
+    await overtakeASuspicion(subject);
   },
 });
 

@@ -13,10 +13,13 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { answerALowerNumber } from '../part-a/lower-numbers.ts';
+import { countEachNodeOnce } from './group-size.ts';
+import { welcomeAgain } from './second-hello.ts';
 
 export const changingGroup = labTest<Swim>({
   id: 'D14',
-  title: 'probes, proxies and welcomes stay right while members come and go',
+  title: 'probes, proxies, welcomes and waits stay right while members come and go',
   reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
   guide:
     'The rules of part A hold in a group that changes. Probe one member in each period, ask only members to ping for you, and ping for each member that asks.',
@@ -28,6 +31,10 @@ export const changingGroup = labTest<Swim>({
     await probeInEachPeriod(subject);
     await welcomeWhileLeaving(subject);
     await answerWhileAsking(subject);
+    await welcomeAgain(subject);
+    await answerALowerNumber(subject, 'ping', 'm2#2');
+    await answerALowerNumber(subject, 'ping-req', 'm2#2');
+    await countEachNodeOnce(subject);
   },
 });
 
