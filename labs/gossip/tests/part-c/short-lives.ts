@@ -29,7 +29,7 @@ export const shortLives = labTest<TreeBroadcast>({
     }
     await fetchAnEarlierText(subject, seed, {
       happen: restartB1,
-      story: 'restarted',
+      story: 'came back from a crash',
       advice:
         'Keep announcing, asking for and handing out the texts of every source, also when you know a later life of its node.',
     });
