@@ -21,7 +21,8 @@ export async function withAddedStates(
     cluster: (spec, place) => subject.cluster({ wallMs: MOST_WALL_MS, ...spec }, place),
   };
   const again = await replay(trace, limited, { tests, withState: true });
-  if (again.kind !== 'same' || (again.violation ?? again.changedOrigin) === undefined)
-    return undefined;
+  if (again.kind !== 'same' || again.violation === undefined) return undefined;
+  // The result replaces the recording, so it must not have another fingerprint.
+  if (again.changedOrigin !== undefined) return undefined;
   return withFindings(again.text, violationIn(trace)?.violation ?? {});
 }

@@ -26,7 +26,7 @@ export async function playRecordedInputs(
   subject: Subject,
   place: ClusterPlace,
 ): Promise<void> {
-  const { header, events, violations, end } = recorded;
+  const { header, events, end } = recorded;
   const inputs = inputsOf(recorded);
   const planned = header.faults as readonly Fault[];
   const cluster = subject.cluster(
@@ -47,8 +47,7 @@ export async function playRecordedInputs(
     for (const input of inputs) if (input.faults >= planned.length) feed.give(input);
     await cluster.runFor((end?.t ?? events.at(-1)?.t ?? 0) / 1000 - cluster.nowMs);
   } finally {
-    const isWhole = cluster.eventCount === events.length;
-    cluster.close('the recording ended', isWhole ? violations[0] : undefined);
+    cluster.close('the recording ended');
   }
 }
 
