@@ -1,4 +1,4 @@
-import { type Cluster, labTest } from '@netsplit/harness';
+import { type Cluster, explainedTest, type Explainer, labTest } from '@netsplit/harness';
 import type { Mining } from '../../contract.ts';
 import { type Block, digestOf, GENESIS, type Payment, solve } from '../../given.ts';
 import { NETWORK } from '../readings.ts';
@@ -28,7 +28,7 @@ async function deliver(cluster: Cluster<Mining>, block: Block): Promise<void> {
   await payeeAt(cluster, 'm1');
 }
 
-export const sideBranches = labTest<Mining>({
+const scenes = labTest<Mining>({
   id: 'E17',
   title:
     'a miner checks each payment of a side branch against all its ancestors, below and above the fork',
@@ -42,3 +42,22 @@ export const sideBranches = labTest<Mining>({
     }
   },
 });
+
+const bothPayments: Explainer<Mining> = (cluster, _violation, { guide }) => {
+  const [first, second] = [SPENDS, SPENDS_AGAIN].map((block) =>
+    cluster
+      .delivered(
+        ({ node, message }) =>
+          node === 'm1' && message.kind === 'block' && digestOf(message.block) === digestOf(block),
+      )
+      .at(0),
+  );
+  const tip = cluster.outputs('adopts').at(-1)?.data?.hash;
+  if (first === undefined || second === undefined || tip !== digestOf(OVERTAKES)) return undefined;
+  return {
+    sentence: `They came at #${first.event} and #${second.event}, and the second was on a side branch then`,
+    advice: `First make E3 pass. ${guide}`,
+  };
+};
+
+export const sideBranches = explainedTest(scenes, bothPayments);
