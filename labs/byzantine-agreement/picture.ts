@@ -33,5 +33,6 @@ export const picture: Picture = [
     id: '$hash',
     parent: '$block.parent',
     label: '$block.payment.to',
+    ancestors: { message: 'block', digestOf: '$block' },
   },
 ];

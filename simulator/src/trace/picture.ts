@@ -73,6 +73,8 @@ const treeSchema = z.object({
   parent: z.string(),
   /** The field with a short text for the item's box. */
   label: z.string(),
+  /** The kind of message that carries items at which no node may stand, and its field whose `digestOf` is the item's id. */
+  ancestors: z.object({ message: z.string(), digestOf: z.string() }).optional(),
 });
 
 const pictureSchema = z.array(z.discriminatedUnion('draw', [tableSchema, ringSchema, treeSchema]));

@@ -1,4 +1,4 @@
-import type { PictureTree } from '@netsplit/simulator/trace';
+import { digestOf, type PictureTree } from '@netsplit/simulator/trace';
 import type { RunModel } from '../run-model.ts';
 import { valueOf, wordsOf } from './table.ts';
 
@@ -29,6 +29,8 @@ interface Placed {
   readonly label: string;
   readonly parent: Placed | undefined;
   readonly depth: number;
+  /** The event from which it is drawn. */
+  readonly since: number;
   /** The first child continues its parent's branch; each other child begins a new one. */
   readonly branch: number;
 }
@@ -41,6 +43,8 @@ const MOST_ROWS = 8;
 export class TreeFacts {
   readonly #title: string;
   readonly #items = new Map<string, Placed>();
+  /** The messages that carry items, by id. */
+  readonly #carried = new Map<string, unknown>();
   readonly #parents = new Set<Placed>();
   readonly #moves: { readonly at: number; readonly node: string; readonly to: Placed }[] = [];
 
@@ -48,8 +52,11 @@ export class TreeFacts {
     this.#title = tree.title;
     for (const [at, { node, effects }] of trace.events.entries()) {
       for (const effect of effects) {
+        if (effect.do === 'send') this.#notice(tree, effect.corrupted ?? effect.message);
         if (effect.do !== 'output' || effect.kind !== tree.output) continue;
-        this.#moves.push({ at, node, to: this.#place(tree, effect.data) });
+        this.#placeAncestors(tree, effect.data, at);
+        const id = wordsOf(valueOf(tree.id, effect.data));
+        this.#moves.push({ at, node, to: this.#place(tree, id, effect.data, at) });
       }
     }
   }
@@ -63,7 +70,7 @@ export class TreeFacts {
     for (const { to } of latest) {
       for (let item: Placed | undefined = to; item; item = item.parent) followed.add(item);
     }
-    const known = [...new Set(moves.map(({ to }) => to))];
+    const known = [...this.#items.values()].filter(({ since }) => since <= here);
     const left = known.reduce((most, { depth }) => Math.max(most, depth + 1 - MOST_COLUMNS), 0);
     const deep = known.filter(({ depth }) => depth >= left);
     const rows = [...new Set(deep.map(({ branch }) => branch))]
@@ -87,8 +94,24 @@ export class TreeFacts {
     return { draw: 'tree', title: this.#title, items };
   }
 
-  #place(tree: PictureTree, data: unknown): Placed {
-    const id = wordsOf(valueOf(tree.id, data));
+  #notice({ ancestors }: PictureTree, message: unknown): void {
+    if (ancestors === undefined || valueOf('$kind', message) !== ancestors.message) return;
+    this.#carried.set(digestOf(valueOf(ancestors.digestOf, message) ?? null), message);
+  }
+
+  /** Places the items that a node has skipped on its way to this one. */
+  #placeAncestors(tree: PictureTree, data: unknown, since: number): void {
+    const skipped = new Set<string>();
+    let id = wordsOf(valueOf(tree.parent, data));
+    while (this.#carried.has(id) && !this.#items.has(id) && !skipped.has(id)) {
+      skipped.add(id);
+      id = wordsOf(valueOf(tree.parent, this.#carried.get(id)));
+    }
+    for (const one of [...skipped].toReversed())
+      this.#place(tree, one, this.#carried.get(one), since);
+  }
+
+  #place(tree: PictureTree, id: string, data: unknown, since: number): Placed {
     const known = this.#items.get(id);
     if (known !== undefined) return known;
     const parent = this.#items.get(wordsOf(valueOf(tree.parent, data)));
@@ -97,6 +120,7 @@ export class TreeFacts {
       id,
       label: wordsOf(valueOf(tree.label, data) ?? ''),
       parent,
+      since,
       depth: (parent?.depth ?? -1) + 1,
       branch: isFirstChild ? parent.branch : this.#items.size,
     };
