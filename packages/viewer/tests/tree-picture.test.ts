@@ -11,7 +11,7 @@ import { expect, test } from 'vitest';
 import { TreeFacts } from '../src/model/picture/tree.ts';
 
 /** Outputs each request as an item. The parent of `abc` is `ab`. */
-class Climber extends Node<never, string, never, { at: object }> {
+class Climber extends Node<object, string, never, { at: object }> {
   override onRequest(_request: string, id: string): void {
     this.output('at', { id, parent: id.slice(0, -1) });
   }
@@ -59,13 +59,16 @@ test('a long chain shows its end', () => {
 });
 
 test('an ancestor at which no node has stood is drawn from its message', () => {
-  const block = (name) => ({ name, parent: name === '' ? '' : digestOf(block(name.slice(0, -1))) });
-  class Miner extends Node {
-    onRequest(_request, name) {
+  const block = (name: string): object => ({
+    name,
+    parent: name === '' ? '' : digestOf(block(name.slice(0, -1))),
+  });
+  class Miner extends Node<object, string, never, { at: object }> {
+    override onRequest(_request: string, name: string): void {
       if (this.id === 'n2') this.send('n1', { kind: 'block', block: block(name) });
       else this.output('at', { id: digestOf(block(name)), block: block(name) });
     }
-    onMessage() {}
+    override onMessage(): void {}
   }
   const ancestors = { message: 'block', digestOf: '$block' };
   const tree = treeOf(
