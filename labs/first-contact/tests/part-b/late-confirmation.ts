@@ -11,7 +11,7 @@ import { expectPrintedOnce } from '../paper.ts';
 const IDLE_MS = 1100;
 const LATE_MS = 1300;
 
-/** What c1 sends while it is idle arrives after its next request, whose reply is lost. */
+/** The messages that c1 sends while it is idle arrive after its next request, whose reply is lost. */
 export async function expectALateConfirmationDoesNoHarm(
   subject: Subject<FirstContact>,
 ): Promise<void> {

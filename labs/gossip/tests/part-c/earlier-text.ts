@@ -12,7 +12,7 @@ const CAUGHT_UP_MS = 60_000;
 interface Interruption {
   /** Runs between the two texts, while all links are cut. */
   readonly happen: (cluster: Group) => Promise<void>;
-  /** What b1 did then, in words. */
+  /** The steps of b1 between the two texts, in words. */
   readonly story: string;
   readonly advice: string;
 }

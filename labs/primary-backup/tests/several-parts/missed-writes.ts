@@ -33,7 +33,7 @@ async function serveBoth(
   await join(pair, cluster, first, second);
 }
 
-/** What happens while s2 is away. `play` writes 'new' to y, and returns the server that serves alone in the end. */
+/** The events while s2 is away. `play` writes 'new' to y, and returns the server that serves alone in the end. */
 interface Absence {
   readonly story: string;
   readonly advice: string;
