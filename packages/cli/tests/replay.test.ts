@@ -203,27 +203,16 @@ describe('the replay of a failure whose test has changed', () => {
   test('repeats the run, names the change, and gives a verdict only if the test judged', async () => {
     const old = new LoneLab();
     await typed(old, 'test', 'A1');
-    const replayed = async (from: string, to: string, ...options: string[]): Promise<string> => {
+    const replayed = async (from: string, to: string): Promise<string> => {
       const lab = new LoneLab();
       lab.write('src/index.ts', old.read('src/index.ts'));
       lab.write('tests/index.ts', lab.read('tests/index.ts').replace(from, to));
-      return (
-        await typed(lab, 'replay', `${old.dir}/.netsplit/failures/echo-A1.trace.ndjson`, ...options)
-      ).stdout;
+      return (await typed(lab, 'replay', `${old.dir}/.netsplit/failures/echo-A1.trace.ndjson`))
+        .stdout;
     };
     const later = await replayed('const asked', 'await cluster.runFor(5); $&');
     expect.soft(later).toMatch(/The same as recorded: \d+ events\.\nThe recorded failure: /);
     expect.soft(later).toContain('This replay checked no rule.');
-    expect
-      .soft(
-        await replayed(
-          'await cluster.runUntil',
-          "await cluster.runFor(0); cluster.expect(false, 'too soon'); $&",
-          '--lines',
-          '1-3',
-        ),
-      )
-      .toBe(await replayed('', '', '--lines', '1-3'));
     expect.soft(later).toContain('The test decides this event');
     expect.soft(later).not.toContain('the code behaves differently');
     expect
@@ -241,4 +230,18 @@ describe('the replay of a failure whose test has changed', () => {
       .soft(await replayed('await cluster.runUntil', 'await cluster.runFor(1); return; $&'))
       .toContain('This run no longer fails.');
   });
+});
+
+test('--lines prints each statement once if the requests come from the recording', async () => {
+  const { lab: old, trace } = await recorded();
+  const lab = new LoneLab();
+  lab.solve();
+  const scenarios = lab.read('scenarios/index.ts');
+  lab.write(
+    'scenarios/index.ts',
+    scenarios.replace('await cluster.run', 'return cluster.runFor(0); $&'),
+  );
+  expect(await asked(lab, 'replay', trace)).toHaveProperty('changedOrigin');
+  const linesIn = (one: LoneLab) => asked(one, 'replay', trace, '--lines', '3-5');
+  expect(await linesIn(lab)).toEqual(await linesIn(old));
 });
