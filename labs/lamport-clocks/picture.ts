@@ -30,10 +30,10 @@ export const picture: Picture = [
   },
   {
     draw: 'table',
-    title: 'The snapshot: balances, and money on its way from other branches',
+    title: 'Each snapshot: balances, and money on its way from other branches',
     cells: [
-      { output: 'recorded', column: 'balance', value: '$balance' },
-      { output: 'channel', column: '$from', value: '$amounts' },
+      { output: 'recorded', group: '$snapshot', column: 'balance', value: '$balance' },
+      { output: 'channel', group: '$snapshot', column: '$from', value: '$amounts' },
     ],
   },
 ];

@@ -21,7 +21,7 @@ export const picture: Picture = [
   },
   {
     draw: 'table',
-    title: 'The stores',
+    title: 'The last output “stored” for each key',
     cells: [
       { output: 'copied', column: 'copied in view', value: '$view' },
       { output: 'joined', column: 'copied in chain', value: '$chain' },

@@ -19,6 +19,6 @@ export const picture: Picture = [
       { output: 'serves', column: '$shard', value: 'served' },
       { output: 'stops', column: '$shard', value: 'given away' },
     ],
-    signs: { served: 'good', 'given away': 'bad' },
+    signs: { served: 'good', 'given away': 'gone' },
   },
 ];

@@ -16,6 +16,15 @@ describe('a node’s role', () => {
     [{ role: 'preCandidate', term: 1 }, 'pre-vote', false, 1],
     [{ isLeader: true, view: 1 }, 'leader', true, 1],
     [{ isLeader: false, leader: 's1', log: ['leader'] }, undefined, false, undefined],
+    [{ beliefs: { m2: 'suspect', 'm3#2': { state: 'dead' } } }, undefined, false, undefined],
+    [{ outcomes: { t1: 'committed' } }, undefined, false, undefined],
+    [
+      { seen: { s2: { role: 'leader', term: 1 } }, role: 'follower', term: 2 },
+      'follower',
+      false,
+      2,
+    ],
+    [{ snapshot: { term: 1 }, currentTerm: 4 }, undefined, false, 4],
   ])('is found whatever its field is called: %j', (state, word, isLeading, term) => {
     expect(roleOf(state)).toMatchObject({ word, isLeading, term });
   });
@@ -68,6 +77,20 @@ describe('a node’s log', () => {
       ],
     });
     expect(log?.entries.map(({ isNoOp }) => isNoOp)).toEqual([true, false, true, true, false]);
+  });
+
+  it.each<Parameters<typeof logOf>[0]>([
+    { promises: [{ ballot: 7, accepted: null }] },
+    { votes: [{ term: 2, from: 's2' }] },
+    { log: [{ kind: 'prepare', view: 0, sequence: 1, digest: 'd' }] },
+  ])('is no list of messages: %j', (state) => {
+    expect(logOf(state)).toBeUndefined();
+  });
+
+  it('is the list of that name, if another list has terms too', () => {
+    const waiting = [{ term: 3, index: 9 }];
+    expect(logOf({ waiting, log: [{ term: 1 }] })?.entries).toMatchObject([{ index: 1, term: 1 }]);
+    expect(logOf({ log: [], waiting })?.entries).toEqual([]);
   });
 
   it('is missing where no list has terms', () => {

@@ -40,6 +40,43 @@ describe('a table of a lab’s picture', () => {
     expect(at(lines, 1)).toMatchObject([{ rows: [{ cells: [undefined, { text: 'alive' }] }, {}] }]);
   });
 
+  it('names the nodes whose rows a restart has emptied', () => {
+    expect(at(lines, 0)).toMatchObject([{ emptied: [] }]);
+    expect(at(lines, 1)).toMatchObject([{ emptied: ['m1'] }]);
+  });
+
+  it('does not take news of a member’s earlier life for news of its present one', () => {
+    const lives = run(['m1', 'm2'], [beliefs])
+      .event({ node: 'm1', ...output('believes', { member: 'm2#10', state: 'alive' }) })
+      .event({ node: 'm1', ...output('believes', { member: 'm2#9', state: 'left' }) })
+      .event({ node: 'm1', ...output('believes', { member: 'm2', state: 'confirmed' }) });
+    expect(at(lives, 2)).toMatchObject([{ rows: [{ cells: [undefined, { text: 'alive' }] }, {}] }]);
+  });
+
+  it('shows the columns that changed last, in the order of their numbers, and counts the others', () => {
+    const cells = [{ output: 'applied', column: '$slot', value: '$result' }];
+    const log = run(['p', 'q'], [{ draw: 'table', title: 'Log', cells }]);
+    for (const slot of [1, 2, 3, 4, 5, 6, 7, 8, 9, 12, 11, 10])
+      log.event({ node: 'p', ...output('applied', { slot, result: 'a' }) });
+    log.event({ node: 'q', ...output('applied', { slot: 1, result: 'b' }) });
+    const columns = [1, 4, 5, 6, 7, 8, 9, 10, 11, 12].map(String);
+    expect(at(log, 12)).toMatchObject([{ columns, hiddenColumns: 2 }]);
+  });
+
+  it('keeps the columns of two snapshots apart', () => {
+    const cells = [{ output: 'recorded', group: '$id', column: 'balance', value: '$balance' }];
+    const bank = run(['p'], [{ draw: 'table', title: 'Snapshots', cells }])
+      .event({ node: 'p', ...output('recorded', { id: 'r1', balance: 5 }) })
+      .event({ node: 'p', ...output('recorded', { id: 'r2', balance: 7 }) });
+    expect(at(bank, 1)).toMatchObject([{ columns: ['r1 balance', 'r2 balance'] }]);
+  });
+
+  it('shows the value "constructor" as text', () => {
+    const odd = run(['m1', 'm2'], [beliefs]);
+    odd.event({ node: 'm1', ...output('believes', { member: 'm2', state: 'constructor' }) });
+    expect(at(odd, 0)).toMatchObject([{ rows: [{ cells: [undefined, { sign: undefined }] }, {}] }]);
+  });
+
   it('tells an empty text from an empty cell', () => {
     const cells = [{ output: 'applied', column: '$slot', value: '$result' }];
     const log = run(['p'], [{ draw: 'table', title: 'Log', cells }]);

@@ -13,6 +13,8 @@ const source = {
   /** Only for labs whose messages are fixed, so that all students' code has the same ones. */
   message: z.string().optional(),
   response: z.string().optional(),
+  /** A field whose value is put before the column's name, so that each value has its own columns: `$snapshot`. */
+  group: z.string().optional(),
 };
 
 const cellSchema = z.union([

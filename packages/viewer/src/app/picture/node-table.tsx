@@ -4,7 +4,7 @@ const SIGNS: Readonly<Record<Sign, string>> = { good: '‚óè', doubt: '?', bad: '√
 
 /** A table of a lab's picture: a row for each node. */
 export function NodeTable({ table }: { readonly table: DrawnTable }) {
-  const { title, columns, rows, signs } = table;
+  const { title, columns, hiddenColumns, rows, emptied, signs } = table;
   return (
     <figure class="drawing">
       <figcaption>{title}</figcaption>
@@ -43,6 +43,14 @@ export function NodeTable({ table }: { readonly table: DrawnTable }) {
             </span>
           ))}
         </p>
+      )}
+      {hiddenColumns > 0 && (
+        <p class="signs">
+          Of {columns.length + hiddenColumns} columns, these {columns.length} changed last.
+        </p>
+      )}
+      {emptied.length > 0 && (
+        <p class="signs">For {emptied.join(', ')}, the table begins at the last restart.</p>
       )}
     </figure>
   );

@@ -22,6 +22,9 @@ export interface LogEntry {
 }
 
 const TERM = /^(term|view|epoch|ballot)$/i;
+const LOG = /log|entries|journal/i;
+/** Votes and promises have terms too. These fields tell them from entries. */
+const OF_MESSAGE = /^(from|sender|voter|signature|digest)$/i;
 const COMMITTED = /^commit(ted)?(_?(index|length|number))?$/i;
 const COMPACTED = /^(snapshot|base|offset|last_?included)_?index$/i;
 const IN_SNAPSHOT = /^snapshot\.(last_?)?index$/i;
@@ -33,10 +36,11 @@ const MOST_ENTRIES = 12;
 
 /**
  * Finds a log by its shape, since each student names the field differently: a list of entries that each have a
- * term. A node without such a list has no log.
+ * term. A list that is called a log counts first. A node without such a list has no log.
  */
 export function logOf(state: EncodedFields): NodeLog | undefined {
-  let list: readonly Encoded[] | undefined;
+  let named: readonly Encoded[] | undefined;
+  let unnamed: readonly Encoded[] | undefined;
   let committed: number | undefined;
   let compacted: number | undefined;
   const look = (fields: EncodedFields, depth: number, owner: string): void => {
@@ -46,14 +50,18 @@ export function logOf(state: EncodedFields): NodeLog | undefined {
         if (COMPACTED.test(name)) compacted = value;
         else if (IN_SNAPSHOT.test(`${owner}.${name}`)) compacted ??= value;
       } else if (Array.isArray(value)) {
-        const isEmptyLog = value.length === 0 && /log|entries/i.test(name);
-        if ((isEmptyLog || isLog(value)) && (list ?? []).length === 0) list = value;
+        if (LOG.test(name)) {
+          if ((value.length === 0 || isLog(value)) && (named ?? []).length === 0) named = value;
+        } else if (isLog(value) && isObject(value[0]) && 'term' in value[0]) {
+          unnamed ??= value;
+        }
       } else if (isObject(value) && depth < DEEPEST) {
         look(value, depth + 1, name);
       }
     }
   };
   look(state, 1, '');
+  const list = named ?? unnamed;
   if (list === undefined) return undefined;
   // Some logs begin with an entry of term 0, so that the first real one has index 1.
   const isPadded = termOf(list[0]) === 0;
@@ -85,7 +93,12 @@ export function hasEntry({ entries }: NodeLog, { index, term }: LogEntry): boole
 
 /** Whether a list is a log. Its entries are alike, so that checking the first and the last is enough. */
 function isLog(list: readonly Encoded[]): boolean {
-  return termOf(list[0]) !== undefined && termOf(list.at(-1)) !== undefined;
+  return [list[0], list.at(-1)].every((item) => termOf(item) !== undefined && !isMessage(item));
+}
+
+function isMessage(item: Encoded | undefined): boolean {
+  if (!isObject(item) || 'command' in item) return false;
+  return Object.keys(item).some((name) => OF_MESSAGE.test(name));
 }
 
 function termOf(item: Encoded | undefined): number | undefined {

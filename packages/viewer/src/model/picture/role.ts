@@ -24,10 +24,12 @@ const IS_PRE_VOTE = /^(is|am)?_?(in|a)?_?(pre_?vot(e|ing)|pre_?candidate|only_?a
 const PRE_CANDIDATE = /^pre[-_ ]?candidate$/i;
 /** Roles stand near the top of a state. Deeper values are data. */
 const DEEPEST = 3;
+/** A field such as `m2` or `t1` describes another node or a transaction. */
+const OF_ANOTHER = /\d$/;
 
 /**
  * Finds a node's role by the words of its state, since each student names the fields differently. It looks at
- * strings and booleans in plain objects, not in lists.
+ * strings and booleans in plain objects, not in lists. Of two fields, the one nearer to the top counts.
  */
 export function roleOf(state: EncodedFields): Role {
   let word: string | undefined;
@@ -35,8 +37,10 @@ export function roleOf(state: EncodedFields): Role {
   let isPreVote = false;
   let term: number | undefined;
   let termWord = 'term';
-  const look = (fields: EncodedFields, depth: number): void => {
+  const objects = [{ fields: state, depth: 1 }];
+  for (const { fields, depth } of objects) {
     for (const [name, value] of Object.entries(fields)) {
+      if (OF_ANOTHER.test(name)) continue;
       if (typeof value === 'string' && (LEADING.test(value) || ROLE.test(value))) {
         word ??= value.toLowerCase();
         isLeading ||= LEADING.test(value);
@@ -50,11 +54,10 @@ export function roleOf(state: EncodedFields): Role {
         if (term === undefined) termWord = TERM.exec(name)?.[2]?.toLowerCase() ?? termWord;
         term ??= value;
       } else if (isObject(value) && depth < DEEPEST) {
-        look(value, depth + 1);
+        objects.push({ fields: value, depth: depth + 1 });
       }
     }
-  };
-  look(state, 1);
+  }
   if (isPreVote && word === 'candidate') word = 'pre-vote';
   return { word: word ?? (isLeading ? 'leader' : undefined), isLeading, term, termWord };
 }

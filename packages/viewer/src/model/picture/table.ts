@@ -14,7 +14,11 @@ export interface DrawnTable {
   readonly draw: 'table';
   readonly title: string;
   readonly columns: readonly string[];
+  /** The number of columns that have no room. */
+  readonly hiddenColumns: number;
   readonly rows: readonly DrawnRow[];
+  /** The nodes that lack a cell because of a restart. They may still have its value on their disks. */
+  readonly emptied: readonly string[];
   /** The words in the table that are drawn as signs. */
   readonly signs: readonly (readonly [word: string, sign: Sign])[];
 }
@@ -36,10 +40,14 @@ export interface DrawnCell {
 interface Written {
   readonly at: number;
   readonly text: string;
+  /** In a table of nodes: 2 for a text about `m3#2`. Otherwise 0. */
+  readonly life: number;
 }
 
-/** At most this many columns are drawn: the latest. A table with a column for each node shows all of them. */
+/** At most this many columns are drawn: those that changed last. A table with a column for each node shows all of them. */
 const MOST_COLUMNS = 10;
+/** A slot, a key or a node: `12`, `k3`. */
+const NUMBERED = /^[a-z]*\d+$/;
 
 /** All that the nodes of a run wrote into a table, so that the table can be drawn after any event. */
 export class TableFacts {
@@ -47,8 +55,8 @@ export class TableFacts {
   readonly #nodes: readonly string[];
   /** The nodes that have a row: all nodes of a role, if one of them wrote into the table. */
   readonly #nodesWithRow: ReadonlySet<string>;
-  /** Column → position of the event that first wrote into it. */
-  readonly #columns = new Map<string, number>();
+  /** Column → positions of the events that changed it. */
+  readonly #columns = new Map<string, number[]>();
   /** Node → column → the texts that the node wrote, in order. */
   readonly #written = new Map<string, Map<string, Written[]>>();
   /** Node → positions of its starts. A start clears the node's row, unless the table is saved. */
@@ -57,7 +65,7 @@ export class TableFacts {
   constructor(table: PictureTable, { trace, lanes }: RunModel) {
     this.#table = table;
     this.#nodes = lanes.map(({ node }) => node);
-    if (table.ofNodes !== undefined) for (const node of this.#nodes) this.#columns.set(node, -1);
+    if (table.ofNodes !== undefined) for (const node of this.#nodes) this.#columns.set(node, [-1]);
     for (const [at, event] of trace.events.entries()) this.#read(event, at);
     const roles = new Set(
       lanes.flatMap(({ node, role }) => (this.#written.has(node) ? [role] : [])),
@@ -70,12 +78,10 @@ export class TableFacts {
   /** The table after an event. Undefined while it has no columns. */
   at(here: number, isDown: (node: string) => boolean): DrawnTable | undefined {
     const { title, ofNodes, signs = {} } = this.#table;
-    const columns = [...this.#columns]
-      .filter(([, since]) => since <= here)
-      .map(([column]) => column)
-      .slice(ofNodes === undefined ? -MOST_COLUMNS : 0);
+    const { columns, hiddenColumns } = this.#columnsAt(here);
     if (columns.length === 0) return undefined;
     const seen = new Set<string>();
+    const emptied = new Set<string>();
     const rows = this.#nodes.map((node): DrawnRow => {
       const starts = this.#table.isSaved === true ? [] : (this.#starts.get(node) ?? []);
       const since = latest(starts, here, (at) => at) ?? 0;
@@ -83,10 +89,12 @@ export class TableFacts {
         const all = this.#written.get(node)?.get(column) ?? [];
         const last = latest(all, here, ({ at }) => at);
         const isKnown = last !== undefined && last.at >= since;
+        if (last !== undefined && !isKnown) emptied.add(node);
         const text = isKnown ? last.text : node === column ? undefined : ofNodes;
         if (text === undefined) return undefined;
         seen.add(text);
-        return { text, sign: signs[text], isNew: isKnown && last.at === here };
+        const sign = Object.hasOwn(signs, text) ? signs[text] : undefined;
+        return { text, sign, isNew: isKnown && last.at === here };
       });
       return { node, isDown: isDown(node), cells };
     });
@@ -95,9 +103,24 @@ export class TableFacts {
       draw: 'table',
       title,
       columns,
+      hiddenColumns,
       rows: shown,
+      emptied: [...emptied],
       signs: Object.entries(signs).filter(([word]) => seen.has(word)),
     };
+  }
+
+  #columnsAt(here: number): Pick<DrawnTable, 'columns' | 'hiddenColumns'> {
+    const all = [...this.#columns].flatMap(([name, changes]) => {
+      const changed = latest(changes, here, (at) => at);
+      return changed === undefined ? [] : [{ name, changed }];
+    });
+    const room = this.#table.ofNodes === undefined ? MOST_COLUMNS : Infinity;
+    const shown = new Set(all.toSorted((one, other) => one.changed - other.changed).slice(-room));
+    const columns = all.filter((column) => shown.has(column)).map(({ name }) => name);
+    if (this.#table.ofNodes === undefined && columns.every((name) => NUMBERED.test(name)))
+      columns.sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+    return { columns, hiddenColumns: all.length - columns.length };
   }
 
   #read({ node, kind, effects }: TraceEvent, at: number): void {
@@ -119,19 +142,23 @@ export class TableFacts {
       'each' in cell
         ? Object.entries(objectOf(fieldOf(data, cell.each)))
         : [[valueOf(cell.column, data), valueOf(cell.value, data)] as const];
+    const group = cell.group === undefined ? '' : `${textOf(valueOf(cell.group, data))} `;
     const row = this.#written.get(node) ?? new Map<string, Written[]>();
     this.#written.set(node, row);
     for (const [name, value] of entries) {
       // In another part of the lab, outputs of the same kind may lack these fields.
       if (name === undefined || value === undefined) continue;
-      const column = this.#columnOf(wordsOf(name));
-      const text = value === '' ? '""' : wordsOf(value);
-      if (!this.#columns.has(column)) this.#columns.set(column, at);
+      const { column, life } = this.#columnOf(group + textOf(name));
+      const text = textOf(value);
       const before = row.get(column) ?? [];
       row.set(column, before);
       const last = before.at(-1);
-      const isSame = last?.text === text && last.at >= (this.#starts.get(node)?.at(-1) ?? 0);
-      if (!isSame) before.push({ at, text });
+      const isKnown = last !== undefined && last.at >= (this.#starts.get(node)?.at(-1) ?? 0);
+      if (isKnown && (life < last.life || (life === last.life && text === last.text))) continue;
+      before.push({ at, text, life });
+      const changes = this.#columns.get(column) ?? [];
+      this.#columns.set(column, changes);
+      changes.push(at);
     }
   }
 
@@ -139,10 +166,11 @@ export class TableFacts {
    * In a table of nodes, `m3#2` belongs to the column `m3`: the longest name of a node that the text begins
    * with.
    */
-  #columnOf(name: string): string {
-    if (this.#table.ofNodes === undefined) return name;
+  #columnOf(name: string): { readonly column: string; readonly life: number } {
+    if (this.#table.ofNodes === undefined) return { column: name, life: 0 };
     const nodes = this.#nodes.filter((node) => name.startsWith(node));
-    return nodes.toSorted((one, other) => other.length - one.length)[0] ?? name;
+    const column = nodes.toSorted((one, other) => other.length - one.length)[0] ?? name;
+    return { column, life: Number(/\d+$/.exec(name.slice(column.length))?.[0] ?? 0) };
   }
 }
 
@@ -185,6 +213,10 @@ function fieldOf(data: unknown, name: string): unknown {
 
 function objectOf(value: unknown): Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null ? (value as Record<string, Encoded>) : {};
+}
+
+function textOf(value: unknown): string {
+  return value === '' ? '""' : wordsOf(value);
 }
 
 export function wordsOf(value: unknown): string {
