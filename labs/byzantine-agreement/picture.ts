@@ -11,9 +11,9 @@ export const picture: Picture = [
     draw: 'table',
     title: 'The last vote for each sequence number',
     cells: [
-      { message: 'pre-prepare', column: '$sequence', value: 'pre-prepared' },
-      { message: 'prepare', column: '$sequence', value: 'pre-prepared' },
-      { message: 'commit', column: '$sequence', value: 'prepared' },
+      { message: 'pre-prepare', column: '$sequence', value: 'pre-prepared', about: '$digest' },
+      { message: 'prepare', column: '$sequence', value: 'pre-prepared', about: '$digest' },
+      { message: 'commit', column: '$sequence', value: 'prepared', about: '$digest' },
     ],
     signs: { 'pre-prepared': 'doubt', prepared: 'good' },
   },

@@ -21,8 +21,8 @@ export const picture: Picture = [
     draw: 'table',
     title: 'The votes: which slots each replica has accepted, or takes for chosen',
     cells: [
-      { output: 'accepted', column: '$slot', value: 'accepted' },
-      { output: 'chosen', column: '$slot', value: 'chosen' },
+      { output: 'accepted', column: '$slot', value: 'accepted', about: '$command' },
+      { output: 'chosen', column: '$slot', value: 'chosen', about: '$command' },
     ],
     signs: { accepted: 'doubt', chosen: 'good' },
     isSaved: true,

@@ -77,6 +77,20 @@ describe('a table of a lab’s picture', () => {
     expect(at(odd, 0)).toMatchObject([{ rows: [{ cells: [undefined, { sign: undefined }] }, {}] }]);
   });
 
+  it('tells votes for different values apart', () => {
+    const cells = [{ output: 'voted', column: '$slot', value: 'voted', about: '$command' }];
+    const votes = run(['p', 'q'], [{ draw: 'table', title: 'Votes', cells }])
+      .event({ node: 'p', ...output('voted', { slot: 1, command: { kind: 'get', key: 'x' } }) })
+      .event({ node: 'q', ...output('voted', { slot: 1, command: { key: 'x', kind: 'get' } }) })
+      .event({ node: 'q', ...output('voted', { slot: 1, command: { kind: 'get', key: 'y' } }) });
+    expect(at(votes, 1)).toMatchObject([{ rivals: [] }]);
+    const rivals = [
+      { column: '1', letter: 'A', words: 'get x' },
+      { column: '1', letter: 'B', words: 'get y' },
+    ];
+    expect(at(votes, 2)).toMatchObject([{ rivals }]);
+  });
+
   it('tells an empty text from an empty cell', () => {
     const cells = [{ output: 'applied', column: '$slot', value: '$result' }];
     const log = run(['p'], [{ draw: 'table', title: 'Log', cells }]);

@@ -79,3 +79,10 @@ describe('operations', () => {
     ]);
   });
 });
+
+it('draws no waiting operation for a request that expects no answer', () => {
+  const lines = new TraceLines(['p1'], { withoutAnswer: ['tell'] })
+    .event({ node: 'p1', kind: 'request', id: 'r1', request: { kind: 'tell' }, effects: [] })
+    .event({ node: 'p1', kind: 'request', id: 'r2', request: { kind: 'get' }, effects: [] });
+  expect(modelOf(lines.text).operations).toMatchObject([{ id: 'r2' }]);
+});

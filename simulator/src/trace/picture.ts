@@ -24,6 +24,8 @@ const cellSchema = z.union([
     column: z.string(),
     /** The cell's new text, written like the column. `$sum / $weight` divides one field by another. */
     value: z.string(),
+    /** The field that a vote is for: `$command`. If the cells of a column differ in it, letters tell them apart. */
+    about: z.string().optional(),
   }),
   z.object({
     ...source,

@@ -53,6 +53,8 @@ export const headerSchema = z.object({
   network: z.unknown().optional(),
   /** What to draw of the nodes: `pictureOf` reads it. */
   picture: z.unknown().optional(),
+  /** The kinds of request that expect no answer. */
+  withoutAnswer: z.array(z.string()).optional(),
   faults: faultPlanSchema,
   /** The revision of the simulator that made the run. Default 1. */
   revision: count.optional(),

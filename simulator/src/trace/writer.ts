@@ -39,6 +39,8 @@ export interface TraceAbout {
   readonly origin?: unknown;
   /** What a viewer draws of the nodes. */
   readonly picture?: Picture | undefined;
+  /** The kinds of request that expect no answer. A viewer does not draw them as waiting. */
+  readonly withoutAnswer?: readonly string[] | undefined;
 }
 
 const CHUNK = 64 * 1024;

@@ -47,9 +47,9 @@ async function recordOnce(
   changes: ScenarioChanges,
 ): Promise<RecordedScenario> {
   const text = new TraceText();
-  const { lab, name, codeHash, picture } = subject;
+  const { lab, name, codeHash, picture, withoutAnswer } = subject;
   const origin = { kind: 'scenario', scenario: scenario.id, ...changes };
-  const about = { lab, subject: name, codeHash, origin, picture };
+  const about = { lab, subject: name, codeHash, origin, picture, withoutAnswer };
   const report = await scenario.run(subject, {
     ...changes,
     recorder: (cluster) => (cluster === 0 ? new TraceWriter(text, about) : undefined),

@@ -109,7 +109,7 @@ export function huntSubject(name: string): string {
 
 async function run(test: LabTest, scene: unknown, subject: Subject): Promise<HuntRun> {
   const text = new TraceText();
-  const { lab, name, codeHash, picture } = subject;
+  const { lab, name, codeHash, picture, withoutAnswer } = subject;
   const origin: Origin = { kind: 'test', test: test.id, seed: 1, case: scene, cluster: 0 };
   const clusters: Cluster[] = [];
   const watched: Subject = {
@@ -128,7 +128,7 @@ async function run(test: LabTest, scene: unknown, subject: Subject): Promise<Hun
       case: scene,
       recorder: (cluster) =>
         cluster === 0
-          ? new TraceWriter(text, { lab, subject: name, codeHash, origin, picture })
+          ? new TraceWriter(text, { lab, subject: name, codeHash, origin, picture, withoutAnswer })
           : undefined,
     });
   } catch (thrown) {

@@ -114,8 +114,8 @@ export async function recordBroken(
     },
   };
   const text = new TraceText();
-  const { lab, name: code, codeHash, picture } = subject;
-  const about = { lab, subject: code, codeHash, origin, picture };
+  const { lab, name: code, codeHash, picture, withoutAnswer } = subject;
+  const about = { lab, subject: code, codeHash, origin, picture, withoutAnswer };
   const recorder = (): TraceWriter => new TraceWriter(text, about);
   const properties = test.exploration?.cluster.properties;
   const violates = test.exploration?.violates ?? test.title;

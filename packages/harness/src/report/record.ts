@@ -97,7 +97,7 @@ export async function recordFailure(
     ...(maxEvents !== undefined && { maxEvents }),
     ...(states !== undefined && { states }),
   };
-  const { name, codeHash, lab, picture } = subject;
+  const { name, codeHash, lab, picture, withoutAnswer } = subject;
   const text = new TraceText();
   const { kind, event = 0, noticedAt = event } = failure.violation;
   const isShort = noticedAt <= (MORE_EVENTS_WITH_STATE[kind] ?? MOST_EVENTS_WITH_STATE);
@@ -105,7 +105,11 @@ export async function recordFailure(
     (sink: TraceText, withState: boolean): ClusterRecorder =>
     (cluster) =>
       cluster === ordinal
-        ? new TraceWriter(sink, { lab, subject: name, codeHash, origin, picture }, { withState })
+        ? new TraceWriter(
+            sink,
+            { lab, subject: name, codeHash, origin, picture, withoutAnswer },
+            { withState },
+          )
         : undefined;
   const run = { seed, runs: 1, case: scene, maxEvents, states };
   const recordStart = async (events: number): Promise<string> => {

@@ -329,7 +329,7 @@ function originOf(header: TraceHeader, subject: Subject): Origin {
 }
 
 function aboutOf(header: TraceHeader): object {
-  const { lab, subject, codeHash, origin, picture } = header;
+  const { lab, subject, codeHash, origin, picture, withoutAnswer } = header;
   const pictured = picture === undefined ? {} : { picture: pictureOf({ picture }) };
-  return { lab, subject, codeHash, origin, ...pictured };
+  return { lab, subject, codeHash, origin, ...pictured, withoutAnswer };
 }

@@ -23,6 +23,7 @@ export function subjectFor(hosting: Hosting): Subject {
     name: hosting.name,
     codeHash: hosting.codeHash,
     lab: hosting.contract.lab,
+    withoutAnswer: hosting.contract.withoutAnswer,
     isRemote: hosting.isRemote,
     sharing: hosting.sharing,
     cluster: (spec, place) => new HostedCluster(spec, hosting, place),

@@ -30,6 +30,8 @@ export interface Subject<P extends Protocol = Protocol> {
   readonly watchForFlaw?: (() => () => Promise<string | undefined>) | undefined;
   /** How the viewer draws the lab's nodes. */
   readonly picture?: Picture | undefined;
+  /** The kinds of request that expect no answer, from the contract. */
+  readonly withoutAnswer?: readonly string[] | undefined;
   /**
    * Makes a cluster of the code's nodes, in which nothing has happened yet.
    *

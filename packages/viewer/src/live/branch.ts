@@ -49,13 +49,13 @@ export class Branch {
 
   constructor(subject: Subject, laws: readonly Law[], beginning: Beginning) {
     this.beginning = beginning;
-    const { lab, name, codeHash, picture } = subject;
+    const { lab, name, codeHash, picture, withoutAnswer } = subject;
     const sink = {
       write: (chunk: string) => {
         this.#text += chunk;
       },
     };
-    this.#writer = new TraceWriter(sink, { lab, subject: name, codeHash, picture });
+    this.#writer = new TraceWriter(sink, { lab, subject: name, codeHash, picture, withoutAnswer });
     this.run = new ManualRun(subject, beginning.spec, { laws, writer: this.#writer });
   }
 

@@ -1,4 +1,4 @@
-import { onlySteers, type Trace } from '@netsplit/simulator/trace';
+import { nameOf, onlySteers, type Trace } from '@netsplit/simulator/trace';
 import { eachAbout, NONE, TOPIC, type Columns } from './columns.ts';
 import { fewWords } from './few-words.ts';
 
@@ -31,17 +31,19 @@ export function operationsOf(trace: Trace, columns: Columns): readonly Operation
   /** Requests and operations that are not over, by the request's name and by the client's operation. */
   const open = new Map<string, Draft>();
   const violating = new Set(trace.violations.map(({ n }) => n));
+  const { withoutAnswer = [] } = trace.header;
   eachAbout(TOPIC.clients, trace, columns, (event, at) => {
     if (event.kind === 'request' || (event.kind === 'drop' && event.request !== undefined)) {
       const id = event.kind === 'request' ? event.id : (event.request ?? '');
       if (onlySteers(id, trace)) return;
+      const request = event.kind === 'request' ? event.request : event.message;
       // A retry continues the same operation.
       const name = event.operation ?? id;
       const begun = open.get(name);
       const draft = begun ?? {
         id: name,
         process: event.client ?? event.node,
-        asked: fewWords(event.kind === 'request' ? event.request : event.message),
+        asked: fewWords(request),
         answered: undefined,
         from: at,
         to: undefined,
@@ -50,7 +52,7 @@ export function operationsOf(trace: Trace, columns: Columns): readonly Operation
         row: NONE,
         shownTo: undefined,
       };
-      if (begun === undefined) operations.push(draft);
+      if (begun === undefined && !withoutAnswer.includes(nameOf(request))) operations.push(draft);
       open.set(name, draft);
       open.set(id, draft);
     } else if (event.kind === 'timeout') {

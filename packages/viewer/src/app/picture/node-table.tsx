@@ -1,14 +1,19 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { DrawnCell, DrawnTable, Sign } from '../../model/picture/table.ts';
 
 const SIGNS: Readonly<Record<Sign, string>> = { good: '●', doubt: '?', bad: '×', gone: '–' };
 
 /** A table of a lab's picture: a row for each node. */
 export function NodeTable({ table }: { readonly table: DrawnTable }) {
-  const { title, columns, hiddenColumns, rows, emptied, signs } = table;
+  const { title, columns, hiddenColumns, rows, emptied, rivals, signs } = table;
+  const letterOf = (cell: DrawnCell | undefined, at: number): string | undefined =>
+    rivals.find(({ column, key }) => column === columns[at] && key === cell?.about?.key)?.letter;
+  const scrolled = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => showNewCell(scrolled.current), [table]);
   return (
     <figure class="drawing">
       <figcaption>{title}</figcaption>
-      <div class="scrolled" tabIndex={-1}>
+      <div class="scrolled" tabIndex={-1} ref={scrolled}>
         <table class={`node-table ${signs.length > 0 ? 'of-signs' : ''}`}>
           <thead>
             <tr>
@@ -25,7 +30,7 @@ export function NodeTable({ table }: { readonly table: DrawnTable }) {
               <tr key={node} class={isDown ? 'down' : ''}>
                 <th scope="row">{node}</th>
                 {cells.map((cell, at) => (
-                  <Cell key={columns[at]} cell={cell} />
+                  <Cell key={columns[at]} cell={cell} letter={letterOf(cell, at)} />
                 ))}
               </tr>
             ))}
@@ -44,6 +49,18 @@ export function NodeTable({ table }: { readonly table: DrawnTable }) {
           ))}
         </p>
       )}
+      {rivals.length > 0 && (
+        <p class="signs">
+          {rivals.map(({ column, letter, words }) => (
+            <span key={`${column} ${letter}`}>
+              <b>
+                {column} {letter}
+              </b>{' '}
+              {words}
+            </span>
+          ))}
+        </p>
+      )}
       {hiddenColumns > 0 && (
         <p class="signs">
           Of {columns.length + hiddenColumns} columns, these {columns.length} changed last.
@@ -56,7 +73,21 @@ export function NodeTable({ table }: { readonly table: DrawnTable }) {
   );
 }
 
-function Cell({ cell }: { readonly cell: DrawnCell | undefined }) {
+/** Scrolls only sideways: `scrollIntoView` would move the panel too. */
+function showNewCell(box: HTMLElement | null): void {
+  const cell = box?.querySelector('.new')?.getBoundingClientRect();
+  if (box === null || cell === undefined) return;
+  const left = box.querySelector('tbody th')?.getBoundingClientRect().right ?? 0;
+  const { right } = box.getBoundingClientRect();
+  if (cell.left < left || cell.right > right) box.scrollLeft += cell.right - right;
+}
+
+interface CellProps {
+  readonly cell: DrawnCell | undefined;
+  readonly letter: string | undefined;
+}
+
+function Cell({ cell, letter }: CellProps) {
   if (cell === undefined) return <td />;
   const { text, sign, isNew } = cell;
   return (
@@ -71,6 +102,7 @@ function Cell({ cell }: { readonly cell: DrawnCell | undefined }) {
           <span class="unseen">{text}</span>
         </>
       )}
+      {letter}
     </td>
   );
 }

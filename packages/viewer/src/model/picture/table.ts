@@ -6,6 +6,7 @@ import {
   type TraceEvent,
 } from '@netsplit/simulator/trace';
 import type { RunModel } from '../run-model.ts';
+import { rivalsIn, subjectOf, type Rival, type VoteSubject } from './rivals.ts';
 
 export type Sign = NonNullable<PictureTable['signs']>[string];
 
@@ -19,6 +20,8 @@ export interface DrawnTable {
   readonly rows: readonly DrawnRow[];
   /** The nodes that lack a cell because of a restart. They may still have its value on their disks. */
   readonly emptied: readonly string[];
+  /** The values for which the nodes of a column vote, if they disagree. */
+  readonly rivals: readonly Rival[];
   /** The words in the table that are drawn as signs. */
   readonly signs: readonly (readonly [word: string, sign: Sign])[];
 }
@@ -33,6 +36,7 @@ export interface DrawnRow {
 export interface DrawnCell {
   readonly text: string;
   readonly sign: Sign | undefined;
+  readonly about: VoteSubject | undefined;
   /** Whether the event wrote it. */
   readonly isNew: boolean;
 }
@@ -40,6 +44,7 @@ export interface DrawnCell {
 interface Written {
   readonly at: number;
   readonly text: string;
+  readonly about: VoteSubject | undefined;
   /** In a table of nodes: 2 for a text about `m3#2`. Otherwise 0. */
   readonly life: number;
 }
@@ -53,6 +58,7 @@ const NUMBERED = /^[a-z]*\d+$/;
 export class TableFacts {
   readonly #table: PictureTable;
   readonly #nodes: readonly string[];
+  readonly #violations: readonly number[];
   /** The nodes that have a row: all nodes of a role, if one of them wrote into the table. */
   readonly #nodesWithRow: ReadonlySet<string>;
   /** Column → positions of the events that changed it. */
@@ -62,7 +68,8 @@ export class TableFacts {
   /** Node → positions of its starts. A start clears the node's row, unless the table is saved. */
   readonly #starts = new Map<string, number[]>();
 
-  constructor(table: PictureTable, { trace, lanes }: RunModel) {
+  constructor(table: PictureTable, { trace, lanes, violations }: RunModel) {
+    this.#violations = violations;
     this.#table = table;
     this.#nodes = lanes.map(({ node }) => node);
     if (table.ofNodes !== undefined) for (const node of this.#nodes) this.#columns.set(node, [-1]);
@@ -94,7 +101,8 @@ export class TableFacts {
         if (text === undefined) return undefined;
         seen.add(text);
         const sign = Object.hasOwn(signs, text) ? signs[text] : undefined;
-        return { text, sign, isNew: isKnown && last.at === here };
+        const about = isKnown ? last.about : undefined;
+        return { text, sign, about, isNew: isKnown && last.at === here };
       });
       return { node, isDown: isDown(node), cells };
     });
@@ -106,6 +114,12 @@ export class TableFacts {
       hiddenColumns,
       rows: shown,
       emptied: [...emptied],
+      rivals: columns.flatMap((column, at) =>
+        rivalsIn(
+          column,
+          shown.flatMap(({ cells }) => cells[at]?.about ?? []),
+        ),
+      ),
       signs: Object.entries(signs).filter(([word]) => seen.has(word)),
     };
   }
@@ -118,7 +132,11 @@ export class TableFacts {
     const room = this.#table.ofNodes === undefined ? MOST_COLUMNS : Infinity;
     const shown = new Set(all.toSorted((one, other) => one.changed - other.changed).slice(-room));
     const columns = all.filter((column) => shown.has(column)).map(({ name }) => name);
-    if (this.#table.ofNodes === undefined && columns.every((name) => NUMBERED.test(name)))
+    const isGrouped = this.#table.cells.some(({ group }) => group !== undefined);
+    if (
+      this.#table.ofNodes === undefined &&
+      (isGrouped || columns.every((name) => NUMBERED.test(name)))
+    )
       columns.sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
     return { columns, hiddenColumns: all.length - columns.length };
   }
@@ -143,6 +161,8 @@ export class TableFacts {
         ? Object.entries(objectOf(fieldOf(data, cell.each)))
         : [[valueOf(cell.column, data), valueOf(cell.value, data)] as const];
     const group = cell.group === undefined ? '' : `${textOf(valueOf(cell.group, data))} `;
+    const about =
+      'each' in cell || cell.about === undefined ? undefined : subjectOf(valueOf(cell.about, data));
     const row = this.#written.get(node) ?? new Map<string, Written[]>();
     this.#written.set(node, row);
     for (const [name, value] of entries) {
@@ -154,8 +174,12 @@ export class TableFacts {
       row.set(column, before);
       const last = before.at(-1);
       const isKnown = last !== undefined && last.at >= (this.#starts.get(node)?.at(-1) ?? 0);
-      if (isKnown && (life < last.life || (life === last.life && text === last.text))) continue;
-      before.push({ at, text, life });
+      const isOld = isKnown && life < last.life;
+      const isSame =
+        isKnown && life === last.life && text === last.text && about?.key === last.about?.key;
+      // Old or repeated news may itself be the mistake.
+      if ((isOld || isSame) && !this.#violations.includes(at)) continue;
+      before.push({ at, text, about, life });
       const changes = this.#columns.get(column) ?? [];
       this.#columns.set(column, changes);
       changes.push(at);
