@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { clusterAt } from '../src/model/picture/cluster.ts';
 import { groupWords } from '../src/model/picture/groups.ts';
+import { logColumns } from '../src/model/picture/log-columns.ts';
 import { logOf } from '../src/model/picture/log.ts';
 import { roleOf } from '../src/model/picture/role.ts';
 import { rowWords } from '../src/model/row-words.ts';
@@ -91,6 +92,15 @@ describe('a node’s log', () => {
     const waiting = [{ term: 3, index: 9 }];
     expect(logOf({ waiting, log: [{ term: 1 }] })?.entries).toMatchObject([{ index: 1, term: 1 }]);
     expect(logOf({ log: [], waiting })?.entries).toEqual([]);
+  });
+
+  it('stays in view beside a log that is far ahead, and so does a log that is all in a snapshot', () => {
+    const logs = [
+      { snapshotIndex: 0, log: [{ term: 1 }] },
+      { snapshotIndex: 90, log: [{ term: 2 }] },
+      { snapshotIndex: 40, log: [] },
+    ].flatMap((state) => logOf(state) ?? []);
+    expect(logColumns(logs)).toEqual([1, 40, 90, 91]);
   });
 
   it('is missing where no list has terms', () => {

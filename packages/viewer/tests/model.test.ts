@@ -8,7 +8,7 @@ import { levelFor } from '../src/model/level.ts';
 import { readLink, writeLink } from '../src/model/link.ts';
 import { eventAtShare, minimapOf } from '../src/model/minimap.ts';
 import { nearestEvent } from '../src/model/nearest.ts';
-import { pointOf, sceneOf, withinBox } from '../src/model/scene.ts';
+import { lineOf, pointOf, sceneOf, withinBox } from '../src/model/scene.ts';
 import { formatMs, ticksOf } from '../src/model/ticks.ts';
 import { valueText } from '../src/model/value-text.ts';
 import { asking, gossip, modelOf, TraceLines } from './trace-lines.ts';
@@ -198,6 +198,16 @@ describe('a window of the run', () => {
   const model = modelOf(gossip(200));
   const layout = model.layout('even');
   const frame = { width: 800, height: 400, isVertical: false, laneCount: 4, faultRows: 2 };
+
+  it('ends the line of a lost message just before its receiver, past all other nodes', () => {
+    const effects = [{ do: 'send', to: 'n4', message: 1, lost: true }];
+    const lines = new TraceLines(['n1', 'n2', 'n3', 'n4']);
+    const lossy = modelOf(lines.event({ node: 'n1', kind: 'sync', effects }).text);
+    const geometry = new Geometry(frame, { from: 0, scale: 40, across: 0 });
+    const { y2 } = lineOf(sceneOf(lossy, lossy.layout('even'), geometry), 0);
+    expect(y2).toBeGreaterThan(geometry.across(2));
+    expect(y2).toBeLessThan(geometry.across(3));
+  });
 
   it.each([false, true])(
     'finds the event at a point, also when time runs downward: %s',

@@ -54,10 +54,10 @@ describe('operations', () => {
     expect(verdicts).toEqual(['none', 'none', 'lost']);
   });
 
-  it('that are never answered leave their row to the next one', () => {
+  it('that are given up leave their row to the next one', () => {
     const lines = new TraceLines(['n1'])
       .event({ node: 'n1', kind: 'request', id: 'r1', request: 1 })
-      .event({ node: 'n1', kind: 'sync' })
+      .event({ node: 'n1', kind: 'timeout', request: 'r1', client: 'c1', operation: 'o1' })
       .event({ node: 'n1', kind: 'request', id: 'r2', request: 2 });
     const { operations } = modelOf(lines.text);
     expect(operations.map(({ row, to, shownTo }) => [row, to, shownTo])).toEqual([
@@ -75,7 +75,7 @@ describe('operations', () => {
     const { operations } = modelOf(lines.text);
     expect(operations.map(({ id, verdict, row }) => [id, verdict, row])).toEqual([
       ['r1', 'none', 0],
-      ['r2', 'culprit', 0],
+      ['r2', 'culprit', 1],
     ]);
   });
 });
@@ -85,4 +85,16 @@ it('draws no waiting operation for a request that expects no answer', () => {
     .event({ node: 'p1', kind: 'request', id: 'r1', request: { kind: 'tell' }, effects: [] })
     .event({ node: 'p1', kind: 'request', id: 'r2', request: { kind: 'get' }, effects: [] });
   expect(modelOf(lines.text).operations).toMatchObject([{ id: 'r2' }]);
+});
+
+it('keeps up to three waiting operations of a client in view', () => {
+  const lines = new TraceLines(['c1']);
+  for (const id of ['r1', 'r2', 'r3', 'r4'])
+    lines.event({ node: 'c1', kind: 'request', id, request: 1 });
+  expect(modelOf(lines.text).operations).toMatchObject([
+    { row: 0, shownTo: undefined },
+    { row: 1, shownTo: undefined },
+    { row: 2, shownTo: 3 },
+    { row: 2, shownTo: undefined },
+  ]);
 });

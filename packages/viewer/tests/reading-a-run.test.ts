@@ -88,3 +88,13 @@ it('tells which lab and code a link was made with', () => {
   expect(linkedCode('#n=278&live=1!raft!4a1602e72806!Rsfigure-8:')).toEqual(code);
   expect(linkedCode('#n=278')).toBeUndefined();
 });
+
+it('does not call the title of a test violated', () => {
+  const failure = {
+    n: 4,
+    rule: 'one leader a term',
+    message: 's1 is silent',
+    isTitle: true,
+  } as const;
+  expect(violationWords(failure).where).toBe('failed at #4');
+});

@@ -227,6 +227,8 @@ export const violationSchema = z.object({
   isLimit: z.literal(true).optional(),
   /** The run did not reach a goal in time. `rule` is the goal, and `n` the event to look at first. */
   isStall: z.literal(true).optional(),
+  /** `rule` is only the title of the test: the failed check names no rule. */
+  isTitle: z.literal(true).optional(),
   /** The cause in one sentence, as the failure report says it. */
   conclusion: z.string().optional(),
   /** The advice of the failure report. */

@@ -84,6 +84,7 @@ export class TraceWriter {
     readonly reading?: { readonly work: string; readonly section: string };
     readonly isLimit?: true;
     readonly isStall?: true;
+    readonly isTitle?: true;
     readonly conclusion?: string;
     readonly advice?: string;
     readonly steering?: readonly string[];

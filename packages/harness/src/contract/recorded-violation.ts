@@ -11,6 +11,8 @@ export interface RecordedViolation {
   readonly isLimit?: true;
   /** The run did not reach a goal in time. `rule` is the goal, and `n` the event to look at first. */
   readonly isStall?: true;
+  /** `rule` is only the title of the test: the failed check names no rule. */
+  readonly isTitle?: true;
 }
 
 /** Converts a violation for a trace. Undefined if no event shows the violation. */
@@ -28,5 +30,11 @@ export function recordable(
     ...(of.reading?.work && { reading: of.reading }),
     ...(violation.kind === 'runaway' && { isLimit: true }),
     ...(violation.kind === 'stalled' && { isStall: true }),
+    ...(namesNoRule(violation, of.violates) && { isTitle: true }),
   };
+}
+
+/** Whether a trace has only the test's title in place of a broken rule. */
+export function namesNoRule({ kind }: Violation, violates: string | undefined): boolean {
+  return kind === 'code' || (kind === 'expectation' && violates === undefined);
 }

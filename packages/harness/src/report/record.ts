@@ -171,7 +171,12 @@ export function withFindings(
   {
     n,
     ...words
-  }: Partial<Pick<TraceViolation, 'n' | 'rule' | 'message' | 'conclusion' | 'advice' | 'steering'>>,
+  }: Partial<
+    Pick<
+      TraceViolation,
+      'n' | 'rule' | 'isTitle' | 'message' | 'conclusion' | 'advice' | 'steering'
+    >
+  >,
 ): string {
   const found = violationIn(trace);
   if (found === undefined) return trace;

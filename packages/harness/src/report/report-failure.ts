@@ -17,6 +17,7 @@ import { searchedStory } from './searched-story.ts';
 import { notRepeated, runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import type { Story } from './story.ts';
+import { namesNoRule } from '../contract/recorded-violation.ts';
 import { ruleOf } from '../contract/violation.ts';
 
 /** The run that failed, how its readings are cited, and where its trace is saved. */
@@ -100,6 +101,7 @@ export async function reportFailure(
     // An explainer may have found another event or rule after the recording ended.
     n: worded.violation.event,
     ...(worded.rule !== undefined && { rule: worded.rule }),
+    isTitle: namesNoRule(violation, failure.violates) ? (true as const) : undefined,
     message: worded.violation.sentence,
     conclusion: worded.conclusion,
     advice: worded.advice,

@@ -6,7 +6,7 @@ import { workTitles } from './work-titles.ts';
 
 /** The broken rule, with the conclusion and the advice of its report. */
 export function ViolationBox({ violation }: { readonly violation: TraceViolation }) {
-  const { rule, message, conclusion, advice, reading } = violation;
+  const { rule, message, conclusion, advice, reading, isTitle } = violation;
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const hasFindings = conclusion !== undefined || advice !== undefined;
@@ -16,7 +16,7 @@ export function ViolationBox({ violation }: { readonly violation: TraceViolation
     <div class="violated" ref={box}>
       <Glyph kind="violation" />
       <p>
-        {message.includes(rule) ? (
+        {isTitle === true || message.includes(rule) ? (
           <b>{message}</b>
         ) : (
           <>

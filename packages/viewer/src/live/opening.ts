@@ -30,6 +30,7 @@ export interface Opened {
     readonly message: string;
     readonly isLimit?: true;
     readonly isStall?: true;
+    readonly isTitle?: true;
     readonly reading?: LabTest['reading'];
     readonly conclusion?: string;
     readonly advice?: string;
@@ -97,7 +98,9 @@ export async function testOutline(
   const report = await reportFailure(test, subject, failure, { seed, case: scene });
   const { conclusion, advice, steering } = report;
   const { violation } = marked(report.violation, report.rule ?? rule);
+  const isTitle = report.violation.kind === 'expectation' && failure.violates === undefined;
   const findings = {
+    ...(isTitle && { isTitle }),
     conclusion,
     advice,
     steering,

@@ -89,25 +89,25 @@ export function operationAfter(operation: Operation, at: number): Operation | un
   };
 }
 
-/**
- * Gives each process a row, and more rows for operations at the same time. An operation that is never
- * answered gives up its row when another one needs it, because a long run may have many.
- */
+/** From this many rows on, a process reuses those of operations without an answer: a long run may have many. */
+const ROWS_FOR_WAITING = 3;
+
+/** Gives each process a row, and more rows for operations at the same time. */
 function inRows(operations: readonly Draft[]): readonly Operation[] {
-  const rows: { readonly process: string; until: number; last: Draft | undefined }[] = [];
+  /** Process → the last operation in each of its rows. */
+  const lasts = new Map<string, Draft[]>();
+  let rows = 0;
   for (const operation of operations) {
-    const { process, from, to } = operation;
-    const isFree = (row: (typeof rows)[number]): boolean =>
-      row.process === process && row.until < from;
-    let row = rows.findIndex(isFree);
-    if (row === NONE) row = rows.push({ process, until: NONE, last: undefined }) - 1;
-    const taken = rows[row];
-    if (taken === undefined) continue;
-    if (taken.last !== undefined && taken.last.to === undefined) taken.last.shownTo = from;
-    taken.until = to ?? from;
-    taken.last = operation;
-    operation.row = row;
-    operation.shownTo = to;
+    const own = lasts.get(operation.process) ?? [];
+    lasts.set(operation.process, own);
+    let free = own.findIndex(({ to, lostAt }) => (to ?? lostAt ?? Infinity) < operation.from);
+    if (free === NONE && own.length >= ROWS_FOR_WAITING)
+      free = own.findLastIndex(({ to }) => to === undefined);
+    const before = own[free];
+    if (before !== undefined) before.shownTo ??= operation.from;
+    operation.row = before?.row ?? rows++;
+    operation.shownTo = operation.to;
+    own[free === NONE ? own.length : free] = operation;
   }
   return operations;
 }

@@ -48,13 +48,14 @@ export function forFlightsInView(scene: Scene, visit: (flight: number) => void):
   }
 }
 
-/** The line of a message. If the message never arrived, the line ends before the other lane. */
+/** The line of a message. If the message never arrived, the line ends just before the receiver's lane, past all others. */
 export function lineOf({ model, layout, geometry }: Scene, flight: number): Line {
   const { flights } = model;
   const fate = flights.fate[flight];
   const start = geometry.along(layout.axis.at[flights.sent[flight] ?? 0] ?? 0);
   const end = geometry.along(endPlace(flights, flight, layout.axis));
-  const share = fate === FATE.lost || fate === FATE.flying ? 0.55 : 1;
+  const lanes = Math.max(1, Math.abs((flights.to[flight] ?? 0) - (flights.from[flight] ?? 0)));
+  const share = fate === FATE.lost || fate === FATE.flying ? 1 - 0.45 / lanes : 1;
   const from = geometry.across(flights.from[flight] ?? 0);
   const to = from + (geometry.across(flights.to[flight] ?? 0) - from) * share;
   return {

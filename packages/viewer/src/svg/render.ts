@@ -185,7 +185,8 @@ function heading(trace: Trace, leftOut: number, hiddenNodes: number): string {
 function titleOf({ header, violations }: Trace): string {
   const run = `A run of ${header.lab ?? 'a cluster'} with seed ${header.seed}`;
   const [violation] = violations;
-  return violation === undefined ? run : `${run}, which violates: ${violation.rule}`;
+  if (violation === undefined) return run;
+  return `${run}, which ${violation.isTitle === true ? 'fails' : 'violates'}: ${violation.rule}`;
 }
 
 function at(x: number, y: number, content: string): string {

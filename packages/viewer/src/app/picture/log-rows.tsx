@@ -1,4 +1,5 @@
 import type { PictureNode } from '../../model/picture/cluster.ts';
+import { logColumns } from '../../model/picture/log-columns.ts';
 import type { LogEntry } from '../../model/picture/log.ts';
 import type { LostEntry } from '../../model/picture/lost-entries.ts';
 
@@ -10,24 +11,44 @@ const COLOURS = 6;
  */
 export function LogRows({ nodes }: { readonly nodes: readonly PictureNode[] }) {
   const rows = nodes.filter(({ log, isDown }) => log !== undefined || isDown);
-  const first = Math.min(...rows.map(({ log }) => log?.entries[0]?.index ?? Infinity));
-  const isEmpty = ({ log, lost }: PictureNode): boolean =>
-    (log?.entries.length ?? 0) === 0 && lost.length === 0;
-  if (rows.every(isEmpty)) return null;
+  const indexes = logColumns(rows.flatMap(({ log }) => log ?? []));
+  const columnOf = (index: number): number => indexes.indexOf(index) + 1;
+  if (indexes.length === 0 && rows.every(({ lost }) => lost.length === 0)) return null;
   return (
     <figure class="logs">
       <table>
         <caption class="unseen">The logs of the nodes: the term of each entry</caption>
+        {indexes.length > 0 && (
+          <thead>
+            <tr>
+              <th scope="row">index</th>
+              <td>
+                {indexes.map((index) => (
+                  <span key={index}>{index}</span>
+                ))}
+              </td>
+            </tr>
+          </thead>
+        )}
         <tbody>
           {rows.map(({ name, log, lost, isDown }) => (
             <tr key={name} class={isDown ? 'down' : ''}>
               <th scope="row">{name}</th>
               <td>
+                {log !== undefined && log.first > 1 && (
+                  <span
+                    class="earlier"
+                    style={{ gridColumn: `1 / span ${columnOf(log.first - 1)}` }}
+                    title={`The entries up to ${log.first - 1} are in a snapshot, or have no room here.`}
+                  >
+                    …
+                  </span>
+                )}
                 {log?.entries.map((entry) => (
                   <Entry
                     key={entry.index}
                     entry={entry}
-                    column={entry.index - first + 1}
+                    column={columnOf(entry.index)}
                     isCommitted={log.committed !== undefined && entry.index <= log.committed}
                   />
                 ))}
