@@ -183,11 +183,17 @@ export function battleTest(
   });
 }
 
-export function expectAllObey(cluster: Cluster<Generals>, order: Order, reason: string): void {
+export function expectAllObey(
+  cluster: Cluster<Generals>,
+  order: Order,
+  reason: string,
+  advice?: string,
+): void {
   for (const act of cluster.outputs('obeys').filter(({ node }) => node !== COMMANDER)) {
     if (act.data.order === order) continue;
     const sentence = `${act.node} obeys ${act.data.order}, but ${reason}`;
-    cluster.expect(false, ...traced(cluster, sentence, act));
+    const [cause, at, ownAdvice] = traced(cluster, sentence, act);
+    cluster.expect(false, cause, at, advice ?? ownAdvice);
   }
 }
 

@@ -3,6 +3,7 @@ import { partA } from './part-a.ts';
 import { partADepth } from './part-a/depth.ts';
 import { longPaths } from './part-a/paths.ts';
 import { partB } from './part-b.ts';
+import { plots } from './part-b/plots.ts';
 import { partC } from './part-c.ts';
 import { partCClient } from './part-c/client.ts';
 import { partCDisguises } from './part-c/disguises.ts';
@@ -45,6 +46,7 @@ export const tests: readonly LabTest[] = [
   ...partADepth,
   longPaths,
   ...partB,
+  plots,
   ...partC,
   ...partCProperties,
   ...partCRoutes,

@@ -16,16 +16,17 @@ import { SIGNED, TIME_OUTS } from './readings.ts';
 import { signAs } from './signatures.ts';
 import { aCutLostAMessage, aLiarSpoke } from './traitors.ts';
 
-const written = (order: Order, by = 'g1'): SignedOrder => signAs(by, { kind: 'written', order });
+export const written = (order: Order, by = 'g1'): SignedOrder =>
+  signAs(by, { kind: 'written', order });
 
-function countersigned(message: SignedOrder, ...signers: readonly NodeId[]): SignedOrder {
+export function countersigned(message: SignedOrder, ...signers: readonly NodeId[]): SignedOrder {
   return signers.reduce<SignedOrder>(
     (inner, by) => signAs(by, { kind: 'countersigned', inner }),
     message,
   );
 }
 
-const forged = (message: SignedOrder): SignedOrder => ({ ...message, signature: 'forged' });
+export const forged = (message: SignedOrder): SignedOrder => ({ ...message, signature: 'forged' });
 
 /** g1 and g4 are traitors. They show g2 one message, and g3 none. */
 function onlyToG2(atMs: number, message: SignedOrder): Battle {

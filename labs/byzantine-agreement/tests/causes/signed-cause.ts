@@ -83,7 +83,7 @@ function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {
         [
           `${words}, and has not passed it on to ${left}, although k is ${signers.length} and m is ${m}`,
           act,
-          'Pass on each new order with at most m signatures, the second order too. If you have that code, find the check that refuses this message: it is valid, and came in time. An order is new until you have accepted it.',
+          'Pass on each new order with at most m signatures, the second order too, to each lieutenant that has not signed that very message. If you have that code, find the check that refuses this message: it is valid, and came in time. An order is new until you have accepted it.',
         ],
       ];
     const due = [...signers, node].join(', ');
@@ -108,7 +108,7 @@ function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
       [
         `${second.words} as its second order. All loyal lieutenants got both orders in time, so each must keep both and make the same choice`,
         second.act,
-        'The choice must depend on the set of orders alone, not on which came first. If it does, a lieutenant has refused a valid order: accept a message that comes before its round, and a second one of the same sender.',
+        'The choice must depend on the set of orders alone, not on which came first. If it does, a lieutenant has refused a valid order: accept a message that comes before its round, a short chain after a long one, and a second one of the same sender.',
       ],
     ];
   if (decision === first.order) return [];

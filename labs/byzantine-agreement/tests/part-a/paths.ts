@@ -13,8 +13,18 @@ const GENERALS = Array.from({ length: 10 }, (_, at) => `g${at + 1}`);
 /** The only general that runs the code under test, which keeps the run short. */
 const TESTED = 'g2';
 
+interface Run {
+  readonly liars: readonly NodeId[];
+  readonly seed: number;
+  /** OM(3) gives each loyal lieutenant this order. */
+  readonly due: Order;
+  /** The liars send nothing in place of a retreat. */
+  readonly isSilent?: boolean;
+  readonly advice?: string;
+}
+
 /** The messages to {@link TESTED} in a run of OM(3) in which the liars draw each order that they send. */
-function inbox(liars: readonly NodeId[], seed: number): readonly Move[] {
+function inbox({ liars, seed, isSilent = false }: Run): readonly Move[] {
   let drawn = seed;
   const lie = (): Order => {
     // Park and Miller's generator: the runs below depend on its exact numbers.
@@ -23,17 +33,27 @@ function inbox(liars: readonly NodeId[], seed: number): readonly Move[] {
   };
   const passOn = (path: readonly NodeId[], heard: Order): Move[] =>
     GENERALS.filter((to) => !path.includes(to)).flatMap((to) => {
-      const order = liars.includes(path.at(-1) ?? '') ? lie() : heard;
-      if (to === TESTED) return [says(path, to, order)];
+      const isLiar = liars.includes(path.at(-1) ?? '');
+      const order = isLiar ? lie() : heard;
+      if (to === TESTED)
+        return isLiar && isSilent && order === 'retreat' ? [] : [says(path, to, order)];
       return path.length > oralDepth(GENERALS.length) ? [] : passOn([...path, to], order);
     });
   return passOn([COMMANDER], 'attack');
 }
 
-/** Close decisions, which change if two paths share one entry. `due` is what OM(3) gives each loyal lieutenant. */
-const RUNS: readonly { liars: readonly NodeId[]; seed: number; due: Order }[] = [
+/** Close decisions, which change if two paths share one entry. */
+const RUNS: readonly Run[] = [
   { liars: ['g1', 'g5', 'g7'], seed: 45, due: 'retreat' },
   { liars: ['g1', 'g9', 'g10'], seed: 2, due: 'attack' },
+  {
+    liars: ['g1', 'g9', 'g10'],
+    seed: 77,
+    due: 'attack',
+    isSilent: true,
+    advice:
+      'Work out the value of each path on its own: [g1, g3, g4] and [g1, g4, g3] have different majorities. A path whose order is missing has a majority too, however long it is.',
+  },
 ];
 
 const guide =
@@ -72,11 +92,12 @@ export const longPaths: LabTest = labTest<Generals>({
   guide,
   run: async (subject) => {
     const puppets = GENERALS.filter((general) => general !== TESTED);
-    for (const { liars, seed, due } of RUNS) {
-      const battle = { generals: GENERALS.length, traitors: puppets, moves: inbox(liars, seed) };
+    for (const run of RUNS) {
+      const { liars, due, advice } = run;
+      const battle = { generals: GENERALS.length, traitors: puppets, moves: inbox(run) };
       const cluster = await fight(subject, 'general-oral', battle, armyRules(guide));
       const reason = `only ${liars.join(', ')} lied, and OM(3) makes the other lieutenants obey ${due}`;
-      expectAllObey(cluster, due, reason);
+      expectAllObey(cluster, due, reason, advice);
       expectAttacksPassedOn(cluster);
     }
   },
