@@ -49,6 +49,7 @@ import { exactLabels } from './part-f/exact-labels.ts';
 import { longLists } from './part-f/long-lists.ts';
 import { outagesOfDevices } from './part-f/outages.ts';
 import { overtakenWrite } from './part-f/overtaken-write.ts';
+import { swappedWrites } from './part-f/swapped-writes.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
 import {
@@ -154,6 +155,7 @@ const plain: readonly LabTest[] = [
   interruptedWrites,
   manyDevices,
   oldLabel,
+  swappedWrites,
 ];
 
 export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);
