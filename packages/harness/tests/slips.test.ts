@@ -29,6 +29,10 @@ test.each([
     'a spread into an object sees no entries of a Map: use [...this.heard]',
   ],
   ['if (this.view = 0) f();', 'this condition assigns a value: compare with ==='],
+  [
+    'f([term, index] >= own);',
+    '>= compares lists as texts, in which 10 comes before 9: compare their items one by one',
+  ],
   ['f(this.list[-1]);', '[-1] does not count from the end of a list: use .at(-1)'],
   [
     'this.list.filter(f);',

@@ -4,9 +4,12 @@ import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall, type Slip } from './slip.ts';
 
 const COPYING = new Set(['filter', 'concat', 'slice', 'toSorted', 'toReversed', 'toSpliced']);
+const ORDERING = new Set(['<', '<=', '>', '>=']);
 
 export function expressionSlips(node: SyntaxNode): readonly Slip[] {
-  return [assignedCondition, negativeIndex, unusedResult].flatMap((rule) => rule(node) ?? []);
+  return [assignedCondition, comparedLists, negativeIndex, unusedResult].flatMap(
+    (rule) => rule(node) ?? [],
+  );
 }
 
 function assignedCondition(node: SyntaxNode): Slip | undefined {
@@ -15,6 +18,19 @@ function assignedCondition(node: SyntaxNode): Slip | undefined {
   // `if ((next = queue.shift()))` is meant.
   if (child(at, 'right')?.type === 'CallExpression') return undefined;
   return { at, what: 'this condition assigns a value', cure: 'compare with ===' };
+}
+
+/** Python compares tuples item by item. */
+function comparedLists(at: SyntaxNode): Slip | undefined {
+  const operator = at.type === 'BinaryExpression' ? String(at['operator']) : '';
+  if (!ORDERING.has(operator)) return undefined;
+  if (['left', 'right'].every((side) => child(at, side)?.type !== 'ArrayExpression'))
+    return undefined;
+  return {
+    at,
+    what: `${operator} compares lists as texts, in which 10 comes before 9`,
+    cure: 'compare their items one by one',
+  };
 }
 
 function negativeIndex(node: SyntaxNode): Slip | undefined {
