@@ -6,6 +6,7 @@ import { failForKey } from './causes/wrong-key.ts';
 import { expectAllBitsCount } from './close-places.ts';
 import { preferencesByDefinition, walkFrom, zonesOf } from './definition.ts';
 import { drawnKeys, keys, namesOf, reversed, without, zonedMemberships } from './memberships.ts';
+import { adviceOnList } from './part-b/advice.ts';
 import { type Called, expectOneEach, placed } from './placement.ts';
 import { toldKeys, toldMembership } from './told.ts';
 
@@ -145,7 +146,7 @@ const anyPreferences = functionProperty<ConsistentHashing, Listing>({
   guide:
     'Walk the points of the case from the key on, and find the first member that your list has in another position. ' +
     'Members that name no zone do not share one: each is a zone of its own. ' +
-    'If two points are at one place, both stay on the ring, and the smaller name comes first.',
+    'If two points are at one place, both stay on the ring, and their names decide the order as in A3.',
   violates: 'different members, in as many zones as can be, nearest first',
   cases: listing,
   told: tellListing,
@@ -260,8 +261,9 @@ function expectPreferences(
       key,
       expected,
       sentence:
-        `a walk from ${key} meets ${walk.join(', ')}; its ${count} copies belong to ${expected.join(', ')}, and ` +
+        `a walk from ${key} meets ${walk.join(', ')}; its ${expected.length === 1 ? 'copy belongs' : `${expected.length} copies belong`} to ${expected.join(', ')}, and ` +
         `preferenceLists says ${list.length === 0 ? 'nobody' : list.join(', ')}`,
+      advice: adviceOnList(list, expected),
       ask: (alone) => functions.call('preferenceLists', membership, count, alone),
     });
   }

@@ -63,14 +63,14 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
   title: 'rendezvous: the member whose score with the key is highest owns it',
   reading: { work: 'thaler-1998', section: 'the algorithm, highest random weight' },
   guide:
-    'The score of a member for a key is placeOf(pairName(member, key), bits). Take the highest; of equal ' +
+    'The score of a member for a key is placeOf(pairName(member, key), bits). Take the highest, even if it is 0; of equal ' +
     'ones, the smaller name’s.',
   violates: 'the highest random weight wins',
   cases: fc.record({ membership: memberships(), keys }),
   told: (one) => [
     `bits: ${one.membership.bits}`,
     `members: ${namesOf(one.membership).join(', ')}`,
-    `scores of ${one.membership.bits} bits`,
+    `scores: from 0 to ${2 ** one.membership.bits - 1}, both included`,
     `keys: ${one.keys.join(', ')}`,
   ],
   check: (functions, { membership, keys: asked }) => {
@@ -173,8 +173,8 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
   reading: { work: 'lamping-veach-2014', section: 'the code' },
   guide:
     'Compare your loop with the published one. It runs while j < buckets, and returns b. The jump: multiply (b + 1) by the quotient, and only then drop the fraction. ' +
-    'The generator is 64 bits wide: key = key · 2862933555777941757 + 1, of which the last 64 bits are kept. A ' +
-    'number keeps 53. Use BigInt.asUintN(64, …), or two halves. Neither half of a hash has a sign: on numbers, | and << give one from 2³¹ on.',
+    'The generator is 64 bits wide: key = BigInt.asUintN(64, key * 2862933555777941757n + 1n). A number keeps 53 bits, and BigInt(…) cannot bring back the rest: ' +
+    'write the factor with its n, and convert each half of the hash before you join them. On numbers, | and << give a sign from 2³¹ on: 1 << 31 is negative.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const { hash, buckets } of PUBLISHED) {

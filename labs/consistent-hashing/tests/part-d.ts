@@ -27,7 +27,7 @@ const whoIsFullIsPassedBy = labTest<ConsistentHashing>({
 });
 
 const DIVIDE_LAST =
-  'Here the bound is a whole number before rounding, and must stay that number. A fraction such as 1.12 is not exact, and Math.ceil rounds its error up. Multiply first and divide once: Math.ceil(keys * percent / (100 * members)).';
+  'Here the bound is a whole number before rounding, and must stay that number. Do not round the even share first. A fraction such as 1.12 is not exact, and Math.ceil rounds its error up. Multiply first and divide once: Math.ceil(keys * percent / (100 * members)).';
 
 const theBoundIsRoundedUp = labTest<ConsistentHashing>({
   id: 'D2',
@@ -161,7 +161,7 @@ function expectBounded(
     const count = [...owners.values()].filter((owner) => owner === name).length;
     functions.expect(
       count <= bound,
-      `${name} has ${counted(count, 'key')} of ${asked.length}, and the bound is ${bound}`,
+      `${name} has ${counted(count, 'key')} of ${asked.length}, and the bound for ${counted(membership.members.length, 'member')} at ${percent} % is ${bound}`,
       undefined,
       count === bound + 1 ? ifOneTooMany : undefined,
     );

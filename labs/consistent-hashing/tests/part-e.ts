@@ -110,7 +110,7 @@ const whoJoinsIsGivenItsKeys = labTest<ConsistentHashing>({
   title: 'a member that joins gets its keys, and the old owners delete them',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'In onMembers, and now and then by a timer: for each key that you keep, ask the ring for its owner. If that is another ' +
+    'In onMembers, and now and then by a timer: for each key that you keep, ask the ring for its owner. If you store the ring, build it anew in onMembers. If the owner is another ' +
     'member, send it there, and delete it when that member has confirmed it. A key may be any text, also `constructor`, ' +
     'which every plain object seems to have: use a Map, or Object.hasOwn.',
   run: async (subject) => {

@@ -58,7 +58,7 @@ export async function joinAll(
   const [some] = names;
   store.expect(
     false,
-    `5 seconds after ${names.join(', ')} have joined, not all of them know all the others: look at ${some}, for instance. ` +
+    `5 seconds after ${names.join(', ')} have joined, not all of them know all the others: compare the members that each node lists with those of ${some}, for instance. ` +
       'Does a join call this.setMember(true)? Do an onMessage or onTimer of yours keep the ready-made gossip from running?',
   );
 }
