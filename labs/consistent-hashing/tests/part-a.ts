@@ -6,7 +6,9 @@ import { failForKey } from './causes/wrong-key.ts';
 import { expectAllBitsCount } from './close-places.ts';
 import { ownersByDefinition, pointsOf } from './definition.ts';
 import { keys, memberships, names, namesOf, reversed, without } from './memberships.ts';
+import { adviceOnSharedPlace, compareThePoints } from './part-a/advice.ts';
 import { type Called, moves, placed } from './placement.ts';
+import { expectNamesAreTexts } from './tied-names.ts';
 import { counted, toldKeys, toldMembership } from './told.ts';
 
 // Part A: the ring with virtual nodes.
@@ -19,8 +21,7 @@ const SMALL: Membership = {
 };
 /** Twelve points, each at a place of its own. */
 const SPACIOUS: Membership = { bits: 16, points: 4, members: SMALL.members };
-const SEVERAL_POINTS =
-  'Here each member has several points. Make one for each index from 0 to below `points`, at placeOf(pointName(member, index), bits). Sort the places as numbers.';
+const SEVERAL_POINTS = `Here each member has several points, at placeOf(pointName(member, index), bits). ${compareThePoints(SPACIOUS)}`;
 /** Twelve points on sixteen places, so that some points share a place. */
 const CROWDED: Membership = { bits: 4, points: 4, members: SMALL.members };
 const KEYS = Array.from({ length: 60 }, (_, index) => `k${index + 1}`);
@@ -39,6 +40,7 @@ const theNextPointOwns = labTest<ConsistentHashing>({
       functions,
       SMALL,
       KEYS.filter((key) => placeOf(key, SMALL.bits) <= last),
+      compareThePoints(SMALL),
     );
     expectAllBitsCount(functions, (ring, asked) => functions.call('ringOwners', ring, asked));
   },
@@ -73,6 +75,7 @@ const tiesGoByName = labTest<ConsistentHashing>({
     expectByDefinition(functions, SPACIOUS, KEYS, SEVERAL_POINTS);
     expectByDefinition(functions, CROWDED, KEYS);
     expectByDefinition(functions, reversed(CROWDED), KEYS);
+    expectNamesAreTexts(functions, 'ringOwners');
   },
 });
 
@@ -306,7 +309,7 @@ function expectByDefinition(
       key,
       expected: should,
       sentence: wrongOwner(membership, key, is ?? '', should ?? ''),
-      advice,
+      advice: advice ?? adviceOnSharedPlace(membership, key),
       ask: (alone) => functions.call('ringOwners', membership, alone),
     });
   }

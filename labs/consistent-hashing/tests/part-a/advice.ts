@@ -1,0 +1,25 @@
+// Advice for a wrong owner on a small ring.
+
+import { type Membership, placeOf } from '../../given.ts';
+import { pointsOf } from '../definition.ts';
+
+/** Lists the right points, so that a student can tell a wrong ring from a wrong search. */
+export function compareThePoints(membership: Membership): string {
+  const points = pointsOf(membership).map(({ name, place }) => `${name} at ${place}`);
+  return (
+    `Print your sorted points with console.log. They should be: ${points.join(', ')}. ` +
+    'If yours differ, number the points of a member from 0 to below `points`, and sort their places as numbers: sort() alone compares texts. ' +
+    'If they are the same, check the place of the key and your search: it must end at the first point whose place is not below the key’s.'
+  );
+}
+
+/** A key at a place that several members share has a wrong owner after a wrong sort, but also after a wrong search. */
+export function adviceOnSharedPlace(membership: Membership, key: string): string | undefined {
+  const place = placeOf(key, membership.bits);
+  const here = pointsOf(membership).filter((point) => point.place === place);
+  if (new Set(here.map(({ member }) => member)).size < 2) return undefined;
+  return (
+    `Sort points of equal places by name: ${here.map(({ name }) => name).join(', ')}. Your search must find the first of them. ` +
+    'A binary search that stops as soon as it meets the place of the key may find a later one: go on in the lower half.'
+  );
+}
