@@ -100,9 +100,15 @@ describe('a function that does not do what it should', () => {
     expect(text).toMatch(/Call 1 of 1\n +total\(\[ 1, 2, 3 \]\)\n/);
   });
 
-  test('is stopped if it never returns', async () => {
-    const text = await failureOf(threeNumbers, 'export function total(): void { for (;;) {} }');
+  test('is stopped if it never returns, and gets the advice of its test', async () => {
+    const guided = labTest({
+      ...threeNumbers,
+      guide: 'Stop at the last number.',
+      run: async (subject) => void subject.functions().call('total'),
+    });
+    const text = await failureOf(guided, 'export function total(): void { for (;;) {} }');
     expect(text).toContain('total never returned\n  at src/index.ts:1:33');
+    expect(text).toMatch(/\w\. General advice for this test: Stop at the last number/);
   });
 
   test('names the endless loop, and no loop around it, inside it or before it', async () => {

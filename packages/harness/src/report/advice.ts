@@ -80,7 +80,10 @@ function adviceByKind(
   const guide = typeof test.guide === 'function' ? test.guide(violation) : test.guide;
   switch (violation.kind) {
     case 'code':
-      return violation.cure;
+      // The guide to a function describes its algorithm, and so the end of its loop.
+      return violation.isHang === true && violation.node === undefined && guide !== undefined
+        ? `${violation.cure}. ${GENERAL}${guide}`
+        : violation.cure;
     case 'runaway':
       return RUNAWAY_ADVICE[violation.limit];
     case 'vacuous':

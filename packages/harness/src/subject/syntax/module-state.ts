@@ -150,7 +150,7 @@ function freezable(node: SyntaxNode, name: string, what: string, how: string): R
   return refusal(
     node,
     `\`${name}\` stands outside the class and holds ${what} that can change`,
-    `move it into the class as a field, or write \`${how}\` if it never changes`,
+    `move it into the class as a field or into the function that uses it, or write \`${how}\` if it never changes`,
   );
 }
 
