@@ -48,19 +48,20 @@ export async function joinAll(
   copies: number,
 ): Promise<void> {
   for (const name of names) await answered(store, store.request(name, { kind: 'join', copies }));
-  for (let tries = 0; tries < 50; tries++) {
+  for (let tries = 1; ; tries++) {
     // The answer to a look lists the members, whatever the key is.
     const views = names.map((name) => store.request(name, { kind: 'look', key: '' }));
     await answered(store, ...views);
-    if (views.every(({ response }) => isSameSet(membersIn(response), names))) return;
+    const wrong = views.find(({ response }) => !isSameSet(membersIn(response), names));
+    if (wrong === undefined) return;
+    store.expect(
+      tries <= 50,
+      `5 seconds after ${names.join(', ')} have joined, ${wrong.node} lists the members [${membersIn(wrong.response).join(', ')}]`,
+      wrong,
+      'Call this.setMember(true) at a join, and answer a look with this.membersNow(). Write onStoreMessage and onStoreTimer: an onMessage or onTimer of your own stops the given gossip.',
+    );
     await store.runFor(100);
   }
-  const [some] = names;
-  store.expect(
-    false,
-    `5 seconds after ${names.join(', ')} have joined, not all of them know all the others: compare the members that each node lists with those of ${some}, for instance. ` +
-      'Does a join call this.setMember(true)? Do an onMessage or onTimer of yours keep the ready-made gossip from running?',
-  );
 }
 
 function isSameSet(some: readonly string[], others: readonly string[]): boolean {
