@@ -24,9 +24,8 @@ export const picture: Picture = [
   },
   {
     draw: 'table',
-    title: 'What was delivered where',
-    cells: [{ output: 'delivered', column: '$text', value: 'delivered' }],
-    signs: { delivered: 'good' },
+    title: 'The order in which each process delivered the texts',
+    cells: [{ output: 'delivered', column: '$text', value: '$#' }],
   },
   {
     draw: 'table',

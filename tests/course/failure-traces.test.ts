@@ -22,8 +22,9 @@ it('names no rule for an expectation, and lists the requests that expect no answ
   expect(trace?.header.withoutAnswer).toContain('command');
 });
 
-it('names the rule that an invariant checks', async () => {
+it('names the rule that an invariant checks, and the events of the report', async () => {
   const trace = await traceOf('B2', ['signing-general.ts', 'this.orders.size > 1', 'false']);
   expect(trace?.violations).toHaveLength(1);
+  expect(trace?.violations[0]?.reported).toContain(trace?.violations[0]?.n);
   expect(trace?.violations[0]).not.toHaveProperty('isTitle');
 });

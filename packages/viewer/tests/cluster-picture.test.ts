@@ -100,7 +100,11 @@ describe('a node’s log', () => {
       { snapshotIndex: 90, log: [{ term: 2 }] },
       { snapshotIndex: 40, log: [] },
     ].flatMap((state) => logOf(state) ?? []);
-    expect(logColumns(logs)).toEqual([1, 40, 90, 91]);
+    expect(logColumns(logs).indexes).toEqual([1, 40, 90, 91]);
+    const long = [50, 80].flatMap(
+      (length) => logOf({ log: Array.from({ length }, () => ({ term: 1 })) }) ?? [],
+    );
+    expect(logColumns(long).indexes.join()).toBe('44,45,46,47,48,49,50,74,75,76,77,78,79,80');
   });
 
   it('is missing where no list has terms', () => {

@@ -91,6 +91,17 @@ describe('a table of a lab’s picture', () => {
     expect(at(votes, 2)).toMatchObject([{ rivals }]);
   });
 
+  it('numbers the outputs of each node', () => {
+    const cells = [{ output: 'got', column: '$text', value: '$#' }];
+    const order = run(['p', 'q'], [{ draw: 'table', title: 'Order', cells }]);
+    for (const [node, text] of ['pa', 'pb', 'qb', 'qa'])
+      order.event({ node, ...output('got', { text }) });
+    const [first, second] = [{ text: '1' }, { text: '2' }];
+    expect(at(order, 3)).toMatchObject([
+      { rows: [{ cells: [first, second] }, { cells: [second, first] }] },
+    ]);
+  });
+
   it('tells an empty text from an empty cell', () => {
     const cells = [{ output: 'applied', column: '$slot', value: '$result' }];
     const log = run(['p'], [{ draw: 'table', title: 'Log', cells }]);

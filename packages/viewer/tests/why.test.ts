@@ -150,3 +150,25 @@ describe('why', () => {
     expect([...ends]).toEqual(['fault']);
   });
 });
+
+describe('at a failure whose report lists events', () => {
+  const lines = new TraceLines(['c1', 's1'])
+    .event({ node: 's1', kind: 'start', incarnation: 0, state: [[['x'], 'stale']] })
+    .event({ node: 'c1', kind: 'start', incarnation: 0, state: [[['number'], 1]] })
+    .event({ node: 'c1', kind: 'sync', state: [[['number'], 2]] })
+    .event({ node: 'c1', kind: 'sync' })
+    .add({ violation: { n: 3, rule: 'fresh', message: 'c1 read stale', reported: [1, 3, 4, 99] } });
+  const model = modelOf(lines.text);
+
+  it('the chain has the earlier ones, and not the writes of an innocent field', () => {
+    const links = whyChain(model, 2, undefined);
+    expect(links.map(({ at }) => at)).toEqual([2, 0]);
+    expect(links[1]?.words).toBe('s1 wrote x = stale');
+  });
+
+  it('the chain still follows a chosen field', () => {
+    expect(whyChain(model, 2, { node: 'c1', path: ['number'] }).map(({ at }) => at)).toEqual([
+      2, 1,
+    ]);
+  });
+});

@@ -28,6 +28,7 @@ function zeroWords(link: LinkConditions): string {
 }
 
 function bursts({ beginProbability, endProbability, lossProbability = 1 }: BurstLoss): string {
+  if (beginProbability * endProbability * lossProbability === 1) return 'loses every other message';
   const lost = lossProbability === 1 ? '' : ` of ${percent(lossProbability)}`;
   return `has bursts of loss${lost} that begin at ${percent(beginProbability)} of its messages and end at ${percent(endProbability)}`;
 }

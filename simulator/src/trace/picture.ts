@@ -22,7 +22,7 @@ const cellSchema = z.union([
     ...source,
     /** The column: a text, or a field of the output's data after `$`: `$member`. */
     column: z.string(),
-    /** The cell's new text, written like the column. `$sum / $weight` divides one field by another. */
+    /** The cell's new text, written like the column. `$sum / $weight` divides one field by another. `$#` counts a node's effects from 1. */
     value: z.string(),
     /** The field that a vote is for: `$command`. If the cells of a column differ in it, letters tell them apart. */
     about: z.string().optional(),

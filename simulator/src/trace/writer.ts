@@ -88,6 +88,7 @@ export class TraceWriter {
     readonly conclusion?: string;
     readonly advice?: string;
     readonly steering?: readonly string[];
+    readonly reported?: readonly number[];
   }): void {
     this.line({ violation });
   }

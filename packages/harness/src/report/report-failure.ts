@@ -106,6 +106,7 @@ export async function reportFailure(
     conclusion: worded.conclusion,
     advice: worded.advice,
     steering: worded.steering && [...worded.steering],
+    reported: events.map(({ n }) => n),
   };
   const trace = recorded && withFindings(recorded.text, findings);
   if (trace !== undefined) options.onTrace?.(trace);

@@ -28,7 +28,7 @@ function stepsFor(isLive: boolean): readonly CoachStep[] {
     {
       place: 'violation',
       title: 'Where it went wrong',
-      text: 'v goes to what was violated, w asks why: who wrote this value last, by which message, back to the fault.',
+      text: 'v goes to the failure. w asks why: it goes back through the events that led there.',
     },
     isLive
       ? {

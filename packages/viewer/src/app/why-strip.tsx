@@ -14,7 +14,7 @@ export function WhyStrip({ session }: { readonly session: Session }) {
   return (
     <section class="why" aria-label="Why">
       <h2>
-        Why <kbd>w</kbd>
+        {links[0]?.kind === 'reported' ? 'Why: the events of the report' : 'Why'} <kbd>w</kbd>
       </h2>
       {between > 0 ? (
         <button type="button" class="quiet" onClick={() => setComplete(!isComplete)}>

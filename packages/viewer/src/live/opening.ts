@@ -35,6 +35,7 @@ export interface Opened {
     readonly conclusion?: string;
     readonly advice?: string;
     readonly steering?: readonly string[];
+    readonly reported?: readonly number[];
   };
 }
 
@@ -104,6 +105,7 @@ export async function testOutline(
     conclusion,
     advice,
     steering,
+    reported: report.events.map(({ n }) => n),
     ...(test.reading.work !== '' && { reading: test.reading }),
   };
   return { ...opened, ...(violation && { violation: { ...violation, ...findings } }) };

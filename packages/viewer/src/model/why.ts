@@ -8,11 +8,11 @@ import type { RunModel } from './run-model.ts';
 /**
  * A link in the chain of causes behind an event. `origin`: the event in question; `write`: the event that
  * wrote a field; `sent`: the event that sent the message or set the timer, if no write is found; `fault`: the
- * injected fault.
+ * injected fault; `reported`: an event that the failure report lists, which need not cause the previous link.
  */
 export interface WhyLink {
   readonly at: number;
-  readonly kind: 'origin' | 'write' | 'sent' | 'fault';
+  readonly kind: 'origin' | 'write' | 'sent' | 'fault' | 'reported';
   /** The field that this event wrote, or the field in question for an `origin`. Every `write` has one. */
   readonly field: FieldRef | undefined;
   /** A phrase that explains how this event led to the previous link. */
@@ -29,6 +29,7 @@ const MOST_SEARCHED = 400;
 /**
  * Explains an event: the last write of its value, the message that brought the value, and so on, back to a
  * fault. The first link is the event itself. The last link is the fault, if a fault contributed.
+ * At a violation, the events of its report replace that guess, unless a field is chosen.
  *
  * @param field the field in question; by default the field that the event wrote and that best matches the
  * text of its violation
@@ -39,6 +40,9 @@ export function whyChain(
   field: FieldRef | undefined,
 ): readonly WhyLink[] {
   const origin = originOf(model, at, field);
+  const reported = field === undefined ? reportedLinks(model, at) : [];
+  if (reported.length > 0)
+    return [{ ...origin, kind: 'reported', words: 'the failure' }, ...reported];
   const links: WhyLink[] = [origin];
   let fault: FaultEvidence | undefined;
   for (let last = origin; links.length <= MOST_WRITES;) {
@@ -69,6 +73,35 @@ export function linkWords({ kind, words, field }: WhyLink): string {
   return field === undefined
     ? 'the event in question'
     : `the field in question: ${fieldLabel(field.path)}`;
+}
+
+/** The earlier events that the report of a violation lists, the latest first. */
+function reportedLinks(model: RunModel, violating: number): readonly WhyLink[] {
+  const { trace } = model;
+  const violation = trace.violations.find(({ n }) => n === model.eventAt(violating)?.n);
+  if (violation?.reported === undefined) return [];
+  const events = [...new Set(violation.reported)].flatMap((n) => trace.eventAt(n) ?? []);
+  return events
+    .filter(({ n }) => n < violation.n)
+    .toSorted((one, other) => other.n - one.n)
+    .map(({ n }): WhyLink => {
+      const at = trace.positionOf(n);
+      const field = writtenField(model, at, violation.message);
+      const caused = events.find(
+        ({ kind, cause }) => (kind === 'message' || kind === 'timer') && cause[0] === n,
+      );
+      const words = [
+        field && asLink(model, at, field, 'wrote')?.words,
+        caused && `led to #${caused.n}`,
+      ];
+      return {
+        at,
+        kind: 'reported',
+        field,
+        words: words.filter(Boolean).join('; '),
+        isBetween: false,
+      };
+    });
 }
 
 /** A start is explained by the crash before it. For all other events, writes come first. */

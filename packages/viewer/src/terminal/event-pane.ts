@@ -56,11 +56,14 @@ function inline(value: unknown): string {
 }
 
 function causes({ explain, model, at }: Stepper): readonly Line[] {
-  return explain.why.peek().map((link): Line => {
+  const links = explain.why.peek();
+  // The pane cuts off its last lines, so the chosen link stays near the top.
+  const first = Math.max(0, links.findIndex((link) => link.at === at) - 2);
+  return links.slice(first).map((link, index): Line => {
     const event = model.eventAt(link.at);
     const head = event === undefined ? '' : headline(event, model.trace);
     return [
-      [link.kind === 'origin' ? 'why    ' : '     ↑ ', 'faint'],
+      [index === 0 ? 'why    ' : '     ↑ ', 'faint'],
       [
         `#${event?.n ?? 0} ${head}`,
         link.at === at ? 'chosen' : link.kind === 'fault' ? 'fault' : 'plain',

@@ -46,7 +46,8 @@ export function paintCauses(surface: Surface, links: readonly WhyLink[]): void {
   context.setLineDash([2, 5]);
   context.lineCap = 'round';
   context.beginPath();
-  links.slice(1).forEach(({ at }, index) => {
+  links.slice(1).forEach(({ at, kind }, index) => {
+    if (kind === 'reported') return;
     const [x1, y1] = pointOf(surface, links[index]?.at ?? at);
     const [x2, y2] = pointOf(surface, at);
     const { width, height } = geometry.frame;

@@ -1,5 +1,5 @@
 import type { PictureNode } from '../../model/picture/cluster.ts';
-import { logColumns } from '../../model/picture/log-columns.ts';
+import { endOf, logColumns } from '../../model/picture/log-columns.ts';
 import type { LogEntry } from '../../model/picture/log.ts';
 import type { LostEntry } from '../../model/picture/lost-entries.ts';
 
@@ -10,8 +10,10 @@ const COLOURS = 6;
  * round. The row of a node that is down is empty, so that the others keep their places.
  */
 export function LogRows({ nodes }: { readonly nodes: readonly PictureNode[] }) {
-  const rows = nodes.filter(({ log, isDown }) => log !== undefined || isDown);
-  const indexes = logColumns(rows.flatMap(({ log }) => log ?? []));
+  const { indexes, length } = logColumns(nodes.flatMap(({ log }) => log ?? []));
+  const rows = nodes
+    .filter(({ log, isDown }) => log !== undefined || isDown)
+    .map(({ name, log, lost, isDown }) => ({ name, lost, isDown, log: log && endOf(log, length) }));
   const columnOf = (index: number): number => indexes.indexOf(index) + 1;
   if (indexes.length === 0 && rows.every(({ lost }) => lost.length === 0)) return null;
   return (

@@ -1,13 +1,30 @@
 import type { NodeLog } from './log.ts';
 
-/**
- * The indexes that have a column in the picture of logs, in order. Indexes that no log shows get none, so that a node that is far
- * behind does not push the others out of view. A log that does not begin at 1 also needs the index before its first.
- */
-export function logColumns(logs: readonly NodeLog[]): readonly number[] {
-  const indexes = logs.flatMap(({ first, entries }) => [
-    ...(first > 1 ? [first - 1] : []),
-    ...entries.map(({ index }) => index),
-  ]);
-  return [...new Set(indexes)].toSorted((one, other) => one - other);
+/** The side panel has room for this many columns. */
+const MOST_COLUMNS = 14;
+
+export interface LogColumns {
+  /** The indexes that have a column, in order. */
+  readonly indexes: readonly number[];
+  /** Each log shows at most this many of its last entries. */
+  readonly length: number;
+}
+
+/** Lays out logs so that the end of each stays in view, however far it is behind the others. */
+export function logColumns(logs: readonly NodeLog[]): LogColumns {
+  for (let length = MOST_COLUMNS; ; length--) {
+    const indexes = [...new Set(logs.flatMap((log) => indexesOf(endOf(log, length))))];
+    if (indexes.length <= MOST_COLUMNS || length === 1)
+      return { indexes: indexes.toSorted((one, other) => one - other), length };
+  }
+}
+
+export function endOf(log: NodeLog, length: number): NodeLog {
+  const entries = log.entries.slice(-length);
+  return { ...log, entries, first: entries[0]?.index ?? log.first };
+}
+
+/** The index before the first entry stands for all earlier ones. */
+function indexesOf({ first, entries }: NodeLog): readonly number[] {
+  return [...(first > 1 ? [first - 1] : []), ...entries.map(({ index }) => index)];
 }

@@ -67,6 +67,8 @@ export class TableFacts {
   readonly #written = new Map<string, Map<string, Written[]>>();
   /** Node → positions of its starts. A start clears the node's row, unless the table is saved. */
   readonly #starts = new Map<string, number[]>();
+  /** Node → its last number for `$#`. */
+  readonly #counts = new Map<string, number>();
 
   constructor(table: PictureTable, { trace, lanes, violations }: RunModel) {
     this.#violations = violations;
@@ -159,7 +161,12 @@ export class TableFacts {
     const entries =
       'each' in cell
         ? Object.entries(objectOf(fieldOf(data, cell.each)))
-        : [[valueOf(cell.column, data), valueOf(cell.value, data)] as const];
+        : [
+            [
+              valueOf(cell.column, data),
+              cell.value === '$#' ? this.#count(node) : valueOf(cell.value, data),
+            ] as const,
+          ];
     const group = cell.group === undefined ? '' : `${textOf(valueOf(cell.group, data))} `;
     const about =
       'each' in cell || cell.about === undefined ? undefined : subjectOf(valueOf(cell.about, data));
@@ -184,6 +191,12 @@ export class TableFacts {
       this.#columns.set(column, changes);
       changes.push(at);
     }
+  }
+
+  #count(node: string): number {
+    const count = (this.#counts.get(node) ?? 0) + 1;
+    this.#counts.set(node, count);
+    return count;
   }
 
   /**
