@@ -14,7 +14,8 @@ export function WhyStrip({ session }: { readonly session: Session }) {
   return (
     <section class="why" aria-label="Why">
       <h2>
-        {links[0]?.kind === 'reported' ? 'Why: the events of the report' : 'Why'} <kbd>w</kbd>
+        {links[0]?.kind === 'reported' ? `Why: ${links.length} events of the report` : 'Why'}{' '}
+        <kbd>w</kbd>
       </h2>
       {between > 0 ? (
         <button type="button" class="quiet" onClick={() => setComplete(!isComplete)}>
