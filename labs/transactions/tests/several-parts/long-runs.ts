@@ -45,7 +45,8 @@ function slowReader(id: string, part: Part): LabTest {
     run: async (subject) => {
       const cluster = longCluster(subject, part, guide);
       await commits(cluster, 'c1', WRITER);
-      await cluster.runFor(10);
+      // The client may release its locks on a timer. The cut must not keep them in place.
+      await cluster.runFor(PATIENCE_MS);
       cluster.cutOneWay('c1', 's2');
       const reader = cluster.request('c1', transact('read x, read y'));
       await cluster.runFor(10);
