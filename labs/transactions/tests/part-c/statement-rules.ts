@@ -36,6 +36,6 @@ export const statementsEnd = invariant<Transactions>(
   {
     longestCutMs: LONGEST_WAIT_MS / 2,
     advice:
-      'End each statement with this.finish or this.abort. If these transactions wait for each other, your search missed a deadlock. If one waits for a transaction that has ended, free those locks and look at all waiters again.',
+      'End each statement with this.finish or this.abort, also one that you have put aside for later. With locks: if these transactions wait for each other, your search missed a deadlock. If one waits for a transaction that has ended, free those locks and look at all waiters again.',
   },
 );
