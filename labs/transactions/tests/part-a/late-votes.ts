@@ -21,7 +21,7 @@ const LATE_MS = 4 * PATIENCE_MS;
 /** For a coordinator that syncs several decisions together: the request comes again right after the votes. */
 async function repeatedBeforeTheSync(subject: Subject<Transactions>): Promise<void> {
   const advice =
-    'First make A5 pass. this.disk.read also gives a decision that is not synced yet. Answer a repeated request only after the sync.';
+    'First make A5 pass. A decision in a field, or from this.disk.read, may not be synced yet. Answer a repeated request only after the sync.';
   const cluster = subject.cluster({
     nodes: TWO_PHASE,
     invariants: [validity, agreement(advice)],
@@ -34,6 +34,28 @@ async function repeatedBeforeTheSync(subject: Subject<Transactions>): Promise<vo
   await cluster.runFor(0.1);
   cluster.crash('c1');
   cluster.restart('c1');
+  await settle(cluster);
+}
+
+/** The same coordinator gets a copy of the last vote. After its crash, it cannot collect the votes again. */
+async function copyBeforeTheSync(subject: Subject<Transactions>): Promise<void> {
+  const advice =
+    'First make A5 pass. Each vote came twice, and c1 crashed right after them. If you sync on a timer, the reply to a repeated vote or to a question must wait for that sync too.';
+  const cluster = subject.cluster({
+    nodes: TWO_PHASE,
+    invariants: [validity, agreement(advice)],
+    network: { delayMs: 5, duplicateProbability: 1 },
+  });
+  begin(cluster);
+  await untilPrepared(cluster, ...VOTERS);
+  await cluster.runFor(5.1);
+  cluster.crash('c1');
+  for (const voter of VOTERS) cluster.cutOneWay(voter, 'c1');
+  cluster.restart('c1');
+  await cluster.runFor(10);
+  cluster.request('c1', { kind: 'commit', transaction: 't1' });
+  await cluster.runFor(3 * PATIENCE_MS);
+  cluster.heal();
   await settle(cluster);
 }
 
@@ -71,6 +93,7 @@ const test = labTest<Transactions>({
       await settle(cluster);
     }
     await repeatedBeforeTheSync(subject);
+    await copyBeforeTheSync(subject);
   },
 });
 

@@ -20,6 +20,13 @@ const SCHEDULES: readonly (readonly Planned[])[] = [
   [readsYLate(0), writesY(20), readsYLate(40), writesY(60)],
   // As a text, the name of the eleventh transaction comes before that of the ninth.
   Array.from({ length: 12 }, (_, at) => (at === 8 || at === 10 ? readsYLate : writesY)(20 * at)),
+  // The first two together, for a database that deletes only after many commits, or once a second.
+  [
+    writesY(0),
+    ['append z', 40, 0],
+    ['append x, read y', 80, 1500],
+    ...Array.from({ length: 66 }, (_, at) => writesY(120 + 20 * at)),
+  ],
 ];
 
 export async function prunedVersions(subject: Subject<Transactions>): Promise<void> {
