@@ -5,7 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { FIRST_CONFIGURATION, shardOf } from '../../given.ts';
 
 export const movedKey: Explainer<Transactions> = ({ acts }, { sentence }) => {
-  const key = /(?:read|both found) (\w+) (?:without|as)/.exec(sentence)?.[1];
+  const key = /(?:read|both found) ([\w-]+) (?:without|as)/.exec(sentence)?.[1];
   if (key === undefined) return undefined;
   const shard = shardOf(key);
   let group = FIRST_CONFIGURATION.shards[shard];
@@ -20,6 +20,6 @@ export const movedKey: Explainer<Transactions> = ({ acts }, { sentence }) => {
   return {
     sentence: `The master moved the shard of ${key} ${moves.slice(-3).join(', and ')}`,
     advice:
-      'A group takes the configurations one by one, and the next only when it waits for no shard. It serves or hands over a shard only after that shard has arrived, with its lists and locks. The old group stops serving it at the move. A late copy of a handover changes nothing.',
+      'A group takes the configurations one by one, and the next only when it waits for no shard. It serves or hands over a shard only after that shard has arrived, with all its lists and locks. The old group stops serving it at the move. A late copy of a handover changes nothing.',
   };
 };
