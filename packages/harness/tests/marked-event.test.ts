@@ -19,6 +19,10 @@ class Ticking extends Node<never> {
   override onTimer(): void {
     this.setTimer('tick', 10);
   }
+
+  override onRequest(_id: string, request: unknown): void {
+    if (request === 'timers') for (let at = 1; at <= 200; at++) this.setTimer(`t${at}`, 500);
+  }
 }
 
 async function reportOf(
@@ -122,4 +126,13 @@ test.each([
   });
   for (const words of ['n1 resumes', "n1's faults ended"])
     expect(text.includes(words), text).toBe(isListed);
+});
+
+test('an event with many timers names six of them', async () => {
+  const { text } = await reportOf(async (cluster) => {
+    const asked = cluster.request('n2', 'timers');
+    await cluster.runFor(1);
+    cluster.expect(false, 'n2 has too many timers', asked);
+  });
+  expect(text).toContain('set its timer t6 for 500 ms; changed 200 timers in all');
 });

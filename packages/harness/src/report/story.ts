@@ -76,6 +76,8 @@ export function withTimers(events: readonly ToldEvent[], trace: Trace): readonly
   });
 }
 
+const MOST_TIMERS = 6;
+
 /** The timers that an event set or cancelled: `; set its timer election for 560 ms`. */
 function timerWords({ effects, t }: TraceEvent): string {
   const words = new Map<string, string>();
@@ -86,5 +88,7 @@ function timerWords({ effects, t }: TraceEvent): string {
       effect.dueMs === undefined ? '' : ` for ${Math.round(effect.dueMs * 10 - t / 100) / 10} ms`;
     words.set(effect.name, `set its timer ${effect.name}${due}`);
   }
-  return [...words.values()].map((said) => `; ${said}`).join('');
+  const shown = [...words.values()].slice(0, MOST_TIMERS);
+  if (words.size > MOST_TIMERS) shown.push(`changed ${words.size} timers in all`);
+  return shown.map((said) => `; ${said}`).join('');
 }
