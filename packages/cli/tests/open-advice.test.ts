@@ -35,6 +35,7 @@ export const tests = ['A1', 'A2', 'A3', 'A4'].map((id) =>
 
 test.each([
   ['First make A1 pass. r1 is late.', [], 'r1 is late.'],
+  ['First make A1 pass. this.now() stands still.', [], 'this.now() stands still.'],
   ['First make A1 to A2 and A3 pass. Then send it again.', [], 'Send it again.'],
   ['First make A1 and A2 pass. Send it.', ['A2', 'A4'], 'First make A1 and A2 pass. Send it.'],
 ])('the advice "%s" after a run of %j reads "%s"', async (guide, ids, advice) => {

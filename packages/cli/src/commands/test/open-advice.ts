@@ -3,7 +3,7 @@ import type { TestResult } from '@netsplit/harness';
 
 /** `First make A1 to A5 and A9 pass. `, and the first word of the next sentence without its "Then". */
 const FIRST_MAKE =
-  /First make ((?:[A-Z]\d*\.?\d+(?:, | and | to )?)+) pass[.:;] (?:[Tt]hen )?(\w+)/;
+  /First make ((?:[A-Z]\d*\.?\d+(?:, | and | to )?)+) pass[.:;] (?:[Tt]hen )?(\w+(?:\.\w|\()?)/;
 
 /** The same failure, without the advice to make tests pass that have just passed. */
 export function withOpenAdvice(result: TestResult, results: readonly TestResult[]): TestResult {
