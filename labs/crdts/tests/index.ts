@@ -50,6 +50,12 @@ import { longLists } from './part-f/long-lists.ts';
 import { outagesOfDevices } from './part-f/outages.ts';
 import { overtakenWrite } from './part-f/overtaken-write.ts';
 import { swappedWrites } from './part-f/swapped-writes.ts';
+import {
+  restartsOfACounter,
+  restartsOfADeltaReplica,
+  restartsOfADevice,
+  restartsOfAPhone,
+} from './several-parts/many-restarts.ts';
 import { tentativeWrites } from './part-f/tentative.ts';
 import { waitingRequests } from './part-f/waiting.ts';
 import {
@@ -90,6 +96,7 @@ const plain: readonly LabTest[] = [
   manyCounters,
   interruptedMerge,
   quietCounters,
+  restartsOfACounter,
   ...partB,
   copiesOfSets,
   unusualElements,
@@ -117,6 +124,7 @@ const plain: readonly LabTest[] = [
   relayedNumbers,
   interruptedRemove,
   manyDeltaReplicas,
+  restartsOfADeltaReplica,
   ...partD,
   ...outagesOfHandoffs,
   lateBound,
@@ -132,6 +140,7 @@ const plain: readonly LabTest[] = [
   manyGateways,
   oldSlot,
   quietHubs,
+  restartsOfAPhone,
   ...partE,
   editsEverywhere,
   longWait,
@@ -156,6 +165,7 @@ const plain: readonly LabTest[] = [
   manyDevices,
   oldLabel,
   swappedWrites,
+  restartsOfADevice,
 ];
 
 export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);
