@@ -25,6 +25,12 @@ it('names no rule for an expectation, and lists the requests that expect no answ
 it('names the rule that an invariant checks, and the events of the report', async () => {
   const trace = await traceOf('B2', ['signing-general.ts', 'this.orders.size > 1', 'false']);
   expect(trace?.violations).toHaveLength(1);
-  expect(trace?.violations[0]?.reported).toContain(trace?.violations[0]?.n);
+  expect(trace?.violations[0]?.reported?.map(({ n }) => n)).toContain(trace?.violations[0]?.n);
   expect(trace?.violations[0]).not.toHaveProperty('isTitle');
+});
+
+it('has the report of an error that a handler threw', async () => {
+  const trace = await traceOf('A1', ['oral-general.ts', 'this.round += 1', "throw new Error('x')"]);
+  const advice = expect.stringContaining('Mend this error first');
+  expect(trace?.violations).toMatchObject([{ n: trace?.events.at(-1)?.n, isTitle: true, advice }]);
 });

@@ -76,7 +76,8 @@ test('loops show their variables, callbacks their conditions, and calls their ar
   expect(
     await linesOf(`const sizes = new Map([['a', 1]]);
       for (const [key, size] of sizes.entries()) word = key.repeat(size + 1);
-      const most = Math.max(...[3].filter((n) => n < (sizes.get('a') ?? 0)), sizes.get('b')!);`),
+      const most = Math.max(...[3].filter((n) => n < (sizes.get('a') ?? 0)), sizes.get('b')!);
+      Object.is(this.disk, most);`),
   ).toEqual([
     "const sizes = new Map([['a', 1]]); // Map { 'a' => 1 }",
     'for (const [key, size] of sizes.entries()) // an iterator',
@@ -84,6 +85,7 @@ test('loops show their variables, callbacks their conditions, and calls their ar
     "word = key.repeat(size + 1); // called with 2 → 'aa'",
     expect.stringMatching(/^const most .* called with \.\.\.\[\], undefined → NaN$/),
     ">(n) => n < (sizes.get('a') ?? 0) // 3 < 1 → false",
+    expect.stringMatching(/\/\/ .*this\.disk, NaN/),
   ]);
 });
 

@@ -92,6 +92,7 @@ describe('a node’s log', () => {
     const waiting = [{ term: 3, index: 9 }];
     expect(logOf({ waiting, log: [{ term: 1 }] })?.entries).toMatchObject([{ index: 1, term: 1 }]);
     expect(logOf({ log: [], waiting })?.entries).toEqual([]);
+    expect(logOf({ backlog: [], history: [{ term: 1 }] })?.entries).toHaveLength(1);
   });
 
   it('stays in view beside a log that is far ahead, and so does a log that is all in a snapshot', () => {

@@ -2,10 +2,12 @@ import { expect, it } from 'vitest';
 import { linkedCode } from '../src/live/fork-link.ts';
 import { fewWords } from '../src/model/few-words.ts';
 import { outputWords, rowWords } from '../src/model/row-words.ts';
+import { toViolation } from '../src/model/cursor.ts';
+import { stateMoment } from '../src/model/state-moment.ts';
 import { violationWords } from '../src/model/violation-words.ts';
 import { renderSvg } from '../src/svg/render.ts';
 import { Stepper } from '../src/terminal/stepper.ts';
-import { TraceLines } from './trace-lines.ts';
+import { modelOf, TraceLines } from './trace-lines.ts';
 
 const output = (data: object): object => ({ do: 'output', kind: 'applied', data });
 
@@ -97,4 +99,24 @@ it('does not call the title of a test violated', () => {
     isTitle: true,
   } as const;
   expect(violationWords(failure).where).toBe('failed at #4');
+});
+
+it('says that the states lack the changes of a handler that did not end', () => {
+  const lines = new TraceLines(['s1'])
+    .event({ node: 's1', kind: 'start', incarnation: 0, state: [[['term'], 0]] })
+    .event({ node: 's1', kind: 'timer', timer: 'tick', crashedAfter: 0 })
+    .event({ node: 's1', kind: 'start', incarnation: 1, state: [[['term'], 1]] })
+    .event({ node: 's1', kind: 'timer', timer: 'tick', error: 'no term' });
+  const { trace } = modelOf(lines.text);
+  expect(trace.events.slice(2).map((event) => stateMoment(event, trace))).toEqual([
+    'after #3, compared with before #2',
+    'before #4, whose handler failed',
+  ]);
+});
+
+it('lets the key v go to a handler that failed', () => {
+  const lines = new TraceLines(['s1'])
+    .event({ node: 's1', kind: 'sync' })
+    .event({ node: 's1', kind: 'timer', timer: 'tick', error: 'no term' });
+  expect(toViolation(modelOf(lines.text), 0, 1)).toBe(1);
 });

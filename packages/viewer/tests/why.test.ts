@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { eventSentence } from '../src/model/event-sentence.ts';
 import { changesOfField, wrote } from '../src/model/field-changes.ts';
 import { whyChain, type WhyLink } from '../src/model/why.ts';
 import { gossip, modelOf, TraceLines } from './trace-lines.ts';
@@ -152,18 +153,32 @@ describe('why', () => {
 });
 
 describe('at a failure whose report lists events', () => {
+  const reported = [1, 3, 4, 99].map((n) => ({
+    n,
+    sentence: 's1 started; before and after the crash: x fresh → stale',
+  }));
   const lines = new TraceLines(['c1', 's1'])
     .event({ node: 's1', kind: 'start', incarnation: 0, state: [[['x'], 'stale']] })
     .event({ node: 'c1', kind: 'start', incarnation: 0, state: [[['number'], 1]] })
     .event({ node: 'c1', kind: 'sync', state: [[['number'], 2]] })
     .event({ node: 'c1', kind: 'sync' })
-    .add({ violation: { n: 3, rule: 'fresh', message: 'c1 read stale', reported: [1, 3, 4, 99] } });
+    .add({ violation: { n: 3, rule: 'fresh', message: 'c1 read stale', reported } });
   const model = modelOf(lines.text);
 
   it('the chain has the earlier ones, and not the writes of an innocent field', () => {
     const links = whyChain(model, 2, undefined);
     expect(links.map(({ at }) => at)).toEqual([2, 0]);
-    expect(links[1]?.words).toBe('s1 wrote x = stale');
+    expect(links[1]?.words).toBe('before and after the crash: x fresh → stale');
+  });
+
+  it('an event has the report’s sentence, if that is about the same event', () => {
+    const sentences = model.trace.events.map((event) => eventSentence(event, model.trace));
+    expect(sentences.map((one) => one.includes('fresh → stale'))).toEqual([
+      true,
+      false,
+      false,
+      false,
+    ]);
   });
 
   it('the chain still follows a chosen field', () => {

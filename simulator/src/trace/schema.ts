@@ -235,8 +235,8 @@ export const violationSchema = z.object({
   advice: z.string().optional(),
   /** The requests that the test used only as random numbers, to steer its scene. */
   steering: z.array(z.string()).optional(),
-  /** The numbers of the events that the failure report lists. */
-  reported: z.array(count).optional(),
+  /** The events that the failure report lists, with its sentences for them. */
+  reported: z.array(z.object({ n: count, sentence: z.string() })).optional(),
 });
 export const violationLineSchema = z.object({ violation: violationSchema });
 

@@ -15,3 +15,15 @@ export function stateBefore(event: TraceEvent, trace: Trace): NodeState {
   }
   return undefined;
 }
+
+/** The handler in which a node crashed before this restart. The trace lacks its changes of fields. Undefined if the node crashed between handlers. */
+export function interruptedBefore(restart: TraceEvent, trace: Trace): TraceEvent | undefined {
+  if (restart.kind !== 'start') return undefined;
+  for (let at = trace.positionOf(restart.n) - 1; at >= 0; at--) {
+    const earlier = trace.events[at];
+    if (earlier?.node !== restart.node || earlier.kind === 'fault' || earlier.kind === 'drop')
+      continue;
+    return earlier.crashedAfter === undefined ? undefined : earlier;
+  }
+  return undefined;
+}

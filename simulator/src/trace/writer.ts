@@ -88,7 +88,7 @@ export class TraceWriter {
     readonly conclusion?: string;
     readonly advice?: string;
     readonly steering?: readonly string[];
-    readonly reported?: readonly number[];
+    readonly reported?: readonly { readonly n: number; readonly sentence: string }[];
   }): void {
     this.line({ violation });
   }

@@ -1,6 +1,6 @@
 // The values that are shown beside a statement: the operands of an expression, its result, the arguments of a call.
 
-import { child, children, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
+import { child, children, keyOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
 
 /** Formats some of the values that a statement has computed. Undefined if it did not get to them. */
 export type ShownValues = (values: ReadonlyMap<number, string>) => string | undefined;
@@ -82,6 +82,10 @@ function argumentsOf(call: SyntaxNode, watch: Watch, withLiterals = false): Show
 }
 
 function argumentOf(argument: SyntaxNode, watch: Watch): ShownValues {
+  // A disk has no fields of its own, and `{}` would look like an empty disk.
+  const isOfNode =
+    argument.type === 'MemberExpression' && child(argument, 'object')?.type === 'ThisExpression';
+  if (isOfNode && keyOf(argument, 'property') === 'disk') return () => 'this.disk';
   const spread = argument.type === 'SpreadElement' ? child(argument, 'argument') : undefined;
   if (spread === undefined) return valueOf(argument, watch);
   const shown = valueOf(spread, watch);

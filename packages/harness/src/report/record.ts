@@ -166,26 +166,23 @@ export function violationIn(
 }
 
 /** Adds the findings of a report to the violation of a trace. With `n`, it moves to that event, where the viewer opens. */
-export function withFindings(
-  trace: string,
-  {
-    n,
-    ...words
-  }: Partial<
-    Pick<
-      TraceViolation,
-      'n' | 'rule' | 'isTitle' | 'message' | 'conclusion' | 'advice' | 'steering'
-    >
-  >,
-): string {
+export function withFindings(trace: string, { n, ...words }: Partial<TraceViolation>): string {
   const found = violationIn(trace);
-  if (found === undefined) return trace;
+  if (found === undefined) return withError(trace, { n, ...words });
   const { violation, lineStart, lineEnd } = found;
   return (
     trace.slice(0, lineStart) +
     JSON.stringify({ violation: { ...violation, n: n ?? violation.n, ...words } }) +
     trace.slice(lineEnd)
   );
+}
+
+/** A handler that fails ends the recording before the test can write a violation. This adds one. */
+function withError(trace: string, violation: Partial<TraceViolation>): string {
+  const end = trace.lastIndexOf('\n{"end":') + 1;
+  const isRecorded = trace.includes(`\n{"n":${violation.n},`);
+  if (end === 0 || !isRecorded || violation.rule === undefined) return trace;
+  return `${trace.slice(0, end)}${JSON.stringify({ violation })}\n${trace.slice(end)}`;
 }
 
 /**

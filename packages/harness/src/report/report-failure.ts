@@ -103,10 +103,11 @@ export async function reportFailure(
     ...(worded.rule !== undefined && { rule: worded.rule }),
     isTitle: namesNoRule(violation, failure.violates) ? (true as const) : undefined,
     message: worded.violation.sentence,
+    ...(violation.kind === 'code' && { rule: test.title }),
     conclusion: worded.conclusion,
     advice: worded.advice,
     steering: worded.steering && [...worded.steering],
-    reported: events.map(({ n }) => n),
+    reported: events.map(({ n, sentence }) => ({ n, sentence })),
   };
   const trace = recorded && withFindings(recorded.text, findings);
   if (trace !== undefined) options.onTrace?.(trace);

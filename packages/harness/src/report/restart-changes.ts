@@ -7,6 +7,7 @@ import {
   type Trace,
   type TraceEvent,
 } from '@netsplit/simulator';
+import { interruptedBefore } from '@netsplit/simulator/trace';
 import { holds } from './values.ts';
 
 const MOST_CHANGES = 3;
@@ -26,7 +27,9 @@ export function restartWords(event: TraceEvent | undefined, trace: Trace, said: 
     .slice(0, MOST_CHANGES)
     .map(({ change }) => changeSentence(change));
   const more = changes.length - shown.length;
-  return `; before and after the crash: ${shown.join(', ')}${more > 0 ? `, ${more} more` : ''}`;
+  const interrupted = event && interruptedBefore(event, trace);
+  const times = interrupted ? `before #${interrupted.n} and now` : 'before and after the crash';
+  return `; ${times}: ${shown.join(', ')}${more > 0 ? `, ${more} more` : ''}`;
 }
 
 /** Shorter words occur in too many field names. */

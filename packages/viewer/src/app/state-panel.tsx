@@ -5,6 +5,7 @@ import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { nodesWithDisks } from '../model/disk-contents.ts';
 import { isSameField } from '../model/field.ts';
 import type { Lane } from '../model/run-model.ts';
+import { stateMoment } from '../model/state-moment.ts';
 import { rowsWanted, stateRows, type StateRow } from '../model/state-rows.ts';
 import { timersToFire } from '../model/timers-to-fire.ts';
 import { DiskView } from './disk-view.tsx';
@@ -35,11 +36,7 @@ export function StatePanel({ session }: { readonly session: Session }) {
   return (
     <section class="states" aria-label="State of the nodes">
       <h2>
-        State{' '}
-        <small>
-          after #{event.n}
-          {event.kind === 'start' && before && ', compared with before the crash'}
-        </small>
+        State <small>{stateMoment(event, model.trace)}</small>
       </h2>
       <StateTools session={session} />
       <div class="cards">

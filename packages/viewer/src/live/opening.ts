@@ -35,7 +35,7 @@ export interface Opened {
     readonly conclusion?: string;
     readonly advice?: string;
     readonly steering?: readonly string[];
-    readonly reported?: readonly number[];
+    readonly reported?: readonly { readonly n: number; readonly sentence: string }[];
   };
 }
 
@@ -105,7 +105,7 @@ export async function testOutline(
     conclusion,
     advice,
     steering,
-    reported: report.events.map(({ n }) => n),
+    reported: report.events,
     ...(test.reading.work !== '' && { reading: test.reading }),
   };
   return { ...opened, ...(violation && { violation: { ...violation, ...findings } }) };

@@ -16,9 +16,11 @@ export function stepOnNode(model: RunModel, at: number, by: 1 | -1): number {
   return orStay((by === 1 ? next : previous)[at], at);
 }
 
-/** The next or previous violation. Wraps around at the ends of the run. */
+/** The next or previous violation, or else the handler that failed. Wraps around at the ends of the run. */
 export function toViolation(model: RunModel, at: number, by: 1 | -1): number {
   const { violations } = model;
+  if (violations.length === 0 && model.trace.events.at(-1)?.error !== undefined)
+    return model.count - 1;
   if (by === 1) return violations.find((one) => one > at) ?? violations[0] ?? at;
   return violations.findLast((one) => one < at) ?? violations.at(-1) ?? at;
 }

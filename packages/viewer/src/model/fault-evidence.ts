@@ -44,7 +44,7 @@ export function lastFaultBefore(model: RunModel, at: number): FaultEvidence | un
     const event = model.eventAt(position);
     if (event?.kind !== 'fault' || event.phase !== 'begin') continue;
     const fault = model.trace.faultOf(event);
-    const evidence = { at: position, how: 'the last fault before it' };
+    const evidence = { at: position, how: 'the last fault before it, which may be innocent' };
     if (fault !== undefined && isHarm(fault)) return evidence;
     mild ??= evidence;
   }

@@ -80,27 +80,26 @@ function reportedLinks(model: RunModel, violating: number): readonly WhyLink[] {
   const { trace } = model;
   const violation = trace.violations.find(({ n }) => n === model.eventAt(violating)?.n);
   if (violation?.reported === undefined) return [];
-  const events = [...new Set(violation.reported)].flatMap((n) => trace.eventAt(n) ?? []);
+  const sentences = new Map(violation.reported.map(({ n, sentence }) => [n, sentence]));
+  const events = [...sentences.keys()].flatMap((n) => trace.eventAt(n) ?? []);
   return events
     .filter(({ n }) => n < violation.n)
     .toSorted((one, other) => other.n - one.n)
-    .map(({ n }): WhyLink => {
-      const at = trace.positionOf(n);
+    .map((event): WhyLink => {
+      const at = trace.positionOf(event.n);
+      const link = { at, kind: 'reported', field: undefined, isBetween: false } as const;
+      // The report ends the sentence of a crash or a restart with the things that were lost.
+      if (event.kind === 'start' || isCrash(event, trace))
+        return { ...link, words: sentences.get(event.n)?.split('; ').slice(1).at(-1) ?? '' };
       const field = writtenField(model, at, violation.message);
       const caused = events.find(
-        ({ kind, cause }) => (kind === 'message' || kind === 'timer') && cause[0] === n,
+        ({ kind, cause }) => (kind === 'message' || kind === 'timer') && cause[0] === event.n,
       );
       const words = [
         field && asLink(model, at, field, 'wrote')?.words,
         caused && `led to #${caused.n}`,
       ];
-      return {
-        at,
-        kind: 'reported',
-        field,
-        words: words.filter(Boolean).join('; '),
-        isBetween: false,
-      };
+      return { ...link, words: words.filter(Boolean).join('; ') };
     });
 }
 

@@ -1,10 +1,5 @@
-import {
-  headline,
-  nameOf,
-  sentence,
-  type TraceEvent,
-  type TraceViolation,
-} from '@netsplit/simulator/trace';
+import { headline, nameOf, type TraceEvent, type TraceViolation } from '@netsplit/simulator/trace';
+import { eventSentence } from '../model/event-sentence.ts';
 import { readingWords, type WorkTitles } from '../model/reading-words.ts';
 import { valueText } from '../model/value-text.ts';
 import { linkWords } from '../model/why.ts';
@@ -19,7 +14,7 @@ export function eventPane(stepper: Stepper, columns: number, rows: number): read
   const { model, at } = stepper;
   const event = model.eventAt(at);
   if (event === undefined) return [['Nothing happened in this run.']];
-  const lines: Line[] = wrapped(sentence(event, model.trace), columns, 4).map((line): Line => [
+  const lines: Line[] = wrapped(eventSentence(event, model.trace), columns, 4).map((line): Line => [
     [line, 'strong'],
   ]);
   for (const violation of model.trace.violations.filter(({ n }) => n === event.n)) {

@@ -1,4 +1,5 @@
 import { stateBefore } from '@netsplit/simulator/trace';
+import { stateMoment } from '../model/state-moment.ts';
 import { rowsWanted, stateRows, type StateRow } from '../model/state-rows.ts';
 import { timersToFire } from '../model/timers-to-fire.ts';
 import type { Stepper } from './stepper.ts';
@@ -21,7 +22,7 @@ export function statePane(stepper: Stepper, rows: number): readonly Line[] {
   const after = model.trace.stateAt(event.n).get(node);
   const title: Line = [
     [node, 'strong'],
-    [` after #${event.n}   `, 'faint'],
+    [` ${node === event.node ? stateMoment(event, model.trace) : `after #${event.n}`}   `, 'faint'],
     ['Tab', 'key'],
     [' next node  ', 'faint'],
     ...(explain.isOnlyChanged.peek() ? ['only what changed'] : []),

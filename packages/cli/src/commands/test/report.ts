@@ -138,7 +138,7 @@ export function sayFailure(result: TestResult, terminal: Terminal): void {
   if (lines !== undefined) terminal.say(`  Your lines    ${cyan(lines)}`);
 }
 
-const MOST_EVENTS_WITH_LINES = 3;
+const MOST_EVENTS_WITH_LINES = 4;
 /** A search marks the event that breaks a rule. The wrong step is often one of those before it. */
 const SEARCHED_EVENTS_WITH_LINES = 5;
 

@@ -64,9 +64,15 @@ export function LogRows({ nodes }: { readonly nodes: readonly PictureNode[] }) {
         <span>
           <i class="entry term-1">1</i>term
         </span>
-        <span>
-          <i class="entry term-1 committed">1</i>committed
-        </span>
+        {rows.some(({ log }) => log?.committed !== undefined) ? (
+          <span>
+            <i class="entry term-1 committed">1</i>committed
+          </span>
+        ) : (
+          <span title="Committed entries are filled if a field has the name commitIndex.">
+            commits are not shown
+          </span>
+        )}
         <span>
           <i class="entry term-1 no-op">1</i>no-op
         </span>

@@ -1,7 +1,8 @@
-import { sentence, type TraceEvent } from '@netsplit/simulator/trace';
+import type { TraceEvent } from '@netsplit/simulator/trace';
 import { batch, computed, signal } from '@preact/signals';
 import { NONE } from '../../model/columns.ts';
 import * as cursor from '../../model/cursor.ts';
+import { eventSentence } from '../../model/event-sentence.ts';
 import type { ForkId } from '../../model/forks.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { Actions } from './actions.ts';
@@ -17,7 +18,7 @@ export class Navigation {
   readonly sentence = computed(() => {
     const { value: event } = this.event;
     const trace = this.#runs.model.value?.trace;
-    return event === undefined || trace === undefined ? '' : sentence(event, trace);
+    return event === undefined || trace === undefined ? '' : eventSentence(event, trace);
   });
   readonly actions: Actions;
   readonly #runs: Runs;

@@ -23,6 +23,8 @@ export interface LogEntry {
 
 const TERM = /^(term|view|epoch|ballot)$/i;
 const LOG = /log|entries|journal/i;
+/** An empty `backlog` must not hide a log of another name. */
+const PLAIN_LOG = /^(log|entries)$/i;
 /** Votes and promises have terms too. These fields tell them from entries. */
 const OF_MESSAGE = /^(from|sender|voter|signature|digest)$/i;
 const COMMITTED = /^commit(ted)?(_?(index|length|number))?$/i;
@@ -41,6 +43,7 @@ const MOST_ENTRIES = 12;
 export function logOf(state: EncodedFields): NodeLog | undefined {
   let named: readonly Encoded[] | undefined;
   let unnamed: readonly Encoded[] | undefined;
+  let empty: readonly Encoded[] | undefined;
   let committed: number | undefined;
   let compacted: number | undefined;
   const look = (fields: EncodedFields, depth: number, owner: string): void => {
@@ -51,7 +54,9 @@ export function logOf(state: EncodedFields): NodeLog | undefined {
         else if (IN_SNAPSHOT.test(`${owner}.${name}`)) compacted ??= value;
       } else if (Array.isArray(value)) {
         if (LOG.test(name)) {
-          if ((value.length === 0 || isLog(value)) && (named ?? []).length === 0) named = value;
+          const isEmptyLog = value.length === 0 && PLAIN_LOG.test(name);
+          if ((isEmptyLog || isLog(value)) && (named ?? []).length === 0) named = value;
+          if (value.length === 0) empty = value;
         } else if (isLog(value) && isObject(value[0]) && 'term' in value[0]) {
           unnamed ??= value;
         }
@@ -61,7 +66,7 @@ export function logOf(state: EncodedFields): NodeLog | undefined {
     }
   };
   look(state, 1, '');
-  const list = named ?? unnamed;
+  const list = named ?? unnamed ?? empty;
   if (list === undefined) return undefined;
   // Some logs begin with an entry of term 0, so that the first real one has index 1.
   const isPadded = termOf(list[0]) === 0;

@@ -15,7 +15,7 @@ const LEADING = /^(leader|primary|master|coordinator|sequencer)$/i;
 const ROLE =
   /^(follower|candidate|learner|observer|backup|secondary|replica|head|middle|tail|alive|suspect|dead|prepared|committed|aborted)$/i;
 const IS_LEADING = /^(is|am)_?(leader|primary|master|coordinator)$/i;
-const TERM = /^(current_?)?(term|view|epoch)(_?number)?$/i;
+const TERM = /^(current_?|curr?_?|my_?|own_?)?(term|view|epoch)(_?number)?$/i;
 /**
  * Names of fields that are true during Raft's pre-vote, in which a candidate asks whether it could win an election before it
  * raises its term. Other states have a role for this: see `PRE_CANDIDATE`.
