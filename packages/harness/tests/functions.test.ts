@@ -101,10 +101,10 @@ describe('a function that does not do what it should', () => {
   });
 
   test('is stopped if it never returns, and gets the advice of its test', async () => {
-    const guided = labTest({
+    const guided = labTest<Sums>({
       ...threeNumbers,
       guide: 'Stop at the last number.',
-      run: async (subject) => void subject.functions().call('total'),
+      run: async (subject) => void subject.functions().call('total', []),
     });
     const text = await failureOf(guided, 'export function total(): void { for (;;) {} }');
     expect(text).toContain('total never returned\n  at src/index.ts:1:33');

@@ -54,7 +54,7 @@ export const headerSchema = z.object({
   /** What to draw of the nodes: `pictureOf` reads it. */
   picture: z.unknown().optional(),
   /** The kinds of request that expect no answer. */
-  withoutAnswer: z.array(z.string()).optional(),
+  withoutAnswer: z.array(z.string()).readonly().optional(),
   faults: faultPlanSchema,
   /** The revision of the simulator that made the run. Default 1. */
   revision: count.optional(),
