@@ -10,7 +10,7 @@ import { stuckMove } from './stuck-move.ts';
 import { alone, arrivals, entries, group } from './traffic.ts';
 
 /** The move that the sentence of a stall is about. */
-function blamedMove(cluster: Store, { kind, sentence }: Violation): Move | undefined {
+export function blamedMove(cluster: Store, { kind, sentence }: Violation): Move | undefined {
   if (kind !== 'stalled') return undefined;
   const open = unfinishedMoves(cluster);
   const move = open.find(({ shard }) => {

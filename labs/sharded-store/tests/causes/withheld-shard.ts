@@ -1,0 +1,53 @@
+// Explains a move in which the new group keeps asking, and the old group does not react.
+
+import type { Explainer } from '@netsplit/harness';
+import type { ShardedStore } from '../../contract.ts';
+import { LOG } from '../../given.ts';
+import type { Store } from '../store.ts';
+import { valuesIn } from './contents.ts';
+import { blamedMove } from './move-steps.ts';
+import { type Move, sendsUnasked, stopOf } from './moves.ts';
+import { alone, arrivals, entries, group, isRecent, messages, type Party } from './traffic.ts';
+
+export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
+  const move = blamedMove(cluster, violation);
+  const stop = move && stopOf(cluster, move);
+  if (violation.kind !== 'stalled' || !move?.from || !stop || sendsUnasked(cluster))
+    return undefined;
+  const [old, next] = [group(cluster, move.from), group(cluster, move.to)];
+  const isOpen = (act: { atMs: number; message: unknown }): boolean =>
+    isRecent(cluster, act) && names(act.message, move);
+  const requests = arrivals(cluster, next, old).filter(isOpen);
+  const at = requests.findLast(({ node }) => node === stop.node);
+  const active = new Set(cluster.sent().map(({ event }) => event));
+  if (at === undefined || at.event < stop.event) return undefined;
+  if (requests.some(({ event }) => active.has(event))) return undefined;
+  // The old group may send the data in onTick.
+  if (messages(cluster, old, next).some(isOpen)) return undefined;
+  return {
+    sentence: `this did not happen within ${violation.withinMs} ms: ${violation.goal}. ${next.name} still waits for shard ${move.shard}, which ${stop.node} stopped serving in configuration ${move.number} (#${stop.event}). ${toldEntry(cluster, old, next, move)}${old.name} sends nothing on the latest messages of ${next.name} about that move, such as #${at.event}`,
+    isWhole: true,
+    at,
+    advice: `Look whether ${at.node} still has the copy at #${at.event}. If so, find the condition that keeps it back: a group hands out every copy, however old, and also while it waits for a shard. If not, find the event that removed it. A copy stays until ${next.name} confirms this shard and this configuration, and ${next.name} confirms only after the data have come out of its log.`,
+  };
+};
+
+/** Whether a message has both the shard and the number of the configuration. */
+function names(message: unknown, { shard, number }: Move): boolean {
+  const values = valuesIn(message);
+  const place = values.indexOf(shard);
+  return place >= 0 && values.some((value, at) => value === number && at !== place);
+}
+
+/** Names an entry that may be an early confirmation. Empty if there is none. */
+function toldEntry(cluster: Store, old: Party, next: Party, move: Move): string {
+  const stored = new Set(arrivals(cluster, old, alone(LOG)).map(({ sentBy }) => sentBy));
+  const appended = new Set(entries(cluster, old).map(({ event }) => event));
+  const cause = arrivals(cluster, next, old).find(
+    ({ event, message }) =>
+      event > move.made.event && appended.has(event) && stored.has(event) && names(message, move),
+  );
+  return cause === undefined
+    ? ''
+    : `At #${cause.event}, ${cause.node} appended an entry on a message that ${cause.from} had sent at #${cause.sentBy}. `;
+}
