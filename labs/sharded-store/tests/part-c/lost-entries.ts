@@ -3,6 +3,7 @@ import type { ShardedStore } from '../../contract.ts';
 import { arrival } from '../arrival.ts';
 import { cutFromLog, cutGroups, SHARD, storeWithShard } from '../one-shard.ts';
 import { ask, move, type Store } from '../store.ts';
+import { expectDataFromOtherServer } from './lost-sender.ts';
 
 const CUT_MS = 300;
 
@@ -37,5 +38,6 @@ export const lostEntries = labTest<ShardedStore>({
       back,
       `g1 could not reach its log for ${CUT_MS} ms when the data could first come`,
     );
+    await expectDataFromOtherServer(subject);
   },
 });

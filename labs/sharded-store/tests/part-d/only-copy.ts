@@ -4,7 +4,17 @@ import { explained, labTest, type LabTest } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { arrival } from '../arrival.ts';
 import { cutFromLog, cutGroups, KEY, moveTo, SHARD, storeWithShard } from '../one-shard.ts';
-import { ask, expectValue, join, leave, move, MOVED_WITHIN_MS, start, stop } from '../store.ts';
+import {
+  ask,
+  expectValue,
+  join,
+  leave,
+  move,
+  MOVED_WITHIN_MS,
+  start,
+  stop,
+  type Store,
+} from '../store.ts';
 import { toldRequest } from '../told.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
@@ -31,28 +41,42 @@ const keptAfterLeave = labTest<ShardedStore>({
   },
 });
 
+/** g1 hears the confirmation, but its entry is lost. Afterwards g1 can only append it from memory. */
+async function loseConfirmation(cluster: Store): Promise<void> {
+  cutFromLog(cluster, 'g1');
+  cutFromLog(cluster, 'g2');
+  await cluster.runFor(200);
+  cutGroups(cluster, 'g2', 'g1');
+  await cluster.runFor(20);
+  cluster.heal();
+  cutGroups(cluster, 'g2', 'g1');
+}
+
 const confirmsTheOldMove = labTest<ShardedStore>({
   id: 'D20',
   title: 'a group that waits for a shard again confirms only the earlier move',
   reading,
   guide:
-    'A confirmation has the number of the move that it confirms. The present configuration of its sender may be that of a later move, whose data are not in its log yet.',
+    'A confirmation has the number of the move that it confirms. The present configuration of its sender may be that of a later move, whose data are not in its log yet. A server that remembers a confirmation remembers that number, too.',
   run: async (subject) => {
-    const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3']);
-    await moveTo(cluster, 'g2');
-    cutGroups(cluster, 'g1', 'g2');
-    cutGroups(cluster, 'g2', 'g1');
-    // A group may put off the next configuration until it has its confirmation, so these moves need not end yet.
-    for (const group of ['g3', 'g1']) await ask(cluster, move(SHARD, group));
-    const again = await ask(cluster, move(SHARD, 'g2'));
-    await cluster.runFor(800);
-    cluster.heal();
-    cutFromLog(cluster, 'g2');
-    await cluster.runFor(400);
-    cluster.heal();
-    const why = `shard ${SHARD} moved from g1 to g2. While the two were cut apart, it was moved to g3, to g1 and to g2 again. Then g2 could confirm the first move, but its entries were lost for 400 ms`;
-    await arrival(cluster, again, why, 3 * MOVED_WITHIN_MS);
-    await expectValue(cluster, KEY, '1', why);
+    for (const isEntryLost of [false, true]) {
+      const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3']);
+      await moveTo(cluster, 'g2');
+      cutGroups(cluster, 'g1', 'g2');
+      cutGroups(cluster, 'g2', 'g1');
+      // A group may put off the next configuration until it has its confirmation, so these moves need not end yet.
+      for (const group of ['g3', 'g1']) await ask(cluster, move(SHARD, group));
+      const again = await ask(cluster, move(SHARD, 'g2'));
+      await cluster.runFor(800);
+      cluster.heal();
+      if (isEntryLost) await loseConfirmation(cluster);
+      cutFromLog(cluster, 'g2');
+      await cluster.runFor(400);
+      cluster.heal();
+      const why = `shard ${SHARD} moved from g1 to g2. While the two were cut apart, it was moved to g3, to g1 and to g2 again. Then g2 could confirm the first move, but its entries were lost for ${isEntryLost ? '620 ms, and at first those of g1, too' : '400 ms'}`;
+      await arrival(cluster, again, why, 3 * MOVED_WITHIN_MS);
+      await expectValue(cluster, KEY, '1', why);
+    }
   },
 });
 
