@@ -10,6 +10,8 @@ import { type Move, sendsUnasked, stopOf } from './moves.ts';
 import { alone, arrivals, entries, group, isRecent, messages, type Party } from './traffic.ts';
 
 export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
+  // Such a report ends at the entry that may have deleted the copy, which says more.
+  if (violation.sentence.includes('appended an entry on a message')) return undefined;
   const move = blamedMove(cluster, violation);
   const stop = move && stopOf(cluster, move);
   if (violation.kind !== 'stalled' || !move?.from || !stop || sendsUnasked(cluster))
