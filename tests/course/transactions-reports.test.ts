@@ -199,7 +199,7 @@ const CASES: readonly Case[] = [
       'entry.shard.number, { ...entry.shard, lists: {} })',
     ],
     /moved the shard of x from g1 to g2/,
-    /with its lists and locks/,
+    /with all its lists and locks/,
   ],
   [
     'a reply that is ignored',
