@@ -1,5 +1,5 @@
+import { canonicalText, type Encoded } from '@netsplit/simulator/trace';
 import { fewWords } from '../few-words.ts';
-import { isObject } from './role.ts';
 
 /** The value that a vote in a table is for. */
 export interface VoteSubject {
@@ -17,7 +17,7 @@ export interface Rival {
 }
 
 export function subjectOf(value: unknown): VoteSubject | undefined {
-  return value === undefined ? undefined : { key: JSON.stringify(value, withSortedFields), value };
+  return value === undefined ? undefined : { key: canonicalText(value as Encoded), value };
 }
 
 /** Gives each value of a column a letter. Empty if the votes agree. */
@@ -31,11 +31,4 @@ export function rivalsIn(column: string, votes: readonly VoteSubject[]): readonl
     letter: String.fromCodePoint(65 + at),
     words: fewWords(values.get(key)),
   }));
-}
-
-function withSortedFields(_name: string, value: unknown): unknown {
-  if (!isObject(value)) return value;
-  return Object.fromEntries(
-    Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)),
-  );
 }
