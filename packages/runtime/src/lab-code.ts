@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { loadSubject, type RealLab } from '@netsplit/harness';
+import { loadSubject, type RealLab, traceAbout } from '@netsplit/harness';
 import { importLabFile } from '@netsplit/harness/host';
 import type { NodeId, TraceAbout } from '@netsplit/simulator';
 import { givenCode } from './bundles.ts';
@@ -46,8 +46,9 @@ export async function loadLabCode(
       'Choose fewer with --nodes.',
     );
   }
-  const { code: loaded, picture } = await loadSubject(options);
-  const { contract, bundle, name: subject, codeHash } = loaded;
+  const subject = await loadSubject(options);
+  const { code: loaded } = subject;
+  const { contract, bundle } = loaded;
   const codeOf = async (role: string): Promise<NodeCode> => {
     if (contract.given?.[role] !== undefined) return givenCode(labDir, role);
     // Throws if the code does not export the role's class.
@@ -65,5 +66,5 @@ export async function loadLabCode(
     const { message, place } = loaded.explain(error);
     return place === undefined ? message : `${message} (${place})`;
   };
-  return { lab, nodes, about: { lab: contract.lab, subject, codeHash, picture }, explain };
+  return { lab, nodes, about: traceAbout(subject), explain };
 }

@@ -1,5 +1,11 @@
 import { type Lab, nearest } from '@netsplit/course';
-import type { Scenario, ScenarioOptions, ScenarioReport, Subject } from '@netsplit/harness';
+import {
+  type Scenario,
+  type ScenarioOptions,
+  type ScenarioReport,
+  type Subject,
+  traceAbout,
+} from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { loadScenarios } from '../workspace/lab-code.ts';
 import { UsageError } from '../errors.ts';
@@ -47,9 +53,8 @@ async function recordOnce(
   changes: ScenarioChanges,
 ): Promise<RecordedScenario> {
   const text = new TraceText();
-  const { lab, name, codeHash, picture, withoutAnswer } = subject;
   const origin = { kind: 'scenario', scenario: scenario.id, ...changes };
-  const about = { lab, subject: name, codeHash, origin, picture, withoutAnswer };
+  const about = traceAbout(subject, origin);
   const report = await scenario.run(subject, {
     ...changes,
     recorder: (cluster) => (cluster === 0 ? new TraceWriter(text, about) : undefined),

@@ -3,6 +3,7 @@ import type { Act } from '../contract/act.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
+import { traceAbout } from '../subject/trace-about.ts';
 import { readFailureTable } from '../diagnosis/failure-table.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -109,7 +110,6 @@ export function huntSubject(name: string): string {
 
 async function run(test: LabTest, scene: unknown, subject: Subject): Promise<HuntRun> {
   const text = new TraceText();
-  const { lab, name, codeHash, picture, withoutAnswer } = subject;
   const origin: Origin = { kind: 'test', test: test.id, seed: 1, case: scene, cluster: 0 };
   const clusters: Cluster[] = [];
   const watched: Subject = {
@@ -127,9 +127,7 @@ async function run(test: LabTest, scene: unknown, subject: Subject): Promise<Hun
       runs: 1,
       case: scene,
       recorder: (cluster) =>
-        cluster === 0
-          ? new TraceWriter(text, { lab, subject: name, codeHash, origin, picture, withoutAnswer })
-          : undefined,
+        cluster === 0 ? new TraceWriter(text, traceAbout(subject, origin)) : undefined,
     });
   } catch (thrown) {
     if (!(thrown instanceof LabFailure)) throw thrown;

@@ -8,6 +8,7 @@ import {
 } from '@netsplit/simulator';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
+import { traceAbout } from '../subject/trace-about.ts';
 import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { playOut, withCopies } from './guided-run.ts';
@@ -114,8 +115,7 @@ export async function recordBroken(
     },
   };
   const text = new TraceText();
-  const { lab, name: code, codeHash, picture, withoutAnswer } = subject;
-  const about = { lab, subject: code, codeHash, origin, picture, withoutAnswer };
+  const about = traceAbout(subject, origin);
   const recorder = (): TraceWriter => new TraceWriter(text, about);
   const properties = test.exploration?.cluster.properties;
   const violates = test.exploration?.violates ?? test.title;

@@ -14,6 +14,7 @@ import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { ClusterRecorder } from '../cluster/cluster-place.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
+import { traceAbout } from '../subject/trace-about.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { RunOptions } from '../testing/test-run.ts';
@@ -97,7 +98,6 @@ export async function recordFailure(
     ...(maxEvents !== undefined && { maxEvents }),
     ...(states !== undefined && { states }),
   };
-  const { name, codeHash, lab, picture, withoutAnswer } = subject;
   const text = new TraceText();
   const { kind, event = 0, noticedAt = event } = failure.violation;
   const isShort = noticedAt <= (MORE_EVENTS_WITH_STATE[kind] ?? MOST_EVENTS_WITH_STATE);
@@ -105,11 +105,7 @@ export async function recordFailure(
     (sink: TraceText, withState: boolean): ClusterRecorder =>
     (cluster) =>
       cluster === ordinal
-        ? new TraceWriter(
-            sink,
-            { lab, subject: name, codeHash, origin, picture, withoutAnswer },
-            { withState },
-          )
+        ? new TraceWriter(sink, traceAbout(subject, origin), { withState })
         : undefined;
   const run = { seed, runs: 1, case: scene, maxEvents, states };
   const recordStart = async (events: number): Promise<string> => {

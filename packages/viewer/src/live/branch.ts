@@ -6,6 +6,7 @@ import {
   ManualRun,
   type ManualSpec,
   type Subject,
+  traceAbout,
 } from '@netsplit/harness';
 import { ChoiceMisfit, type SessionChoice, TraceWriter } from '@netsplit/simulator';
 import { sessionChoiceOf } from './choices.ts';
@@ -49,13 +50,12 @@ export class Branch {
 
   constructor(subject: Subject, laws: readonly Law[], beginning: Beginning) {
     this.beginning = beginning;
-    const { lab, name, codeHash, picture, withoutAnswer } = subject;
     const sink = {
       write: (chunk: string) => {
         this.#text += chunk;
       },
     };
-    this.#writer = new TraceWriter(sink, { lab, subject: name, codeHash, picture, withoutAnswer });
+    this.#writer = new TraceWriter(sink, traceAbout(subject));
     this.run = new ManualRun(subject, beginning.spec, { laws, writer: this.#writer });
   }
 
