@@ -51,7 +51,7 @@ export function Header({ session }: { readonly session: Session }) {
         <button
           type="button"
           class="ask-why"
-          title="Who wrote this value, and the fault behind it (w)"
+          title="Go back through the events that led here (w)"
           onClick={() => session.do('why')}
         >
           why <kbd>w</kbd>

@@ -108,7 +108,7 @@ export const keyTable: readonly KeyBinding[] = [
   {
     action: 'why',
     keys: ['w'],
-    does: 'why: the event that wrote this value, and the fault behind it',
+    does: 'why: back through the events that led to a failure or value',
     group: 'Explain',
   },
   {
