@@ -1,11 +1,5 @@
 import { type Lab, nearest } from '@netsplit/course';
-import {
-  type Scenario,
-  type ScenarioOptions,
-  type ScenarioReport,
-  type Subject,
-  traceAbout,
-} from '@netsplit/harness';
+import type { Scenario, ScenarioOptions, ScenarioReport, Subject } from '@netsplit/harness';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { loadScenarios } from '../workspace/lab-code.ts';
 import { UsageError } from '../errors.ts';
@@ -54,6 +48,7 @@ async function recordOnce(
 ): Promise<RecordedScenario> {
   const text = new TraceText();
   const origin = { kind: 'scenario', scenario: scenario.id, ...changes };
+  const { traceAbout } = await import('@netsplit/harness');
   const about = traceAbout(subject, origin);
   const report = await scenario.run(subject, {
     ...changes,
