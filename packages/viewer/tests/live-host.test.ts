@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { LiveHost } from '../src/live/host.ts';
 import type { Opening } from '../src/live/lab.ts';
 import type { ForkView, LiveChoice, PageWord, ServerWord } from '../src/live/protocol.ts';
-import { careful, endless, forgetful, lazy, liveLab } from './live-lab.ts';
+import { careful, endless, forgetful, lazy, liveLab, throwing } from './live-lab.ts';
 
 const SCENARIO: Opening = { kind: 'scenario', id: 'one-add' };
 const BY_HAND: Opening = {
@@ -250,6 +250,14 @@ describe('the run of a failed test', () => {
     const { trace } = readTrace(desk.host.branches[0]?.text ?? '');
     expect(trace?.violations).toMatchObject([{ message: 's1 did not add exactly once' }]);
     expect(desk.fork('a').laws[0]?.status).toBe('broken');
+  });
+
+  it('has the events of the report if the code has thrown', async () => {
+    const desk = await Desk.open(FAILED, throwing, doubled);
+    const { trace } = readTrace(desk.host.branches[0]?.text ?? '');
+    expect(trace?.violations).toMatchObject([
+      { n: 4, message: expect.stringContaining('no total'), reported: [{ n: 3 }, { n: 4 }] },
+    ]);
   });
 
   it('warns when it is saved as a session that would pass', async () => {

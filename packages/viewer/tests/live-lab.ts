@@ -86,6 +86,17 @@ class Endless extends Forgetful {
   }
 }
 
+class Throwing extends Forgetful {
+  override onMessage(): void {
+    throw new Error('no total');
+  }
+}
+
+export const throwing = subjectOf(
+  { client: Client, server: Throwing },
+  { lab: 'counter', name: 'src' },
+);
+
 /** Each with a hash of its own, as loaded code has. */
 const named = (subject: Subject, codeHash: string): Subject => ({ ...subject, codeHash });
 export const forgetful = named(

@@ -7,6 +7,7 @@ import {
   type ManualSpec,
   type Subject,
   traceAbout,
+  withFindings,
 } from '@netsplit/harness';
 import { ChoiceMisfit, type SessionChoice, TraceWriter } from '@netsplit/simulator';
 import { sessionChoiceOf } from './choices.ts';
@@ -45,6 +46,7 @@ export class Branch {
   #text = '';
   #misfit: string | undefined;
   #isMarked = false;
+  #error: Opened['error'];
   #opened = 0;
   #left: readonly SessionChoice[] = [];
 
@@ -103,9 +105,13 @@ export class Branch {
    * Records the violation that ended a test or a scenario. Viewers open the trace at its event. It replaces the marks of broken laws,
    * which would repeat it or lead away from it.
    */
-  mark(violation: NonNullable<Opened['violation']>): void {
+  mark({ violation, error }: Opened): void {
+    this.#error = error;
+    if (violation === undefined) return;
     this.#text = this.text.replace(/(?<=\n)\{"violation":[^\n]*\n/g, '');
-    this.#writer.violation(violation);
+    // An error has ended the trace, and no line may follow the end.
+    if (this.run.end?.kind === 'code') this.#text = withFindings(this.#text, violation);
+    else this.#writer.violation(violation);
     this.#isMarked = true;
   }
 
@@ -219,7 +225,7 @@ export class Branch {
       laws: laws.map(lawView),
       ...(end === undefined
         ? {}
-        : { end: end.kind === 'code' ? codeEnd(end) : { sentence: end.sentence } }),
+        : { end: end.kind === 'code' ? codeEnd(this.#error ?? end) : { sentence: end.sentence } }),
       ...(game === undefined ? {} : { game: { goal: game.goal, ...game.score(cluster) } }),
       ...(game?.editors === undefined ? {} : { editors: editorsView(game.editors, cluster) }),
       ...(this.#misfit === undefined ? {} : { misfit: this.#misfit }),

@@ -7,9 +7,10 @@ import {
   reportFailure,
   type ScenarioReport,
   type Subject,
-  type LabTest,
   type Violation,
+  violationIn,
 } from '@netsplit/harness';
+import type { TraceViolation } from '@netsplit/simulator';
 import type { LiveLab, Opening } from './lab.ts';
 import type { ForkView } from './protocol.ts';
 
@@ -24,19 +25,9 @@ export interface Opened {
   /** The game that begins where the run ends. */
   readonly game?: Game;
   /** The violation that ended it. */
-  readonly violation?: {
-    readonly n: number;
-    readonly rule: string;
-    readonly message: string;
-    readonly isLimit?: true;
-    readonly isStall?: true;
-    readonly isTitle?: true;
-    readonly reading?: LabTest['reading'];
-    readonly conclusion?: string;
-    readonly advice?: string;
-    readonly steering?: readonly string[];
-    readonly reported?: readonly { readonly n: number; readonly sentence: string }[];
-  };
+  readonly violation?: TraceViolation;
+  /** The error of the code that ended it. Only a report finds the line of an endless loop. */
+  readonly error?: Extract<Violation, { kind: 'code' }>;
 }
 
 /** Records a run of a scenario. @throws {RangeError} for an unknown scenario, naming the known ones */
@@ -92,23 +83,19 @@ export async function testOutline(
       cause: error,
     });
   });
-  const rule = test.property?.violates ?? test.title;
   const opened = { outline, label: `${id}: ${test.title}`, story: [] };
   // Since the trace was recorded, the code may have changed, and may now fail in another cluster of the test.
   if (failure === undefined || failure.cluster !== (cluster ?? 0)) return opened;
-  const report = await reportFailure(test, subject, failure, { seed, case: scene });
-  const { conclusion, advice, steering } = report;
-  const { violation } = marked(report.violation, report.rule ?? rule);
-  const isTitle = report.violation.kind === 'expectation' && failure.violates === undefined;
-  const findings = {
-    ...(isTitle && { isTitle }),
-    conclusion,
-    advice,
-    steering,
-    reported: report.events,
-    ...(test.reading.work !== '' && { reading: test.reading }),
+  let trace = '';
+  const onTrace = (text: string): void => {
+    trace = text;
   };
-  return { ...opened, ...(violation && { violation: { ...violation, ...findings } }) };
+  const { violation } = await reportFailure(test, subject, failure, { seed, case: scene, onTrace });
+  return {
+    ...opened,
+    violation: violationIn(trace)?.violation,
+    ...(violation.kind === 'code' && { error: violation }),
+  };
 }
 
 function marked(violation: Violation | undefined, rule: string): Pick<Opened, 'violation'> {

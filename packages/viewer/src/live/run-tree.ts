@@ -204,10 +204,11 @@ export class RunTree {
       branch.repeat([{ do: 'run', forMs: 0 }]);
       return branch.asOpened();
     }
-    const { outline, label, story, game, violation } =
+    const opened =
       opening.kind === 'scenario'
         ? await scenarioOutline(this.#lab, subject, opening)
         : await testOutline(this.#lab, subject, opening);
+    const { outline, label, story, game } = opened;
     const { spec } = outline;
     // A game goes on where its run ends.
     const begun = { id, label, spec, isFixed: game === undefined, story, game };
@@ -216,10 +217,11 @@ export class RunTree {
     // An outline lacks the choices of a test's own scheduler. The violation would then mark an event of another run.
     if (opening.kind === 'test' && branch.run.cluster.fingerprint !== outline.fingerprint) {
       throw new NotRepeatable(
-        `the requests and faults of ${opening.id} alone do not repeat its run`,
+        opened.error?.sentence ??
+          `the requests and faults of ${opening.id} alone do not repeat its run`,
       );
     }
-    if (violation !== undefined) branch.mark(violation);
+    branch.mark(opened);
     return branch.asOpened();
   }
 

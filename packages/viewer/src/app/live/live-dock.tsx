@@ -65,7 +65,7 @@ export function LiveNote({ live }: { readonly live: LiveSession }) {
           <p>
             <b>Your code ended this run.</b> {fork.end.sentence}
             {fork.end.place !== undefined && <code> {fork.end.place}</code>}
-            {fork.end.cure !== undefined && ` ${fork.end.cure}`}
+            {fork.end.cure !== undefined && `\nWhat to do: ${fork.end.cure}`}
           </p>
           {fork.end.excerpt !== undefined && <pre>{fork.end.excerpt}</pre>}
         </div>
