@@ -203,6 +203,26 @@ describe('a run with a cut', () => {
     expect(faultLine[0]?.label).toBe('cut from n1 to n2');
   });
 
+  const during = (planned: object) => {
+    const lines = new TraceLines(['n1', 'n2'], { faults: [{ atMs: 2, ...planned }] });
+    const run = modelOf(lines.event({ node: '', effects: [], ...fault(0, 2000) }).text);
+    return clusterAt(run, run.layout('even'), 0);
+  };
+
+  it('draws the direction that a one-way cut leaves open', () => {
+    expect(during({ kind: 'cut', links: [['n1', 'n2']] })).toMatchObject({
+      links: [],
+      oneWayLinks: [[1, 0]],
+    });
+  });
+
+  it('marks a paused node', () => {
+    expect(during({ kind: 'pause', node: 'n2' }).nodes).toMatchObject([
+      { isPaused: false },
+      { isPaused: true },
+    ]);
+  });
+
   it('shows who can talk, and the message that was sent and received', () => {
     expect(at(0)).toMatchObject({
       cut: undefined,

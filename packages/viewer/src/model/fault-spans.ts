@@ -132,3 +132,10 @@ function inRows(spans: readonly Omit<FaultSpan, 'row'>[]): readonly FaultSpan[] 
     return { ...span, row };
   });
 }
+
+/** The faults that last right after the event at a position. */
+export function activeFaults(spans: readonly FaultSpan[], at: number): readonly Fault[] {
+  return spans
+    .filter(({ from, to }) => from <= at && (to === undefined || to > at))
+    .map(({ fault }) => fault);
+}

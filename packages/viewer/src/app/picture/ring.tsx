@@ -24,7 +24,7 @@ interface RingProps {
 
 /** Draws the nodes on a ring. */
 export function Ring({ picture, kind }: RingProps) {
-  const { nodes, links, messages } = picture;
+  const { nodes, links, oneWayLinks, messages } = picture;
   const size = SIZES.find(({ most }) => nodes.length <= most) ?? SIZES[0];
   const { radius = 19, font = 13 } = size ?? {};
   const leadingTerm = Math.max(
@@ -49,6 +49,9 @@ export function Ring({ picture, kind }: RingProps) {
     >
       {links.map(([one, other]) => (
         <Line key={`${one} ${other}`} class="link" ends={between(one, other)} />
+      ))}
+      {oneWayLinks.map(([from, to]) => (
+        <OneWayLink key={`${from} ${to}`} ends={between(from, to)} />
       ))}
       {messages.map((message, index) => (
         <Message key={index} message={message} ends={between(message.from, message.to)} />
@@ -92,6 +95,22 @@ function Line(props: { readonly class: string; readonly ends: readonly [Point, P
   return <line class={props.class} x1={from.x} y1={from.y} x2={to.x} y2={to.y} />;
 }
 
+function OneWayLink({ ends }: { readonly ends: readonly [Point, Point] }) {
+  const [from, to] = ends;
+  const middle = `${(from.x + to.x) / 2} ${(from.y + to.y) / 2}`;
+  return (
+    <g class="one-way">
+      <title>Messages pass only in this direction.</title>
+      <Line class="link" ends={ends} />
+      <path d="M-3,-5 L3,0 L-3,5" transform={`translate(${middle}) rotate(${degreesOf(ends)})`} />
+    </g>
+  );
+}
+
+function degreesOf([from, to]: readonly [Point, Point]): number {
+  return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+}
+
 interface MessageProps {
   readonly message: PictureMessage;
   readonly ends: readonly [Point, Point];
@@ -103,14 +122,13 @@ function Message({ message: { fate, progress }, ends }: MessageProps) {
   const x = from.x + (to.x - from.x) * part;
   const y = from.y + (to.y - from.y) * part;
   if (fate === 'flying') return <circle class="message flying" cx={x} cy={y} r="3.5" />;
-  const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
   const tip = fate === 'lost' ? { x, y } : to;
   return (
     <g class={`message ${fate}`}>
       <Line class="way" ends={[from, tip]} />
       <path
         d={fate === 'lost' ? 'M-4,-4 L4,4 M4,-4 L-4,4' : 'M-8,-4.5 L1,0 L-8,4.5 Z'}
-        transform={`translate(${tip.x} ${tip.y}) rotate(${turn})`}
+        transform={`translate(${tip.x} ${tip.y}) rotate(${degreesOf(ends)})`}
       />
     </g>
   );
@@ -136,7 +154,7 @@ function Node({ node, place, radius, font, kind, leadingTerm }: NodeProps) {
     role?.isLeading === true ? (isOutdated ? 'outdated' : 'leading') : '',
     role?.word === 'candidate' || role?.word === 'pre-vote' ? role.word : '',
   ];
-  const notes = isDown ? ['down'] : [...(isLying ? ['lies'] : []), ...notesOf(node)];
+  const notes = isDown ? ['down'] : notesOf(node);
   const isRight = place.x > CENTRE.x + 1;
   const isMiddle = Math.abs(place.x - CENTRE.x) < 1;
   return (
@@ -166,12 +184,13 @@ function Node({ node, place, radius, font, kind, leadingTerm }: NodeProps) {
   );
 }
 
-/** A node's role and term. The role of followers is left out, so that others stand out. */
-function notesOf({ role }: PictureNode): string[] {
-  if (role === undefined) return [];
-  const word = role.word === 'follower' ? undefined : role.word;
-  const term = role.term === undefined ? undefined : `${role.termWord} ${role.term}`;
-  return [word, term].filter((part) => part !== undefined);
+/** A node's faults, role and term. The role of followers is left out, so that others stand out. */
+function notesOf({ role, isLying, isPaused }: PictureNode): string[] {
+  const word = role?.word === 'follower' ? undefined : role?.word;
+  const term = role?.term === undefined ? undefined : `${role.termWord} ${role.term}`;
+  return [isLying && 'lies', isPaused && 'paused', word, term].filter(
+    (part) => typeof part === 'string',
+  );
 }
 
 function wordsOf({ nodes, cut }: ClusterPicture): string {
@@ -182,6 +201,7 @@ function wordsOf({ nodes, cut }: ClusterPicture): string {
     ...(leading.length > 0 ? [`${leading.map(({ name }) => name).join(', ')} leading`] : []),
     ...(down.length > 0 ? [`${down.join(', ')} down`] : []),
     ...nodes.filter(({ isLying }) => isLying).map(({ name }) => `${name} lies`),
+    ...nodes.filter(({ isPaused }) => isPaused).map(({ name }) => `${name} paused`),
     ...(cut === undefined ? [] : [`cut: ${cut}`]),
   ].join('; ');
 }

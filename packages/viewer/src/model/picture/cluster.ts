@@ -1,6 +1,7 @@
 import type { ClusterState, Fault } from '@netsplit/simulator/trace';
 import { NONE } from '../columns.ts';
 import { splitWords } from '../fault-line.ts';
+import { activeFaults, cutsLink } from '../fault-spans.ts';
 import { FATE, firstReaching } from '../flights.ts';
 import type { Layout, RunModel } from '../run-model.ts';
 import { drawingsAt, type Drawing } from './drawings.ts';
@@ -17,6 +18,8 @@ export interface ClusterPicture {
    * links.
    */
   readonly links: readonly (readonly [one: number, other: number])[];
+  /** The open direction of each link whose other direction is cut. */
+  readonly oneWayLinks: readonly (readonly [from: number, to: number])[];
   readonly messages: readonly PictureMessage[];
   /** The groups into which the network is split, such as `s1 s2 | s3`. */
   readonly cut: string | undefined;
@@ -27,6 +30,7 @@ export interface ClusterPicture {
 export interface PictureNode {
   readonly name: string;
   readonly isDown: boolean;
+  readonly isPaused: boolean;
   readonly isLying: boolean;
   /** Whether the event happened on this node. */
   readonly isCurrent: boolean;
@@ -55,8 +59,9 @@ export function clusterAt(model: RunModel, layout: Layout, at: number): ClusterP
   const event = model.eventAt(at);
   const names = model.lanes.map(({ node }) => node);
   const states = model.trace.stateAt(event?.n ?? 0);
-  const faults = activeFaults(model, at);
+  const faults = activeFaults(model.faults, at);
   const liars = new Set(faults.flatMap((fault) => (fault.kind === 'lie' ? [fault.node] : [])));
+  const paused = new Set(faults.flatMap((fault) => (fault.kind === 'pause' ? [fault.node] : [])));
   const isRead = names.length <= MOST_READ_NODES;
   const logs = isRead ? logsOf(states) : new Map<string, NodeLog>();
   const lost = lostLately(model, at, logs);
@@ -65,6 +70,7 @@ export function clusterAt(model: RunModel, layout: Layout, at: number): ClusterP
     return {
       name,
       isDown: model.isDown(name, event?.n ?? 0),
+      isPaused: paused.has(name),
       isLying: liars.has(name),
       isCurrent: event?.node === name,
       role: state === undefined || state === null ? undefined : roleOf(state),
@@ -74,7 +80,7 @@ export function clusterAt(model: RunModel, layout: Layout, at: number): ClusterP
   });
   return {
     nodes,
-    links: names.length > MOST_LINKED_NODES ? [] : linksOf(names, faults),
+    ...linksOf(names.length > MOST_LINKED_NODES ? [] : names, faults),
     messages: messagesAt(model, layout, at),
     cut: names.length > MOST_GROUPED_NODES ? undefined : splitWords(faults, names),
     drawings: isRead ? drawingsAt(model, at, states) : [],
@@ -90,18 +96,20 @@ function logsOf(states: ClusterState): ReadonlyMap<string, NodeLog> {
   return logs;
 }
 
-function activeFaults(model: RunModel, at: number): readonly Fault[] {
-  return model.faults
-    .filter(({ from, to }) => from <= at && (to === undefined || to > at))
-    .map(({ fault }) => fault);
-}
-
-function linksOf(names: readonly string[], faults: readonly Fault[]): [number, number][] {
-  return names.flatMap((one, from) =>
-    names.flatMap((other, to): [number, number][] =>
-      from < to && isLinked(faults, one, other) ? [[from, to]] : [],
-    ),
-  );
+function linksOf(
+  names: readonly string[],
+  faults: readonly Fault[],
+): Pick<ClusterPicture, 'links' | 'oneWayLinks'> {
+  const links: [number, number][] = [];
+  const oneWayLinks: [number, number][] = [];
+  for (const [from, one] of names.entries()) {
+    for (const [to, other] of names.entries()) {
+      if (faults.some((fault) => cutsLink(fault, one, other))) continue;
+      if (!isLinked(faults, one, other)) oneWayLinks.push([from, to]);
+      else if (from < to) links.push([from, to]);
+    }
+  }
+  return { links, oneWayLinks };
 }
 
 /** The messages that this event sent, received or lost, and those on their way. */
