@@ -80,7 +80,7 @@ test('a crash of the view service, which no test has, breaks no law', async () =
   run.choose({ do: 'fault', fault: { kind: 'restart', node: 'v1', atMs: 500 } });
   run.choose({ do: 'run', forMs: 500 });
   expect(brokenIn(run)).toEqual([]);
-  expect(run.laws[0]?.notAsked).toMatch(/^A9 crashes no view/);
+  expect(run.laws[0]?.notAsked).toMatch(/a crashed view.*A9 has none/);
 });
 
 test('a request that overtakes an earlier one of its client breaks no law', async () => {

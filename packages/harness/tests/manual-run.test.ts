@@ -108,7 +108,9 @@ describe('a run by hand', () => {
   test('checks a law only in runs like those of its tests', () => {
     const run = asked();
     run.choose({ do: 'fault', fault: { kind: 'crash', atMs: 0, node: 's1' } });
-    expect(run.laws[0]?.notAsked).toBe('B2 admits no crash');
+    expect(run.laws[0]?.notAsked).toBe(
+      'this run has a fault of the kind "crash", and test B2 has none',
+    );
   });
 
   test('stops checking a law that assumes short network cuts once a cut lasts longer', () => {

@@ -74,7 +74,8 @@ export function whyNotApplicable(
     if (difference === undefined) return undefined;
     // A test with the run's roles gives the better reason.
     const hasRoles = [...facts.roles].every((role) => scope.roles.has(role));
-    if (why === undefined || hasRoles) why = `${tests[at]} ${difference}`;
+    if (why === undefined || hasRoles)
+      why = `this run has ${difference}, and test ${tests[at]} has none`;
   }
   return why;
 }
@@ -83,13 +84,13 @@ function differenceFromScope(scope: RunFacts, facts: RunFacts): string | undefin
   const other = (own: ReadonlySet<string>, all: ReadonlySet<string>): string | undefined =>
     [...all].find((name) => !own.has(name));
   const role = other(scope.roles, facts.roles);
-  if (role !== undefined) return `has no ${role}`;
+  if (role !== undefined) return `a node with the role ${role}`;
   const request = other(scope.requests, facts.requests);
-  if (request !== undefined) return `asks for no ${request}`;
+  if (request !== undefined) return `a request of the kind ${request}`;
   const harm = other(scope.harms, facts.harms);
-  if (harm !== undefined) return `admits no ${harm}`;
+  if (harm !== undefined) return `a fault of the kind "${harm}"`;
   const crashed = other(scope.crashed, facts.crashed);
-  return crashed === undefined ? undefined : `crashes no ${crashed}`;
+  return crashed === undefined ? undefined : `a crashed ${crashed}`;
 }
 
 function scopeOf(test: LabTest): RunFacts {

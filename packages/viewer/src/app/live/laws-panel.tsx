@@ -72,7 +72,7 @@ function Row({ session, live, law }: LawsProps & { readonly law: LawView }) {
         {rule} <small title={tests.join(', ')}>{briefly(tests)}</small>
         {why !== undefined && (
           <span class="law-why">
-            {why}
+            {status === 'not checked' ? `not checked: ${why}` : why}
             {n !== undefined && (
               <button type="button" class="quiet" onClick={() => session.seekNumber(n)}>
                 #{n}
