@@ -1,8 +1,9 @@
-import type { NodeView, PendingView } from '../../live/protocol.ts';
+import type { PendingView } from '../../live/protocol.ts';
 import { formatMs } from '../../model/ticks.ts';
 import { Glyph } from '../glyph.tsx';
 import type { Session } from '../session.ts';
 import { type LiveSession, nameOf } from './live-session.ts';
+import { NodeActions } from './node-actions.tsx';
 
 /** Most pending events in the list. The others are only counted. */
 const MOST_SHOWN = 60;
@@ -49,8 +50,11 @@ export function Pending({
           </li>
         )}
       </ol>
+      <p class="chosen-text" title={live.chosen.value?.what}>
+        {live.chosen.value?.what}
+      </p>
       {live.mayAct && <ChosenActions live={live} />}
-      {live.mayAct && <Nodes session={session} live={live} nodes={list?.nodes ?? []} />}
+      {live.mayAct && <NodeActions session={session} live={live} nodes={list?.nodes ?? []} />}
     </section>
   );
 }
@@ -125,50 +129,3 @@ function ChosenActions({ live }: { readonly live: LiveSession }) {
 }
 
 const DELAY_MS = 50;
-
-interface NodesProps {
-  readonly session: Session;
-  readonly live: LiveSession;
-  readonly nodes: readonly NodeView[];
-}
-
-/** The actions on each node. */
-function Nodes({ session, live, nodes }: NodesProps) {
-  const here = session.event.value?.node;
-  const inject = (kind: 'crash' | 'restart' | 'pause' | 'resume', node: string): void =>
-    live.choose({ do: 'fault', fault: { kind, atMs: 0, node } });
-  return (
-    <div class="node-row" role="group" aria-label="Nodes">
-      {nodes.map(({ id, isUp }) => (
-        <span key={id} class={`node-chip ${isUp ? '' : 'down'} ${id === here ? 'here' : ''}`}>
-          <b>{id}</b>
-          {isUp ? (
-            <>
-              <button type="button" onClick={() => inject('crash', id)} aria-label={`Crash ${id}`}>
-                crash
-              </button>
-              <button type="button" onClick={() => inject('pause', id)} aria-label={`Pause ${id}`}>
-                pause
-              </button>
-              <button
-                type="button"
-                onClick={() => inject('resume', id)}
-                aria-label={`Resume ${id}`}
-              >
-                resume
-              </button>
-            </>
-          ) : (
-            <button
-              type="button"
-              onClick={() => inject('restart', id)}
-              aria-label={`Restart ${id}`}
-            >
-              restart
-            </button>
-          )}
-        </span>
-      ))}
-    </div>
-  );
-}
