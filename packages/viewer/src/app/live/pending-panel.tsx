@@ -31,7 +31,7 @@ export function Pending({
         May happen next <small>after #{n}</small>
         {live.mayAct && (
           <span class={`where-to ${isPast ? 'forks' : ''}`}>
-            {isPast ? 'a choice here makes a fork' : 'a choice here goes on'}
+            {isPast ? 'a choice here makes a fork' : 'only a fault makes a fork'}
           </span>
         )}
       </h2>
