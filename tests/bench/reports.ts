@@ -19,7 +19,15 @@ import {
   reportFailure,
   type Subject,
 } from '@netsplit/harness';
-import { nameOf, readTrace, sentence, type TraceEvent } from '@netsplit/simulator';
+import {
+  changeSentence,
+  changesOf,
+  nameOf,
+  readTrace,
+  sentence,
+  type Trace,
+  type TraceEvent,
+} from '@netsplit/simulator';
 import { table } from './table.ts';
 
 const LABS = join(import.meta.dirname, '../../labs');
@@ -27,6 +35,8 @@ const SEED = 1;
 
 interface Judged {
   readonly isListed: boolean;
+  /** Whether the step's sentence shows a field that differs. Undefined if the report lacks that very event, or if no field differs. */
+  readonly showsField: boolean | undefined;
   readonly lines: number;
   readonly step: string;
 }
@@ -50,6 +60,23 @@ function kindOf(event: TraceEvent): string {
   ]);
 }
 
+function changesAt(n: number, trace: Trace | undefined): readonly string[] {
+  const event = trace?.eventAt(n);
+  return event && trace ? changesOf(event, trace).map(changeSentence) : [];
+}
+
+/** A missing change shows only in a sentence that has all the others. */
+function showsField(
+  told: string,
+  own: readonly string[],
+  right: readonly string[],
+): boolean | undefined {
+  const isTold = (change: string): boolean => told.includes(change);
+  const wrong = own.filter((change) => !right.includes(change));
+  if (wrong.length > 0) return wrong.some(isTold);
+  return own.length < right.length ? own.every(isTold) : undefined;
+}
+
 /** Undefined if the mutant passes with this seed, or if no recorded event differs. */
 async function judge(
   test: LabTest,
@@ -67,7 +94,10 @@ async function judge(
   const step = trace.events.find((event) => deedsOf(event) !== deedsOf(right?.eventAt(event.n)));
   if (step === undefined) return undefined;
   const listed = events.flatMap(({ n }) => trace.eventAt(n) ?? []);
+  const told = events.find(({ n }) => n === step.n);
   return {
+    showsField:
+      told && showsField(told.sentence, changesAt(step.n, trace), changesAt(step.n, right)),
     isListed: listed.map(kindOf).includes(kindOf(step)),
     lines: events.length,
     step: `#${step.n} ${sentence(step, trace)}`,
@@ -104,7 +134,9 @@ async function judgeLab(lab: string): Promise<readonly Judged[]> {
 
 function rowOf(name: string, all: readonly Judged[]): readonly (string | number)[] {
   const lines = all.reduce((sum, one) => sum + one.lines, 0) / Math.max(1, all.length);
-  return [name, all.length, all.filter(({ isListed }) => isListed).length, lines.toFixed(1)];
+  const fields = all.flatMap((one) => one.showsField ?? []);
+  const shown = `${fields.filter(Boolean).length} of ${fields.length}`;
+  return [name, all.length, all.filter(({ isListed }) => isListed).length, shown, lines.toFixed(1)];
 }
 
 const course = readdirSync(LABS).filter((lab) => existsSync(join(LABS, lab, 'lab.json')));
@@ -113,7 +145,7 @@ for (const lab of positionals.length > 0 ? positionals : course)
   byLab.set(lab, await judgeLab(lab));
 console.log(
   table(
-    ['lab', 'reports', 'list the step', 'events a report'],
+    ['lab', 'reports', 'list the step', 'show its wrong field', 'events a report'],
     [...[...byLab].map(([lab, all]) => rowOf(lab, all)), rowOf('all', [...byLab.values()].flat())],
   ),
 );

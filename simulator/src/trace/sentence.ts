@@ -1,4 +1,5 @@
-import { changeSentence, changesOf, type StateChange } from './changes.ts';
+import { changeSentence, changesOf } from './changes.ts';
+import { chosenChanges } from './chosen-changes.ts';
 import { leavesCopy } from './copies.ts';
 import { diskWords } from './disk-words.ts';
 import { faultSentence } from './fault-sentence.ts';
@@ -28,37 +29,21 @@ const REASONS: Readonly<Record<string, string>> = {
  * answered r7: Done`.
  *
  * @param rankOf if the event changed more fields than the sentence has room for, those of the lowest rank are shown
+ * @param mostChanges the number of changes that the sentence has room for
  */
 export function sentence(
   event: TraceEvent,
   trace: Trace,
   rankOf: (field: string) => number = () => 0,
+  mostChanges = MOST_CHANGES,
 ): string {
   const changes = changesOf(event, trace);
-  const shown = chosenOf(changes, rankOf).map(changeSentence);
+  const shown = chosenChanges(changes, rankOf, mostChanges).map(changeSentence);
   if (changes.length > shown.length) shown.push(`${changes.length - shown.length} more`);
   const became = shown.length === 0 ? '' : `: ${shown.join(', ')}`;
   return [`${headline(event, trace)}${became}`, ...actsOf(event, trace), ...endOf(event)].join(
     '; ',
   );
-}
-
-/** The changes that a sentence has room for. Each field gets one before any field gets a second, and nested values come last. */
-function chosenOf(
-  changes: readonly StateChange[],
-  rankOf: (field: string) => number,
-): readonly StateChange[] {
-  const fieldOf = ({ label }: StateChange): string => label.split(/[.[ ]/, 1).join();
-  const firsts = new Map<string, StateChange>();
-  for (const change of changes) {
-    if (!firsts.has(fieldOf(change))) firsts.set(fieldOf(change), change);
-  }
-  const depthOf = ({ label }: StateChange): number => label.split(/[.[]/).length;
-  const ranked = [...firsts.values()].toSorted(
-    (one, other) => rankOf(fieldOf(one)) - rankOf(fieldOf(other)) || depthOf(one) - depthOf(other),
-  );
-  const chosen = [...new Set([...ranked, ...changes])].slice(0, MOST_CHANGES);
-  return changes.filter((change) => chosen.includes(change));
 }
 
 /** The first part of the sentence, without the event's effects: `s1 got Increment(seq 3) from c1`. */

@@ -186,6 +186,20 @@ describe('a sentence', () => {
     );
   });
 
+  it('shows the new kind of an object before the fields that came and went with it', () => {
+    const role = { kind: 'leader', a: 1, b: 1, c: 1 };
+    const state = [
+      [['role', 'a']],
+      [['role', 'b']],
+      [['role', 'c']],
+      [['role', 'kind'], 'follower'],
+    ];
+    const lines = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['role'], role]] })
+      .event({ node: 'n1', kind: 'timer', timer: 't', state });
+    expect(say(lines, 2)).toContain('role.kind leader → follower');
+  });
+
   it('leaves out a nested value before a plain field', () => {
     const paths = [['links', 'a'], ['time'], ['turn'], ['users']];
     const lines = new TraceLines(['n1'])

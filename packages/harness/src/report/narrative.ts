@@ -109,11 +109,12 @@ export function storyOf(
     .filter(({ n }) => n < end && !story.events.some((one) => one.n === n));
   const chosen = [...story.events, ...added.map((event) => toldEvent(event, trace))].filter(isTold);
   const all = chosen.filter(({ n }) => !isToldByStart(trace.eventAt(n), chosen, trace));
+  const marked = new Set([story.at ?? violation.event, ...named.map(({ n }) => n)]);
   const events = (advice.includes('setTimer') ? withTimers(all, trace) : all).map((one) => ({
     ...one,
     sentence:
       (kind === 'example' ? '' : doubledWords(trace.eventAt(one.n), trace)) +
-      withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn) +
+      withOwnFields(one.sentence, trace.eventAt(one.n), trace, isOwn, marked.has(one.n)) +
       restartWords(trace.eventAt(one.n), trace, said),
   }));
   return {
