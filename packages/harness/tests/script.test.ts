@@ -204,3 +204,47 @@ test('a script names a cut again that is renewed after a healing', async () => {
   });
   expect(script).toContain('at 10 ms n1 alone');
 });
+
+test('a script names the node in the middle of a star', async () => {
+  const names = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'];
+  const script = await scriptOf(async (cluster) => {
+    const others = names.filter((name) => name !== 'n3');
+    cluster.inject({ kind: 'partition', atMs: 0, groups: others.map((name) => [name]) });
+    cluster.inject({ kind: 'partition', atMs: 0, groups: [['n3'], ['n6']] });
+  }, names);
+  expect(script).toEqual(['at 0 ms messages pass only between n3 and each of n1, n2, n4 and n5']);
+});
+
+test('a script leaves out the restart of a node that is up', async () => {
+  const script = await scriptOf(async (cluster) => {
+    cluster.inject({ kind: 'crash', atMs: 1, node: 'n1' });
+    for (const node of ['n1', 'n2']) cluster.inject({ kind: 'restart', atMs: 5, node });
+  });
+  expect(script).toEqual(['at 1 ms n1 crashes', 'at 5 ms n1 restarts']);
+});
+
+test('a long script shows two rounds of a loop, and all steps between its loops', async () => {
+  const failing = labTest({
+    id: 'A1',
+    title: 'the scene ends well',
+    reading: { work: '', section: '' },
+    run: async (subject) => {
+      const cluster = subject.cluster({ nodes: { n1: 'idle', n2: 'idle' } });
+      for (let atMs = 0; atMs < 60; atMs++) {
+        cluster.request('n1', { kind: 'add', amount: atMs }, { atMs });
+        cluster.request('n2', { kind: 'read' }, { atMs });
+      }
+      cluster.request('n1', { kind: 'clear' }, { atMs: 30.5 });
+      await cluster.runUntil(() => false, { withinMs: 100, what: 'it ends' });
+    },
+  });
+  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle: Idle }) });
+  expect(result?.failure?.text.match(/(?<=· )(at |… \d).*/g)?.slice(0, 6)).toEqual([
+    'at 0 ms n1 is asked add(amount 0)',
+    'at 0 ms n2 is asked read',
+    '… 58 more steps like the 2 above',
+    'at 30 ms n1 is asked add(amount 30)',
+    'at 30 ms n2 is asked read',
+    'at 30.5 ms n1 is asked clear',
+  ]);
+});

@@ -1,4 +1,4 @@
-import type { Fault, Trace, TraceEvent } from '@netsplit/simulator';
+import type { Fault, NodeId, Trace, TraceEvent } from '@netsplit/simulator';
 
 export type Crash = Extract<Fault, { readonly kind: 'crash' }>;
 
@@ -33,6 +33,17 @@ export function isIdleCrash(event: TraceEvent, trace: Trace): boolean {
         crashIn(earlier, trace)?.node === fault.node),
   );
   return last !== undefined && crashIn(last, trace) !== undefined;
+}
+
+/** Whether a node runs just before event `n`. An error of its disk stops it, too. */
+export function isUp(node: NodeId, n: number, trace: Trace): boolean {
+  for (let at = trace.positionOf(n) - 1; at >= 0; at--) {
+    const event = trace.events[at];
+    if (event?.node !== node) continue;
+    if (event.stopped !== undefined || crashIn(event, trace) !== undefined) return false;
+    if (event.kind === 'start') return true;
+  }
+  return false;
 }
 
 function strikesLater({ afterEffects, afterWrite }: Crash): boolean {

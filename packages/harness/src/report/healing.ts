@@ -1,6 +1,7 @@
 // A property ends all faults at the end of each case, even if shrinking has left none.
 
 import type { NodeId, Trace, TraceEvent } from '@netsplit/simulator';
+import { isUp } from './crash.ts';
 
 /** Whether an event heals the network, or restarts or resumes a node. */
 export function isHealing(event: TraceEvent, trace: Trace): boolean {
@@ -8,10 +9,11 @@ export function isHealing(event: TraceEvent, trace: Trace): boolean {
   return kind === 'heal' || kind === 'restart' || kind === 'resume';
 }
 
-/** Whether an event heals or resumes although there is no fault to end. A restart may also follow an error of the node. */
+/** Whether an event heals, restarts or resumes although there is no fault to end. */
 export function healsNothing(event: TraceEvent, trace: Trace): boolean {
   const fault = trace.faultOf(event);
   if (fault?.kind === 'resume') return !hasLastingFault(fault.node, event.n, trace);
+  if (fault?.kind === 'restart') return isUp(fault.node, event.n, trace);
   if (fault?.kind !== 'heal') return false;
   return trace.events.every(
     (other) => other.n > event.n || other.kind !== 'fault' || isHealing(other, trace),

@@ -1,5 +1,7 @@
 // Shortens a long script. The requests for the key that the failure names must stay.
 
+import { withShortLoops } from './script-loops.ts';
+
 /** A long script loses its middle: the first steps set the cluster up, and the last ones led to the failure. */
 const FIRST_STEPS = 14;
 const LAST_STEPS = 14;
@@ -14,8 +16,9 @@ const KEY = / asked \w+\(key ([\w-]+)[,)]/;
 export function shortScript(script: readonly string[], sentence: string): readonly string[] {
   if (hiddenOf(script) < FEWEST_HIDDEN) return script;
   const steps = withoutOtherKeys(script, new Set(sentence.match(/[\w-]+/g)));
-  const hidden = hiddenOf(steps);
-  if (hidden < FEWEST_HIDDEN) return steps;
+  if (hiddenOf(steps) < FEWEST_HIDDEN) return steps;
+  const looped = withShortLoops(steps);
+  if (hiddenOf(looped) < FEWEST_HIDDEN) return looped;
   return [
     ...steps.slice(0, FIRST_STEPS),
     ...withGaps(steps.slice(FIRST_STEPS, -LAST_STEPS)),

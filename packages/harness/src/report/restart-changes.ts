@@ -44,16 +44,18 @@ function weightOf({ label, kind, before }: StateChange, words: readonly string[]
   return 2 * Number(isNamed) + Number(isQuoted);
 }
 
-/** Whether an event is the order to restart a node, and the node's start is among the shown events, too. */
+/** Whether an event is the order to restart a node or the end of its crash, and the node's start is among the shown events, too. */
 export function isToldByStart(
   event: TraceEvent | undefined,
   shown: readonly { readonly n: number }[],
   trace: Trace,
 ): boolean {
   const fault = event && trace.faultOf(event);
-  if (fault?.kind !== 'restart') return false;
+  if (event?.kind !== 'fault' || (fault?.kind !== 'restart' && fault?.kind !== 'crash'))
+    return false;
+  if (fault.kind === 'crash' && event.phase === 'begin') return false;
   return shown.some(({ n }) => {
     const start = trace.eventAt(n);
-    return start?.kind === 'start' && start.node === fault.node && start.t === event?.t;
+    return start?.kind === 'start' && start.node === fault.node && start.t === event.t;
   });
 }

@@ -3,6 +3,8 @@ import { listedNodes } from './node-names.ts';
 
 type Link = readonly [from: NodeId, to: NodeId];
 
+const OPEN = 'messages pass only';
+
 /** Keeps track of the links that partitions and cuts block. */
 export class Separation {
   readonly #nodes: readonly NodeId[];
@@ -52,10 +54,13 @@ export class Separation {
       this.#nodes,
       (from, to) => isCut(from, to) && groupOf.get(from) === groupOf.get(to),
     );
-    const blocked = [...(groups.length === 1 ? [] : [groupWords(groups)]), ...within].join('; ');
-    if (within.length < 2) return blocked;
+    const clauses = [...(groups.length === 1 ? [] : [groupWords(groups)]), ...within];
+    const blocked = clauses.join('; ');
+    if (clauses.length < 2) return blocked;
     const open = openWords(this.#nodes, isCut);
-    return open.length < blocked.length ? open : blocked;
+    // Groups with cuts inside them are hard to picture, so the open links may take a few more words.
+    const spare = groups.length > 1 ? OPEN.length : 0;
+    return open.length - spare < blocked.length ? open : blocked;
   }
 
   /** Groups of nodes that can reach each other, directly or through other nodes. */
@@ -122,14 +127,14 @@ function cutWords(
   ];
 }
 
-/** Groups the senders whose links to the same nodes are cut. */
+/** Groups the senders whose chosen links lead to the same nodes. */
 function sidesOf(
   nodes: readonly NodeId[],
-  isCut: (from: NodeId, to: NodeId) => boolean,
+  isChosen: (from: NodeId, to: NodeId) => boolean,
 ): readonly { readonly from: NodeId[]; readonly to: NodeId[] }[] {
   const sides = new Map<string, { from: NodeId[]; to: NodeId[] }>();
   for (const sender of nodes) {
-    const to = nodes.filter((node) => isCut(sender, node));
+    const to = nodes.filter((node) => isChosen(sender, node));
     if (to.length > 0)
       sides.set(to.join(), { from: [...(sides.get(to.join())?.from ?? []), sender], to });
   }
@@ -138,17 +143,26 @@ function sidesOf(
 
 /** Describes the links that are not cut: `messages pass only between s1 and s2, and from s3 to s1`. */
 function openWords(nodes: readonly NodeId[], isCut: (from: NodeId, to: NodeId) => boolean): string {
-  const clauses = nodes.flatMap((from, at) => {
-    const open = nodes.filter((to) => to !== from && !isCut(from, to));
-    const both = open.filter((to) => !isCut(to, from) && nodes.indexOf(to) > at);
-    const oneWay = open.filter((to) => isCut(to, from));
-    return [
-      ...both.map((to) => `between ${from} and ${to}`),
-      ...(oneWay.length === 0 ? [] : [`from ${from} to ${listedNodes(oneWay)}`]),
-    ];
+  const partnersOf = (node: NodeId): readonly NodeId[] =>
+    nodes.filter((other) => other !== node && !isCut(node, other) && !isCut(other, node));
+  // The node in the middle of a star names all its links in one clause.
+  const hubs = nodes
+    .map((node) => ({ node, partners: partnersOf(node) }))
+    .toSorted((one, other) => other.partners.length - one.partners.length);
+  const told = new Set<NodeId>();
+  const bothWays = hubs.flatMap(({ node, partners }) => {
+    told.add(node);
+    const left = partners.filter((other) => !told.has(other));
+    const each = left.length > 1 ? 'each of ' : '';
+    return left.length === 0 ? [] : [`between ${node} and ${each}${listedNodes(left)}`];
   });
+  const oneWay = sidesOf(nodes, (from, to) => !isCut(from, to) && isCut(to, from));
+  const clauses = [
+    ...bothWays,
+    ...oneWay.map(({ from, to }) => `from ${listedNodes(from)} to ${listedNodes(to)}`),
+  ];
   const last = clauses.pop();
-  return `messages pass only ${[...clauses, clauses.length === 0 ? last : `and ${last}`].join(', ')}`;
+  return `${OPEN} ${[...clauses, clauses.length === 0 ? last : `and ${last}`].join(', ')}`;
 }
 
 function groupWords(groups: readonly (readonly NodeId[])[]): string {
