@@ -45,6 +45,21 @@ test('tests run on a program in another language, and name it in what to type ne
   expect((await typed(lab, 'simulate', '.', '--bin', bin)).stdout).toContain('answered r1: hello');
 });
 
+test('replay names a handler as the program’s language does', async () => {
+  const lab = new LoneLab();
+  lab.write(
+    'node.mjs',
+    PROGRAM.replace(
+      'protocol: 1 }',
+      "protocol: 1, language: 'python' }, request: { error: { message: 'no' } }",
+    ),
+  );
+  const bin = `'${process.execPath}' node.mjs`;
+  await typed(lab, 'test', '.', 'A1', '--bin', bin, '--jobs', '1');
+  const { stdout } = await typed(lab, 'replay', 'A1', '--bin', bin);
+  expect(stdout).toContain('It failed again: c1 failed in on_request');
+});
+
 test('a program and the reference are not tested at once, and no program is no bug of ours', async () => {
   const lab = new LoneLab();
   const both = await typed(lab, 'test', '.', '--bin', 'true', '--solution');

@@ -252,14 +252,15 @@ function say(outcome: Replay, runs: Runs, { terminal }: Pick<Context, 'terminal'
 
 function saySame(
   { events, violation, changedOrigin }: Extract<Replay, { kind: 'same' }>,
-  { recorded, now }: Runs,
+  { recorded, now, subject }: Runs,
   { terminal }: Pick<Context, 'terminal'>,
 ): void {
   const { bold, green, dim } = terminal.colours;
   const fingerprint = now?.end?.fingerprint ?? recorded.end?.fingerprint ?? '';
   const proof = changedOrigin === undefined ? `, fingerprint ${fingerprint}` : '';
   terminal.say(green(bold(`The same as recorded: ${events} events${proof}.`)));
-  if (violation !== undefined) terminal.say(`It failed again: ${violation.sentence}`);
+  if (violation !== undefined)
+    terminal.say(`It failed again: ${subject.reword?.(violation.sentence) ?? violation.sentence}`);
   if (changedOrigin === undefined) return;
   const [failure] = recorded.violations;
   if (violation === undefined && failure !== undefined)
