@@ -5,7 +5,7 @@ import { LIMIT_MS, type ProcessOptions, startProcess } from './local-process.ts'
 import { ProgramFailed } from './program-failed.ts';
 import { ProgramNodes } from './program-node.ts';
 import { programSubject } from './program-subject.ts';
-import { Program, shown } from './program.ts';
+import { type Exchange, Program, shown } from './program.ts';
 import type { Answer, Line } from './protocol.ts';
 
 /** The result of one check of a program. */
@@ -59,7 +59,7 @@ export async function checkConformance(
         });
         continue;
       }
-      const program = new Program(startProcess(built), options.contract);
+      const program = new Program(startProcess(built), options.contract, { isNumbered: true });
       try {
         replay(program, events);
       } finally {
@@ -84,7 +84,7 @@ async function record(
   const events: Recorded[] = [];
   const names = new Map<number, string>();
   let number = 1;
-  const program = new Program(startProcess(options), contract, ({ type, text, answer }) => {
+  const onAnswer = ({ type, text, answer }: Exchange): void => {
     number += 1;
     if (type !== 'event') return;
     // Replays change the order of the lines, so they must not forget nodes.
@@ -96,7 +96,8 @@ async function record(
       line,
       answer: answer as Answer<'event'>,
     });
-  });
+  };
+  const program = new Program(startProcess(options), contract, { onAnswer, isNumbered: true });
   const nodes = new ProgramNodes(program);
   const subject = programSubject({ name, codeHash: '', contract, limitMs, nodesFor: () => nodes });
   try {

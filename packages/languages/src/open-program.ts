@@ -62,7 +62,7 @@ export function openProgram(
   const processes = new Map<number, ProgramNodes>();
   let record: LifeRecord | undefined;
   const start = (onAnswer?: (exchange: Exchange) => void): Program =>
-    new Program(startProcess({ command, cwd, limitMs }), contract, onAnswer);
+    new Program(startProcess({ command, cwd, limitMs }), contract, { onAnswer });
   const processAt = (slot: number): ProgramNodes => {
     const running = processes.get(slot);
     if (running !== undefined && running.program.ended === undefined) return running;

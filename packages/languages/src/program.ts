@@ -40,12 +40,22 @@ const BATCH_BYTES = 4096;
 /** Deeper answers would overflow the stack of code that reads them. */
 const MOST_DEPTH = 500;
 
+interface ProgramOptions {
+  readonly onAnswer?: ((exchange: Exchange) => void) | undefined;
+  /**
+   * Whether a failure gives the numbers of its line and of the node's life. They depend on the earlier work of the process,
+   * so with them the second run of a test would seem to fail in another way.
+   */
+  readonly isNumbered?: boolean;
+}
+
 /** The conversation with a running program. Lines wait in a queue, and go out in batches when an answer is needed. */
 export class Program {
   readonly hello: Answer<'hello'>;
   readonly #process: ProgramProcess;
   readonly #reader: LineReader;
   readonly #onAnswer: ((exchange: Exchange) => void) | undefined;
+  readonly #isNumbered: boolean;
   readonly #queue: Exchange[] = [];
   #answered = 0;
   #ended: ProgramFailed | undefined;
@@ -54,8 +64,9 @@ export class Program {
   constructor(
     process: ProgramProcess,
     { lab, roles }: Contract,
-    onAnswer?: (exchange: Exchange) => void,
+    { onAnswer, isNumbered = false }: ProgramOptions = {},
   ) {
+    this.#isNumbered = isNumbered;
     this.#process = process;
     this.#reader = new LineReader(process.output, process.mostLineBytes);
     this.hello = this.ask('hello', {
@@ -126,7 +137,7 @@ export class Program {
     this.#answered += 1;
     const refusal = (why: string): ProgramFailed =>
       new ProgramFailed(
-        `The program answered line ${this.#answered}, ${shortened(exchange.text)}\nwith ${shortened(text)}\nwhich the protocol does not allow${why}`,
+        `The program answered ${this.#isNumbered ? `line ${this.#answered}, ` : ''}${this.#quoted(exchange.text)}\nwith ${shortened(text)}\nwhich the protocol does not allow${why}`,
       );
     const value = parsed(text);
     if (value === undefined)
@@ -151,9 +162,19 @@ export class Program {
       if (text !== undefined) return text;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      throw new ProgramFailed(`The program answered ${shortened(asked)} with ${error.message}.`);
+      throw new ProgramFailed(`The program answered ${this.#quoted(asked)} with ${error.message}.`);
     }
-    throw this.#process.whyEnded(shortened(asked));
+    throw this.#process.whyEnded(this.#quoted(asked));
+  }
+
+  #quoted(line: string): string {
+    if (this.#isNumbered) return shortened(line);
+    return shown({
+      ...(JSON.parse(line) as Line),
+      node: undefined,
+      of: undefined,
+      forget: undefined,
+    });
   }
 }
 

@@ -240,3 +240,16 @@ test('a failure of a search says that the program’s state leaves out data', ()
   expect(whyOf('node')).toBe('it broke');
   expect(whyOf('{}')).toMatch(/^it broke\. .*c1 .*`state` leaves out data/);
 });
+
+test('a wrong answer fails with the same words, however many lines came before it', async () => {
+  const subject = open(program(`${HELLO} line.request === 'last' ? 'wrong' : {}`));
+  const failureAfter = async (...requests: string[]): Promise<string> => {
+    const cluster = subject.cluster({ nodes });
+    for (const request of requests) cluster.request('c1', request);
+    return String(await cluster.runFor(1).catch(String)).replace(/"r\d"/, '');
+  };
+  const first = await failureAfter('last');
+  expect(first).toContain('does not allow');
+  await failureAfter('in an earlier cluster');
+  expect(await failureAfter('first', 'last')).toBe(first);
+});
