@@ -159,6 +159,14 @@ func (r *Random) Integer(least, most int) int {
 // Chance returns true with this probability.
 func (r *Random) Chance(probability float64) bool { return r.Fraction() < probability }
 
+// Shuffle puts the items of a slice into a random order, in place.
+func (r *Random) Shuffle(slice any) {
+	swap := reflect.Swapper(slice)
+	for last := reflect.ValueOf(slice).Len() - 1; last > 0; last-- {
+		swap(last, r.Integer(0, last))
+	}
+}
+
 // Value is the text of a JSON value. Look at its Kind, and decode it with As.
 type Value string
 

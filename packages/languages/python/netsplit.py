@@ -39,6 +39,12 @@ class _NoValue:
     """Marks a key on the disk that cannot be read. None is a value like any other."""
 
 
+def _text(value, what):
+    if not isinstance(value, str):
+        raise TypeError(f"{what} must be a string, not {value!r}")
+    return value
+
+
 class Node:
     """A node of the cluster. Its fields are its memory: a crash empties them, and `on_start` begins anew."""
 
@@ -71,7 +77,7 @@ class Node:
 
     def send(self, to, message):
         """Send a message: dicts, lists, strings, numbers, True, False and None. It may be lost, late, or come twice."""
-        self._do("send", to=to, message=message)
+        self._do("send", to=_text(to, "the receiver"), message=message)
 
     def broadcast(self, message):
         """Send a message to all peers."""
@@ -79,14 +85,14 @@ class Node:
 
     def set_timer(self, name, delay_ms):
         """Call `on_timer(name)` after a delay. A timer of the same name is replaced."""
-        self._do("timer", name=name, delayMs=delay_ms)
+        self._do("timer", name=_text(name, "the name of a timer"), delayMs=delay_ms)
 
     def cancel_timer(self, name):
-        self._do("cancel", name=name)
+        self._do("cancel", name=_text(name, "the name of a timer"))
 
     def respond(self, id, response):
         """Answer a client's request."""
-        self._do("respond", id=id, response=response)
+        self._do("respond", id=_text(id, "the id of a request"), response=response)
 
     def output(self, kind, data):
         """Tell the world that something has happened, as the lab's contract asks."""
@@ -99,11 +105,11 @@ class Node:
     def write(self, key, value):
         """Write to the disk. A crash may lose what was not synced."""
         self._disk[key] = json.loads(json.dumps(value))
-        self._do("write", key=key, value=value)
+        self._do("write", key=_text(key, "a key on the disk"), value=value)
 
     def delete(self, key):
         self._disk.pop(key, None)
-        self._do("write", key=key)
+        self._do("write", key=_text(key, "a key on the disk"))
 
     def sync(self):
         """Make all writes outlive a crash."""
@@ -470,6 +476,19 @@ def _error(error):
     }
 
 
+def _call_handler(node, name, typescript_name, *args):
+    """Calls a handler. Fails for two slips that would drop the event without a word."""
+    role, handler = type(node), getattr(node, name)
+    if hasattr(role, typescript_name) and getattr(handler, "__func__", None) is getattr(Node, name):
+        # `__init__` may do the work of `on_start`.
+        if name != "on_start" or role.__init__ is Node.__init__:
+            raise TypeError(f"{role.__name__} spells a handler as TypeScript does: rename it to {name}")
+    result = handler(*args)
+    if isinstance(result, (types.CoroutineType, types.GeneratorType)):
+        result.close()
+        raise TypeError(f"{name} must not use async or yield: to wait, set a timer and return")
+
+
 def run(roles, functions=None):
     """Host the nodes. `roles` has a class for each role of the lab; `functions` has what the lab's contract names."""
     output, nodes = _output, {}
@@ -484,8 +503,10 @@ def run(roles, functions=None):
             nodes.pop(over, None)
         if kind == "start":
             role = roles.get(line["role"])
-            if role is None:
-                return json.dumps({"error": {"message": f"run() got no class for the role {line['role']!r}"}})
+            if not isinstance(role, type):
+                name = type(role).__name__
+                cure = f": write {name}, not {name}()" if isinstance(role, Node) else ""
+                return json.dumps({"error": {"message": f"run() got no class for the role {line['role']!r}{cure}"}})
             node = role.__new__(role)
             node.id, node.peers = line["id"], tuple(line["peers"])
             node.random = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
@@ -499,13 +520,13 @@ def run(roles, functions=None):
         try:
             if kind == "start":
                 node.__init__()
-                node.on_start()
+                _call_handler(node, "on_start", "onStart")
             elif kind == "message":
-                node.on_message(line["from"], line["message"])
+                _call_handler(node, "on_message", "onMessage", line["from"], line["message"])
             elif kind == "timer":
-                node.on_timer(line["name"])
+                _call_handler(node, "on_timer", "onTimer", line["name"])
             elif kind == "request":
-                node.on_request(line["id"], line["request"])
+                _call_handler(node, "on_request", "onRequest", line["id"], line["request"])
         except Exception as thrown:
             error = _error(thrown)
         output.end_line()

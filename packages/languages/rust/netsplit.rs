@@ -222,6 +222,13 @@ impl Random {
     pub fn chance(&mut self, probability: f64) -> bool {
         self.fraction() < probability
     }
+
+    /// Puts the items into a random order, in place.
+    pub fn shuffle<T>(&mut self, items: &mut [T]) {
+        for last in (1..items.len()).rev() {
+            items.swap(last, self.integer(0, last as i64) as usize);
+        }
+    }
 }
 
 /// A JSON value. Decode it with `to`.

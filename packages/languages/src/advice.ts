@@ -13,6 +13,10 @@ const NAMES: readonly (readonly [typescript: string, Words])[] = [
     'this.random.chance',
     { python: 'self.random.random() < ', go: 'n.Random.Chance', rust: 'node.random.chance' },
   ],
+  [
+    'this.random.shuffle',
+    { python: 'self.random.shuffle', go: 'n.Random.Shuffle', rust: 'node.random.shuffle' },
+  ],
   ['this.id', { python: 'self.id', go: 'n.ID', rust: 'node.id' }],
   ['console.log', { python: 'print', go: 'n.Logf', rust: 'node.log' }],
   ['digestOf', { python: 'digest_of', go: 'netsplit.DigestOf', rust: 'netsplit::digest_of' }],

@@ -61,7 +61,7 @@ export function startProcess({ command, cwd, limitMs = LIMIT_MS }: ProcessOption
       return new ProgramFailed(
         `The program (${command}) ended instead of answering ${asked}` +
           (said === ''
-            ? '. It has to answer lines until its input ends.'
+            ? '. It has to answer lines until its input ends. With a library of Netsplit, call its function run last, and do not exit in a handler.'
             : `:\n${withErrorAdvice(said)}`),
       );
     },

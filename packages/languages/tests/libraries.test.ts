@@ -46,6 +46,15 @@ for (const language of LANGUAGE_NAMES) {
       );
     });
 
+    test('shuffles a list into each of its orders', () => {
+      program.ask('event', { ...START, node: 7 });
+      const shuffled = (message: number[]) =>
+        program.ask('event', { type: 'message', node: 7, nowMs: 0, from: 'n2', message }).effects;
+      const orders = Array.from({ length: 100 }, () => JSON.stringify(shuffled([1, 2, 3])));
+      expect(new Set(orders).size).toBe(6);
+      expect(shuffled([])).toMatchObject([{ message: [] }]);
+    });
+
     test('lists a torn key, and has no value for it', () => {
       const { effects } = program.ask('event', { ...START, damaged: ['starts'] });
       expect(effects).toContainEqual({ do: 'note', text: 'torn' });

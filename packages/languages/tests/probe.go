@@ -31,6 +31,12 @@ func (n *Probe) OnStart() {
 	n.Sync()
 }
 
+func (n *Probe) OnMessage(from string, message netsplit.Value) {
+	list := netsplit.As[[]int](message)
+	n.Random.Shuffle(list)
+	n.Send(from, list)
+}
+
 func (n *Probe) OnRequest(id string, request netsplit.Value) {
 	n.inner.Respond(id, []int{n.starts, n.Random.Integer(0, 3)})
 }

@@ -12,6 +12,10 @@ class Probe(Node):
         self.write("starts", self.starts)
         self.sync()
 
+    def on_message(self, sender, message):
+        self.random.shuffle(message)
+        self.send(sender, message)
+
     def on_request(self, id, request):
         self.respond(id, [self.starts, self.random.randint(0, 3)])
 

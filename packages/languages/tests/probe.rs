@@ -23,6 +23,12 @@ impl Handlers for Probe {
         node.sync();
     }
 
+    fn on_message(&mut self, node: &mut Node, from: &str, message: Value) {
+        let mut list = message.to::<Vec<i64>>();
+        node.random.shuffle(&mut list);
+        node.send(from, &list);
+    }
+
     fn on_request(&mut self, node: &mut Node, id: &str, _: Value) {
         let drawn = node.random.integer(0, 3);
         node.respond(id, &(self.starts, drawn));

@@ -36,6 +36,10 @@ describe.skipIf(!isInstalled('python'))('a folder in Python', () => {
     await expect(responseOf('import pip', '1')).rejects.toThrow('only the standard library');
   });
 
+  test('is told to call run if it ends without a word', async () => {
+    await expect(responseOf('sys.exit()', '1')).rejects.toThrow('call its function run');
+  });
+
   test('may ask about its standard output, and replace it', async () => {
     const top =
       'sys.stdout.isatty(); sys.stdout.reconfigure(line_buffering=True); sys.stdout = sys.stderr';

@@ -197,3 +197,51 @@ run({"node": Server})
     );
   },
 );
+
+test.skipIf(!hasPython).each([
+  [
+    'def on_timer(self, name): self.set_timer(("a", 1), 5)',
+    /timer must be a string, not \('a', 1\)/,
+  ],
+  ['def on_timer(self, name): self.cancel_timer(1)', /timer must be a string, not 1/],
+  ['def on_timer(self, name): self.send(None, 1)', /receiver must be a string, not None/],
+  ['def on_timer(self, name): self.write(1, 1)', /key on the disk must be a string/],
+  [
+    'def onTimer(self, name): pass',
+    /Odd spells a handler as TypeScript does: rename it to on_timer/,
+  ],
+  ['async def on_timer(self, name): pass', /on_timer must not use async or yield/],
+  ['def on_timer(self, name): yield', /on_timer must not use async or yield/],
+])('the library names the slip in `%s`', (method, said) => {
+  const program = `from netsplit import *\nclass Odd(Node):\n    ${method}\nrun({"node": Odd})`;
+  expect(answersOf(program, START, { ...TIMER, node: 1 })[1]).toMatchObject({
+    error: { message: expect.stringMatching(said) as unknown },
+  });
+});
+
+test.skipIf(!hasPython)('a helper may be named like a handler of TypeScript', () => {
+  const program = `
+from netsplit import Node, run
+
+class Fine(Node):
+    def __init__(self):
+        self.onStart()
+
+    def on_timer(self, name):
+        super().on_timer(name)
+
+    onStart = onTimer = onRequest = lambda self: None
+
+run({"node": Fine})
+`;
+  expect(answersOf(program, START, { ...TIMER, node: 1 })).toEqual([
+    { effects: [] },
+    { effects: [] },
+  ]);
+});
+
+test.skipIf(!hasPython)('run asks for a class if it gets an object', () => {
+  expect(answersOf('from netsplit import *\nrun({"node": Node()})', START)).toEqual([
+    { error: { message: "run() got no class for the role 'node': write Node, not Node()" } },
+  ]);
+});

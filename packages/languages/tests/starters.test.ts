@@ -156,3 +156,7 @@ test('the Replica of paxos is not taken for the reader of a replicated log', asy
   const program = readFileSync(join(await starterOf('python', 'paxos'), 'node.py'), 'utf8');
   expect(program).toContain('class MovableReplica(Node)');
 });
+
+test('advice names the shuffle of Go', () => {
+  expect(adviceIn('go', 'with this.random.shuffle.')).toBe('with n.Random.Shuffle.');
+});
