@@ -18,6 +18,30 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /began its last period at 1000 ms.*again each time/,
     ['prober.ts', "this.setTimer('period'", "if (this.now() === 0) this.setTimer('period'"],
   ],
+  ...[1, 500].map((periodMs): (typeof MISTAKES)[number] => [
+    `a period of ${periodMs} ms`,
+    'A1',
+    new RegExp(`a timer made it ping m. at ${periodMs} ms.*in milliseconds`),
+    ['prober.ts', 'return PERIOD_MS;', `return ${periodMs};`],
+  ]),
+  [
+    'an output of another kind',
+    'A2',
+    /has the kind 'failed'/,
+    ['believer.ts', "'believes', {", "'failed' as 'believes', {"],
+  ],
+  [
+    'a single round',
+    'A7',
+    /still takes it for alive\. It has not pinged m. since.*begin a new round/,
+    ['prober.ts', 'this.place = 0;', 'this.place = 0; if (this.now() > 0) this.order = [];'],
+  ],
+  [
+    'a suspicion without an end',
+    'A7',
+    /about it \(#\d+\) says 'suspect'/,
+    ['prober.ts', 'else super.onTimer(timer);', ''],
+  ],
   ...['A8', 'A9'].map((id): (typeof MISTAKES)[number] => [
     'an ack that ends all errands',
     id,

@@ -1,4 +1,11 @@
-import { explained, clusterProperty, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explained,
+  explainedTest,
+  clusterProperty,
+  labTest,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
 import { ACK_WITHIN_MS, PERIOD_MS, PROXIES } from '../given.ts';
 import { badWeather } from './bad-weather.ts';
@@ -11,6 +18,8 @@ import { E_OVER_E_MINUS_1, firstDetections, mean, meanFirstDetection } from './s
 import { ackDuring, indirectProbe } from './causes/evidence.ts';
 import { expectWholeRounds } from './rounds.ts';
 import { extraPings } from './causes/extra-pings.ts';
+import { misnamedOutput, unreportedCrash } from './causes/unreported-crash.ts';
+import { expectOneTarget } from './part-a/one-target.ts';
 import { howOften } from './how-often.ts';
 
 // Part A: the probe.
@@ -27,7 +36,11 @@ const aMemberIsProbedInEachPeriod = labTest<Swim>({
     "send a ping { kind: 'ping', number, from: this.id, updates: [] } to one peer; answer pings in onMessage.",
   run: async (subject) => {
     const cluster = group(subject, 4);
-    await cluster.runFor(periods(6) - JUST_BEFORE_MS);
+    // With a delay given in seconds, the whole run would have thousands of periods.
+    await cluster.runFor(20);
+    expectOneTarget(cluster);
+    await cluster.runFor(periods(6) - JUST_BEFORE_MS - cluster.nowMs);
+    expectOneTarget(cluster);
     for (const node of names(4)) {
       const probes = probesOf(cluster, node);
       cluster.expect(
@@ -351,7 +364,7 @@ const everyoneHasATurnInEachRound = labTest<Swim>({
       orders.size > (size * rounds) / 2,
       `the ${size} members made ${size * rounds} rounds in only ${orders.size} different orders: shuffle anew for each round, or all probe the same one at once, and nobody another`,
       probesOf(cluster, 'm1')[size - 1],
-      'Shuffle the others at the end of each round, and keep the result: this.random.shuffle returns a new list, and leaves the old one as it is.',
+      'Shuffle the others with this.random.shuffle at the end of each round. In TypeScript, keep its result: there it leaves the old list as it is.',
     );
     await expectTurnsAfterCrashes(subject);
   },
@@ -452,10 +465,10 @@ function expectNoReports(cluster: Group, because: string): void {
 
 export const partA: readonly LabTest[] = [
   aMemberIsProbedInEachPeriod,
-  aCrashIsReported,
+  explainedTest(aCrashIsReported, misnamedOutput),
   othersAreAskedToTry,
   aLateAckIsNotAnother,
   ...explained([everyoneHasATurnInEachRound], extraPings),
   firstDetectionIsSoon,
-  everyCrashIsFound,
+  explainedTest(everyCrashIsFound, unreportedCrash),
 ];
