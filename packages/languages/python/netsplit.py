@@ -130,6 +130,7 @@ class Node:
     _now_ms = 0
     _disk = None
     _not_copied = None
+    _id_and_peers = None
 
     def _do(self, what, **details):
         if self._effects is None:
@@ -398,7 +399,14 @@ def _breakpoint():
     pdb.Pdb(stdin=open("/dev/tty"), stdout=open("/dev/tty", "w")).set_trace(sys._getframe(1))
 
 
-_OWN = ("id", "peers", "random", "_effects", "_now_ms", "_disk", "_not_copied")
+_OWN = ("random", "_effects", "_now_ms", "_disk", "_not_copied", "_id_and_peers")
+
+
+def _state_of(node):
+    """The fields of a node as JSON. `id` and `peers` count only if a handler has overwritten them."""
+    fields = _fields(node)
+    hidden = (*_OWN, *(key for key, value in node._id_and_peers.items() if fields.get(key) == value))
+    return {key: _plain(value) for key, value in fields.items() if key not in hidden}
 
 
 def _plain(value, above=()):
@@ -509,6 +517,7 @@ def run(roles, functions=None):
                 return json.dumps({"error": {"message": f"run() got no class for the role {line['role']!r}{cure}"}})
             node = role.__new__(role)
             node.id, node.peers = line["id"], tuple(line["peers"])
+            node._id_and_peers = {"id": node.id, "peers": node.peers}
             node.random = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
             node._disk = {**line["disk"], **dict.fromkeys(line.get("damaged", ()), _NoValue)}
             nodes[node_number] = node
@@ -539,10 +548,7 @@ def run(roles, functions=None):
         if kind == "hello":
             return json.dumps({"protocol": PROTOCOL, "copies": True, "asksDraws": True, "language": "python"})
         if kind == "state":
-            fields = _fields(nodes[line["node"]])
-            return json.dumps(
-                {"state": {key: _plain(value) for key, value in fields.items() if key not in _OWN}}
-            )
+            return json.dumps({"state": _state_of(nodes[line["node"]])})
         if kind == "copy":
             nodes[line["node"]] = _copy_of(nodes[line["of"]])
             return "{}"

@@ -245,3 +245,19 @@ test.skipIf(!hasPython)('run asks for a class if it gets an object', () => {
     { error: { message: "run() got no class for the role 'node': write Node, not Node()" } },
   ]);
 });
+
+test.skipIf(!hasPython)('the state shows an id or peers that a handler has overwritten', () => {
+  const program = `
+from netsplit import Node, run
+
+class Client(Node):
+    def on_request(self, id, request):
+        self.id, self.peers = id, ["n2"]
+
+run({"node": Client})
+`;
+  const request = { type: 'request', node: 1, nowMs: 0, id: 'r1', request: null };
+  expect(answersOf(program, START, request, { type: 'state', node: 1 }).at(-1)).toEqual({
+    state: { id: 'r1', peers: ['n2'] },
+  });
+});
