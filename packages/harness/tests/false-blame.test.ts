@@ -148,6 +148,18 @@ test('an example says so if its second run went another way', async () => {
     cluster.expect(++runs > 1, 'c1 is wrong');
   });
   expect(report?.text).toContain('The failure did not reproduce with the same seed');
+  expect(report?.events).toEqual([]);
+});
+
+test('if two runs fail in different ways, the sentence and the events are of the same run', async () => {
+  let runs = 0;
+  const report = await reportOf({}, async (cluster) => {
+    cluster.request('c1', 'hello');
+    await cluster.runFor(++runs === 1 ? 20 : 50);
+    cluster.expect(false, `it is wrong at ${cluster.nowMs} ms`);
+  });
+  expect(report?.violation.sentence).toBe('it is wrong at 50 ms');
+  expect(report?.text).toContain('did not reproduce');
 });
 
 test('a long run shows the fields of its early events, and says that later ones lack them', async () => {
@@ -195,7 +207,8 @@ test.each([
 
 test('a long script keeps a crash in its middle', async () => {
   const report = await reportOf({}, (cluster) => {
-    for (let atMs = 0; atMs < 50; atMs++) cluster.request('s2', `word${atMs}`, { atMs });
+    for (let atMs = 0; atMs < 50; atMs++)
+      cluster.request('s2', `word${'s'.repeat(atMs % 11)}`, { atMs });
     cluster.inject({ kind: 'crash', atMs: 25, node: 's1' });
     return awaitAnswer(cluster);
   });

@@ -14,7 +14,7 @@ import { playedCase } from './played-case.ts';
 import { saveTrace, withFindings } from './record.ts';
 import { recordedStory } from './recorded-story.ts';
 import { searchedStory } from './searched-story.ts';
-import { notRepeated, runAgain } from './second-run.ts';
+import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import type { Story } from './story.ts';
 import { namesNoRule } from '../contract/recorded-violation.ts';
@@ -51,9 +51,11 @@ export async function reportFailure(
   const { counterexample, input, walk, calls } = failure;
   const { isBrief = false } = options;
   const findFlaw = isBrief ? undefined : subject.watchForFlaw?.();
-  const { recorded, violation: found } = isBrief
-    ? { violation: failure.violation }
-    : await runAgain(test, subject, failure, options);
+  const {
+    recorded,
+    violation: found,
+    lost,
+  } = isBrief ? { violation: failure.violation } : await runAgain(test, subject, failure, options);
   const flaw = await findFlaw?.();
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
@@ -92,7 +94,7 @@ export async function reportFailure(
     printed,
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
-    lost: recorded && notRepeated(recorded, failure.violation),
+    lost,
     advice: afterFlaw(flaw, adviceFor(failure, test, subject, story)),
     ...(flaw !== undefined && { hasFlaw: true }),
   };
