@@ -58,16 +58,42 @@ async function copyManyAnswers(pair: Pair, subject: Subject<PrimaryBackup>): Pro
   );
 }
 
+/** A client may have several writes under way. It misses all their answers, and can repeat them only at s2. */
+async function copyAnswersToOneClient(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pair.begin(subject, 1);
+  await done(cluster, 'c1', get('x'));
+  cluster.cutOneWay('s1', 'c1');
+  const writes = ['x', 'y', 'z'].map((key) => cluster.request('c1', append(key, 'a')));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await join(pair, cluster, 's1', 's2');
+  cluster.crash('s1');
+  cluster.heal();
+  const situation =
+    'c1 got three requests at once, and heard no answer of s1. Then s2 copied the state, and took over';
+  for (const write of writes) {
+    const result = await answerTo(cluster, write, `. ${situation}`);
+    cluster.expect(
+      result === 'a',
+      `c1 appended a once, and is told that ${write.request.key} holds '${result}'. ${situation}`,
+      write,
+      'A copy has the answer to each write that a client may still repeat. If a client has several writes under way, its last answer is not enough.',
+    );
+  }
+}
+
 const everyAnswer = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
     title: 'a copy has every answer, also if the store looks unchanged or has only one key',
     reading: pair.reading,
     guide:
-      'A copy has the last answer to each client. Two servers with equal values may still have different answers. If the state travels in pieces, the answers may need more pieces than the keys.',
+      'A copy has each answer that a client may still wait for. Two servers with equal values may still have different answers. If the state travels in pieces, the answers may need more pieces than the keys.',
     run: async (subject) => {
       await copyEqualValues(pair, subject);
       await copyManyAnswers(pair, subject);
+      await copyAnswersToOneClient(pair, subject);
     },
   });
 

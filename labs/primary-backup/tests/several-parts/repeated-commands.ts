@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
-import { PING_EVERY_MS } from '../../given.ts';
+import { type Command, PING_EVERY_MS } from '../../given.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
@@ -28,14 +28,18 @@ async function readLate(pair: Pair, subject: Subject<PrimaryBackup>): Promise<vo
   );
 }
 
-/** s2 sees a write and then a read of c1. Its state goes back to s1, where the first message of that write arrives. */
-async function writeLateAfterACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+/** s2 sees a write and then the `next` command of c1. Its state goes back to s1, where the first message of that write arrives. */
+async function writeLateAfterACopy(
+  pair: Pair,
+  subject: Subject<PrimaryBackup>,
+  next: Command,
+): Promise<void> {
   const cluster = await both(pair, subject, 1);
   await done(cluster, 'c1', get('x'));
   const [atMs, delayMs] = [cluster.nowMs, 2 * ANSWER_WITHIN_MS];
   cluster.inject({ kind: 'link', atMs, forMs: PING_EVERY_MS, from: 'c1', to: 's1', delayMs });
   await done(cluster, 'c1', append('x', 'a'), ', though its first message is late');
-  await done(cluster, 'c1', get('x'));
+  await done(cluster, 'c1', next);
   for (const [first, second] of [
     ['s1', 's2'],
     ['s2', 's1'],
@@ -51,10 +55,10 @@ async function writeLateAfterACopy(pair: Pair, subject: Subject<PrimaryBackup>):
     'c1',
     'x',
     'a',
-    `c1 appended a once, and then read. Its first message with a arrived when s1 had copied the state of s2, and was ${pair.leader} again`,
+    `c1 appended a once, and then ${next.kind === 'get' ? 'read' : 'wrote another key'}. Its first message with a arrived when s1 had copied the state of s2, and was ${pair.leader} again`,
     (result) =>
       result === 'aa'
-        ? `Each server remembers the last number of each client, not only the ${pair.leader}. A read does not let it forget that number, and a copy of the state has it.`
+        ? `Each server remembers the last number of each client, not only the ${pair.leader}. A read does not let it forget that number, and a copy of the state has it. If a server drops the answers below some number, the copy needs that number, too.`
         : undefined,
   );
 }
@@ -86,7 +90,8 @@ const lateCommand = (id: string, pair: Pair): LabTest =>
         );
       }
       await readLate(pair, subject);
-      await writeLateAfterACopy(pair, subject);
+      for (const next of [get('x'), append('y', 'b')])
+        await writeLateAfterACopy(pair, subject, next);
     },
   });
 
