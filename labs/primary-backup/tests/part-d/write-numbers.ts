@@ -107,6 +107,29 @@ const slowWrite = labTest<PrimaryBackup>({
   },
 });
 
+/** c1 may work on a write and a read at once. Both values are lost at first, so a retry may carry them in one message. */
+async function readBesideAWrite(cluster: Service): Promise<void> {
+  reachOnly(cluster, 's1', 's2');
+  await done(cluster, 'c2', put('x', 'old'));
+  reachOnly(cluster, 's2', 's3');
+  const commands = [put('x', 'new'), get('x')].map((command) => cluster.request('c1', command));
+  await cluster.runFor(ASKED_MS);
+  for (const server of ['s2', 's3']) cluster.cutOneWay('c1', server);
+  await cluster.runFor(ROUND_TRIP_MS);
+  reachOnly(cluster, 's2', 's3');
+  for (const asked of commands) await answerTo(cluster, asked, ' once it reaches s2 and s3 again');
+  reachOnly(cluster, 's1', 's3');
+  await expectValue(
+    cluster,
+    'c2',
+    'x',
+    'new',
+    'c1 wrote it to s2 and s3, and was asked to read x at the same time. Now c2 asks s1 and s3',
+    () =>
+      'A server keeps the latest value of a key, and a reader takes the latest that it hears. If one message carries several values of a key, its last one may be an old value that a reader writes back.',
+  );
+}
+
 const slowRead = labTest<PrimaryBackup>({
   id: 'D19',
   title: 'a slow reader does not undo a write',
@@ -126,6 +149,7 @@ const slowRead = labTest<PrimaryBackup>({
       await answerTo(cluster, read, ' once the network has healed');
       await expectValue(cluster, writer, 'x', 'new', `${writer} wrote it last, and c2 only read`);
     }
+    await readBesideAWrite(registers(subject));
   },
 });
 
