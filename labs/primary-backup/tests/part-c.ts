@@ -307,7 +307,7 @@ const eachPlaceHasItsCopy = labTest<PrimaryBackup>({
   title: 'a new tail copies what clients were answered, and heeds no copy for an earlier place',
   reading: { work, section: '3.2, Extending a Chain' },
   guide:
-    'Copy what clients were answered together with the store. Give every message between servers the number of its chain, and ignore those of other chains.',
+    'Copy what clients were answered together with the store. Give every message between servers the number of its chain, and ignore those of other chains. If a server keeps a copy to send it again, it makes a fresh one for each new place behind it.',
   run: async (subject) => {
     // s1 and s2 perform the write of c1, which does not get the answer. s3 knows the write only from the state that it copies.
     const cluster = await chainOf(subject, { servers: 2, idle: 1, clients: 1, invariants });

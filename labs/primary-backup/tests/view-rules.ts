@@ -156,10 +156,10 @@ export const aPromotedBackupHasTheState = eachView(
     if (earlier === undefined) return sentence;
     return {
       sentence,
-      advice: `The last copy was that of ${earlier.node} in view ${earlier.data.view}, and counts for no later view. Primary and view service both forget it when a view begins, whoever is backup then. ${REPORT_COUNTS}`,
+      advice: `The last copy was that of ${earlier.node} in view ${earlier.data.view}, and counts for no later view. Primary and view service both forget it when a view begins, whoever is backup then, and the primary ignores a late confirmation of it. ${REPORT_COUNTS}`,
     };
   },
-  'Only the primary knows when its backup has the whole state, and tells the view service with its pings. Before that, the backup cannot become primary.',
+  'Only the primary knows when its backup has the whole state, and tells the view service with its pings. Before that, the backup cannot become primary. If the state travels in pieces, the primary waits until all of them are confirmed.',
 );
 
 function isSamePair(one: View, other: View): boolean {

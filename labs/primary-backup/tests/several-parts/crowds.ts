@@ -95,7 +95,7 @@ const crowd = (id: string, store: AnyStore, pair?: Pair): LabTest =>
     title: `${MANY} writes of one client all count, and so do those of ${MANY} clients${pair ? ', once and after a copy' : ''}`,
     reading: store.reading,
     guide:
-      'Drop nothing from a queue or a list because it is long. Keep the name of a client and the number of its command apart: joined, c1 with 11 is c11 with 1.',
+      'Drop nothing from a queue or a list because it is long. If a client has several commands under way, a later one does not show that the earlier ones are answered. Keep the name of a client and the number of its command apart: joined, c1 with 11 is c11 with 1.',
     run: async (subject) => {
       const cluster = await store.begin(subject, pair ? WRITERS + 1 : MANY, MANY_EVENTS);
       const unanswered = pair && (await writeAndLeave(cluster));
