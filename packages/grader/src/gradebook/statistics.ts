@@ -116,8 +116,11 @@ function testStatistics(
   { test, points: worth }: PartWorth['tests'][number],
   found: StudentGrade['tests'],
 ): TestStatistics {
-  const count = (status: (typeof found)[number]['status']): number =>
-    found.filter((score) => score.status === status).length;
+  const statuses = found.map(({ status, verdict }) =>
+    status === 'failed' && verdict?.why === 'not-loaded' ? 'not-run' : status,
+  );
+  const count = (status: (typeof statuses)[number]): number =>
+    statuses.filter((one) => one === status).length;
   return {
     test,
     worth,

@@ -18,6 +18,7 @@ import {
 } from './page/parts.ts';
 import { pageOf } from './page/page.ts';
 import { pairsMarkup, type ShownPair } from './similar.ts';
+import { whyUnrun } from './unrun.ts';
 
 export interface ClassPageOptions {
   readonly titles?: Titles;
@@ -207,7 +208,7 @@ function studentRow(grade: StudentGrade, parts: readonly string[], columns: Colu
   const notes = [
     student.name === student.id ? '' : student.id,
     waiting > 0 ? 'not final' : '',
-    attempt?.handIn.problem === undefined ? '' : 'could not be run',
+    whyUnrun(grade) === undefined ? '' : 'could not be run',
     comments.length === 0 ? '' : 'commented',
   ].filter((text) => text !== '');
   const days = attempt?.lateness.days ?? 0;

@@ -55,7 +55,8 @@ export function distribution({ bins, scores }: Statistics): Markup {
       ${edges}
     </svg>
     <p class="quiet">
-      Points along, students up. The dashed line is the median, ${pointsText(scores.median)}; half
-      of the class lies between ${pointsText(scores.quartile1)} and ${pointsText(scores.quartile3)}.
+      Each bar counts the students in a range of points. The dashed line is the median,
+      ${pointsText(scores.median)}; half of the class lies between ${pointsText(scores.quartile1)}
+      and ${pointsText(scores.quartile3)}.
     </p>`;
 }

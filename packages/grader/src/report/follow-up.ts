@@ -44,7 +44,12 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   const better = most > grade.points ? `; another hand-in would earn ${pointsText(most)}` : '';
   if (problem !== undefined) return `${problem} (${score}${better})`;
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
-  return ofLatest === undefined ? undefined : `an earlier hand-in counts. ${ofLatest} (${score})`;
+  if (ofLatest !== undefined) return `an earlier hand-in counts. ${ofLatest} (${score})`;
+  return grade.tests.every(
+    ({ verdict }) => verdict?.status === 'failed' && verdict.why !== 'budget',
+  )
+    ? `no test passes: this may be the starter, or the wrong folder (${score}${better})`
+    : undefined;
 }
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ClassicMistakes } from '../../src/gradebook/mistakes.ts';
+import { classPage } from '../../src/report/class-page.ts';
 import { book, handIn, round, verdicts, VISIBLE } from './a-class.ts';
 
 const students = ['a', 'b', 'c', 'd'];
@@ -47,6 +48,21 @@ describe('the statistics of a class', () => {
     const one = book({ roster, handIns: [handIn('b')], verdicts: graded }).statistics;
     expect(one).toMatchObject({ students: 3, handedIn: 2, submissions: 1 });
     expect(one.tests.find(({ test }) => test.id === 'B2')?.failed).toBe(1);
+  });
+
+  it('do not blame a test for code that does not compile', () => {
+    const broken = verdicts(
+      'hash-of-b',
+      round.tests.map(({ id }) => id),
+      { why: 'not-loaded', message: 'It does not compile.' },
+    );
+    const two = book({
+      handIns: handIns.slice(0, 2),
+      verdicts: [...verdicts('hash-of-a'), ...broken],
+    });
+    expect(two.statistics.hardest).toEqual([]);
+    expect(two.statistics.tests[0]).toMatchObject({ passed: 1, notRun: 1 });
+    expect(classPage(two, {})).toContain('could not be run');
   });
 
   it('work for an empty class', () => {

@@ -11,7 +11,7 @@ import { classroomResult } from '../../src/report/classroom.ts';
 import { followUpCsv, followUps } from '../../src/report/follow-up.ts';
 import { moodleFeedback } from '../../src/report/moodle-feedback.ts';
 import { moodleCsv } from '../../src/report/moodle.ts';
-import { book, decision, handIn, verdicts, VISIBLE } from '../gradebook/a-class.ts';
+import { book, decision, handIn, round, verdicts, VISIBLE } from '../gradebook/a-class.ts';
 import { enrolledOf, importToCanvas, importToMoodle } from './importers.ts';
 
 const ada: Student = {
@@ -290,4 +290,13 @@ describe('a second hand-in', () => {
     ]);
     expect(receivedOf(all, []).map(({ why }) => why)).toEqual(['it does not count', '']);
   });
+});
+
+it('names a student whose code passes no test, as the untouched starter does', () => {
+  const none = verdicts(
+    'hash-of-ada',
+    round.tests.map(({ id }) => id),
+  );
+  const all = book({ roster: [ada], handIns: [handIn('ada')], verdicts: none });
+  expect(followUps(all)).toMatchObject([{ why: expect.stringContaining('the starter') }]);
 });
