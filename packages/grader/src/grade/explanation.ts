@@ -71,7 +71,7 @@ export function explainFailure(failure: LabFailure, test: LabTest): Explanation 
   const place = violation.kind === 'code' ? violation.place : undefined;
   return {
     why: whyOf(violation),
-    message: sentence(messageOf(violation, failure.violates ?? test.title)),
+    message: sentence(messageOf(violation, failure.violates)),
     detail: violation.sentence,
     manner: mannerOf(violation, test.kind),
     ...(place === undefined ? {} : { place }),
@@ -99,13 +99,16 @@ function whyOf(violation: Violation): Why {
 }
 
 /** Uses the test's words and places in the student's code, and no value or error text of the run. */
-function messageOf(violation: Violation, rule: string): string {
+function messageOf(violation: Violation, rule: string | undefined): string {
   switch (violation.kind) {
     case 'invariant':
       return `this rule was broken: ${violation.rule}`;
     case 'expectation':
-      return violation.isNeverMet === true
-        ? 'no run of the search reached the goal of this test'
+      if (violation.isNeverMet === true)
+        return 'no run of the search reached the goal of this test';
+      // A test checks more than its title says, so the title may be true of this code.
+      return rule === undefined
+        ? 'one of the checks of this test failed'
         : `this did not hold: ${rule}`;
     case 'stalled':
       return `this did not come about in time: ${violation.goal}`;

@@ -77,6 +77,8 @@ export async function tellStories(
   const { isHidden, onStory, most = MOST, cpuMs = CPU_MS } = options;
   let reported = 0;
   let spentMs = 0;
+  // An error in one line fails many tests. Told again, it would take the place of another mistake.
+  const toldPlaces = new Set<string>();
   for (const test of tests) {
     if (reported === most || spentMs >= cpuMs || signal?.aborted === true) return;
     if (isHidden(test)) continue;
@@ -85,6 +87,8 @@ export async function tellStories(
       .find((run) => run?.verdict.status === 'failed');
     const why = failed?.explanation?.why;
     if (failed === undefined || why === undefined || !REPORTABLE.has(why)) continue;
+    const place = failed.explanation?.place;
+    if (place !== undefined && toldPlaces.has(place)) continue;
     const { seed = failed.verdict.seed } = options;
     const { story, usedMs } = await storyOf(
       open,
@@ -95,6 +99,7 @@ export async function tellStories(
     spentMs += usedMs;
     if (story === undefined) continue;
     reported += 1;
+    if (place !== undefined) toldPlaces.add(place);
     onStory(story);
   }
 }

@@ -131,6 +131,24 @@ describe.skipIf(!canJail)('the story of a failure in the jail', () => {
     );
   });
 
+  test('is told once for an error that several tests meet', async () => {
+    const { stories, verdicts } = await graded(
+      MISTAKEN.replace('this.nextNumber += 1;', "throw new Error('no');"),
+    );
+    expect(verdicts.map(({ why }) => why)).toEqual(['threw', 'threw', 'threw']);
+    expect(stories.map(({ test }) => test)).toEqual(['B1']);
+  });
+
+  test('does not call the title of a test its broken rule', async () => {
+    const first = (await testsOf(LAB)).filter(({ id }) => id === 'A1');
+    const wrong = MISTAKEN.replace(
+      'waiting.id, reply.response',
+      "waiting.id, { kind: 'echoed', text: '?' }",
+    );
+    const { verdicts } = await graded(wrong, { most: 0 }, { tests: first });
+    expect(verdicts[0]?.message).toBe('One of the checks of this test failed.');
+  });
+
   test('respects limits on stories and traces', async () => {
     const { stories } = await graded(MISTAKEN, { most: 1, traceCharacters: 100 });
     expect(stories).toHaveLength(1);
