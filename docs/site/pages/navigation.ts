@@ -59,6 +59,7 @@ export function sidebar(labs: readonly Lab[]): DefaultTheme.SidebarMulti {
     'first-hour',
     'reading-a-failure',
     'stepping',
+    'typescript',
     'for-real',
   ]);
   const beside: Items = [

@@ -35,6 +35,8 @@ const PROBES: Readonly<Record<string, string>> = {
   'a getter': "Object.defineProperty({}, 'a', { get: () => 1, enumerable: true })",
   'a text as long as a book': "'x'.repeat(200_000)",
   localeCompare: "this.attempt(() => 'a'.localeCompare('b'))",
+  'a deep copy': '[...structuredClone(new Map([[1, request.list]]))]',
+  'a power': 'Math.pow(1.1, 30)',
   'a number by language': 'this.attempt(() => (1234.5).toLocaleString())',
   Intl: 'this.attempt(() => this.world().Intl.NumberFormat)',
   'upper case': "'ıİß'.toUpperCase()",

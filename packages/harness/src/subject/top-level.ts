@@ -54,7 +54,9 @@ function mayHideState(node: ScriptNode, text: string): boolean {
     case 'Literal':
       return node['regex'] !== undefined;
     case 'PropertyDefinition':
-      return node['static'] === true || node['computed'] === true;
+      if (node['static'] !== true) return node['computed'] === true;
+      if ((node['key'] as ScriptNode).type === 'PrivateIdentifier') return true;
+      break;
     case 'CallExpression': {
       const { start, end } = node['callee'] as ScriptNode;
       if (!HARMLESS_CALL.test(text.slice(start, end))) return true;

@@ -15,8 +15,7 @@ describe('in a class', () => {
   test.each([
     ['#count = 0;', '4:1 `#count` cannot be copied', 'write `private count`'],
     ['#bump() {}', '`#bump` cannot be copied', 'this.bump'],
-    ['get size() { return 1; }', 'the accessor `get size`', 'write a method: `size()`'],
-    ['set size(to) {}', 'the accessor `set size`', 'write a method'],
+    ['static readonly seen = new Set();', 'the static field `seen`', 'without `static`'],
     ['static total = 0;', 'the static field `total`', 'without `static`'],
     ['static { }', 'a static block', 'onStart()'],
     ['accessor size = 1;', '`accessor size`', 'a plain field'],
@@ -60,7 +59,8 @@ describe('at the top of a file', () => {
     ['class Pen {} const pen = new Pen();', 'a new Pen', 'a field cannot hold it'],
     ['const made = make(); function make() { return []; }', 'whatever a call returns', 'its type'],
     ['console.log("loaded");', 'outside every node', 'onStart()'],
-    ['enum Kind { A }', 'an enum', "type Kind = 'one'"],
+    ["enum Kind { A = require('fs') }", 'computed', 'a number or a string'],
+    ['const rows = [{ a: 1 }] as const;', 'an object that can change', 'freeze'],
     ['namespace Parts { export const a = 1; }', 'a namespace', 'a file of its own'],
     ['for (const a of [1]) a;', 'outside every node', 'onStart()'],
   ])('refuses %s', async (before, what, cure) => {
@@ -98,7 +98,7 @@ describe('ambient names', () => {
     ["require('fs')", '`require`', 'import'],
     ['performance.now()', '`performance`', 'this.now()'],
     ['Promise.resolve(1)', '`Promise`', 'nothing can be awaited'],
-    ['[1].map(structuredClone)', '`structuredClone`', 'by hand'],
+    ['[1].map(queueMicrotask)', '`queueMicrotask`', 'this.setTimer'],
     ["new Function('1')", '`Function()`', 'from a string'],
   ])('refuses %s', async (expression, what, cure) => {
     const text = await refused(`onStart() { ${expression}; }`);

@@ -32,7 +32,7 @@ describe('what differs from run to run', () => {
     ['new Date(0).getHours()', 'getUTCHours'],
     ['`${new Date(0)}`', 'toISOString()'],
     ['new (new Date(0).constructor)()', 'this.now()'],
-    ["'a'.localeCompare('b')", 'compare with < and >'],
+    ['Math.pow(2, 0.5)', 'whole number'],
     ['(1.5).toLocaleString()', 'use toString()'],
     ["'I'.toLocaleLowerCase()", 'use toLowerCase()'],
     ['new Uint8Array(1).toLocaleString()', 'use toString()'],

@@ -31,6 +31,9 @@ const countOn = (place: string) =>
 test.each([
   ['a function', countOn('helper'), 'function helper() {}'],
   ['its class', countOn('this.constructor'), ''],
+  ['an enum', countOn('Role'), 'enum Role { Leader }'],
+  ['a constant list', countOn('LIST'), 'const LIST = [1] as const;'],
+  ['a static list', countOn('Box.LIST'), 'class Box { static readonly LIST = [1] as const; }'],
   ['a method', countOn('this.onStart'), ''],
   ['the class Node', countOn('Node'), ''],
   ['its random numbers', countOn('this.random'), ''],

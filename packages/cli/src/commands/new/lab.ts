@@ -87,7 +87,14 @@ function adjusted(
   return json(manifest);
 }
 
-const IN_COURSE = { extends: '../../tsconfig.base.json', include: ['**/*.ts'] };
+/** Students' code is compiled, so it may have enums. */
+const FOR_STUDENTS = { erasableSyntaxOnly: false };
+
+const IN_COURSE = {
+  extends: '../../tsconfig.base.json',
+  compilerOptions: FOR_STUDENTS,
+  include: ['**/*.ts'],
+};
 
 /** Tells an editor where the packages are. The command finds them without this. */
 function outside(dir: string): object {
@@ -102,6 +109,7 @@ function outside(dir: string): object {
   return {
     compilerOptions: {
       ...options,
+      ...FOR_STUDENTS,
       typeRoots: [to('node_modules/@types')],
       paths: {
         '@netsplit/simulator/node': [to('simulator/src/node/index.ts')],

@@ -37,7 +37,6 @@ export const MISSING_GLOBALS: Readonly<Record<string, string>> = {
   document: OUTSIDE,
   localStorage: 'use this.disk',
   Buffer: 'use a Uint8Array',
-  structuredClone: 'copy by hand: { ...it }, [...it], new Map(it)',
   WeakRef: COLLECTOR,
   FinalizationRegistry: COLLECTOR,
   SharedArrayBuffer: THREADS,
@@ -57,7 +56,7 @@ export const MISSING_MEMBERS: Readonly<Record<string, Readonly<Record<string, st
     ...Object.fromEntries(
       (
         'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot ' +
-        'log log10 log1p log2 pow sin sinh tan tanh'
+        'log log10 log1p log2 sin sinh tan tanh'
       )
         .split(' ')
         .map((name) => [name, INEXACT]),

@@ -2,6 +2,8 @@ import { advising, replace } from './advice.ts';
 import { MISSING_GLOBALS, MISSING_MEMBERS } from './ambient.ts';
 import { guardDates } from './dates.ts';
 import { freezeEverything } from './freeze.ts';
+import { power } from './power.ts';
+import { structuredClone } from './structured-clone.ts';
 
 /** Globals that give the same result on every machine. All others are removed. */
 const GLOBALS: ReadonlySet<string> = new Set(
@@ -31,6 +33,9 @@ export function harden(stackTraceLimit: number, shared: readonly unknown[] = [])
   guardLocales();
   forgetMatches();
   limitGlobals();
+  replace(globalThis, 'structuredClone', structuredClone);
+  replace(Math, 'pow', power);
+  compareInEnglish();
   freezeEverything([globalThis, ...shared]);
 }
 
@@ -60,14 +65,26 @@ function guardLocales(): void {
   );
   for (const prototype of [...prototypes, typedArray as object]) {
     for (const name of Object.getOwnPropertyNames(prototype)) {
-      if (name === 'localeCompare') {
-        replace(prototype, name, advising(name, `${LANGUAGE}: compare with < and >`));
-      } else if (name.startsWith('toLocale')) {
+      if (name.startsWith('toLocale')) {
         const instead = name.replace('Locale', '').replace(/^to(Date|Time)String$/, 'toISOString');
         replace(prototype, name, advising(name, `${LANGUAGE}: use ${instead}()`));
       }
     }
   }
+}
+
+/** `localeCompare` ignores the language that it is given, too: an unknown one would stand for the machine's. */
+function compareInEnglish(): void {
+  const { localeCompare } = String.prototype;
+  function inEnglish(
+    this: string,
+    other: string,
+    _language?: unknown,
+    options?: Intl.CollatorOptions,
+  ): number {
+    return localeCompare.call(this, other, 'en', options);
+  }
+  replace(String.prototype, 'localeCompare', inEnglish);
 }
 
 /** Removes `RegExp.$1` and similar properties, which would show a node the last match of another. */

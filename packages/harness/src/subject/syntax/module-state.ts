@@ -67,16 +67,36 @@ function isPrimitiveType(pattern: SyntaxNode | undefined): boolean {
   return /^TS(Number|String|Boolean|BigInt|Symbol)Keyword$/.test(type?.type ?? '');
 }
 
-/** Refuses a value that could change later, or that is known only after running the code. */
-function changeable(expression: SyntaxNode, name: string): readonly Refusal[] {
+/** Whether a constant at the top of a file may have this value. */
+export function isUnchangeable(value: SyntaxNode | undefined): boolean {
+  return value !== undefined && changeable(value, '').length === 0;
+}
+
+function isAsConst(expression: SyntaxNode): boolean {
+  const type =
+    expression.type === 'TSAsExpression' ? child(expression, 'typeAnnotation') : undefined;
+  return type !== undefined && nameOf(child(type, 'typeName')) === 'const';
+}
+
+/**
+ * Refuses a value that could change later, or that is known only after running the code.
+ *
+ * @param isReadonly the value stands under `as const`. The type checker then guards a list, but lets an object pass for a writable one
+ */
+function changeable(
+  expression: SyntaxNode,
+  name: string,
+  isReadonly = isAsConst(expression),
+): readonly Refusal[] {
   const value = untyped(expression);
   const inAll = (parts: readonly (SyntaxNode | undefined)[]): readonly Refusal[] =>
     parts.flatMap((part) => (part === undefined ? [] : changeable(part, name)));
   switch (value.type) {
     case 'Literal':
-      return value['regex'] === undefined
-        ? []
-        : [mutable(value, name, 'a regular expression', false)];
+      // With these flags, a regular expression remembers its last match.
+      return /[gy]/.test((value['regex'] as { flags: string } | undefined)?.flags ?? '')
+        ? [mutable(value, name, 'a regular expression with the flag g or y', false)]
+        : [];
     case 'Identifier':
     case 'MemberExpression':
     case 'BinaryExpression':
@@ -94,7 +114,9 @@ function changeable(expression: SyntaxNode, name: string): readonly Refusal[] {
     case 'ObjectExpression':
       return [freezable(value, name, 'an object', 'Object.freeze({ … })')];
     case 'ArrayExpression':
-      return [freezable(value, name, 'a list', 'Object.freeze([ … ])')];
+      return isReadonly
+        ? children(value, 'elements').flatMap((item) => changeable(spread(item), name, true))
+        : [freezable(value, name, 'a list', 'Object.freeze([ … ])')];
     case 'NewExpression': {
       const kind = nameOf(child(value, 'callee')) ?? 'object';
       return [mutable(value, name, `a new ${kind}`, /^(Map|Set|Object|(\w+\d)?Array)$/.test(kind))];

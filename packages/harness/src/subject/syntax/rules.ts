@@ -4,6 +4,7 @@ import {
   MISSING_GLOBALS,
   MISSING_MEMBERS,
 } from '../realm/ambient.ts';
+import { isUnchangeable } from './module-state.ts';
 import { refusal, type Refusal } from './refusal.ts';
 import type { Scope } from './scope.ts';
 import { child, children, keyOf, nameOf, type SyntaxNode, untyped } from './syntax.ts';
@@ -38,13 +39,7 @@ function construct(node: SyntaxNode): readonly Refusal[] {
     case 'StaticBlock':
       return [refusal(node, 'a static block runs outside every node', 'move it into onStart()')];
     case 'TSEnumDeclaration':
-      return [
-        refusal(
-          node,
-          'an enum is more than a type: it makes code',
-          `write \`type ${nameOf(child(node, 'id')) ?? 'Kind'} = 'one' | 'other'\``,
-        ),
-      ];
+      return children(child(node, 'body') ?? node, 'members').flatMap(enumMember);
     case 'TSModuleDeclaration':
       return [refusal(node, 'a namespace', 'put it into a file of its own and import that')];
     case 'TSImportEqualsDeclaration':
@@ -57,6 +52,15 @@ function construct(node: SyntaxNode): readonly Refusal[] {
     default:
       return [];
   }
+}
+
+/** The other rules do not look into an enum, so it may hold no code. */
+function enumMember(node: SyntaxNode): readonly Refusal[] {
+  const value = child(node, 'initializer');
+  const unsigned = value?.type === 'UnaryExpression' ? child(value, 'argument') : value;
+  return unsigned === undefined || unsigned.type === 'Literal'
+    ? []
+    : [refusal(node, 'this member of an enum is computed', 'give it a number or a string')];
 }
 
 function member(node: SyntaxNode): readonly Refusal[] {
@@ -75,7 +79,8 @@ function member(node: SyntaxNode): readonly Refusal[] {
       ),
     ];
   }
-  if (isField && node['static'] === true) {
+  const isConstant = node['readonly'] === true && isUnchangeable(child(node, 'value'));
+  if (isField && node['static'] === true && !isConstant) {
     return [
       refusal(
         node,
@@ -84,9 +89,10 @@ function member(node: SyntaxNode): readonly Refusal[] {
       ),
     ];
   }
-  return accessor(node);
+  return [];
 }
 
+/** An accessor of a class stays on its prototype, like a method. That of an object would become part of a field. */
 function accessor(node: SyntaxNode): readonly Refusal[] {
   const kind = node['kind'];
   if (kind !== 'get' && kind !== 'set') return [];

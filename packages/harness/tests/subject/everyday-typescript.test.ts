@@ -1,0 +1,79 @@
+// Right code must not fail because of a common way to write it.
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Realm, realmScript, typeCheck } from '../../src/subject/index.ts';
+import { labFolder, load, newNode, outputsOf, serverWith } from './lab-folder.ts';
+
+test.each([
+  [
+    "enum Role { Leader = 'leader', None = -1, Next }",
+    '',
+    '[Role.Leader, Role.Next]',
+    ['leader', 0],
+  ],
+  ['enum Role { Follower, Leader }', 'role = Role.Leader;', 'Role[this.role]', 'Leader'],
+  ['const enum Role { Follower }', '', 'Role.Follower', 0],
+  ['', 'log = [7]; get last() { return this.log.at(-1); }', 'this.last', 7],
+  ['', 'log = [7]; set last(to: number) { this.log[0] = to; }', '(this.last = 8, this.log)', [8]],
+  ['', 'private static readonly RETRY_MS = 2 * 25;', 'Server.RETRY_MS', 50],
+  ['const RANGES = [[150, 300]] as const;', '', 'RANGES', [[150, 300]]],
+  ['const SERVER = /^s\\d+$/i;', '', "SERVER.test('s1')", true],
+  [
+    '',
+    '',
+    '[Math.pow(2, 10), Math.pow(10, -2), Math.pow(0, 0), Math.pow(-1.5, 3)]',
+    [1024, 0.01, 1, -3.375],
+  ],
+  ['', '', 'Math.min(Math.pow(2, 5000), 9)', 9],
+  ['', '', "['z', 'B', 'ä'].sort((a, b) => a.localeCompare(b, 'sv'))", ['ä', 'B', 'z']],
+  ['', '', "'s9'.localeCompare('s10', undefined, { numeric: true })", -1],
+  [
+    '',
+    'map = new Map([[1, [2]]]);',
+    '(structuredClone(this.map).get(1)!.pop(), [...this.map])',
+    [[1, [2]]],
+  ],
+])('%s %s %s', async (top, members, expression, value) => {
+  const start = `onStart(): void { this.output('value', ${expression}); }`;
+  const code = await load(serverWith(`${members} ${start}`, top));
+  expect(code.warnings).toEqual([]);
+  expect(outputsOf(code)).toEqual([value]);
+});
+
+test('an enum and a static constant still let nodes share their code', async () => {
+  const members = 'static readonly LIMIT = 3; role = Role.Leader;';
+  const code = await load(serverWith(members, 'enum Role { Leader }'));
+  const classes = async () => new Set([1, 2].map(() => newNode(code).fields['constructor'])).size;
+  expect(await code.sharing?.(classes)).toBe(1);
+});
+
+test('the options of a lab let the type check accept an enum', async () => {
+  const options = join(import.meta.dirname, '../../../../labs/raft/tsconfig.json');
+  const labDir = await labFolder({
+    'package.json': '{ "type": "module" }',
+    'tsconfig.json': JSON.stringify({ extends: options }),
+    'src/index.ts': 'export enum Role { Leader }',
+  });
+  expect(await typeCheck(labDir, 'src')).toEqual({ kind: 'checked', problems: [] });
+});
+
+test('structuredClone copies plain data as that of Node.js does', async () => {
+  const realm = new Realm(await realmScript());
+  const data = fc.anything({
+    withMap: true,
+    withSet: true,
+    withTypedArray: true,
+    withBigInt: true,
+    withSparseArray: true,
+  });
+  const isAlike = fc.property(data, (value) => {
+    const copy = realm.compile(`structuredClone(${fc.stringify(value)})`);
+    expect(structuredClone(copy)).toEqual(structuredClone(value));
+  });
+  fc.assert(isAlike, { seed: 1 });
+  expect(
+    realm.compile('{ const a = {}; a.a = a; const b = structuredClone(a); b.a === b && b !== a }'),
+  ).toBe(true);
+  expect(() => realm.compile('structuredClone([() => 1])')).toThrow('only plain data');
+});
