@@ -29,6 +29,9 @@ export function copyState<State>(state: State, name = 'state'): State {
  * A copy of a node: an object of the same class with copies of the fields. The constructor does not
  * run.
  *
+ * The copy must act as the node would. So two references to one object lead to one copy, and a
+ * constant that cannot change is not copied: code may compare it with `===`.
+ *
  * @throws {StateError} naming the field that is not plain data
  */
 export function copyInstance<Instance extends object>(instance: Instance): Instance {
@@ -42,10 +45,13 @@ export function copyInstance<Instance extends object>(instance: Instance): Insta
   try {
     depth = 0;
     isFull = true;
+    copies = new Map();
     return copyFields(instance, copy) as Instance;
   } catch (error) {
     if (error === REFUSED) encodeFields(instance as Record<string, unknown>);
     throw error === REFUSED ? new TypeError('the node changed while it was copied') : error;
+  } finally {
+    copies = undefined;
   }
 }
 
@@ -53,6 +59,8 @@ const REFUSED: unique symbol = Symbol('refused');
 let depth = 0;
 /** Whether objects are checked for symbols and hidden fields. */
 let isFull = true;
+/** While a node is copied: the finished copy of each object. */
+let copies: Map<object, object> | undefined;
 
 function copyAny(value: unknown): unknown {
   if (typeof value !== 'object') {
@@ -60,11 +68,24 @@ function copyAny(value: unknown): unknown {
     return value;
   }
   if (value === null) return null;
+  const known = copies?.get(value);
+  if (known !== undefined) return known;
   if (depth === MAX_DEPTH) throw REFUSED;
   depth += 1;
   const copy = copyObject(value);
   depth -= 1;
-  return copy;
+  if (copies === undefined) return copy;
+  const kept = isConstant(value, copy) ? value : copy;
+  copies.set(value, kept);
+  return kept;
+}
+
+/** Whether an object is frozen, and none of its parts needed a copy. Freezing does not stop a Map or a Set from changing. */
+function isConstant(value: object, copy: object): boolean {
+  if (Object.isExtensible(value) || !Object.isFrozen(value)) return false;
+  if (!Array.isArray(value) && kindOf(value) !== 'fields') return false;
+  const parts = Object.values(copy);
+  return Object.values(value).every((part, at) => Object.is(part, parts[at]));
 }
 
 function copyObject(value: object): object {
