@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Realm, realmScript, typeCheck } from '../../src/subject/index.ts';
-import { labFolder, load, newNode, outputsOf, serverWith } from './lab-folder.ts';
+import { labFolder, load, newNode, outputsOf, recordingContext, serverWith } from './lab-folder.ts';
 
 test.each([
   [
@@ -76,4 +76,16 @@ test('structuredClone copies plain data as that of Node.js does', async () => {
     realm.compile('{ const a = {}; a.a = a; const b = structuredClone(a); b.a === b && b !== a }'),
   ).toBe(true);
   expect(() => realm.compile('structuredClone([() => 1])')).toThrow('only plain data');
+});
+
+test('no method of console makes a node fail', async () => {
+  const names = Object.keys(console).filter(
+    (name) => !/^(_|Console|context|createTask)/.test(name),
+  );
+  const calls = names.map((name) => `console.${name}('${name}');`).join('');
+  const code = await load(serverWith(`onStart(): void { ${calls} console.assert(1 > 2, 'odd'); }`));
+  const context = recordingContext();
+  code.factory('server')(context).start();
+  expect(context.logs).toEqual(expect.arrayContaining(['table', 'dir', 'Assertion failed: odd']));
+  expect(context.logs.join()).not.toContain('assert');
 });

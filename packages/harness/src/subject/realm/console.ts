@@ -1,14 +1,18 @@
 import { inspect } from './inspect.ts';
 import { errorOfThisRealm } from './own-error.ts';
 
-/** The `console` of a node's code. All its methods write to the trace. */
-export interface NodeConsole {
-  readonly log: (...values: unknown[]) => void;
-  readonly info: (...values: unknown[]) => void;
-  readonly warn: (...values: unknown[]) => void;
-  readonly error: (...values: unknown[]) => void;
-  readonly debug: (...values: unknown[]) => void;
-}
+/** The `console` of a node's code, which writes to the trace. It has every method that the type check accepts. */
+export type NodeConsole = Readonly<Record<string, (...values: unknown[]) => void>>;
+
+/** All nodes share this function, so it is frozen. */
+const nothing = Object.freeze((): void => {});
+
+/** These methods need a clock, a screen or a memory of their own. */
+const SILENT = Object.fromEntries(
+  'clear countReset groupEnd profile profileEnd time timeEnd timeLog timeStamp'
+    .split(' ')
+    .map((name) => [name, nothing]),
+);
 
 export function consoleFor(log: (text: string) => void): NodeConsole {
   const print = (...values: unknown[]): void => {
@@ -21,5 +25,22 @@ export function consoleFor(log: (text: string) => void): NodeConsole {
       throw errorOfThisRealm(thrown);
     }
   };
-  return Object.freeze({ log: print, info: print, warn: print, error: print, debug: print });
+  return Object.freeze({
+    ...SILENT,
+    log: print,
+    info: print,
+    warn: print,
+    error: print,
+    debug: print,
+    trace: print,
+    dir: print,
+    dirxml: print,
+    table: print,
+    count: print,
+    group: print,
+    groupCollapsed: print,
+    assert: (condition: unknown, ...values: unknown[]) => {
+      if (!condition) print('Assertion failed:', ...values);
+    },
+  });
 }
