@@ -88,9 +88,9 @@ export const shortPromise: Explainer<ReplicatedLog> = (cluster, { kind, event })
   );
   if (size < MANY_SLOTS) return undefined;
   return {
-    sentence: `At #${previous?.event}, ${at.node} took over ${size} slots, up to slot ${at.data.slot - 1}. At #${at.event} it used the next one, which was chosen at #${chosen.event}`,
+    sentence: `At #${previous?.event}, ${at.node} took over ${size} slots, up to slot ${at.data.slot - 1}. At #${at.event} it gave another value to the next slot, which was chosen at #${chosen.event}`,
     at,
     advice:
-      'Look for a limit on the slots that a promise names, or that a new leader takes over. A slot is free only if a majority has named all its votes and chosen values, and none is in that slot.',
+      'Look for a limit on the slots that a promise names, or that a new leader takes over. A slot is free only if a majority has named all its votes and chosen values, and none is in that slot. A promise cannot name a deleted slot. If you delete slots that a replica lacks, say in each promise how far you have deleted, also after a restart.',
   };
 };

@@ -188,7 +188,7 @@ function couldKnow(
 }
 
 function unknownTo(leader: NodeId, old: string): string {
-  return `No message could have told ${leader} of ${old}. So a replica has accepted a ballot below one that it had promised or accepted, or a leader has begun without the promises of a majority for a ballot of its own.`;
+  return `No message could have told ${leader} of ${old} before its own vote. Check that no replica accepts a ballot below one that it has promised or accepted, and that a leader has the promises of a majority for a ballot of its own. In a later ballot, it proposes only the highest vote that the new promises name, and repeats no old proposal.`;
 }
 
 function valueOf({ data }: Said): string {
