@@ -19,6 +19,22 @@ const CHOSEN_WINS =
 
 const ALL_PIECES = `In this scene r1 has missed over ${MANY} slots. If a replica answers its ballot with several messages, the first half is lost and the second arrives twice. A promise in pieces counts only when you have each piece: neither the last piece nor the number of arrivals shows that.`;
 
+/** Gives each replica time for a timer that syncs its writes and then sends its replies. */
+class WithSyncs extends ByHand {
+  override roundTrip(caller: NodeId, ...callees: readonly NodeId[]): void {
+    for (const callee of callees) {
+      this.lose(callee, caller);
+      this.deliverFirst(caller, callee, Infinity);
+    }
+    for (const callee of callees) this.deliverFirst(callee, caller, Infinity);
+  }
+
+  override deliverFirst(sender: NodeId, receiver: NodeId, count: number): void {
+    super.deliverFirst(sender, receiver, count);
+    if (receiver.startsWith('r')) this.wake(receiver, BATCH_MS);
+  }
+}
+
 /** The link doubles each reply of the voter, and then loses the first half of the copies. */
 function hearSecondHalf(cluster: LogCluster, hand: ByHand, voter: NodeId): void {
   const before = cluster.eventCount;
@@ -29,12 +45,17 @@ function hearSecondHalf(cluster: LogCluster, hand: ByHand, voter: NodeId): void 
   for (const reply of replies.slice(Math.floor(replies.length / 2))) cluster.take(reply);
 }
 
-function leadAfterMissing(subject: Subject<ReplicatedLog>, further: number, advice: string): void {
+function leadAfterMissing(
+  subject: Subject<ReplicatedLog>,
+  further: number,
+  advice: string,
+  Hand = ByHand,
+): void {
   const spec = { replicas: 5, clients: 2, invariants: lawsWith(advice), isByHand: true };
   const cluster = logCluster(subject, spec);
   for (const from of ['r3', 'r5'])
     cluster.inject({ kind: 'link', atMs: 0, from, to: 'r1', duplicateProbability: 1 });
-  const hand = new ByHand(cluster);
+  const hand = new Hand(cluster);
   hand.wakeUntilSent('r1');
   hand.roundTrip('r1', 'r2', 'r4');
   hand.askThrough('c1', 'r1', append('x', 'a'));
@@ -76,6 +97,7 @@ const halfHeard = labTest<ReplicatedLog>({
     await expectAnAnswer(logCluster(subject));
     leadAfterMissing(subject, 0, CHOSEN_WINS);
     leadAfterMissing(subject, MANY, ALL_PIECES);
+    leadAfterMissing(subject, 0, CHOSEN_WINS, WithSyncs);
   },
 });
 
