@@ -117,3 +117,14 @@ test('a sample request lists the nodes that it names', async () => {
     'p2',
   );
 });
+
+test('paxos: the vote of an acceptor counts, whatever its name', async () => {
+  const laws = lawsOf((await testsOf('paxos')).filter(({ id }) => id.startsWith('C')));
+  const nodes = { a10: 'acceptor', p1: 'proposer-with-quorums' };
+  const run = new ManualRun(await editedReference('paxos', []), { nodes, seed: 1 }, { laws });
+  const quorums = { promises: [['a10']], acceptances: [['a10']] };
+  run.choose({ do: 'request', node: 'p1', request: { kind: 'propose', value: 'red', quorums } });
+  run.choose({ do: 'run', forMs: 500 });
+  expect(run.cluster.operations[0]?.answered).toBe(true);
+  expect(brokenIn(run)).toEqual([]);
+});

@@ -136,9 +136,10 @@ const oneValue = invariant<FlexibleSynod>(
 const chosenByAQuorum = invariant<FlexibleSynod>(
   'a value is chosen when all acceptors of a quorum of phase 2 have accepted it in one ballot',
   (report, cluster) => {
+    const voters = cluster.nodesOf('acceptor');
     const accepted = new Map<string, Set<NodeId>>();
     return (act) => {
-      if (act.kind === 'sent' && act.message.kind === 'Accepted' && SIX.includes(act.node)) {
+      if (act.kind === 'sent' && act.message.kind === 'Accepted' && voters.includes(act.node)) {
         const proposal = JSON.stringify([act.message.value, act.message.ballot]);
         accepted.set(proposal, (accepted.get(proposal) ?? new Set()).add(act.node));
       }
