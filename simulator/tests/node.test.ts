@@ -198,7 +198,16 @@ describe('a faulty node', () => {
 
   test.each([
     ['a function', () => 1, /this\.field holds a function/],
-    ['a class instance', new (class Ledger {})(), /this\.field holds an instance of Ledger/],
+    [
+      'a private member',
+      new (class Ledger {
+        #sum = 0;
+        add() {
+          return ++this.#sum;
+        }
+      })(),
+      /this\.field holds an instance of Ledger/,
+    ],
     ['a promise', Promise.resolve(), /this\.field holds a Promise/],
     ['a nested date', { list: [new Date(0)] }, /this\.field\.list\[0\] holds an instance of Date/],
   ])('a field that holds %s is named', (_what, value, message) => {

@@ -265,7 +265,7 @@ describe('equality, hash and diff', () => {
 });
 
 describe('data that is not plain', () => {
-  class Custom {
+  class Custom extends Error {
     x = 1;
   }
   const chain = (depth: number): unknown => {
@@ -279,7 +279,7 @@ describe('data that is not plain', () => {
   const cases: [string, unknown, RegExp][] = [
     ['a function', { f: () => 1 }, /this\.state\.f holds a function/],
     ['a symbol', [Symbol('s')], /this\.state\[0\] holds a symbol/],
-    ['a class instance', { c: new Custom() }, /this\.state\.c holds an instance of Custom/],
+    ['a subclass of Error', { c: new Custom() }, /this\.state\.c holds an instance of Error/],
     ['a Date', new Map([['d', new Date(0)]]), /get\("d"\) holds an instance of Date/],
     ['a subclass of Map', { m: new (class Cache extends Map {})() }, /holds an instance of/],
     ['a Buffer', { b: Buffer.from('x') }, /this\.state\.b holds an instance of/],

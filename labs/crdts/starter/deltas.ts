@@ -37,7 +37,7 @@ type Message = unknown;
 
 /** Part C, steps 2 to 4. */
 export class DeltaReplica extends Node<Message, SetUpdate, Done, Outputs> {
-  /** A method, because neither a field nor a constant of the file can hold an instance of a class. */
+  /** The data type of this replica. */
   type(): DeltaSet {
     return new DeltaSet();
   }

@@ -7,7 +7,7 @@ type Message = unknown;
 
 /** Part A, step 5: a node that replicates any data type. Part B uses it again. */
 export abstract class StateReplica<State, Update> extends Node<Message, Update, Done, Outputs> {
-  /** A method, because a field cannot hold an instance of a class. */
+  /** The data type of this replica. */
   abstract type(): DataType<State, Update, number | readonly string[]>;
 
   override onStart(): void {

@@ -50,16 +50,36 @@ class FrozenShell extends Worker {
   }
 }
 
+class Waiting {
+  next(): Waiting {
+    return new Ready();
+  }
+}
+
+class Ready extends Waiting {}
+
+/** The first timer changes nothing but the class of a field. */
+class Phases extends Worker {
+  phase = new Waiting();
+
+  override onTimer(): void {
+    this.isDone = this.phase instanceof Ready;
+    this.phase = this.phase.next();
+    this.setTimer('work', 1);
+  }
+}
+
 test.each<[string, NodeClass]>([
   ['one object in two fields', TwoNames],
   ['an object as a member of a Set', ObjectAsKey],
   ['a constant that is compared with ===', Constant],
   ['a frozen object whose parts change', FrozenShell],
+  ['instances that differ only in their class', Phases],
 ])('a node with %s acts in a search as in a run', (_, type) => {
   const holds = ({ nodes }: ClusterState): boolean => nodes['n1']?.fields['isDone'] === true;
   const { properties } = exploreCluster({
     nodes: [{ id: 'n1', create: (context) => hostNode(type, context) }],
-    timers: 1,
+    timers: 2,
     properties: [{ kind: 'sometimes', name: 'done', holds }],
   });
   expect(properties[0]?.verdict).toBe('holds');

@@ -1,3 +1,4 @@
+import { STATELESS } from '../state/instance.ts';
 import type { NodeContext } from './context.ts';
 import { Disk } from './disk.ts';
 import type { NodeId, RequestId, TimerName } from './names.ts';
@@ -46,14 +47,24 @@ function context(): NodeContext {
   return current;
 }
 
-const random = new Random(() => context().draw());
-const disk = new Disk(context);
+// Both act for the node whose handler runs, so a helper object may keep them in a field.
+class NodeRandom extends Random {
+  [STATELESS](): void {}
+}
+
+class NodeDisk extends Disk {
+  [STATELESS](): void {}
+}
+
+const random = new NodeRandom(() => context().draw());
+const disk = new NodeDisk(context);
 
 /**
  * A node: a deterministic event handler. Its state is its own fields.
  *
- * Fields hold plain data: primitives, arrays, objects, `Map`, `Set`, typed arrays, bigint. A handler
- * takes no virtual time. Messages that it sends arrive later, or never.
+ * Fields hold plain data: primitives, arrays, objects, `Map`, `Set`, typed arrays, bigint, and
+ * instances of your own classes. A handler takes no virtual time. Messages that it sends arrive
+ * later, or never.
  *
  * @example
  * class Echo extends Node<{ kind: 'echo'; text: string }> {

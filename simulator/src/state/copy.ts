@@ -2,13 +2,14 @@
 // realm's objects. It imports only from this folder.
 
 import { defineField, encode, encodeFields } from './encode.ts';
+import { fieldsOfInstance, STATELESS } from './instance.ts';
 import { FULL_LOOKS, hasMore, kindOf, type TypedArray } from './kind.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
 /**
  * A deep copy of plain data. An object that is referenced twice becomes two copies.
  *
- * Copies are objects of this realm, except for typed arrays. Copies of frozen objects are not frozen.
+ * Copies are objects of this realm, except for typed arrays and instances, which keep their class. Copies of frozen objects are not frozen.
  *
  * @param name the value's name in errors
  * @throws {StateError} for data that is not plain, contains itself, or is nested more than 1,000 deep
@@ -26,6 +27,19 @@ export function copyState<State>(state: State, name = 'state'): State {
 }
 
 /**
+ * Like {@link copyState}, but an instance becomes a plain object with the name of its class under
+ * `@class`, as in a trace. The copy holds no code, so it can go to another thread.
+ */
+export function copyData(state: unknown, name = 'state'): unknown {
+  keepsClasses = false;
+  try {
+    return copyState(state, name);
+  } finally {
+    keepsClasses = true;
+  }
+}
+
+/**
  * A copy of a node: an object of the same class with copies of the fields. The constructor does not
  * run.
  *
@@ -35,18 +49,11 @@ export function copyState<State>(state: State, name = 'state'): State {
  * @throws {StateError} naming the field that is not plain data
  */
 export function copyInstance<Instance extends object>(instance: Instance): Instance {
-  const copy = Object.create(Object.getPrototypeOf(instance) as object | null) as Instance;
-  const [from, to] = [instance, copy] as [Record<string, unknown>, Record<string, unknown>];
-  for (const name of Object.keys(from)) {
-    // Assigning is faster, but would call an inherited setter.
-    if (name in to) defineField(to, name, from[name]);
-    else to[name] = from[name];
-  }
   try {
     depth = 0;
     isFull = true;
     copies = new Map();
-    return copyFields(instance, copy) as Instance;
+    return copyFields(instance, shallowInstance(instance)) as Instance;
   } catch (error) {
     if (error === REFUSED) encodeFields(instance as Record<string, unknown>);
     throw error === REFUSED ? new TypeError('the node changed while it was copied') : error;
@@ -59,6 +66,7 @@ const REFUSED: unique symbol = Symbol('refused');
 let depth = 0;
 /** Whether objects are checked for symbols and hidden fields. */
 let isFull = true;
+let keepsClasses = true;
 /** While a node is copied: the finished copy of each object. */
 let copies: Map<object, object> | undefined;
 
@@ -100,6 +108,10 @@ function copyObject(value: object): object {
   // The copy would lose symbols and hidden fields.
   if (kind === undefined || hasMore(value, kind)) throw REFUSED;
   switch (kind) {
+    case 'instance':
+      if (!keepsClasses) return copyFields(value, fieldsOfInstance(value));
+      if (STATELESS in value && Object.keys(value).length === 0) return value;
+      return copyFields(value, shallowInstance(value));
     case 'array':
       return copyArray(value as unknown[]);
     case 'map': {
@@ -117,6 +129,17 @@ function copyObject(value: object): object {
     case 'bytes':
       return (value as TypedArray).slice();
   }
+}
+
+function shallowInstance(instance: object): object {
+  const copy = Object.create(Object.getPrototypeOf(instance) as object | null) as object;
+  const [from, to] = [instance, copy] as [Record<string, unknown>, Record<string, unknown>];
+  for (const name of Object.keys(from)) {
+    // Assigning is faster, but would call an inherited setter.
+    if (name in to) defineField(to, name, from[name]);
+    else to[name] = from[name];
+  }
+  return copy;
 }
 
 /** Turns a shallow copy into a deep one. */

@@ -1,4 +1,5 @@
 import { encode, encodeFields, type Encoded } from './encode.ts';
+import { fieldsOfInstance } from './instance.ts';
 import { kindOf } from './kind.ts';
 import { StateError } from './state-error.ts';
 
@@ -38,6 +39,7 @@ export function encodeAfter(value: unknown, before: Encoded | undefined): Encode
   if (Array.isArray(before)) return encode(value, '', []);
   const known = before as Fields;
   if (kind === 'fields') return fieldsAfter(value as Record<string, unknown>, known);
+  if (kind === 'instance') return fieldsAfter(fieldsOfInstance(value), known);
   if (kind === 'map' && Array.isArray(known['$map'])) {
     const entries = known['$map'] as readonly EncodedEntry[];
     const after = entriesAfter(value as Map<unknown, unknown>, entries);

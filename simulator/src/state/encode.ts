@@ -1,3 +1,4 @@
+import { CLASS_KEY, hasPrivateMembers, isNode } from './instance.ts';
 import { classOf, hasMore, kindOf } from './kind.ts';
 import { MAX_DEPTH, StateError } from './state-error.ts';
 
@@ -32,6 +33,10 @@ export function encodeState(state: unknown, name = 'state'): Encoded {
   return encode(state, name, []);
 }
 
+const MAKE_A_METHOD =
+  'make it a method of the class, or a function of the file. If you meant to call it, add the parentheses';
+const PASS_THE_NODE = 'write a method, and pass the node or the callback to it as an argument';
+
 /** Encodes a value. `path` names it in errors. */
 export function encode(value: unknown, path: string, ancestors: readonly object[]): Encoded {
   switch (typeof value) {
@@ -49,7 +54,7 @@ export function encode(value: unknown, path: string, ancestors: readonly object[
       throw new StateError(
         path,
         'holds a function',
-        'make it a method of the class, or a function of the file. If you meant to call it, add the parentheses',
+        ancestors.some((one) => kindOf(one) === 'instance') ? PASS_THE_NODE : MAKE_A_METHOD,
       );
     case 'symbol':
       throw new StateError(path, 'holds a symbol', 'use a string');
@@ -79,6 +84,11 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
   if (kind === 'fields') return encodeOwn(value as Record<string, unknown>, path, within);
   if (hasMore(value, kind)) throw refusedExtra(value, path);
   switch (kind) {
+    case 'instance':
+      return {
+        [CLASS_KEY]: value.constructor.name,
+        ...encodeOwn(value as Record<string, unknown>, path, within),
+      };
     case 'array':
       return encodeList(value as readonly unknown[], path, within);
     case 'map':
@@ -145,6 +155,7 @@ function pathTo(name: string, path: string): string {
 }
 
 function refusedInstance(value: object, path: string): StateError {
+  if (isNode(value)) return new StateError(path, 'holds a node', PASS_THE_NODE);
   const name = classOf(value);
   return name === 'Promise'
     ? new StateError(
@@ -155,7 +166,9 @@ function refusedInstance(value: object, path: string): StateError {
     : new StateError(
         path,
         `holds an instance of ${name}`,
-        'keep its data as a plain object, and make its methods functions of the file',
+        hasPrivateMembers(value)
+          ? 'its members with `#` cannot be copied. Declare them with `private`'
+          : 'keep its data in a plain object, or in a class of your own that extends no built-in class',
       );
 }
 

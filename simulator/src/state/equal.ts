@@ -1,5 +1,6 @@
 import { encode } from './encode.ts';
 import { hashState } from './hash.ts';
+import { fieldsOfInstance } from './instance.ts';
 import { classOf, hasMore, kindOf, type Kind, type TypedArray } from './kind.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
@@ -37,6 +38,8 @@ function equal(one: unknown, other: unknown, depth: number): boolean {
   switch (kind) {
     case 'fields':
       return equalFields(one as Fields, other as Fields, depth + 1);
+    case 'instance':
+      return equalFields(fieldsOfInstance(one), fieldsOfInstance(other), depth + 1);
     case 'array':
       return equalArrays(one as unknown[], other as unknown[], depth + 1);
     case 'bytes':

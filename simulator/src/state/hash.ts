@@ -1,4 +1,5 @@
 import { encode, encodeFields } from './encode.ts';
+import { fieldsOfInstance } from './instance.ts';
 import { classOf, FULL_LOOKS, hasMore, kindOf, type TypedArray } from './kind.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
@@ -132,6 +133,9 @@ function hashObject(value: object): void {
   }
   if (kind === undefined || hasMore(value, kind)) throw REFUSED;
   switch (kind) {
+    case 'instance':
+      hashOwn(fieldsOfInstance(value));
+      return;
     case 'array':
       hashSequence(value as unknown[], TAG.array);
       return;

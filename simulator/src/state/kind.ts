@@ -1,5 +1,7 @@
+import { isOpenClass } from './instance.ts';
+
 /** The kinds of objects in plain data. */
-export type Kind = 'fields' | 'array' | 'map' | 'set' | 'bytes';
+export type Kind = 'fields' | 'instance' | 'array' | 'map' | 'set' | 'bytes';
 
 /** The common interface of typed arrays. */
 export interface TypedArray {
@@ -9,7 +11,7 @@ export interface TypedArray {
 }
 
 /**
- * The kind of an object. Undefined if it is not plain data; subclasses are not.
+ * The kind of an object. Undefined if it is not plain data; a subclass of `Array`, `Map` or `Set` is not.
  *
  * The kind is recognised by the prototype's own methods. `instanceof` fails for objects of another
  * realm, and any object can set `Symbol.toStringTag`.
@@ -23,7 +25,7 @@ export function kindOf(value: object): Kind | undefined {
   if (prototype === null) return 'fields';
   if (prototype === Map.prototype) return 'map';
   if (prototype === Set.prototype) return 'set';
-  return foreignKind(value, prototype);
+  return foreignKind(value, prototype) ?? (isOpenClass(prototype) ? 'instance' : undefined);
 }
 
 /** The name of an object's class. */
@@ -66,6 +68,7 @@ export function hasMore(value: object, kind: Kind): boolean {
   const names = (kind === 'array' ? Object.values(value) : Object.keys(value)).length;
   switch (kind) {
     case 'fields':
+    case 'instance':
       return Object.getOwnPropertyNames(value).length !== names;
     case 'map':
     case 'set':

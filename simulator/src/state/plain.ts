@@ -40,7 +40,8 @@ function countObject(value: object, depth: number): number {
   const kind = kindOf(value);
   if (kind === undefined) throw REFUSED;
   const inside = depth + 1;
-  if (kind === 'fields') return 1 + countOwn(value as Record<string, unknown>, inside);
+  if (kind === 'fields' || kind === 'instance')
+    return 1 + countOwn(value as Record<string, unknown>, inside);
   if (hasMore(value, kind)) throw REFUSED;
   let parts = 1;
   switch (kind) {

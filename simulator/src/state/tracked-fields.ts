@@ -1,6 +1,7 @@
 import { compare } from './diff.ts';
 import { encode, encodeFields, type Encoded } from './encode.ts';
 import { encodeAfter, encodeFieldsAfter } from './encode-after.ts';
+import { fieldsOfInstance } from './instance.ts';
 import { kindOf } from './kind.ts';
 import type { Patch, PatchEntry, PathStep } from './patch.ts';
 import { StateError } from './state-error.ts';
@@ -77,6 +78,8 @@ export class TrackedFields {
         return Array.isArray(old) && this.#updateArray(value as unknown[], old as Encoded[]);
       case 'fields':
         return !Array.isArray(old) && this.#updateFields(value as Fields, old as Fields);
+      case 'instance':
+        return !Array.isArray(old) && this.#updateFields(fieldsOfInstance(value), old as Fields);
       case 'map':
         return this.#updateMap(value as Map<unknown, unknown>, (old as Fields)['$map']);
       default:

@@ -1,7 +1,7 @@
 // The state of one node in a search, and how a handler or a crash changes it.
 
 import {
-  copyState,
+  copyData,
   type EffectRecord,
   type HostedNode,
   type NodeId,
@@ -67,7 +67,7 @@ export function applied(before: NodeState, run: Run, effects: readonly EffectRec
     fields: Object.fromEntries(
       Object.entries(run.hosted?.fields ?? {}).map(([name, value]) => [
         name,
-        copyState(value, name),
+        copyData(value, name),
       ]),
     ),
     // A node cannot see in which order it set its timers.

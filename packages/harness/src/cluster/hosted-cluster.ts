@@ -22,6 +22,7 @@ import { ActLog } from './act-log.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
 import { Causality } from './causality.ts';
+import { inspected } from './inspected.ts';
 import type { ClusterPlace } from './cluster-place.ts';
 import type { Cluster, ClusterSpec, Evidence, Invariant } from './cluster.ts';
 import { actDescribedBy } from './evidence.ts';
@@ -305,7 +306,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   inspect(node: NodeId): Readonly<Record<string, unknown>> | undefined {
-    return this.#simulation.fields(node);
+    const fields = this.#simulation.fields(node);
+    return fields && inspected(fields);
   }
 
   expect(condition: boolean, violated: string, at?: Evidence<P>, advice?: string): void {

@@ -1,5 +1,5 @@
 import { type Envelope, InternedValues } from '@netsplit/explorer';
-import { copyState, type NodeId } from '@netsplit/simulator';
+import { copyData, type NodeId } from '@netsplit/simulator';
 import { type Effort, sizeOf } from './effort.ts';
 import { EntryCounters } from './entry-counters.ts';
 import { type Handled, type NodeEvent, type NodesOnLog, RunningNode } from './running-node.ts';
@@ -149,7 +149,7 @@ export class NodeStates {
 
   #stateOf(node: RunningNode): NodeState {
     const fields = Object.fromEntries(
-      Object.entries(node.fields).map(([name, value]) => [name, copyState(value, name)]),
+      Object.entries(node.fields).map(([name, value]) => [name, copyData(value, name)]),
     );
     const compared = this.#compared(node, fields);
     const key = this.#values.part([node.id, compared, node.belongings], `the state of ${node.id}`);

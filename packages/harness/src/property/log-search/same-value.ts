@@ -1,3 +1,5 @@
+import { copyData } from '@netsplit/simulator';
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
@@ -11,6 +13,11 @@ export function isSameValue(copy: unknown, live: unknown): boolean {
   if (!isObject(copy) || !isObject(live)) return false;
   if (Array.isArray(copy)) return Array.isArray(live) && isSameList(copy, live);
   if (copy instanceof Map || copy instanceof Set) return isSameCollection(copy, live);
+  // An instance shows its class only in a copy.
+  if ('@class' in copy && !('@class' in live)) {
+    const data = copyData(live) as Fields;
+    return '@class' in data && isSameValue(copy, data);
+  }
   if (Symbol.iterator in live) return false;
   const names = Object.keys(live);
   let at = 0;

@@ -119,7 +119,14 @@ function changeable(
         : [freezable(value, name, 'a list', 'Object.freeze([ … ])')];
     case 'NewExpression': {
       const kind = nameOf(child(value, 'callee')) ?? 'object';
-      return [mutable(value, name, `a new ${kind}`, /^(Map|Set|Object|(\w+\d)?Array)$/.test(kind))];
+      return [
+        mutable(
+          value,
+          name,
+          `a new ${kind}`,
+          !/^(Date|RegExp|Weak(Map|Set)|\w*Error|ArrayBuffer|DataView|Proxy)$/.test(kind),
+        ),
+      ];
     }
     case 'CallExpression':
       return (

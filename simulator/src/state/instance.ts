@@ -1,0 +1,52 @@
+// An instance of a class counts as data if its own fields are its whole state.
+
+/** The key under which traces, hashes and searches find the name of an instance's class. */
+export const CLASS_KEY = '@class';
+
+/** Marks a class without state, such as that of `this.disk`. A copy of a node keeps the same object. */
+export const STATELESS: unique symbol = Symbol.for('netsplit.stateless');
+
+const verdicts = new WeakMap<object, boolean>();
+
+/**
+ * Whether instances with this prototype keep all their state in their own fields. A built-in class such
+ * as `Date` hides its state, and so does a class with `#` members. Their subclasses do, too.
+ */
+export function isOpenClass(prototype: object): boolean {
+  if (STATELESS in prototype) return true;
+  let isOpen = verdicts.get(prototype);
+  if (isOpen === undefined) {
+    isOpen =
+      !isNode(prototype) &&
+      sourcesOf(prototype).every((text) => /^class\b/.test(text) && !PRIVATE.test(text));
+    verdicts.set(prototype, isOpen);
+  }
+  return isOpen;
+}
+
+/** A node in a field is mostly the owner of that field, which makes a cycle. */
+export function isNode(value: object): boolean {
+  return 'onMessage' in value && 'setTimer' in value && 'peers' in value && 'disk' in value;
+}
+
+export function hasPrivateMembers(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  return prototype !== null && sourcesOf(prototype).some((text) => PRIVATE.test(text));
+}
+
+/** The own fields of an instance, with the name of its class: two classes may have the same fields. */
+export function fieldsOfInstance(instance: object): Record<string, unknown> {
+  return { [CLASS_KEY]: instance.constructor.name, ...instance };
+}
+
+/** Only the source of a class shows its private members. */
+const PRIVATE = /\.#[\p{ID_Start}_$]/u;
+
+/** The source of a prototype's class, and of each base class below `Object`. */
+function sourcesOf(prototype: object): string[] {
+  const type: unknown = Object.getOwnPropertyDescriptor(prototype, 'constructor')?.value;
+  const source = typeof type === 'function' ? Function.prototype.toString.call(type) : '';
+  const base = Object.getPrototypeOf(prototype) as object | null;
+  const isLast = base === null || Object.hasOwn(base, 'isPrototypeOf');
+  return isLast ? [source] : [source, ...sourcesOf(base)];
+}

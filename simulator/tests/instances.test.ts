@@ -1,0 +1,94 @@
+// A field may hold an instance of a class whose fields are its whole state.
+import { expect, test } from 'vitest';
+import {
+  copyData,
+  copyState,
+  diff,
+  encodeFields,
+  encodeState,
+  equalStates,
+  hashState,
+  Node,
+} from '../src/index.ts';
+import { TrackedFields } from '../src/state/tracked-fields.ts';
+
+class Log {
+  entries: unknown[] = [];
+
+  get size(): number {
+    return this.entries.length;
+  }
+
+  add(entry: unknown): this {
+    this.entries.push(entry);
+    return this;
+  }
+}
+
+class Journal extends Log {}
+
+test('a copy has the methods of its class, and its own data', () => {
+  const log = new Journal().add(new Log());
+  const copy = copyState(log).add('b');
+  expect([log.size, copy.size]).toEqual([1, 2]);
+  expect(copy.entries[0]).toBeInstanceOf(Log);
+  expect(copy.entries[0]).not.toBe(log.entries[0]);
+});
+
+test('a trace and a copy of the data name the class', () => {
+  const data = { '@class': 'Journal', entries: [{ '@class': 'Log', entries: [] }] };
+  expect(copyData(new Journal().add(new Log()))).toStrictEqual(data);
+  expect(encodeState(new Journal().add(new Log()))).toStrictEqual(data);
+});
+
+test('equal instances have the same class and the same fields', () => {
+  expect(equalStates(new Log(), new Log())).toBe(true);
+  expect(hashState(new Log())).toEqual(hashState(new Log()));
+  for (const other of [new Journal(), new Log().add(1), { entries: [] }]) {
+    expect(equalStates(new Log(), other)).toBe(false);
+    expect(hashState(new Log())).not.toEqual(hashState(other));
+  }
+});
+
+test('a recording follows a field from one class to another', () => {
+  const tracked = new TrackedFields({});
+  let before = {};
+  for (const log of [
+    new Log(),
+    new Log().add(1),
+    new Journal().add(1),
+    { entries: [] },
+    new Log(),
+    new Map(),
+    new Log(),
+  ]) {
+    const now = encodeFields({ log });
+    expect(tracked.update({ log })).toEqual(diff(before, now));
+    expect(tracked.encoded).toEqual(now);
+    before = now;
+  }
+});
+
+class Secret {
+  #count = 0;
+
+  next(): number {
+    return ++this.#count;
+  }
+}
+
+class Server extends Node<never> {}
+
+test.each([
+  [
+    'a private member of a base class',
+    new (class Heir extends Secret {})(),
+    'Declare them with `private`',
+  ],
+  ['a subclass of Set', new (class Names extends Set {})(), 'extends no built-in class'],
+  ['an object with inherited fields', Object.create({ count: 0 }), 'holds an instance'],
+  ['a node', new Log().add(new Server()), 'entries[0] holds a node'],
+  ['a callback', new Log().add(() => 1), 'as an argument'],
+])('a copy refuses %s', (_, value, words) => {
+  expect(() => copyState(value)).toThrow(words);
+});
