@@ -137,18 +137,21 @@ async function bundleRealm(): Promise<string> {
     footer: { js: 'return bundle; })' },
     // Through the simulator's index.ts, esbuild would read the whole simulator, though one module is used:
     // 70 ms at every start, against 5.
-    alias: { '@netsplit/simulator': valueModule() },
+    alias: {
+      '@netsplit/simulator': simulatorFile('value/codec'),
+      '@netsplit/simulator/node': simulatorFile('random/logarithm'),
+    },
   });
   return outputFiles[0]?.text ?? '';
 }
 
 /** Whether a file is one of the simulator, by its name in a bundle. */
 export function isOfSimulator(file: string, { filename }: Bundle): boolean {
-  const sources = resolve(dirname(valueModule()), '..');
+  const sources = resolve(dirname(simulatorFile('value/codec')), '..');
   return resolve(dirname(fileURLToPath(filename)), file).startsWith(sources + sep);
 }
 
-function valueModule(): string {
+function simulatorFile(name: string): string {
   const host = require.resolve('@netsplit/simulator/host');
-  return resolve(dirname(host), `../value/codec${extname(host)}`);
+  return resolve(dirname(host), `../${name}${extname(host)}`);
 }

@@ -86,7 +86,8 @@ describe('ambient names', () => {
   test.each([
     ['Math.random()', '`Math.random`', 'this.random.float()'],
     ["Math['random']()", '`Math.random`', 'this.random'],
-    ['Math.log(2)', '`Math.log`', 'naturalLogarithm'],
+    ['Math.exp(2)', '`Math.exp`', 'last digit'],
+    ['new TextEncoder()', '`TextEncoder`', 'charCodeAt'],
     ['Math.exp(2)', '`Math.exp`', 'whole numbers'],
     ['Date.now()', '`Date.now`', 'this.now()'],
     ['new Date()', 'the present moment', 'this.now()'],

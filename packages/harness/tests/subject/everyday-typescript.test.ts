@@ -89,3 +89,26 @@ test('no method of console makes a node fail', async () => {
   expect(context.logs).toEqual(expect.arrayContaining(['table', 'dir', 'Assertion failed: odd']));
   expect(context.logs.join()).not.toContain('assert');
 });
+
+test.each(['log', 'log2', 'log10'] as const)(
+  'Math.%s rounds to the same whole numbers as that of Node.js',
+  async (name) => {
+    const realm = new Realm(await realmScript());
+    const own = realm.compile(`Math.${name}`) as (x: number) => number;
+    const powers = Array.from({ length: 40 }, (_, at) => [2 ** at, 10 ** (at % 13)]).flat();
+    for (const x of [
+      -1,
+      0.5,
+      0.001,
+      Infinity,
+      ...powers.flatMap((one) => [one - 1, one, one + 1]),
+    ]) {
+      const [got, wanted] = [own(x), Math[name](x)];
+      expect([Math.floor(got), Math.ceil(got)], String(x)).toEqual([
+        Math.floor(wanted),
+        Math.ceil(wanted),
+      ]);
+      if (Number.isFinite(wanted)) expect(got).toBeCloseTo(wanted, 12);
+    }
+  },
+);

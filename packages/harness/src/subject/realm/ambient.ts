@@ -12,6 +12,8 @@ const THREADS = 'a node runs alone: nodes share nothing, they send messages';
 const COLLECTOR =
   'when garbage is collected differs from run to run: keep a Map and delete from it';
 const LATER = 'a callback that runs later runs outside every handler: use this.setTimer(name, 0)';
+const TEXT =
+  'messages and the disk take any string: use length and charCodeAt(at) for its size and codes';
 const COMPILED = 'code cannot be made from a string here: write it as a function';
 
 /** Globals that are missing, each with what to say when it is used. */
@@ -37,6 +39,10 @@ export const MISSING_GLOBALS: Readonly<Record<string, string>> = {
   document: OUTSIDE,
   localStorage: 'use this.disk',
   Buffer: 'use a Uint8Array',
+  TextEncoder: TEXT,
+  TextDecoder: TEXT,
+  btoa: TEXT,
+  atob: TEXT,
   WeakRef: COLLECTOR,
   FinalizationRegistry: COLLECTOR,
   SharedArrayBuffer: THREADS,
@@ -54,14 +60,10 @@ export const MISSING_MEMBERS: Readonly<Record<string, Readonly<Record<string, st
   Math: {
     random: `${DRAW}.float(), this.random.integer(min, max) or this.random.pick(list)`,
     ...Object.fromEntries(
-      (
-        'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot ' +
-        'log log10 log1p log2 sin sinh tan tanh'
-      )
+      'acos acosh asin asinh atan atan2 atanh cbrt cos cosh exp expm1 hypot log1p sin sinh tan tanh'
         .split(' ')
         .map((name) => [name, INEXACT]),
     ),
-    log: "engines differ in its last digit: import { naturalLogarithm } from '@netsplit/simulator/node'",
   },
   Date: { now: CLOCK },
 };

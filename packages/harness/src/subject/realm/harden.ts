@@ -2,6 +2,7 @@ import { advising, replace } from './advice.ts';
 import { MISSING_GLOBALS, MISSING_MEMBERS } from './ambient.ts';
 import { guardDates } from './dates.ts';
 import { freezeEverything } from './freeze.ts';
+import { LOGARITHMS } from './logarithms.ts';
 import { power } from './power.ts';
 import { structuredClone } from './structured-clone.ts';
 
@@ -35,6 +36,7 @@ export function harden(stackTraceLimit: number, shared: readonly unknown[] = [])
   limitGlobals();
   replace(globalThis, 'structuredClone', structuredClone);
   replace(Math, 'pow', power);
+  for (const [name, logarithm] of Object.entries(LOGARITHMS)) replace(Math, name, logarithm);
   compareInEnglish();
   freezeEverything([globalThis, ...shared]);
 }

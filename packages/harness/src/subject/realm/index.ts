@@ -1,5 +1,5 @@
 // Evaluated in the realm of the nodes before their code, by context.ts.
-// It may import only this folder and the simulator's value codec.
+// It may import only this folder, and the simulator's value codec and logarithm.
 
 export { createValueCodec } from '@netsplit/simulator';
 export { consoleFor } from './console.ts';
