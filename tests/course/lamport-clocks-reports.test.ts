@@ -122,7 +122,7 @@ test.each([
 test('the fields of the given links leave room for those of the student', async () => {
   const text = await reportOf('C1', 'contender', "this.setTimer('leave', user.forMs);", '');
   expect(text).toContain(
-    'from p1: time 0 → 3, queue 0 → 1 items, heard[p1] = 1, 1 more; sent data',
+    'as r1: time 0 → 1, queue 0 → 1 items, users 0 → 1 items, 3 more; sent data',
   );
 });
 

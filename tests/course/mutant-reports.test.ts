@@ -225,7 +225,7 @@ describe('a report says what the test really did', () => {
 
   it('with one clause for nodes that are all cut from each other', async () => {
     const text = (await resultOf('raft', 'acknowledges-its-whole-log', 'B11'))?.failure?.text;
-    expect(text).toContain('; all links between s1, s2, s4 and s5 are cut\n');
+    expect(text).toContain('messages pass only between s7 and each of s1, s2, s4 and s5');
   });
 
   it('with the set-up of a long script', async () => {

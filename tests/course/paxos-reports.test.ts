@@ -92,7 +92,7 @@ test.each([
     'this.promised = ballot;',
     '',
     /r5 accepted get x at/,
-    /below one that it had promised/,
+    /below one that it has promised/,
   ],
   [
     'B3',

@@ -22,7 +22,7 @@ async function saidBy(source: string): Promise<string> {
 describe('what differs from run to run', () => {
   test.each([
     ['const { random } = Math; random()', '`Math.random`: it differs from run to run'],
-    ['const m = Math; m.log(2)', 'engines differ in its last digit'],
+    ['const m = Math; m.exp(2)', 'engines differ in its last digit'],
     ['Math.hypot(3, 4)', 'engines differ'],
     ["const d = Date; d['no' + 'w']()", 'this.now()'],
     ['const D = Date; new D()', 'this.now()'],
