@@ -1,7 +1,10 @@
 // A field may hold an instance of a class whose fields are its whole state.
 import { expect, test } from 'vitest';
 import {
-  copyData,
+  dataOfFields,
+  hashFields,
+  Simulation,
+  hostNode,
   copyState,
   diff,
   encodeFields,
@@ -37,7 +40,7 @@ test('a copy has the methods of its class, and its own data', () => {
 
 test('a trace and a copy of the data name the class', () => {
   const data = { '@class': 'Journal', entries: [{ '@class': 'Log', entries: [] }] };
-  expect(copyData(new Journal().add(new Log()))).toStrictEqual(data);
+  expect(dataOfFields({ log: new Journal().add(new Log()) })['log']).toStrictEqual(data);
   expect(encodeState(new Journal().add(new Log()))).toStrictEqual(data);
 });
 
@@ -77,8 +80,6 @@ class Secret {
   }
 }
 
-class Server extends Node<never> {}
-
 test.each([
   [
     'a private member of a base class',
@@ -87,8 +88,55 @@ test.each([
   ],
   ['a subclass of Set', new (class Names extends Set {})(), 'extends no built-in class'],
   ['an object with inherited fields', Object.create({ count: 0 }), 'holds an instance'],
-  ['a node', new Log().add(new Server()), 'entries[0] holds a node'],
-  ['a callback', new Log().add(() => 1), 'as an argument'],
+  ['a callback', new Log().add(() => 1), 'may keep the node'],
 ])('a copy refuses %s', (_, value, words) => {
   expect(() => copyState(value)).toThrow(words);
+});
+
+class Ticker {
+  node: Server;
+
+  constructor(node: Server) {
+    this.node = node;
+  }
+
+  tick(): void {
+    this.node.ticks += 1;
+    this.node.setTimer('tick', 10);
+  }
+}
+
+class Server extends Node<never> {
+  ticks = 0;
+  ticker = new Ticker(this);
+
+  override onStart(): void {
+    this.ticker.tick();
+  }
+
+  override onTimer(): void {
+    this.ticker.tick();
+  }
+}
+
+test('a helper that keeps its node acts for the copy after a fork', () => {
+  const original = new Simulation({
+    seed: 1,
+    nodes: [{ id: 'n1', create: (context) => hostNode(Server, context) }],
+  });
+  original.runFor(15);
+  const fork = original.fork();
+  fork.runFor(20);
+  const [before = {}, after = {}] = [original.fields('n1'), fork.fields('n1')];
+  const ticker = { '@class': 'Ticker', node: { '@class': 'this' } };
+  expect(encodeFields(before)).toEqual({ ticks: 2, ticker });
+  expect(dataOfFields(after)).toEqual({ ticks: 4, ticker });
+  expect(new TrackedFields(before).update(after)).toEqual([[['ticks'], 4]]);
+  expect(hashFields(before)).not.toEqual(hashFields(after));
+});
+
+test('any other cycle is refused', () => {
+  expect(() => encodeFields({ inner: new Server() })).toThrow(
+    'this.inner.ticker.node contains itself',
+  );
 });

@@ -9,11 +9,11 @@ const WITH_A_CLASS: readonly Edit[] = [
     'export class Acceptor extends Node<SynodMessage> {\n  memory: Memory = { promised: 0, accepted: null };',
     `class Saved {
       memory: Memory = { promised: 0, accepted: null };
-      constructor(private disk: Acceptor['disk']) {}
-      keep(memory: Memory) { this.memory = memory; save(this.disk, 'acceptor', this.memory); }
+      constructor(private node: Acceptor, private disk = node.disk) {}
+      keep(memory: Memory) { this.memory = memory; save(this.disk, 'acceptor', this.node.memory); }
     }
     export class Acceptor extends Node<SynodMessage> {
-      saved = new Saved(this.disk);
+      saved = new Saved(this);
       get memory() { return this.saved.memory; }
       set memory(memory) { this.saved.memory = memory; }`,
   ],
@@ -26,7 +26,7 @@ const ONE_OF_EACH_KIND = [
 ];
 const SEARCHES = partA.flatMap(({ id, exploration }) => (exploration ? id : []));
 
-test('an acceptor passes whose helper object keeps its votes and its disk', async () => {
+test('an acceptor passes whose helper object keeps its votes, its disk and the node', async () => {
   expect(ONE_OF_EACH_KIND).toHaveLength(3);
   expect(
     sentencesOf(await failuresWith('paxos', WITH_A_CLASS, ONE_OF_EACH_KIND.join(' '))),

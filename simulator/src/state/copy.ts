@@ -4,6 +4,7 @@
 import { defineField, encode, encodeFields } from './encode.ts';
 import { fieldsOfInstance, STATELESS } from './instance.ts';
 import { FULL_LOOKS, hasMore, kindOf, type TypedArray } from './kind.ts';
+import { setOwner } from './owner.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
 /**
@@ -27,15 +28,21 @@ export function copyState<State>(state: State, name = 'state'): State {
 }
 
 /**
- * Like {@link copyState}, but an instance becomes a plain object with the name of its class under
- * `@class`, as in a trace. The copy holds no code, so it can go to another thread.
+ * A copy of a node's own fields that holds no code, so that it can go to another thread. An instance
+ * becomes a plain object with the name of its class under `@class`, as in a trace.
+ *
+ * @throws {StateError} naming the field that is not plain data
  */
-export function copyData(state: unknown, name = 'state'): unknown {
+export function dataOfFields(fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
   keepsClasses = false;
+  setOwner(fields);
   try {
-    return copyState(state, name);
+    return Object.fromEntries(
+      Object.entries(fields).map(([name, value]) => [name, copyState(value, name)]),
+    );
   } finally {
     keepsClasses = true;
+    setOwner(undefined);
   }
 }
 
@@ -52,8 +59,9 @@ export function copyInstance<Instance extends object>(instance: Instance): Insta
   try {
     depth = 0;
     isFull = true;
-    copies = new Map();
-    return copyFields(instance, shallowInstance(instance)) as Instance;
+    const copy = shallowInstance(instance);
+    copies = new Map<object, object>().set(instance, copy);
+    return copyFields(instance, copy) as Instance;
   } catch (error) {
     if (error === REFUSED) encodeFields(instance as Record<string, unknown>);
     throw error === REFUSED ? new TypeError('the node changed while it was copied') : error;

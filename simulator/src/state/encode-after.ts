@@ -1,6 +1,7 @@
 import { encode, encodeFields, type Encoded } from './encode.ts';
 import { fieldsOfInstance } from './instance.ts';
 import { kindOf } from './kind.ts';
+import { setOwner } from './owner.ts';
 import { StateError } from './state-error.ts';
 
 type Fields = Readonly<Record<string, Encoded>>;
@@ -18,11 +19,14 @@ export function encodeFieldsAfter(
 ): Fields {
   if (before === undefined) return encodeFields(fields);
   try {
+    setOwner(fields);
     return fieldsAfter(fields, before) as Fields;
   } catch (error) {
     // This pass keeps no paths. `encodeFields` finds the path and throws.
     if (error instanceof StateError) encodeFields(fields);
     throw error;
+  } finally {
+    setOwner(undefined);
   }
 }
 

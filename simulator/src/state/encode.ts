@@ -1,5 +1,6 @@
-import { CLASS_KEY, hasPrivateMembers, isNode } from './instance.ts';
+import { CLASS_KEY, fieldsOfInstance, hasPrivateMembers } from './instance.ts';
 import { classOf, hasMore, kindOf } from './kind.ts';
+import { isOwner, setOwner } from './owner.ts';
 import { MAX_DEPTH, StateError } from './state-error.ts';
 
 /** Plain data as JSON. A value without a JSON form is an object with one key that starts with `$`. */
@@ -20,7 +21,12 @@ export type Encoded =
  * @throws {StateError} naming the field that is not plain data
  */
 export function encodeFields(fields: Readonly<Record<string, unknown>>): Record<string, Encoded> {
-  return encodeOwn(fields, '', []);
+  try {
+    setOwner(fields);
+    return encodeOwn(fields, '', []);
+  } finally {
+    setOwner(undefined);
+  }
 }
 
 /**
@@ -35,7 +41,8 @@ export function encodeState(state: unknown, name = 'state'): Encoded {
 
 const MAKE_A_METHOD =
   'make it a method of the class, or a function of the file. If you meant to call it, add the parentheses';
-const PASS_THE_NODE = 'write a method, and pass the node or the callback to it as an argument';
+const KEEP_THE_NODE =
+  'write a method. In place of a callback, an object may keep the node, and call its methods';
 
 /** Encodes a value. `path` names it in errors. */
 export function encode(value: unknown, path: string, ancestors: readonly object[]): Encoded {
@@ -54,7 +61,7 @@ export function encode(value: unknown, path: string, ancestors: readonly object[
       throw new StateError(
         path,
         'holds a function',
-        ancestors.some((one) => kindOf(one) === 'instance') ? PASS_THE_NODE : MAKE_A_METHOD,
+        ancestors.some((one) => kindOf(one) === 'instance') ? KEEP_THE_NODE : MAKE_A_METHOD,
       );
     case 'symbol':
       throw new StateError(path, 'holds a symbol', 'use a string');
@@ -85,6 +92,7 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
   if (hasMore(value, kind)) throw refusedExtra(value, path);
   switch (kind) {
     case 'instance':
+      if (isOwner(value)) return fieldsOfInstance(value) as Encoded;
       return {
         [CLASS_KEY]: value.constructor.name,
         ...encodeOwn(value as Record<string, unknown>, path, within),
@@ -155,7 +163,6 @@ function pathTo(name: string, path: string): string {
 }
 
 function refusedInstance(value: object, path: string): StateError {
-  if (isNode(value)) return new StateError(path, 'holds a node', PASS_THE_NODE);
   const name = classOf(value);
   return name === 'Promise'
     ? new StateError(

@@ -1,6 +1,7 @@
 import { encode, encodeFields } from './encode.ts';
 import { fieldsOfInstance } from './instance.ts';
 import { classOf, FULL_LOOKS, hasMore, kindOf, type TypedArray } from './kind.ts';
+import { setOwner } from './owner.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
 /** A hash of 64 bits, as two integers of 32 bits. */
@@ -35,6 +36,7 @@ export function hashState(state: unknown, name = 'state'): StateHash {
  */
 export function hashFields(fields: Readonly<Record<string, unknown>>): StateHash {
   try {
+    setOwner(fields);
     depth = 0;
     isFull = true;
     if (hasMore(fields, 'fields')) throw REFUSED;
@@ -43,6 +45,8 @@ export function hashFields(fields: Readonly<Record<string, unknown>>): StateHash
   } catch (error) {
     if (error === REFUSED) encodeFields(fields);
     throw error;
+  } finally {
+    setOwner(undefined);
   }
   return { a: outA >>> 0, b: outB >>> 0 };
 }

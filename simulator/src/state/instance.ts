@@ -1,5 +1,7 @@
 // An instance of a class counts as data if its own fields are its whole state.
 
+import { isOwner } from './owner.ts';
+
 /** The key under which traces, hashes and searches find the name of an instance's class. */
 export const CLASS_KEY = '@class';
 
@@ -16,17 +18,10 @@ export function isOpenClass(prototype: object): boolean {
   if (STATELESS in prototype) return true;
   let isOpen = verdicts.get(prototype);
   if (isOpen === undefined) {
-    isOpen =
-      !isNode(prototype) &&
-      sourcesOf(prototype).every((text) => /^class\b/.test(text) && !PRIVATE.test(text));
+    isOpen = sourcesOf(prototype).every((text) => /^class\b/.test(text) && !PRIVATE.test(text));
     verdicts.set(prototype, isOpen);
   }
   return isOpen;
-}
-
-/** A node in a field is mostly the owner of that field, which makes a cycle. */
-export function isNode(value: object): boolean {
-  return 'onMessage' in value && 'setTimer' in value && 'peers' in value && 'disk' in value;
 }
 
 export function hasPrivateMembers(value: object): boolean {
@@ -34,8 +29,12 @@ export function hasPrivateMembers(value: object): boolean {
   return prototype !== null && sourcesOf(prototype).some((text) => PRIVATE.test(text));
 }
 
-/** The own fields of an instance, with the name of its class: two classes may have the same fields. */
+/**
+ * The own fields of an instance, with the name of its class: two classes may have the same fields. A
+ * reference back to the node has the name `this`, and no fields.
+ */
 export function fieldsOfInstance(instance: object): Record<string, unknown> {
+  if (isOwner(instance)) return { [CLASS_KEY]: 'this' };
   return { [CLASS_KEY]: instance.constructor.name, ...instance };
 }
 

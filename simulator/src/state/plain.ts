@@ -1,5 +1,6 @@
 import { encodeFields } from './encode.ts';
 import { hasMore, kindOf } from './kind.ts';
+import { isOwner, setOwner } from './owner.ts';
 import { MAX_DEPTH } from './state-error.ts';
 
 /**
@@ -11,11 +12,14 @@ import { MAX_DEPTH } from './state-error.ts';
  */
 export function checkFields(fields: Readonly<Record<string, unknown>>): number {
   try {
+    setOwner(fields);
     return countOwn(fields, 0);
   } catch (error) {
     // This pass keeps no paths. `encodeFields` finds the path and throws.
     if (error === REFUSED) encodeFields(fields);
     throw error;
+  } finally {
+    setOwner(undefined);
   }
 }
 
@@ -39,6 +43,7 @@ function countObject(value: object, depth: number): number {
   if (depth >= MAX_DEPTH) throw REFUSED;
   const kind = kindOf(value);
   if (kind === undefined) throw REFUSED;
+  if (kind === 'instance' && isOwner(value)) return 1;
   const inside = depth + 1;
   if (kind === 'fields' || kind === 'instance')
     return 1 + countOwn(value as Record<string, unknown>, inside);

@@ -4,6 +4,7 @@ import { encodeAfter, encodeFieldsAfter } from './encode-after.ts';
 import { fieldsOfInstance } from './instance.ts';
 import { kindOf } from './kind.ts';
 import type { Patch, PatchEntry, PathStep } from './patch.ts';
+import { setOwner } from './owner.ts';
 import { StateError } from './state-error.ts';
 
 type Fields = Record<string, Encoded>;
@@ -40,6 +41,7 @@ export class TrackedFields {
   update(fields: Readonly<Record<string, unknown>>): Patch {
     this.#patch = [];
     try {
+      setOwner(fields);
       if (!this.#updateFields(fields, this.#encoded)) {
         this.#encoded = this.#replace(this.#encoded, encodeFieldsAfter(fields, this.#encoded));
       }
@@ -48,6 +50,8 @@ export class TrackedFields {
       // This pass has no names for errors. `encodeFields` finds the path and throws.
       if (error instanceof StateError) encodeFields(fields);
       throw error;
+    } finally {
+      setOwner(undefined);
     }
     return this.#patch;
   }

@@ -3,7 +3,7 @@
 import type { StateChange } from './changes.ts';
 
 /** The field that tells the variants of an object apart, as in `role.kind`. */
-const TAG = /^(?<object>.+\.)(?:kind|type|tag)$/;
+const TAG = /^(?<object>.+\.)(?:kind|type|tag|@class)$/;
 
 /** Each field gets one change before any field gets a second, and nested values come last. The result keeps the order of the fields. */
 export function chosenChanges(

@@ -1,3 +1,4 @@
+import { CLASS_KEY } from '../state/instance.ts';
 import { hasSignature, verify } from '../node/signature.ts';
 import { entriesOf, fieldName, membersOf, tagOf } from '../state/encoded.ts';
 import type { Encoded } from '../state/encode.ts';
@@ -69,6 +70,7 @@ export function briefState(value: Encoded | undefined, depth = 2): string {
   const tag = tagOf(value);
   if (tag === undefined) {
     if (typeof value !== 'object' || value === null) return brief(value);
+    if (CLASS_KEY in value) return instance(value, depth);
     const named = Object.entries(value).map(([name, part]) => [fieldName(name), part] as const);
     const kind = kindOf(value);
     const inside = fields(
@@ -80,6 +82,15 @@ export function briefState(value: Encoded | undefined, depth = 2): string {
     return inside === '' ? kind : `${kind}(${inside})`;
   }
   return tagged(tag, value, depth);
+}
+
+/** `Session {next 2}`. An object without fields has only its name. */
+function instance(
+  { [CLASS_KEY]: name, ...own }: Readonly<Record<string, Encoded>>,
+  depth: number,
+): string {
+  const type = briefState(name, 0);
+  return Object.keys(own).length === 0 ? type : `${type} ${briefState(own, depth)}`;
 }
 
 function tagged(tag: string, value: Encoded, depth: number): string {
@@ -184,6 +195,7 @@ function flatRecord(value: unknown): string | undefined {
 /** An inner record such as a stamp or a ballot, which often decides a comparison: `{3, s1}`, `{p1 2, p3 1}`. Undefined for others. */
 function tinyRecord(value: unknown): string | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
+  if (CLASS_KEY in value && Object.keys(value).length === 1) return undefined;
   if (Object.keys(value).length > MOST_PARTS || tagOf(value as Encoded) !== undefined)
     return undefined;
   const words = flatRecord(value);

@@ -1,7 +1,7 @@
 // The state of one node in a search, and how a handler or a crash changes it.
 
 import {
-  copyData,
+  dataOfFields,
   type EffectRecord,
   type HostedNode,
   type NodeId,
@@ -64,12 +64,7 @@ export function applied(before: NodeState, run: Run, effects: readonly EffectRec
   return {
     at: before.at,
     isUp: true,
-    fields: Object.fromEntries(
-      Object.entries(run.hosted?.fields ?? {}).map(([name, value]) => [
-        name,
-        copyData(value, name),
-      ]),
-    ),
+    fields: dataOfFields(run.hosted?.fields ?? {}),
     // A node cannot see in which order it set its timers.
     timers: timers.size > 1 ? new Set([...timers].sort()) : timers,
     disk,

@@ -1,4 +1,4 @@
-import { copyData, StateError } from '@netsplit/simulator';
+import { dataOfFields, StateError } from '@netsplit/simulator';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -9,7 +9,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function inspected(fields: Fields): Fields {
   if (Object.prototype.isPrototypeOf.call(Object.prototype, fields)) return fields;
   try {
-    return copyData({ ...fields }) as Fields;
+    return dataOfFields(fields);
   } catch (error) {
     // An explainer looks for the field that is no data.
     if (error instanceof StateError) return fields;

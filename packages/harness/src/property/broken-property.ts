@@ -1,7 +1,7 @@
 import { type ClusterState, valueText } from '@netsplit/explorer';
 import {
   AS_SEARCHED,
-  copyData,
+  dataOfFields,
   ManualScheduler,
   TraceText,
   TraceWriter,
@@ -154,7 +154,7 @@ function otherStateNote(
     if (failed !== undefined) return false;
     const now = cluster.inspect(id);
     if (now === undefined || !isUp) return isUp !== (now !== undefined);
-    return withoutNumbers(valueText(copyData({ ...now }))) !== withoutNumbers(valueText(fields));
+    return withoutNumbers(valueText(dataOfFields(now))) !== withoutNumbers(valueText(fields));
   });
   if (others.length === 0) return '';
   const names = listed(others.map(([id]) => id));

@@ -1,4 +1,4 @@
-import { copyData, type NodeId } from '@netsplit/simulator';
+import { dataOfFields, type NodeId } from '@netsplit/simulator';
 import type { Handled, RunningNode } from './running-node.ts';
 import { isObject, isSameValue } from './same-value.ts';
 
@@ -24,7 +24,7 @@ export class EntryCounters {
     const [, reply, ...more] = viaLog;
     if (reply === undefined || more.length > 0) return;
     if (this.#pathOf(node.id, before) !== undefined) return;
-    const fields = copyData({ ...node.fields });
+    const fields = dataOfFields(node.fields);
     const path = pathOfIncrement(before, fields);
     if (path === undefined) return;
     const event = { kind: 'deliver', ...reply } as const;

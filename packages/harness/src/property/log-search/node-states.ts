@@ -1,5 +1,5 @@
 import { type Envelope, InternedValues } from '@netsplit/explorer';
-import { copyData, type NodeId } from '@netsplit/simulator';
+import { dataOfFields, type NodeId } from '@netsplit/simulator';
 import { type Effort, sizeOf } from './effort.ts';
 import { EntryCounters } from './entry-counters.ts';
 import { type Handled, type NodeEvent, type NodesOnLog, RunningNode } from './running-node.ts';
@@ -148,9 +148,7 @@ export class NodeStates {
   }
 
   #stateOf(node: RunningNode): NodeState {
-    const fields = Object.fromEntries(
-      Object.entries(node.fields).map(([name, value]) => [name, copyData(value, name)]),
-    );
+    const fields = dataOfFields(node.fields);
     const compared = this.#compared(node, fields);
     const key = this.#values.part([node.id, compared, node.belongings], `the state of ${node.id}`);
     const known = this.#states.get(key);

@@ -1,5 +1,5 @@
 import type { ClusterAction, ClusterState, Envelope, Run } from '@netsplit/explorer';
-import { copyData, type NodeId } from '@netsplit/simulator';
+import { dataOfFields, type NodeId } from '@netsplit/simulator';
 import { listed } from '../../report/listed.ts';
 import type { AnsweredCommand } from './log-scene.ts';
 import { neededSteps } from './needed-steps.ts';
@@ -148,7 +148,7 @@ export class RealRun {
     const empty: ClusterState = { nodes: {}, messages: [], histories: {} };
     const views = [...this.#nodes].map(([id, { fields, belongings }]) => {
       const { timers, disk, failed } = belongings;
-      const view = { isUp: true, fields: copyData({ ...fields }) as typeof fields, timers, failed };
+      const view = { isUp: true, fields: dataOfFields(fields), timers, failed };
       return [id, { ...view, disk: Object.fromEntries(disk) }] as const;
     });
     const last = { ...empty, nodes: Object.fromEntries(views) };

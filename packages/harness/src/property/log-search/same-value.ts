@@ -1,5 +1,3 @@
-import { copyData } from '@netsplit/simulator';
-
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
@@ -13,11 +11,7 @@ export function isSameValue(copy: unknown, live: unknown): boolean {
   if (!isObject(copy) || !isObject(live)) return false;
   if (Array.isArray(copy)) return Array.isArray(live) && isSameList(copy, live);
   if (copy instanceof Map || copy instanceof Set) return isSameCollection(copy, live);
-  // An instance shows its class only in a copy.
-  if ('@class' in copy && !('@class' in live)) {
-    const data = copyData(live) as Fields;
-    return '@class' in data && isSameValue(copy, data);
-  }
+  if ('@class' in copy && !('@class' in live)) return isSameInstance(copy, live);
   if (Symbol.iterator in live) return false;
   const names = Object.keys(live);
   let at = 0;
@@ -25,6 +19,12 @@ export function isSameValue(copy: unknown, live: unknown): boolean {
     if (name !== names[at++] || !isSameValue(copy[name], live[name])) return false;
   }
   return at === names.length;
+}
+
+/** A copy has the name of the class as a field, and `this` for a reference back to the node. */
+function isSameInstance(copy: Fields, live: Fields): boolean {
+  if (copy['@class'] === 'this') return 'onMessage' in live;
+  return isSameValue(copy, { '@class': live.constructor?.name, ...live });
 }
 
 function isSameList(copy: readonly unknown[], live: readonly unknown[]): boolean {
