@@ -1,8 +1,9 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
+import { keyWithWalk } from '../backlog.ts';
 import { answeredAlone, storedAlone } from '../own-answer.ts';
 import { answered, expectKept, found, foundBy, get, joinAll, listed, put } from '../store.ts';
-import { stored, storeOf } from '../store.ts';
+import { oneRing, stored, storeOf } from '../store.ts';
 import { expectEqualValuesCovered } from './equal-values.ts';
 
 const OVERWRITES = 25;
@@ -21,6 +22,8 @@ export const aWriteReplacesWhatItSaw = labTest<ConsistentHashing>({
     await missManyWrites(subject);
     await writeOnThreeSides(subject);
     await expectEqualValuesCovered(subject);
+    await replaceAWaitingWrite(subject);
+    await writeAtMembersWithSimilarIds(subject);
   },
 });
 
@@ -98,5 +101,53 @@ async function writeOnThreeSides(subject: Subject<ConsistentHashing>): Promise<v
     `Each of three keepers took ${WRITES_OF_EACH} writes of k1 without a context (w = 1). A read of all three found ${values.length} values, and not "${lost}" of ${writer}`,
     store.operations.at(-1),
     'A read waits for r answers, and reconciles all of them. Any number of values may stand side by side: drop none of them.',
+  );
+}
+
+/** A client reads and replaces a value whose put still waits. That put then outlasts retries and a join. */
+async function replaceAWaitingWrite(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, members: 2, copies: 2 });
+  const key = keyWithWalk(['n1', 'n2', 'n3']);
+  store.partition(['n1', 'n3'], ['n2']);
+  const waiting = put(store, 'n1', key, 'one', { w: 2 });
+  await store.runFor(100);
+  const read = get(store, 'n1', key);
+  await store.runFor(100);
+  // A read need not find a write that waits for its quorum.
+  if (read.response?.kind !== 'found' || !read.response.values.includes('one')) return;
+  const replacing = put(store, 'n1', key, 'two', { context: read.response.context });
+  store.request('n3', { kind: 'join', copies: 2 });
+  await store.runFor(300);
+  store.heal();
+  await answered(store, waiting, replacing);
+  const { values } = await found(store, 'n1', key, 2);
+  store.expect(
+    !values.includes('one'),
+    `While the put of "one" waited for n2, a client read "one" and replaced it with "two". Then n3 joined, and n2 came back. A read of both keepers found ${listed(values)}`,
+    store.operations.at(-1),
+    'Name a write once, when its put comes. Send that same version in each retry, also after the members have changed. A keeper reconciles it with the versions that it has.',
+  );
+}
+
+/** Without a separator, write 11 of n1 and write 1 of n11 have the same name. */
+async function writeAtMembersWithSimilarIds(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 11, members: 1, copies: 2 });
+  await answered(store, store.request('n11', { kind: 'join', copies: 2 }));
+  await oneRing(store);
+  const written: string[] = [];
+  for (const node of ['n1', 'n11']) {
+    for (let number = 1; number <= WRITES_OF_EACH; number++) {
+      const value = `v${number} of ${node}`;
+      written.push(value);
+      await stored(store, node, 'k1', value, { w: 2 });
+    }
+  }
+  const { values } = await found(store, 'n1', 'k1', 2);
+  const lost = written.filter((value) => !values.includes(value));
+  store.expect(
+    lost.length === 0,
+    `n1 and n11 each took ${WRITES_OF_EACH} writes of k1 without a context. A read of both keepers did not find ${listed(lost)}`,
+    store.operations.at(-1),
+    'Look whether two writes have the same name. Put a separator between your whole id and the number: without one, write 11 of n1 and write 1 of n11 are both n111.',
   );
 }
