@@ -78,3 +78,78 @@ test.for(DESIGNS)(
     expect(sentencesOf(await failuresWith('consistent-hashing', edits, ids))).toEqual([]);
   },
 );
+
+const MISTAKES: readonly (readonly [
+  name: string,
+  id: string,
+  said: RegExp,
+  was: string,
+  now: string,
+])[] = [
+  ['names without a separator', 'F10', /separator/, 'dot: name,', "dot: name.replace(':', ''),"],
+  [
+    'a new name for a waiting write',
+    'F10',
+    /Name a write once/,
+    '...request, tries: 0,',
+    '$& versions: request.versions.map((one) => ({ ...one, dot: newName })),',
+  ],
+  [
+    'stand-ins for every request once there is a hint',
+    'G3',
+    /not sloppy/,
+    'if (request.sloppy &&',
+    'if ((request.sloppy || this.hints.size > 0) &&',
+  ],
+  [
+    'a sloppy quorum that shrinks with the ring',
+    'G3',
+    /only two members/,
+    'key, needed, sloppy,',
+    'key, needed: sloppy ? Math.min(needed, this.membersNow().length) : needed, sloppy,',
+  ],
+  [
+    'no repair of a copy with more versions',
+    'G4',
+    /more versions may be the stale/,
+    'hasAll(known ?? [], versions)',
+    '$& || known?.length > versions.length',
+  ],
+  [
+    'a handover that deletes hints',
+    'G8',
+    /does not cover the hint/,
+    'this.kept.delete(key);',
+    '$& this.hints.get(keeper)?.delete(key);',
+  ],
+  [
+    'a delivered hint that deletes the copy',
+    'G8',
+    /does not cover the copy/,
+    'forKeeper.delete(key);',
+    '$& if (this.handovers.has(key)) this.kept.delete(key);',
+  ],
+  [
+    'a former member that confirms a hint and drops it',
+    'G8',
+    /former keeper confirms a hint/,
+    'if (keeper === this.id) this.keep(key, versions);',
+    'if (purpose === HINT && !this.isMember()) {} else $&',
+  ],
+  [
+    'a hint that joins a handover under way',
+    'G8',
+    /earlier confirmations count no more/,
+    'else this.keep(key, versions);',
+    'else this.kept.set(key, this.allOf(key));',
+  ],
+];
+
+test.for(MISTAKES)(
+  'consistent-hashing rejects %s in %s',
+  { timeout: 120_000 },
+  async ([, id, said, was, now]) => {
+    const [failure] = await failuresWith('consistent-hashing', [['member.ts', was, now]], id);
+    expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+  },
+);

@@ -2,14 +2,14 @@
 
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { keyWithWalk, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, expectKept, firstKeyOf, keepersOf, namesUpTo } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
+import { healWithoutNews, withholdNews, WITHOUT_NEWS_MS } from './withheld-news.ts';
 
 const THREE = namesUpTo(3);
 /** A key whose walk is n3, n2, n1. */
 const KEY = manyKeysOf('n3', THREE, 30).find((key) => keepersOf(THREE, 2, key)[1] === 'n2') ?? 'k1';
-const WITHOUT_NEWS_MS = 700;
 
 export async function joinAgainWithAHint(subject: Subject<ConsistentHashing>): Promise<void> {
   const store = await storeOf(subject, { nodes: 2, copies: 1 });
@@ -83,15 +83,28 @@ export async function inheritAHintBesideACopy(subject: Subject<ConsistentHashing
   );
 }
 
-function withholdNews(store: Store, to: string): void {
-  store.inject({
-    kind: 'rule',
-    atMs: store.nowMs,
-    to,
-    message: 'gossip',
-    verdict: 'drop',
-    forMs: WITHOUT_NEWS_MS,
-  });
+/** A keeper leaves, or a new member takes its place. The stand-in delivers its hint before it hears of that. */
+export async function deliverToAFormerKeeper(subject: Subject<ConsistentHashing>): Promise<void> {
+  for (const [keeper, standIn, node, change, members, told] of [
+    ['n2', 'n1', 'n2', { kind: 'leave' }, ['n1'], 'n2 has left'],
+    ['n1', 'n2', 'n3', { kind: 'join', copies: 1 }, THREE, 'n3 has taken the place of n1'],
+  ] as const) {
+    const store = await storeOf(subject, { nodes: 3, members: 2, copies: 1 });
+    const key = keyWithWalk(['n3', keeper, standIn]);
+    store.partition([keeper, 'n3'], [standIn]);
+    await stored(store, standIn, key, 'one', { sloppy: true });
+    store.request(node, change);
+    await store.runFor(500);
+    await healWithoutNews(store, standIn);
+    await store.runFor(WITHOUT_NEWS_MS);
+    await expectKept(
+      store,
+      members,
+      1,
+      oneUnderEach([key]),
+      `${standIn} stood in for ${keeper}, and reached it again before it heard that ${told}. If a former keeper confirms a hint, it keeps the value and hands it over like a key of its own.`,
+    );
+  }
 }
 
 async function writeWithoutTheKeeper(store: Store): Promise<void> {

@@ -4,10 +4,16 @@ import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, expectKept, keepersOf, namesUpTo, stored, storeOf } from '../store.ts';
 import {
   askAStandInThatLeft,
+  deliverToAFormerKeeper,
   inheritAHintBesideACopy,
   joinAgainWithAHint,
   standInForAStranger,
 } from './changing-members.ts';
+import {
+  confirmACopyOrAHint,
+  deliverAHintDuringAHandover,
+  standInDuringAHandover,
+} from './confirmations.ts';
 import { reachAStandInAfterLong } from './long-absence.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
 
@@ -26,6 +32,10 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await standInForAStranger(subject);
     await inheritAHintBesideACopy(subject);
     await reachAStandInAfterLong(subject);
+    await deliverToAFormerKeeper(subject);
+    await confirmACopyOrAHint(subject);
+    await deliverAHintDuringAHandover(subject);
+    await standInDuringAHandover(subject);
   },
 });
 
