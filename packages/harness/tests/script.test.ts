@@ -248,3 +248,17 @@ test('a long script shows two rounds of a loop, and all steps between its loops'
     'at 30.5 ms n1 is asked clear',
   ]);
 });
+
+test('a script says that an earlier cut has ended when another takes its place', async () => {
+  const script = await scriptOf(
+    async (cluster) => {
+      cluster.inject({ kind: 'partition', atMs: 0, groups: [['n1'], ['n2', 'n3']], forMs: 5 });
+      cluster.inject({ kind: 'cut', atMs: 5, links: [['n2', 'n3']] });
+    },
+    ['n1', 'n2', 'n3'],
+  );
+  expect(script).toEqual([
+    'at 0 ms n1 alone',
+    'at 5 ms nothing gets from n2 to n3; no other link is cut',
+  ]);
+});

@@ -5,12 +5,16 @@ type Link = readonly [from: NodeId, to: NodeId];
 
 const OPEN = 'messages pass only';
 
+/** Other words name only cuts, and a reader would add those to the earlier ones. */
+const NAMES_OPEN_LINKS = new RegExp(`^${OPEN}| with `);
+
 /** Keeps track of the links that partitions and cuts block. */
 export class Separation {
   readonly #nodes: readonly NodeId[];
   /** The links that each lasting fault cuts, by the fault's index. */
   readonly #cuts = new Map<number, readonly Link[]>();
   #said = '';
+  #saidCut: ReadonlySet<string> = new Set();
 
   constructor(trace: Trace) {
     this.#nodes = trace.header.nodes.map(({ id }) => id);
@@ -38,14 +42,17 @@ export class Separation {
    * @param isHealingTold the script has just said that the network heals, so it must name a cut again
    */
   change(isHealingTold: boolean): string | undefined {
-    const words = this.#words();
+    const cut = new Set([...this.#cuts.values()].flat().map(([from, to]) => `${from}>${to}`));
+    const words = this.#words(cut);
     if (words === this.#said && !(isHealingTold && words !== '')) return undefined;
     this.#said = words;
-    return words === '' ? 'all reach each other again' : words;
+    const hasReopened = !isHealingTold && [...this.#saidCut].some((link) => !cut.has(link));
+    this.#saidCut = cut;
+    if (words === '') return 'all reach each other again';
+    return hasReopened && !NAMES_OPEN_LINKS.test(words) ? `${words}; no other link is cut` : words;
   }
 
-  #words(): string {
-    const cut = new Set([...this.#cuts.values()].flat().map(([from, to]) => `${from}>${to}`));
+  #words(cut: ReadonlySet<string>): string {
     if (cut.size === 0) return '';
     const isCut = (from: NodeId, to: NodeId): boolean => cut.has(`${from}>${to}`);
     const groups = this.#groups((one, other) => !(isCut(one, other) && isCut(other, one)));
