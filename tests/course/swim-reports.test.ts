@@ -367,6 +367,18 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'news that is retired too soon',
+    'B1',
+    /passed the news on only 2 times/,
+    ['dissemination.ts', 'rumour.sent >= limit', 'rumour.sent >= 2'],
+  ],
+  [
+    'a health below 0',
+    'E2',
+    /that period lasted 0 ms.*never falls below 0/,
+    ['lifeguard.ts', 'Math.max(this.health + events, 0)', 'this.health + events'],
+  ],
+  [
     'a proxy that repeats its ping',
     'E2',
     /was asked to ping m6.*As a proxy, ping once/,

@@ -2,6 +2,8 @@
 
 import { explained, explainedStops, type LabTest } from '@netsplit/harness';
 import { unfinishedDeparture } from './departures.ts';
+import { earlyRetirement } from './early-retirement.ts';
+import { emptyPeriod } from './empty-period.ts';
 import { missedIntroduction } from './introductions.ts';
 import {
   activeAfterLeaving,
@@ -23,6 +25,8 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'A4':
       // With part D built, the members of this test take new names.
       return explainedStops([test], sentToAMember);
+    case 'B1':
+      return explained([test], earlyRetirement);
     case 'C2':
       return explained([test], noSuspicion, untoldSuspect, noRefutation, ignoredRefutation);
     case 'D2':
@@ -40,6 +44,8 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained([test], missedReunion);
     case 'E1':
       return explained([test], stoppedPeriods, missedNack);
+    case 'E2':
+      return explained([test], emptyPeriod);
     default:
       return [test];
   }

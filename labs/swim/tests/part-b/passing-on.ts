@@ -163,7 +163,7 @@ async function tellMoreThanFits(
       carriers.length >= times,
       `m1 had ${failures.length} updates, more than fit into a message. Only ${carriers.length} of its next ${sent.length} messages said that ${failure.member} failed: it should be ${times}`,
       carriers.at(-1) ?? heard,
-      'Forget an update only when spreadRounds(n) = 3⌈log₂(n + 1)⌉ messages have carried it. One that finds no room in a message stays, keeps its count, and waits, however many others wait.',
+      `Forget an update only when spreadRounds(n) = 3⌈log₂(n + 1)⌉ messages have carried it. You are one of the n: here ${size - failed} members are left. An update that finds no room in a message stays, keeps its count, and waits, however many others wait.`,
     );
   }
 }

@@ -33,13 +33,16 @@ const CHANGES = [
 export async function countEachNodeOnce(subject: Subject<Swim>): Promise<void> {
   for (const { before, after, miscounted, updates, story } of CHANGES) {
     const cluster = await amongPuppets(subject, before);
-    for (const update of updates)
-      await tell(cluster, [update], update.state === 'alive' ? update.member : 'm2');
+    const events = [];
+    for (const update of updates) {
+      const heard = await tell(cluster, [update], update.state === 'alive' ? update.member : 'm2');
+      events.push(`#${heard.event}`);
+    }
     await expectWait(cluster, {
       member: 'm3',
       since: await tell(cluster, [news('m3', 'suspect')]),
       least: spreadRounds(after),
-      story: `In a group of ${before}, m1 heard that ${story}. Now the group has ${after} members`,
+      story: `In a group of ${before}, m1 heard that ${story} (${events.join(', ')}). Now the group has ${after} members`,
       advice: 'First make C9 pass: a suspicion lasts spreadRounds(n) periods.',
       mistake: {
         lasts: spreadRounds(miscounted),
