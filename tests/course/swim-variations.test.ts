@@ -450,6 +450,76 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
     ],
     /a wait of its own/,
   ],
+  [
+    'it counts an update that lost its place to the one about the receiver',
+    'D16 E10',
+    [
+      [
+        'dissemination.ts',
+        'carried.length === MOST_UPDATES',
+        'carried.length === MOST_UPDATES + (urgent ? 1 : 0)',
+      ],
+      ['dissemination.ts', '  }\n  return carried;', '} return carried.slice(0, MOST_UPDATES);'],
+    ],
+    /cut the list first/,
+  ],
+  [
+    'it computes the limit of its counts once',
+    'D17',
+    [
+      [
+        'believer.ts',
+        '0 : spreadRounds(this.size())',
+        '0 : (this.limit ??= spreadRounds(this.size()))',
+      ],
+    ],
+    /as it is now/,
+  ],
+  [
+    'it looks for its departure under its first name',
+    'D17',
+    [
+      [
+        'member.ts',
+        '!this.rumours.has(this.id)',
+        'this.rumours.get(this.id)?.update.member !== this.id',
+      ],
+    ],
+    /Spread your departure/,
+  ],
+  [
+    'its probe follows the record of the target',
+    'D10',
+    [
+      [
+        'believer.ts',
+        'this.records.set(node, update);',
+        '$& if (this.probe && nodeOf(this.probe.member) === node) this.probe.member = update.member;',
+      ],
+    ],
+    /Copy the name/,
+  ],
+  [
+    'its suspicion of a later life names no witness',
+    'E11',
+    [
+      [
+        'prober.ts',
+        'by: this.name()',
+        '...(known.member === nodeOf(known.member) && { by: this.name() })',
+      ],
+    ],
+    /names its witness/,
+  ],
+  [
+    "a proxy that forwards the ack of another life is silent, with memberlist's rule",
+    'E7',
+    [
+      ...MEMBERLIST_HEALTH,
+      ['lifeguard.ts', 'this.hearProxy(from);\n    super', 'if (this.probe.member === member) $&'],
+    ],
+    /is not silent/,
+  ],
   ['its own probe does not tell a suspect first', 'E3', buddyIf('!this.isProbing'), /suspected/],
 ];
 

@@ -1,6 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Message } from '../../given.ts';
+import { keepDisplacedNews } from '../displaced-news.ts';
 import { periods } from '../group.ts';
 import {
   amongPuppets,
@@ -29,6 +30,7 @@ export const hearsayOfLives = labTest<Swim>({
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
     await hearANewcomer(subject);
     await countWithoutTheLeft(subject);
+    await keepDisplacedNews(subject, 'confirmed');
   },
 });
 

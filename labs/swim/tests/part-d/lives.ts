@@ -30,6 +30,7 @@ const scenes = labTest<Swim>({
     await meetTheNextLife(subject);
     await outliveASuspicion(subject);
     await ackOfTheNextLife(subject);
+    await renameDuringAProbe(subject);
     await helpInAnotherRhythm(subject);
     await crashWhileStarting(subject);
   },
@@ -146,6 +147,24 @@ async function ackOfTheNextLife(subject: Subject<Swim>): Promise<void> {
       'Remember the name that you probe. An ack under another name does not answer for it, and its silence says nothing about a later life.',
     );
   }
+}
+
+/** No ack comes at all. A third member tells of the next life of the target. */
+async function renameDuringAProbe(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  losePings(cluster);
+  const probe = await nextSent(cluster, 'ping');
+  const { to: proxy } = await nextSent(cluster, 'ping-req');
+  const next = news(`${probe.to}#2`, 'alive');
+  const heard = await tell(cluster, [next], proxy);
+  await cluster.runFor(periods(0.8));
+  expectBelief(
+    cluster,
+    next,
+    `m1 probed ${probe.to} (#${probe.event}), got no ack, and heard of ${next.member} before the period ended (#${heard.event})`,
+    heard,
+    'A failed probe says nothing about a later life. Copy the name of the target when the probe begins, and suspect only that name: your record of the node may change meanwhile.',
+  );
 }
 
 /** The periods of a restarted member begin at other moments than those of its proxy. */

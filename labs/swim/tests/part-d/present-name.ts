@@ -13,6 +13,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { spreadInALaterLife } from './later-counts.ts';
 
 const NAME = 'm1#2';
 
@@ -59,5 +60,6 @@ export const presentName = labTest<Swim>({
       heard,
       'Each life refutes its suspicions as in part C. Compare the `member` of an update with your present name: this.id names only your first life.',
     );
+    await spreadInALaterLife(subject);
   },
 });

@@ -40,6 +40,7 @@ export const falseWitness = labTest<Swim>({
       claim,
     );
     await witnessUnderANewName(subject);
+    if (await knowsHello(subject)) await suspectALaterLife(subject);
   },
 });
 
@@ -55,4 +56,28 @@ async function witnessUnderANewName(subject: Subject<Swim>): Promise<void> {
     claim,
     'A witness is a member, and this.id names only your first life. Put your present name into `by`.',
   );
+}
+
+/** m1 hears the suspicion of a later life, or comes to it by a probe of its own. */
+async function suspectALaterLife(subject: Subject<Swim>): Promise<void> {
+  for (const by of ['m2', 'm1']) {
+    const cluster = await amongPuppets(subject, 5, 'lifeguard');
+    const suspicion = news('m3#2', 'suspect', 0, by);
+    const met = await tell(cluster, [news('m3#2', 'alive')], 'm3#2');
+    if (by === 'm1') cluster.crash('m3');
+    else await tell(cluster, [suspicion]);
+    // m3 has a turn in the rest of this round or in the next.
+    await cluster.runFor(periods(10));
+    const carriers = sentSince(cluster, met).filter((act) => carries(act, suspicion));
+    // Other tests judge whether a suspicion is spread at all.
+    if (carriers.length === 0) continue;
+    cluster.expect(
+      carriers.some(({ message }) =>
+        message.updates.some((one) => one.member === suspicion.member && one.by === by),
+      ),
+      `a probe of m3#2 by ${by} failed. m1 spreads that suspicion, but never with "${by}" as \`by\``,
+      carriers[0],
+      'Each suspicion names its witness, also that of a later life: otherwise nobody can count the witnesses. If you keep them by node, look them up with nodeOf(member).',
+    );
+  }
 }

@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { MOST_UPDATES } from '../../given.ts';
+import { keepDisplacedNews } from '../displaced-news.ts';
 import { names } from '../group.ts';
 import { messagesAreSmall } from '../invariants.ts';
 import { amongPuppets, carries, news, nextSent, tell } from '../puppets.ts';
@@ -30,5 +31,6 @@ export const fullMessages = labTest<Swim>({
       `m1 suspects ${probe.to} and ${size - 2} others, and its ping to ${probe.to} does not say that it is suspected`,
       probe,
     );
+    await keepDisplacedNews(subject, 'suspect');
   },
 });

@@ -143,27 +143,27 @@ async function stayAlone(subject: Subject<Swim>): Promise<void> {
 
 /** The probe fails, because another life of the target answers. But the proxy that forwards this ack is not silent. */
 async function hearOfTheNextLife(subject: Subject<Swim>): Promise<void> {
-  const cluster = await amongPuppets(subject, 3, 'lifeguard');
+  // By memberlist's rule, one silent proxy would cost no more than the paper's failed probe. So m1 has three.
+  const cluster = await amongPuppets(subject, 5, 'lifeguard');
   losePings(cluster);
-  const { to: target } = await nextSent(cluster, 'ping');
-  const request = await nextSent(cluster, 'ping-req');
-  const member = `${target}#2`;
-  const number = numberOf(request);
-  const ack = await deliver(cluster, {
-    kind: 'ack',
-    from: request.to,
-    number,
-    member,
-    updates: [],
-  });
+  const probe = await nextSent(cluster, 'ping');
+  await nextSent(cluster, 'ping-req');
+  const member = `${probe.to}#2`;
+  const acks = [];
+  for (const request of sentSince(cluster, probe, 'ping-req')) {
+    const number = numberOf(request);
+    acks.push(
+      await deliver(cluster, { kind: 'ack', from: request.to, number, member, updates: [] }),
+    );
+  }
   cluster.heal();
   const first = await nextSent(cluster, 'ping');
   const second = await nextSent(cluster, 'ping');
   const lastedMs = Math.round(second.atMs - first.atMs);
   cluster.expect(
     lastedMs <= periods(2),
-    `m1 probed ${target}, and its only proxy forwarded an ack of ${member} (#${ack.event}). The next period of m1 lasted ${lastedMs} ms instead of at most ${periods(2)} ms`,
-    ack,
+    `m1 probed ${probe.to}, and each proxy forwarded an ack of ${member} (${acks.map(({ event }) => `#${event}`).join(', ')}). The next period of m1 lasted ${lastedMs} ms instead of at most ${periods(2)} ms`,
+    acks.at(-1),
     'An ack of another life does not answer your probe, but the proxy that forwards it is not silent. Take a proxy off the silent list for each ack or nack with the number of the probe.',
   );
 }
