@@ -52,9 +52,10 @@ const theLogStaysSmall = labTest<Raft>({
     await proposeMany(cluster, leader, half, 'second');
     // A server that applies entries in batches may reach its largest size late. Then the run goes on for as long again.
     if (serversOf(cluster).some((server) => diskUse(cluster, server, halfMs).hasGrown)) {
-      half *= 2;
       halfMs = cluster.nowMs;
-      await proposeMany(cluster, leader, half, 'third');
+      // All bursts have one length: in a longer one, a leader that limits its messages has more uncommitted entries.
+      for (const burst of ['third', 'fourth']) await proposeMany(cluster, leader, half, burst);
+      half *= 2;
     }
     for (const server of serversOf(cluster)) {
       const { first, second, hasGrown } = diskUse(cluster, server, halfMs);
