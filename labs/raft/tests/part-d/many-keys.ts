@@ -5,9 +5,13 @@ import type { Raft } from '../../contract.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask, leaderOf, propose } from '../cluster-scenes.ts';
 import { append, get, put } from '../commands.ts';
+import { restart } from '../leaderless.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 const KEYS = 130;
+
+/** A server that stores its snapshot in pieces of a thousand characters needs more than ten. */
+const PADDING = '.'.repeat(80);
 
 /** The first pair has the characters with which programs join texts. */
 const UNUSUAL = [
@@ -21,7 +25,7 @@ export const aSnapshotHasAllKeys = labTest<Raft>({
   title: 'a snapshot has every key of a large store',
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
-    'A snapshot is a copy of the whole store, however many keys it has. A follower replaces its store with it.',
+    'A snapshot is a copy of the whole store, however many keys it has. A follower replaces its store with it. If the disk has the snapshot in pieces, onStart reads all of them, in the order of their numbers.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const behind = 's3';
@@ -29,13 +33,16 @@ export const aSnapshotHasAllKeys = labTest<Raft>({
     await cluster.runFor(1);
     cluster.crash(behind);
     const leader = await leaderOf(cluster, { among: by });
-    for (let key = 1; key < KEYS; key++) propose(cluster, leader, put(`key ${key}`, key));
+    for (let key = 1; key < KEYS; key++)
+      propose(cluster, leader, put(`key ${key}`, key === 1 ? key : key + PADDING));
     await agreeOn(cluster, put(`key ${KEYS}`, KEYS), { by });
     for (const server of by) await ask(cluster, server, { kind: 'take-snapshot' });
     cluster.restart(behind);
     await agreeOn(cluster, put('x', 'caught up'));
     // The invariants compare the results of all servers.
     for (const key of [1, KEYS]) await agreeOn(cluster, append(`key ${key}`, '+'));
+    restart(cluster, behind);
+    for (const key of [1, KEYS]) await agreeOn(cluster, append(`key ${key}`, '!'));
     await keepsAnyText(subject);
   },
 });
