@@ -160,7 +160,7 @@ export const termsNeverGoBack = invariant<Raft>(
   },
   {
     advice:
-      'Take a term from a message only if it is later than yours. Every message carries currentTerm, a reply too. Only a message with preVote: true may name another term.',
+      'Take a term from a message only if it is later than yours. Every message carries currentTerm, a reply too. Only a message with preVote: true may name another term. If messages wait for a sync, each keeps its term, and no message of a later term overtakes them.',
   },
 );
 

@@ -6,6 +6,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { Chronicle } from '../chronicle.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
+import { stateLosses } from './evidence.ts';
 import { stuckFollower } from './stall-causes.ts';
 
 type Cause = StallCause<Raft> | undefined;
@@ -47,6 +48,15 @@ export function keptEntries(cluster: RaftCluster, leader: NodeId, follower: Node
       message.prevLogIndex < index,
   );
   if (sent === undefined) return undefined;
+  const { crash } = stateLosses(cluster, leader, answer.event, sent.event);
+  if (crash !== undefined) {
+    return {
+      sentence: `${taken}, crashed (#${crash.event}), and later sent ${follower} an entry that this snapshot covers (#${sent.event})`,
+      at: sent,
+      advice:
+        'Sync the snapshot before you answer take-snapshot, and read it in onStart. The log then begins after the snapshot, also after a restart.',
+    };
+  }
   return {
     sentence: `${taken}, and later sent ${follower} an entry that this snapshot covers (#${sent.event})`,
     at: sent,

@@ -15,7 +15,7 @@ export const aloneAndCrashed = labTest<Raft>({
   title: 'a cluster of one server keeps what it has answered, wherever it crashes',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2' },
   guide:
-    'One server commits an entry in the handler that appends it. The order is the same as ever: write, sync, and then answer and say ' +
+    'One server gets no replies, so it commits an entry as soon as it has synced it, also if a timer does the sync. The order is the same as ever: write, sync, and then answer and say ' +
     'what is applied.',
   run: async (subject) => {
     for (let effects = 0; effects <= MOST_EFFECTS; effects++) {
