@@ -526,3 +526,71 @@ test('D1 accepts a server that applies its entries in batches, on a timer', asyn
   ];
   expect(await verdictsWith(edits, 'D1', [1])).toEqual(['passed']);
 });
+
+test('D1 accepts a leader with one small message under way to each follower', async () => {
+  const edits: Edit[] = [
+    ['replication.ts', 'progress.isProbing ? 1 : Infinity', '6'],
+    [
+      'replication.ts',
+      'if (progress.nextIndex <= log.snapshotIndex)',
+      'if (progress.matchIndex > 0 && progress.nextIndex > progress.matchIndex + 1) return; $&',
+    ],
+  ];
+  expect(await verdictsWith(edits, 'D1', [1])).toEqual(['passed']);
+});
+
+test.each(['C14', 'C25', 'C26', 'D7', 'D23'])(
+  '%s accepts other timings of syncs, entries and elections',
+  async (id) => {
+    for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS, NO_PRE_VOTE])
+      expect(await verdictsWith(edits, id)).toEqual(PASSED);
+  },
+);
+
+const withoutWaiting = (condition: string): Edit => [
+  'server.ts',
+  'if (this.held === null ||',
+  `$& ${condition} ||`,
+];
+
+test.each<[mistake: string, id: string, edit: Edit, said: RegExp]>([
+  [
+    'replies at once if it writes nothing',
+    'C14',
+    withoutWaiting('step.records.length === 0'),
+    /did not sync/,
+  ],
+  [
+    'counts its own unsynced copy',
+    'C25',
+    withoutWaiting("this.state.role.kind === 'leader'"),
+    /needs a synced copy on both servers/,
+  ],
+  [
+    'cancels that timer with its heartbeats',
+    'C25',
+    ['server.ts', 'return this.cancelTimer(effect.name);', "this.cancelTimer('sync'); $&"],
+    /neither synced nor replied/,
+  ],
+  [
+    'keeps the records after a gap',
+    'C26',
+    [
+      'server.ts',
+      'readJournal(this.disk)',
+      'readJournal({ keys: () => this.disk.keys(), read: (key) => this.disk.read(key), sync: () => this.disk.sync(), delete() {} })',
+    ],
+    /restarted, and now says that its log ends/,
+  ],
+])('a server that syncs on a timer and %s fails %s', async (_mistake, id, edit, said) => {
+  expect(await verdictsWith([...SYNC_ON_A_TIMER, edit], id)).toEqual(failedWith(said));
+});
+
+test('D7 fails a server that syncs a snapshot and its deletions together', async () => {
+  const edit: Edit = [
+    'server.ts',
+    'restartJournal(disk,',
+    'restartJournal({ keys: () => disk.keys(), write: (key, value) => disk.write(key, value), delete: (key) => disk.delete(key), sync() {} },',
+  ];
+  expect(await verdictsWith([edit], 'D7')).toEqual(failedWith(/only some of the unsynced/));
+});

@@ -6,13 +6,15 @@ import { HEARTBEAT_MS } from '../../given.ts';
 import { Chronicle } from '../chronicle.ts';
 import { put, carries, told } from '../commands.ts';
 import { twoCrashes } from '../part-c/two-crashes.ts';
+import { anUnsyncedLeader } from '../part-c/unsynced-leader.ts';
 import { aSnapshotHasAllKeys } from '../part-d/many-keys.ts';
 import { aClientReads } from '../part-f2/client-reads.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { explainedScenes } from './explained-scenes.ts';
-import { removedLeader } from './heartbeat-causes.ts';
+import { abandonedFollower, removedLeader } from './heartbeat-causes.ts';
 import { appliedBeforeSync, lifeWithoutSync } from './missing-syncs.ts';
 import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
+import { overdueSync, shortenedLog } from './unsaved-logs.ts';
 
 type Found = WrongStep | undefined;
 
@@ -25,10 +27,13 @@ const only = (
 const partE2 = only('E2.12', explainedScenes.E2, (one) => explained(one, removedLeader));
 
 export const singleScenes = {
+  A: only('A4', explainedScenes.A, (one) => explained(one, abandonedFollower)),
   catchingUp: only('B18', explainedScenes.catchingUp, (one) => explained(one, starvedCommit)),
   commitLimits: only('B23', explainedScenes.commitLimits, (one) => explained(one, droppedEntries)),
   C: only('C10', explainedScenes.C, (one) => explained(one, appliedBeforeSync)),
   twoCrashes: explained([twoCrashes], lifeWithoutSync),
+  unsyncedLeader: explained([anUnsyncedLeader], overdueSync),
+  boundedLog: explained(explainedScenes.boundedLog, shortenedLog),
   D: only('D11', explainedScenes.D, (one) => explained(one, changedSnapshotTerm)),
   manyKeys: explained([aSnapshotHasAllKeys], changedSnapshotTerm),
   clientReads: explained([aClientReads], skippedAfterAGap),

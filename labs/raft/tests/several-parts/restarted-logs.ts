@@ -4,13 +4,15 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Command, Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { unsyncedEntry } from '../causes/unsynced-entries.ts';
 import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { carries, put, told } from '../commands.ts';
 import { replicate, runUntilSeen } from '../entries.ts';
-import { lose, nextSent } from '../next-message.ts';
+import { SYNC_WITHIN_MS } from '../late-sync.ts';
+import { restart } from '../leaderless.ts';
+import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, type RaftAct, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 /** The place of an entry in a log. */
@@ -46,6 +48,11 @@ async function untilAcknowledged(
   server: NodeId,
   command: Command,
 ): Promise<Acknowledgement> {
+  const what = `${server} acknowledges ${told(command)}`;
+  const sends = (act: RaftAct): boolean =>
+    act.kind === 'sent' && act.message.kind === 'AppendEntries' && carries(act.message, command);
+  if (!cluster.acts.some(sends))
+    await runUntilSeen(cluster, sends, { withinMs: LEADER_WITHIN_MS, what });
   const place = placeOf(cluster, command);
   const acknowledges = (act: RaftAct): boolean =>
     act.kind === 'sent' &&
@@ -53,7 +60,6 @@ async function untilAcknowledged(
     'matchIndex' in act.message &&
     act.message.term >= place.term &&
     act.message.matchIndex >= place.index;
-  const what = `${server} acknowledges ${told(command)}`;
   if (!cluster.acts.some(acknowledges)) {
     await runUntilSeen(cluster, acknowledges, { withinMs: LEADER_WITHIN_MS, what });
   }
@@ -75,7 +81,7 @@ async function expectAfterRestart(
   const what = `${server}, which is cut off, asks for votes`;
   const request = await nextSent(cluster, server, 'RequestVote', what);
   const { lastLogIndex, lastLogTerm } = request.message;
-  const unsynced = unsyncedEntry(cluster, server, command);
+  const unsynced = unsyncedEntry(cluster, server, command, event);
   const conflict =
     lastLogIndex > index
       ? ': it has kept entries that conflict, or the restart has brought them back'
@@ -126,6 +132,53 @@ const afterACopy = labTest<Raft>({
     await replicate(cluster, leader, put('x', 2), [follower]);
     await expectAfterRestart(cluster, await untilAcknowledged(cluster, follower, put('x', 2)));
     await restartAfterALateCopy(raftCluster(subject, { invariants: contractInvariants }));
+    await restartAfterAHeartbeat(raftCluster(subject, { invariants: contractInvariants }));
+  },
+});
+
+/** A follower gets these commands and the next heartbeat in one instant. Returns it before a timer can sync them. */
+async function deliverAtOnce(cluster: RaftCluster, commands: readonly Command[]): Promise<NodeId> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [follower = ''] = except(cluster, leader);
+  holdLink(cluster, leader, follower);
+  for (const command of commands) propose(cluster, leader, command);
+  await cluster.runFor(HEARTBEAT_MS + 2 * SYNC_WITHIN_MS);
+  cluster.heal();
+  await cluster.runFor(0.1);
+  return follower;
+}
+
+async function restartAfterAHeartbeat(cluster: RaftCluster): Promise<void> {
+  const follower = await deliverAtOnce(cluster, [put('x', 2)]);
+  await expectAfterRestart(cluster, await untilAcknowledged(cluster, follower, put('x', 2)));
+}
+
+/** Each draw lets other unsynced writes survive. */
+const DRAWS = 12;
+
+export const aGapInTheJournal = labTest<Raft>({
+  id: 'C26',
+  title: 'a record that follows a lost one does not come back with a later restart',
+  reading: { work: 'ongaro-2014', section: '§3.8' },
+  guide:
+    'First make C14 and C16 pass. A crash may lose an unsynced record and keep a later one. In onStart, stop at the gap, delete all records after it, and sync, as readJournal does. Otherwise new records close the gap, and the next restart reads the old ones, too.',
+  run: async (subject) => {
+    for (let draw = 0; draw < DRAWS; draw++) {
+      const cluster = raftCluster(subject, { invariants: contractInvariants });
+      const earlier = [2, 3, 4, 5, 6].map((value) => put('x', value));
+      const last = put('x', 7);
+      const follower = await deliverAtOnce(cluster, [...earlier, last]);
+      cluster.inject({
+        kind: 'crash',
+        atMs: cluster.nowMs,
+        node: follower,
+        disk: 'reordered',
+        draw,
+      });
+      cluster.restart(follower);
+      const acknowledgement = await untilAcknowledged(cluster, follower, last);
+      await expectAfterRestart(cluster, acknowledgement);
+    }
   },
 });
 
@@ -180,8 +233,28 @@ const afterItsOwnSnapshot = labTest<Raft>({
       await untilAcknowledged(cluster, follower, put('x', 3)),
       'The first restart kept the log, and the second did not. Write and sync the entries that follow a snapshot, also after a restart. In onStart, read the snapshot, and then repeat all later records.',
     );
+    await snapshotAfterARestart(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
+
+/** The entry after the snapshot was written in the follower's previous life. */
+async function snapshotAfterARestart(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [follower = ''] = except(cluster, leader);
+  await replicate(cluster, leader, put('x', 2), [follower]);
+  for (const server of except(cluster, leader)) cluster.cutOneWay(server, leader);
+  const acknowledgement = await untilAcknowledged(cluster, follower, put('x', 2));
+  restart(cluster, follower);
+  // A heartbeat commits the first entry again, and not the second.
+  await cluster.runFor(HEARTBEAT_MS + SYNC_WITHIN_MS);
+  await ask(cluster, follower, { kind: 'take-snapshot' });
+  await cluster.runFor(SYNC_WITHIN_MS);
+  await expectAfterRestart(
+    cluster,
+    acknowledgement,
+    'The server restarted, took a snapshot, and restarted again. A snapshot also keeps the later entries that onStart has read. If a field decides which records you delete, rebuild it in onStart.',
+  );
+}
 
 const afterAnInstallation = labTest<Raft>({
   id: 'D24',
