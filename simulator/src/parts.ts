@@ -13,3 +13,4 @@ export {
   warnOnce,
 } from './value/slips.ts';
 export { SIMULATOR_REVISION } from './trace/revision.ts';
+export { fieldsOfInstance } from './state/instance.ts';

@@ -1,4 +1,4 @@
-import { CLASS_KEY, fieldsOfInstance, hasPrivateMembers } from './instance.ts';
+import { CLASS_KEY, className, fieldsOfInstance, hasPrivateMembers } from './instance.ts';
 import { classOf, hasMore, kindOf } from './kind.ts';
 import { isOwner, setOwner } from './owner.ts';
 import { MAX_DEPTH, StateError } from './state-error.ts';
@@ -94,7 +94,7 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
     case 'instance':
       if (isOwner(value)) return fieldsOfInstance(value) as Encoded;
       return {
-        [CLASS_KEY]: value.constructor.name,
+        [CLASS_KEY]: className(value),
         ...encodeOwn(value as Record<string, unknown>, path, within),
       };
     case 'array':

@@ -35,7 +35,12 @@ export function hasPrivateMembers(value: object): boolean {
  */
 export function fieldsOfInstance(instance: object): Record<string, unknown> {
   if (isOwner(instance)) return { [CLASS_KEY]: 'this' };
-  return { [CLASS_KEY]: instance.constructor.name, ...instance };
+  return { [CLASS_KEY]: className(instance), ...instance };
+}
+
+/** esbuild puts an underscore before the name of a class that refers to itself. */
+export function className(instance: object): string {
+  return String(instance.constructor?.name).replace(/^_/, '');
 }
 
 /** Only the source of a class shows its private members. */

@@ -1,3 +1,5 @@
+import { fieldsOfInstance } from '@netsplit/simulator/parts';
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
@@ -24,7 +26,7 @@ export function isSameValue(copy: unknown, live: unknown): boolean {
 /** A copy has the name of the class as a field, and `this` for a reference back to the node. */
 function isSameInstance(copy: Fields, live: Fields): boolean {
   if (copy['@class'] === 'this') return 'onMessage' in live;
-  return isSameValue(copy, { '@class': live.constructor?.name, ...live });
+  return isSameValue(copy, fieldsOfInstance(live));
 }
 
 function isSameList(copy: readonly unknown[], live: readonly unknown[]): boolean {
