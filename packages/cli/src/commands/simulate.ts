@@ -203,7 +203,7 @@ function sayRun(
       if (step !== undefined) sayCaption(step);
       next += 1;
     }
-    const place = `#${event.n}`.padEnd(5) + `${(event.t / 1000).toFixed(1)} ms`.padStart(10);
+    const place = `#${event.n}`.padEnd(5) + ` ${(event.t / 1000).toFixed(1)} ms`.padStart(10);
     terminal.say(`${dim(place)}  ${sentenceOf(event)}`);
     sayPrinted(event, terminal);
   }

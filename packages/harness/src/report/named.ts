@@ -11,7 +11,9 @@ export function requestIn({ id }: { readonly id: string }, trace: Trace): string
   return requestWords(id, trace.header.nodes);
 }
 
-/** The events that a sentence names as `#12`. */
+/** The events that a sentence names as `#12`. `m3#2` is a name. */
 export function numberedIn(sentence: string, trace: Trace): readonly TraceEvent[] {
-  return [...new Set(sentence.match(/(?<=#)\d+/g))].flatMap((n) => trace.eventAt(Number(n)) ?? []);
+  return [...new Set(sentence.match(/(?<=\B#)\d+/g))].flatMap(
+    (n) => trace.eventAt(Number(n)) ?? [],
+  );
 }

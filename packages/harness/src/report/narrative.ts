@@ -266,7 +266,7 @@ function explaining(said: string, { n, node }: TraceEvent, trace: Trace): readon
  * event before that; undefined if `noticed` shows the violation itself.
  */
 function lastOfNamed(sentence: string, noticed: TraceEvent, trace: Trace): TraceEvent | undefined {
-  if (isShown(noticed) || sentence.match(/#\d+/g)?.includes(`#${noticed.n}`)) return;
+  if (isShown(noticed) || sentence.match(/\B#\d+/g)?.includes(`#${noticed.n}`)) return;
   const named = nodesIn(sentence, trace);
   if (named.length === 0 || named.includes(noticed.node)) return undefined;
   return trace.events.findLast(

@@ -44,6 +44,8 @@ export function unhandledIn(
   const followers = oldest && followersOf(oldest, trace);
   const timers = openTimers(trace);
   const hasOtherTimer = ({ node }: Input): boolean => (timers.get(node)?.names.size ?? 0) > 0;
+  const restartsLater = ({ node, n }: Input): boolean =>
+    trace.events.some((one) => one.kind === 'start' && one.node === node && one.n > n);
   const needsEffect = (all: Inputs): boolean => {
     const [first] = all;
     const isHandlerIdle = !working.has(handlerOf(first));
@@ -52,8 +54,8 @@ export function unhandledIn(
       case 'request':
         return isHandlerIdle;
       case 'timer':
-        // A short scene may end before the timer that does the work.
-        if (oldest === undefined && hasOtherTimer(first)) return false;
+        // A short scene may end, or restart the node, before the timer that does the work.
+        if (oldest === undefined && (hasOtherTimer(first) || restartsLater(first))) return false;
         if (all.every((event) => isOfAnswered(event, trace))) return false;
         return (
           isHandlerIdle &&

@@ -96,7 +96,7 @@ export function sayRuns(result: HuntResult, { terminal }: Output): void {
   terminal.say();
   terminal.say(bold('  What led there'));
   for (const { n, atMs, sentence } of mutant.story) {
-    const place = `#${n}`.padEnd(5) + `${atMs.toFixed(1)} ms`.padStart(10);
+    const place = `#${n}`.padEnd(5) + ` ${atMs.toFixed(1)} ms`.padStart(10);
     terminal.say(`    ${dim(place)}  ${sentence}`);
   }
 }

@@ -147,7 +147,7 @@ function linesCommand(report: FailureReport, kind: TestResult['kind']): string |
   const { replay, violation, conclusion, traceFile, events } = report;
   if (traceFile === undefined || replay === undefined || replay.includes(' --bin ')) return;
   const told = events.map(({ n }) => n);
-  const named = `${conclusion} ${violation.sentence}`.match(/(?<=#)\d+/g)?.map(Number) ?? [];
+  const named = `${conclusion} ${violation.sentence}`.match(/(?<=\B#)\d+/g)?.map(Number) ?? [];
   const chosen = [
     ...new Set([violation.event, ...named.map((n) => restartFor(n, events) ?? n), told.at(-1)]),
   ]
