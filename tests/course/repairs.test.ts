@@ -48,3 +48,22 @@ test('a repair that breaks another example is not named', async () => {
   expect(await repairOf(...mistake)).toContain('this.shares');
   expect(await repairOf(...mistake, 'A4', 'A5', 'A9')).toBeUndefined();
 });
+
+test('a repair that breaks one of the first examples is not named, whatever their part', async () => {
+  const labDir = join(import.meta.dirname, '../../labs/transactions');
+  const subject = await loadSubject({
+    labDir,
+    source: { mutant: 'start-forgets-the-change' },
+    checks,
+  });
+  const all = await testsOf('transactions');
+  const failing = all.filter(({ id }) => id === 'A16');
+  const first = all
+    .filter(({ id }) => ['A4', 'A5', 'A9'].includes(id))
+    .map((one) => Object.assign({}, one, { part: 'Z' }));
+  const [{ failure } = {}] = await runTests({ tests: failing, subject });
+  if (failure === undefined) throw new Error('A16 passes');
+  expect(
+    await findRepair({ code: subject.code, tests: [...first, ...failing], failure, seed: 1 }),
+  ).toBeUndefined();
+});

@@ -54,6 +54,8 @@ const MOST_EVENTS = 400_000;
 const MOST_FAILING_EVENTS = 40_000;
 /** Other examples are compared only this far. */
 const MOST_COMPARED_EVENTS = 5000;
+/** The first examples of a lab are compared, too. If nearly all of a part fail anyway, only these show that a repair does harm. */
+const FIRST_EXAMPLES = 5;
 
 /**
  * Looks for one repair of a timer, a sync or a field with which a failing test passes. A repair also shifts the random delays of a
@@ -71,9 +73,9 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
     test.kind === 'example'
       ? [1, 2].map((more) => ({ ...failing, seed: seed + more }))
       : [{ seed, runs, faultSet }];
-  const others = tests.filter(
-    (one) => one.part === test.part && one.kind === 'example' && one !== test,
-  );
+  const others = tests
+    .filter(({ kind }) => kind === 'example')
+    .filter((one, at) => one !== test && (one.part === test.part || at < FIRST_EXAMPLES));
   for (const { role, repair } of await proposals(code, test, failing, budget)) {
     const repaired = withIntervention(code, (life, own) =>
       own === role ? repair.apply(life) : {},
