@@ -56,8 +56,8 @@ const MISTAKES: readonly (readonly [mistake: string, code: Code, says: RegExp])[
   ['Date.now()', { statement: `void Date.now(); ${HERE}` }, /this\.now/],
   ['a field that holds a function', { member: 'then = (): void => {};' }, /then/],
   [
-    'a field that holds a class instance',
-    { top: 'class Ticket { number = 1; }', member: 'ticket = new Ticket();' },
+    'a field that holds a subclass of Map',
+    { top: 'class Ticket extends Map {}', member: 'ticket = new Ticket();' },
     /ticket/,
   ],
   ['#private', { member: `#secret = 1; ${HERE}` }, /private/],

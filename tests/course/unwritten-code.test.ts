@@ -93,14 +93,14 @@ test('a field that reads this.id is told to wait for onStart', async () => {
   expect(text).toMatch(/this\.id and this\.peers.*in onStart/);
 });
 
-test('a member that drops the result of shuffle is told that it is a new list', async () => {
+test('a member that drops the result of shuffle is told to keep it', async () => {
   const edit: Edit = [
     'prober.ts',
     'this.random.shuffle(this.others());',
     'this.others(); this.random.shuffle(this.order);',
   ];
   const [failure] = await failuresWith('swim', [edit], 'A5');
-  expect(failure?.advice).toContain('returns a new list');
+  expect(failure?.advice).toContain('keep its result');
 });
 
 test.each([
