@@ -140,3 +140,12 @@ test('any other cycle is refused', () => {
     'this.inner.ticker.node contains itself',
   );
 });
+
+test.each([new URL('http://localhost'), new TextEncoder(), new EventTarget()])(
+  'the advice on a class of Node.js needs no change of that class: %s',
+  (value) => {
+    expect(() => copyState(value)).toThrow(
+      /holds an instance of .* keep its data in a plain object/,
+    );
+  },
+);

@@ -89,7 +89,11 @@ function encodeObject(value: object, path: string, ancestors: readonly object[])
   if (kind === undefined) throw refusedInstance(value, path);
   const within = [...ancestors, value];
   if (kind === 'fields') return encodeOwn(value as Record<string, unknown>, path, within);
-  if (hasMore(value, kind)) throw refusedExtra(value, path);
+  if (hasMore(value, kind)) {
+    // Classes of Node.js have a tag, and keep their state under symbols.
+    const isBuiltIn = kind === 'instance' && Symbol.toStringTag in value;
+    throw isBuiltIn ? refusedInstance(value, path) : refusedExtra(value, path);
+  }
   switch (kind) {
     case 'instance':
       if (isOwner(value)) return fieldsOfInstance(value) as Encoded;
@@ -174,7 +178,7 @@ function refusedInstance(value: object, path: string): StateError {
         path,
         `holds an instance of ${name}`,
         hasPrivateMembers(value)
-          ? 'its members with `#` cannot be copied. Declare them with `private`'
+          ? 'its members with `#` cannot be copied. Declare them with `private` if the class is yours, or keep its data in a plain object'
           : 'keep its data in a plain object, or in a class of your own that extends no built-in class',
       );
 }
