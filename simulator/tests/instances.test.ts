@@ -149,3 +149,10 @@ test.each([new URL('http://localhost'), new TextEncoder(), new EventTarget()])(
     );
   },
 );
+
+test('a text that looks like the use of a private member is no such member', () => {
+  class Links {
+    page = 'index.#top';
+  }
+  expect(copyState(new Links()).page).toBe('index.#top');
+});

@@ -18,7 +18,7 @@ export function isOpenClass(prototype: object): boolean {
   if (STATELESS in prototype) return true;
   let isOpen = verdicts.get(prototype);
   if (isOpen === undefined) {
-    isOpen = sourcesOf(prototype).every((text) => /^class\b/.test(text) && !PRIVATE.test(text));
+    isOpen = sourcesOf(prototype).every((text) => /^class\b/.test(text) && !usesPrivate(text));
     verdicts.set(prototype, isOpen);
   }
   return isOpen;
@@ -26,7 +26,7 @@ export function isOpenClass(prototype: object): boolean {
 
 export function hasPrivateMembers(value: object): boolean {
   const prototype = Object.getPrototypeOf(value) as object | null;
-  return prototype !== null && sourcesOf(prototype).some((text) => PRIVATE.test(text));
+  return prototype !== null && sourcesOf(prototype).some(usesPrivate);
 }
 
 /**
@@ -43,8 +43,11 @@ export function className(instance: object): string {
   return String(instance.constructor?.name).replace(/^_/, '');
 }
 
-/** Only the source of a class shows its private members. */
-const PRIVATE = /\.#[\p{ID_Start}_$]/u;
+/** Only the source of a class shows its private members: each has a use after a dot, and a declaration without one. */
+function usesPrivate(source: string): boolean {
+  const declared = new Set(source.match(/(?<!\.)#[\p{ID_Continue}$]+/gu));
+  return source.match(/(?<=\.)#[\p{ID_Continue}$]+/gu)?.some((name) => declared.has(name)) ?? false;
+}
 
 /** The source of a prototype's class, and of each base class below `Object`. */
 function sourcesOf(prototype: object): string[] {
