@@ -1,5 +1,6 @@
 // Right code must not fail because of a common way to write it.
 import { join } from 'node:path';
+import { encodeFields } from '@netsplit/simulator';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Realm, realmScript, typeCheck } from '../../src/subject/index.ts';
@@ -112,3 +113,11 @@ test.each(['log', 'log2', 'log10'] as const)(
     }
   },
 );
+
+test('a class that refers to itself keeps its name in a trace', async () => {
+  const code = await load(
+    serverWith('log = Log.empty();', 'class Log { static empty() { return new Log(); } }'),
+  );
+  const { fields } = code.factory('server')(recordingContext());
+  expect(encodeFields(fields)).toEqual({ log: { '@class': 'Log' } });
+});
