@@ -23,10 +23,12 @@ import itertools
 import json
 import math
 import numbers
+import os
 import pickle
 import random
 import struct
 import sys
+import time
 import traceback
 import types
 
@@ -126,6 +128,7 @@ class Node:
 
     # The rest is for `run`.
 
+    _draws = None
     _effects = None
     _now_ms = 0
     _disk = None
@@ -399,7 +402,7 @@ def _breakpoint():
     pdb.Pdb(stdin=open("/dev/tty"), stdout=open("/dev/tty", "w")).set_trace(sys._getframe(1))
 
 
-_OWN = ("random", "_effects", "_now_ms", "_disk", "_not_copied", "_id_and_peers")
+_OWN = ("random", "_draws", "_effects", "_now_ms", "_disk", "_not_copied", "_id_and_peers")
 
 
 def _state_of(node):
@@ -497,11 +500,51 @@ def _call_handler(node, name, typescript_name, *args):
         raise TypeError(f"{name} must not use async or yield: to wait, set a timer and return")
 
 
+@functools.lru_cache(maxsize=None)
+def _class_fields(role):
+    """The lists, dicts and sets in a class body, which Python shares among all objects. A name in capitals is a constant."""
+    members = {name: value for base in reversed(role.__mro__) for name, value in vars(base).items()}
+    return {
+        name: value
+        for name, value in members.items()
+        if isinstance(value, (list, dict, set, collections.deque)) and not name.isupper() and not name.endswith("__")
+    }
+
+
+def _node_functions():
+    """Yields functions of the modules random and time, each with a function that asks a node instead."""
+    for name in random.__all__:
+        if hasattr(random.Random, name):
+            yield getattr(random, name), lambda node, *args, _name=name, **named: getattr(node._draws, _name)(*args, **named)
+    for name in ("time", "monotonic", "perf_counter"):
+        yield getattr(time, name), lambda node: node._now_ms / 1000
+        yield getattr(time, f"{name}_ns"), lambda node: round(node._now_ms * 1e6)
+
+
+def _in_handlers(function, replacement):
+    def call(*args, **named):
+        return function(*args, **named) if _output.node is None else replacement(_output.node, *args, **named)
+
+    return call
+
+
+def _make_runs_repeat():
+    """Replaces those functions, also where a file beside this one has imported them by name."""
+    replacements = {id(function): _in_handlers(function, other) for function, other in _node_functions()}
+    folder = os.path.dirname(os.path.abspath(__file__)) + os.sep
+    own = [one for one in list(sys.modules.values()) if str(getattr(one, "__file__", "")).startswith(folder)]
+    for module in (random, time, sys.modules["__main__"], *own):
+        for name, value in list(vars(module).items()):
+            if id(value) in replacements:
+                setattr(module, name, replacements[id(value)])
+
+
 def run(roles, functions=None):
     """Host the nodes. `roles` has a class for each role of the lab; `functions` has what the lab's contract names."""
     output, nodes = _output, {}
     # Netsplit ends a program that does not answer with SIGABRT: this prints where it was.
     faulthandler.enable()
+    _make_runs_repeat()
     if sys.breakpointhook is sys.__breakpointhook__:
         sys.breakpointhook = _breakpoint
 
@@ -516,9 +559,10 @@ def run(roles, functions=None):
                 cure = f": write {name}, not {name}()" if isinstance(role, Node) else ""
                 return json.dumps({"error": {"message": f"run() got no class for the role {line['role']!r}{cure}"}})
             node = role.__new__(role)
+            vars(node).update(copy.deepcopy(_class_fields(role)))
             node.id, node.peers = line["id"], tuple(line["peers"])
             node._id_and_peers = {"id": node.id, "peers": node.peers}
-            node.random = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
+            node.random = node._draws = (_AskedRandom if line.get("asksDraws") else random.Random)(line["seed"])
             node._disk = {**line["disk"], **dict.fromkeys(line.get("damaged", ()), _NoValue)}
             nodes[node_number] = node
         node = nodes[node_number]

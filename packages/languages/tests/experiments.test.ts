@@ -37,7 +37,7 @@ describe.skipIf(!isInstalled('python'))('an experiment on a program', () => {
   test('is left out if the program does not repeat its runs, because it may pass by chance', async () => {
     const withTime: [string, string] = [
       '"request": request}',
-      '"request": request, "at": __import__("time").time()}',
+      '"request": request, "at": __import__("uuid").uuid4().hex}',
     ];
     expect(await repairOf(CANCELS_ALL, withTime)).toBeUndefined();
   });

@@ -29,11 +29,11 @@ describe.skipIf(!isInstalled('python'))('a program’s folder', () => {
     const source = `
 from netsplit import Node, run
 
-class Server(Node):
-    shared = []
+shared = []
 
+class Server(Node):
     def on_start(self):
-        self.shared.append(self.id)
+        shared.append(self.id)
         ${onStart}
 
 run({"server": Server})
@@ -54,7 +54,7 @@ run({"server": Server})
     ['shares no variable among nodes, or across a crash', false, [1, 1, 1]],
     ['runs in one process for a debugger', true, [1, 2, 3]],
   ])('%s', async (_, isOneProcess, counts) => {
-    const cluster = open('self.output("count", len(self.shared))', { isOneProcess }).cluster({
+    const cluster = open('self.output("count", len(shared))', { isOneProcess }).cluster({
       nodes: { s1: 'server', s2: 'server' },
       faults: [{ kind: 'crash', atMs: 1, node: 's1', forMs: 1 }],
     });
@@ -71,7 +71,7 @@ run({"server": Server})
   const APPEND = 'kind="AppendEntries", term=1, prevLogIndex=0, prevLogTerm=0, leaderCommit=0';
 
   test.each([
-    ['count=len(self.shared)', /^First make s1 depend.*"count":2.*"count":1.*class body.*Read on/],
+    ['count=len(shared)', /^First make s1 depend.*"count":2.*"count":1.*class body.*Read on/],
     ['kind="RequestVoteReply", term=1, vote_granted=True', /to be spelled 'voteGranted'/],
     ['type="TimeoutNow", term=1', /message\.kind is missing/],
     [`${APPEND}, entries=None`, /message\.entries is null instead of a list/],

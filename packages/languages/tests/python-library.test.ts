@@ -261,3 +261,63 @@ run({"node": Client})
     state: { id: 'r1', peers: ['n2'] },
   });
 });
+
+/** The answer of a handler that only outputs this. */
+const shows = (data: unknown): unknown => ({ effects: [{ do: 'output', kind: 'seen', data }] });
+
+test.skipIf(!hasPython)('each life of a node has its own copy of a list in the class body', () => {
+  const program = `
+from netsplit import Node, run
+
+class Base(Node):
+    log = [[]]
+    votes = set()
+
+class Odd(Base):
+    KINDS = ["a"]
+    votes = None
+
+    def on_start(self):
+        self.log[0].append(self.id)
+
+run({"node": Odd})
+`;
+  const second = { ...START, node: 2, id: 'n2' };
+  expect(answersOf(program, START, second, { type: 'state', node: 2 }).at(-1)).toEqual({
+    state: { log: [['n2']] },
+  });
+});
+
+test.skipIf(!hasPython)('in a handler, the module random draws the numbers of the node', () => {
+  const program = (draws: string): string => `
+import random
+from random import randint, random as draw
+from netsplit import Node, run
+
+class Odd(Node):
+    def on_start(self):
+        self.output("seen", [${draws}])
+
+run({"node": Odd})
+`;
+  const starts = [START, { ...START, node: 2, seed: 2 }];
+  const own = 'self.random.uniform(1, 2), self.random.randint(1, 999), self.random.random()';
+  expect(answersOf(program('random.uniform(1, 2), randint(1, 999), draw()'), ...starts)).toEqual(
+    answersOf(program(own), ...starts),
+  );
+});
+
+test.skipIf(!hasPython)('in a handler, the module time reads the clock of the node', () => {
+  const program = `
+import time
+from time import monotonic_ns
+from netsplit import Node, run
+
+class Odd(Node):
+    def on_start(self):
+        self.output("seen", [time.time(), monotonic_ns()])
+
+run({"node": Odd})
+`;
+  expect(answersOf(program, { ...START, nowMs: 1500 })).toEqual([shows([1.5, 1.5e9])]);
+});

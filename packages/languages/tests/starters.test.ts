@@ -101,12 +101,12 @@ test.skipIf(!isInstalled('python'))('a starter fails with advice in its own lang
 });
 
 test.skipIf(!isInstalled('python'))(
-  'running twice names the node that reads the real clock',
+  'running twice names the node that makes a random UUID',
   async () => {
     const file = join(await starterOf('python', 'first-contact', 'first_contact'), 'node.py');
     writeFileSync(
       file,
-      `import time\n${readFileSync(file, 'utf8').replace('self.send(client, {', '$&"at": time.time(), ')}`,
+      `import uuid\n${readFileSync(file, 'utf8').replace('self.send(client, {', '$&"at": uuid.uuid4().hex, ')}`,
     );
     expect(await firstFailure(join(file, '..'))).toMatch(
       /run twice: event #\d+ \(s1 got .*message\.at/,

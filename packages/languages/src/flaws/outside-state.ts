@@ -6,7 +6,7 @@ import type { Life } from './life-record.ts';
 
 const SOURCES: Readonly<Record<Language | 'other', string>> = {
   python:
-    'a global variable, a list, dict or object in a class body or a default argument, or the modules time, random and uuid',
+    'a global variable, a list, dict or object in a class body or a default argument, or the modules uuid and datetime',
   go: 'a range over a map (use netsplit.SortedKeys), a global variable, a goroutine, or the packages time and math/rand',
   rust: 'a loop over a HashMap or HashSet, a static variable, or std::time',
   other:
