@@ -35,10 +35,10 @@ describe.skipIf(!isInstalled('python'))('an experiment on a program', () => {
   });
 
   test('is left out if the program does not repeat its runs, because it may pass by chance', async () => {
-    const withTime: [string, string] = [
+    const withUuid: [string, string] = [
       '"request": request}',
       '"request": request, "at": __import__("uuid").uuid4().hex}',
     ];
-    expect(await repairOf(CANCELS_ALL, withTime)).toBeUndefined();
+    expect(await repairOf(CANCELS_ALL, withUuid)).toBeUndefined();
   });
 });

@@ -10,5 +10,7 @@ export const nameKey = (path: string): string =>
 
 /** The {@link nameKey} of each file that a text may import. Hostile text is only scanned here, never parsed. */
 export function importedNames(content: Buffer): readonly string[] {
-  return Array.from(content.toString().matchAll(RELATIVE_PATH), ([, path = '']) => nameKey(path));
+  const paths = Array.from(content.toString().matchAll(RELATIVE_PATH), ([, path = '']) => path);
+  // `./log` and `./log.js` may both name `log.ts`.
+  return paths.map(nameKey).flatMap((name) => [name, name.replace(/(\.[jt]s)?$/, '.ts')]);
 }

@@ -28,6 +28,12 @@ test.each(['', '-1', '-0b9c2f6e-51d4-4c7a-9e03-7a1f5d2c8b64'])(
   },
 );
 
+test('a file keeps its number if an import names it without .ts', async () => {
+  const index = "import './phase-1'; import './step-2.js';";
+  const uploads = { 'index-1.ts': index, 'phase-1.ts': '', 'step-2.ts': '' };
+  expect(await namesOf(uploads)).toEqual(['index.ts', 'phase-1.ts', 'step-2.ts']);
+});
+
 test('two files never get one name', async () => {
   const uploads = { 'index.ts': '', 'draft-1.ts': '', 'draft-2.ts': '' };
   expect(await namesOf(uploads)).toEqual(['draft-1.ts', 'draft-2.ts', 'index.ts']);

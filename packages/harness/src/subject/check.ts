@@ -129,10 +129,7 @@ function problemAt(file: SourceFile, node: SyntaxNode, what: string, cure: strin
 }
 
 function missingFile(specifier: string): [what: string, cure: string] {
-  const what = `there is no file '${specifier}'`;
-  if (specifier.endsWith('.js')) return [what, `write '${specifier.slice(0, -2)}ts'`];
-  if (!specifier.endsWith('.ts')) return [what, `write the whole name: '${specifier}.ts'`];
-  return [what, 'make it, or mend the name'];
+  return [`there is no file '${specifier}'`, 'make it, or mend the name'];
 }
 
 function inOrder(problems: readonly Problem[]): readonly Problem[] {

@@ -1,8 +1,9 @@
 import type { Metafile, Plugin } from 'esbuild';
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve, sep } from 'node:path';
 import type { SubjectFiles } from './files.ts';
+import { filesNamedBy, withTsEnding } from './import-endings.ts';
 import { caseless } from './letter-case.ts';
 import { isNodeLibrary, NODE_LIBRARY } from './syntax/imports.ts';
 
@@ -16,6 +17,7 @@ const require = createRequire(import.meta.url);
  */
 export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
   const { files, labDir, sourceDir } = subject;
+  const given = join(labDir, 'given.ts');
   const spellings = new Map([...files.keys()].map((path) => [caseless(path), path]));
   return {
     name: 'netsplit-subject',
@@ -25,7 +27,9 @@ export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
         if (isNodeLibrary(path)) return { path: require.resolve(NODE_LIBRARY) };
         const isOfStudent = files.has(importer);
         const file = resolve(isOfStudent ? dirname(importer) : resolveDir, path);
-        const own = files.has(file) ? file : spellings.get(caseless(file));
+        const own = filesNamedBy(file)
+          .map((named) => (files.has(named) ? named : spellings.get(caseless(named))))
+          .find((found) => found !== undefined);
         if (own !== undefined) return { path: own };
         if (!isOfStudent) {
           return path.startsWith('@netsplit/simulator/')
@@ -33,10 +37,11 @@ export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
             : undefined;
         }
         if (!/^\.\.?[/\\]/.test(path)) return { errors: [notImported(path)] };
-        if (file === join(labDir, 'given.ts')) return undefined;
+        if (file === given) return undefined;
+        if (withTsEnding(file) === given && existsSync(given)) return { path: realpathSync(given) };
         // esbuild resolves `export { type Entry } from './log.ts'`, but needs no code of that file.
         const mayHaveTypes =
-          file === join(labDir, 'contract.ts') || file.startsWith(sourceDir + sep);
+          withTsEnding(file) === join(labDir, 'contract.ts') || file.startsWith(sourceDir + sep);
         return mayHaveTypes ? { path, namespace: 'types' } : { errors: [notImported(path)] };
       });
       onLoad({ filter: /^/, namespace: 'types' }, () => ({ contents: 'export {};' }));

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
 import { checkFile, type CheckedFile, type SourceFile } from './check.ts';
+import { filesNamedBy } from './import-endings.ts';
 import { spellingOnDisk } from './letter-case.ts';
 import { type Problem, SubjectError } from './problem.ts';
 import type { SourceFolders } from './syntax/imports.ts';
@@ -35,14 +36,19 @@ export async function collectFiles(
   const waiting: { readonly file: string; readonly at: Problem }[] = [
     { file: index, at: missingIndex(folders, index) },
   ];
-  for (const { file: imported, at } of waiting) {
-    const path = edited.has(imported) ? imported : spellingOnDisk(folders.sourceDir, imported);
-    if (files.has(path)) continue;
-    const text = edited.get(path) ?? readText(path);
-    if (text === undefined) {
-      problems.push(at);
-      continue;
+  const find = (imported: string): Pick<SourceFile, 'path' | 'text'> | undefined => {
+    for (const named of filesNamedBy(imported)) {
+      const path = edited.has(named) ? named : spellingOnDisk(folders.sourceDir, named);
+      const text = files.get(path)?.text ?? edited.get(path) ?? readText(path);
+      if (text !== undefined) return { path, text };
     }
+    return undefined;
+  };
+  for (const { file: imported, at } of waiting) {
+    const found = find(imported);
+    if (found === undefined) problems.push(at);
+    if (found === undefined || files.has(found.path)) continue;
+    const { path, text } = found;
     const file = { path, name: shownName(folders.labDir, path), text };
     files.set(path, file);
     const last = cache.get(path);

@@ -179,14 +179,30 @@ describe('imports', () => {
     ["import { Message } from '../contract.ts';", 'the contract is made of types', '`import type`'],
     ["import { Server as S } from '../solution/index.ts';", '../solution/index.ts', '../given.ts'],
     ["export * from '../tests/index.ts';", '../tests/index.ts', '../given.ts'],
-    ["import { a } from './other';", "there is no file './other'", "the whole name: './other.ts'"],
-    ["import { a } from './other.js';", "there is no file './other.js'", "write './other.ts'"],
+    ["import { a } from './other';", "there is no file './other'", 'mend the name'],
+    ["export * from '../solution';", '../solution', '../given.ts'],
+    ["export * from '../contract.js';", 'the contract is made of types', '`import type`'],
     ["import fs = require('node:fs');", 'modules of the old kind', '`import … from`'],
   ])('refuses %s', async (before, what, cure) => {
     const text = await refused('', before);
     expect(text).toContain('2:1');
     expect(text).toContain(what);
     expect(text).toContain(cure);
+  });
+
+  test.each(['', '.js'])('may have the ending "%s" instead of .ts', async (ending) => {
+    const subject = await load(`export { Server } from './parts';`, {
+      'src/parts/index.ts': serverWith(
+        'size = QUORUM + LIMIT;',
+        `import { QUORUM } from '../quorum.rules${ending}';
+         import { LIMIT } from '../../given${ending}';
+         import type { Message } from '../../contract${ending}';`,
+      ),
+      'src/quorum.rules.ts': "import { LIMIT } from '../given.ts'; export const QUORUM = LIMIT;",
+      'given.ts': 'export const LIMIT = 4321;',
+    });
+    expect(subject.files).toHaveLength(3);
+    expect(subject.bundle.code.match(/4321/g)).toHaveLength(1);
   });
 
   test('reach the student’s own files and what the lab gives', async () => {

@@ -1,4 +1,5 @@
 import { dirname, relative, resolve } from 'node:path';
+import { withTsEnding } from '../import-endings.ts';
 import { refusal, type Refusal } from './refusal.ts';
 import { child, children, type SyntaxNode } from './syntax.ts';
 
@@ -64,7 +65,7 @@ function refuse(
       `a node uses the language, '${NODE_LIBRARY}', the lab's contract and your own files, and nothing else`,
     );
   }
-  const target = relative(folders.labDir, resolve(dirname(file), specifier));
+  const target = withTsEnding(relative(folders.labDir, resolve(dirname(file), specifier)));
   if (target === 'contract.ts') {
     return isTypeOnly(node)
       ? undefined
