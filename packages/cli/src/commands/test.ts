@@ -11,6 +11,7 @@ import { updateAdviceInTraces, withOpenAdvice } from './test/open-advice.ts';
 import { sayCoverage } from './test/coverage.ts';
 import { totalsOf } from './test/totals.ts';
 import { diagnosisOf, isDiagnosisOn, sayDiagnosis } from './test/diagnosis.ts';
+import { sayLocated } from './test/locate.ts';
 import { sayRepair } from './test/repair.ts';
 import { saySlips } from './test/slips.ts';
 import { ExitCode } from '../exit-code.ts';
@@ -62,6 +63,7 @@ interface TestOptions {
   readonly all?: boolean;
   readonly diagnosis: boolean;
   readonly coverage?: boolean;
+  readonly locate?: boolean;
   readonly jobs?: number;
   readonly lines?: readonly number[] | true;
 }
@@ -111,6 +113,10 @@ export function define(command: Command, context: Context, finish: Finish): void
       '--coverage',
       'if the tests pass, list the code that they never ran and the limits that they never reached',
     )
+    .option(
+      '--locate',
+      'if a test fails, try small edits of your code to find the line of the mistake',
+    )
     .option('-v, --verbose', 'print the kinds of fault that each property drew')
     .option('--solution', 'test the reference instead of your code')
     .addOption(binProgram)
@@ -129,6 +135,7 @@ export function define(command: Command, context: Context, finish: Finish): void
         ['npx netsplit test first-contact --test A2', 'one test'],
         ['npx netsplit test --watch', 'again at every save'],
         ['npx netsplit test raft A5 --repeat 100', 'one test with a hundred seeds'],
+        ['npx netsplit test raft B3 --locate', 'the line at which one edit lets B3 pass'],
         ['npx netsplit test raft --coverage', 'the code that no test has tried'],
         ['npx netsplit test paxos B40 --states 200000', 'a search that goes further'],
         ['npx netsplit test raft B --skip B14', 'a part without its longest test'],
@@ -154,10 +161,12 @@ async function test(
   const [{ lab }] = named;
   const targets = options.test === undefined ? named : ([targetIn(lab, options.test)] as const);
   const source = codeSource(options, desk.cwd);
-  for (const option of ['lines', 'coverage'] as const) {
+  for (const option of ['lines', 'coverage', 'locate'] as const) {
     if (options[option] !== undefined && isProgram(source))
       throw new UsageError(`--${option} follows only code in TypeScript, not a program.`);
   }
+  if (options.locate === true && !isDiagnosisOn(context))
+    throw new UsageError('--locate is turned off here, because NETSPLIT_DIAGNOSIS is off.');
   if (source === 'src' && ensureOwnCode(lab)) {
     terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
   }
@@ -276,6 +285,15 @@ async function runOnce(
         : undefined;
     const diagnosis = diagnoses ? await diagnosisOf(lab, results) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
+    const { files = [] } = loaded;
+    const located =
+      options.locate === true && !isProgram(source)
+        ? await sayLocated(
+            clearest,
+            { ...experiment, states, labDir: lab.dir, source, files },
+            terminal,
+          )
+        : undefined;
     if (notRun > 0) {
       const stopped = `Not run: ${notRun} of ${tests.length} tests, because ${await whyLeftOut(results)}. --all runs them anyway.`;
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
@@ -294,6 +312,7 @@ async function runOnce(
           codeHash,
           language,
           hasCoverage,
+          locatesWith: diagnoses && located === undefined ? options : undefined,
           hasFailedSession,
         },
         context,
@@ -309,6 +328,7 @@ async function runOnce(
       coverage,
       diagnosis: diagnosis ?? null,
       repair,
+      located,
       slips,
     });
     const isSound = failed.length === 0 && (problems ?? []).length === 0 && !hasFailedSession;

@@ -8,6 +8,8 @@ import { doubtsOf, seedSentences } from '../course/lab-lines.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { binOption, type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
 
+type Repeating = Readonly<Partial<Record<'seed' | 'runs' | 'faults' | 'states', number | string>>>;
+
 interface Outcome {
   readonly lab: Lab;
   readonly results: readonly TestResult[];
@@ -17,19 +19,25 @@ interface Outcome {
   readonly source: CodeSource;
   readonly codeHash: string;
   readonly hasCoverage: boolean;
+  /** The options that repeat the failure, if `--locate` is to be offered. */
+  readonly locatesWith: Repeating | undefined;
   readonly hasFailedSession: boolean;
   readonly language?: string | undefined;
 }
 
 /** The last lines of a test run: how many pass, and what to type next. */
 export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void {
-  const { lab, results, shown, problems, source, language } = outcome;
+  const { lab, results, shown, problems, source, language, locatesWith } = outcome;
   const { bold, green, yellow, dim } = terminal.colours;
   const failed = results.filter(({ status }) => status === 'failed');
   const count = `${results.length - failed.length} of ${results.length} tests pass`;
   terminal.say();
   if (shown !== undefined) {
     terminal.say(bold(`${count}.`));
+    // If all of several tests fail, the code is usually not written yet.
+    const isBegun = results.length === 1 || failed.length < results.length;
+    if (source === 'src' && locatesWith !== undefined && isBegun)
+      terminal.say(dim(`Which line? ${locateCommand(desk.wordFor(lab), shown, locatesWith)}`));
     if (source !== 'solution' && (lab.manifest.hints[shown.id] ?? []).length > 0) {
       const option = language === undefined ? '' : ` --language ${language}`;
       terminal.say(dim(`Stuck? npx netsplit hint ${desk.wordFor(lab)} ${shown.id}${option}`));
@@ -52,6 +60,17 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
   const tried = totalsText(totalsOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
   if (source !== 'solution') sayNextStep(outcome, { desk, terminal });
+}
+
+function locateCommand(
+  lab: string,
+  shown: TestResult,
+  { seed, runs, faults, states }: Repeating,
+): string {
+  const options = Object.entries({ seed: shown.failedSeed ?? seed, runs, faults, states })
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `--${name} ${value}`);
+  return ['npx netsplit test', lab, shown.id, ...options, '--locate'].join(' ');
 }
 
 function isUnjudged({ explored }: TestResult): boolean {
