@@ -5,6 +5,7 @@ import { compareStamps } from '../given.ts';
 import { whyNotSpread } from './causes/old-copy.ts';
 import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
+import { forgetBesideAYoungerCertificate } from './part-b/own-ends.ts';
 import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/written-again.ts';
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
@@ -477,6 +478,7 @@ const forgottenInTheEnd = labTest<AntiEntropy>({
       awakened,
     );
     await meetLateCertificates(subject);
+    await forgetBesideAYoungerCertificate(subject);
   },
 });
 
