@@ -399,6 +399,68 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
     ['thrifty-broadcaster.ts', 'this.waiting = [];', 'this.sent = this.waiting.length;'],
   ],
+  [
+    'a timer that ends with the first cold rumour',
+    'A4',
+    /has not output that it is tired of it, and has no timer.*any rumour is hot/,
+    ['rumour-site.ts', 'this.hot.size > 0', 'this.hot.size === this.learnedIn.size'],
+  ],
+  [
+    'a blind site that minds the answers',
+    'A3',
+    /With blind, every contact counts/,
+    ['rumour-site.ts', "manner.counts === 'feedback' && ", ''],
+  ],
+  [
+    'a useful answer that is not kept',
+    'A3',
+    /Store that answer/,
+    ['rumour-site.ts', "message.knew ? 'unnecessary' : 'useful'", "'unnecessary'"],
+  ],
+  [
+    'an answer that repeats the wanted keys',
+    'B3',
+    /wants "k0" in the update that gives it.*wanted: \[\]/,
+    ['replica.ts', 'entries: answer, wanted: []', 'entries: answer, wanted'],
+  ],
+  [
+    'a loop over the entries that ends at an item',
+    'B10',
+    /do not leave that loop early/,
+    ['replica.ts', "=== 'active') continue;", "=== 'active') return;"],
+  ],
+  [
+    'a graft with the digest of the neighbour',
+    'C3',
+    /the digest of b\d+ itself/,
+    ['broadcaster.ts', "kind: 'graft', digest: digestOf(this.texts)", "kind: 'graft', digest"],
+  ],
+  [
+    'a text that replaces its batch, with a copy before the first graft is answered',
+    'C8',
+    /sent only the later one.*add a new text to those that wait/,
+    ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 150'],
+    [
+      'thrifty-broadcaster.ts',
+      'this.waiting.push({ texts, from })',
+      'this.waiting = [{ texts, from }]',
+    ],
+  ],
+  [
+    'a receipt that does not free its sender',
+    'D4',
+    /has a receipt for each of its transfers.*undefined/,
+    [
+      'aggregator.ts',
+      'this.unacknowledged.delete(from)',
+      'this.unacknowledged.set(from, undefined)',
+    ],
+    [
+      'aggregator.ts',
+      'of this.unacknowledged) this.send',
+      'of this.unacknowledged) if (transfer) this.send',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -178,7 +178,7 @@ const certificatesGoRoundForAWhile = invariant<AntiEntropy>(
   {
     isTimed: true,
     advice:
-      'Put a certificate aside when ACTIVE_MS have passed since its activation, also one that arrives after that. A dormant certificate is in no checksum, no digest and no update.',
+      'Put a certificate aside when ACTIVE_MS have passed since its activation, also one that arrives after that. Check every entry in each cycle: do not leave that loop early. A dormant certificate is in no checksum, no digest and no update.',
   },
 );
 

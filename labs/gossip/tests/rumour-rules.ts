@@ -124,6 +124,10 @@ export const interestIsLostByTheRule = invariant<Gossip>(
         if (manner.by === 'counter' && counter >= manner.k) {
           report(
             `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
+            act,
+            manner.counts === 'blind'
+              ? 'With blind, every contact counts, and no answer sets the counter back. When a cycle begins, first count the last contact. Then lose interest if the counter of this rumour has reached its k.'
+              : undefined,
           );
         }
         interest.contactIn = cycle;
@@ -141,9 +145,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
         report(
           `${act.node} lost interest in "${act.data.rumour}" after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
           act,
-          manner.by === 'coin'
-            ? 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count.'
-            : undefined,
+          adviceIfTooSoon(interest),
         );
       }
     };
@@ -154,6 +156,13 @@ export const interestIsLostByTheRule = invariant<Gossip>(
       'Judge each contact once, when the next cycle begins. With feedback, a useful contact sets the counter back to 0. A contact that was not answered in its cycle was of no use, and an answer to an earlier contact, or about another rumour, says nothing of this one. To hear the rumour from others changes nothing.',
   },
 );
+
+function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {
+  if (manner.by === 'coin')
+    return 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count.';
+  if (manner.counts === 'blind' || answer?.knew !== false) return undefined;
+  return 'Store that answer with its rumour, and let no answer to an earlier contact replace it. When the next cycle begins, knew: false sets the counter back to 0. Only knew: true or a missing answer counts: do not take false for missing.';
+}
 
 function countedContacts(count: number): string {
   if (count === 0) return 'no contact that counts';

@@ -9,7 +9,14 @@ import {
   uncountedCertificate,
   withheldCertificate,
 } from './certificates.ts';
-import { unansweredChange, unshownEntry, vanishedItem, wrongDirection } from './entries.ts';
+import {
+  unansweredChange,
+  unshownEntry,
+  vanishedItem,
+  wantedBack,
+  wrongDirection,
+} from './entries.ts';
+import { idleNode } from './idle-node.ts';
 import { sleepingSite, tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
 import { stoppedFlood } from './stopped-flood.ts';
 import { stoppedTimer } from './stopped-timer.ts';
@@ -30,7 +37,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'B2':
       return explained([test], wrongDirection);
     case 'B3':
-      return explained(explained([test], unshownEntry), stoppedTimer);
+      return explained(explained([test], unshownEntry, wantedBack), stoppedTimer);
     case 'B6':
     case 'B12':
       return explained(
@@ -48,6 +55,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'C1':
       return explained([test], stoppedFlood);
     case 'D4':
+      return explained(explained([test], ignoredReceipt, idleNode), stoppedTimer);
     case 'D5':
       return explained(explained([test], ignoredReceipt), stoppedTimer);
     default:

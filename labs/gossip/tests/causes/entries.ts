@@ -72,3 +72,21 @@ export const unansweredChange: Explainer<AntiEntropy> = (cluster, { kind, event 
     advice: `In onRequest, respond with { kind: ${answer} }.`,
   };
 };
+
+/** One update gives the entry of a key and wants it, too. */
+export const wantedBack: Explainer<AntiEntropy> = (cluster, { kind }) => {
+  if (kind !== 'expectation') return undefined;
+  for (const at of cluster.sent()) {
+    if (at.message.kind !== 'update') continue;
+    const { entries, wanted } = at.message;
+    const entry = entries.find(({ key }) => wanted.includes(key));
+    if (entry === undefined) continue;
+    return {
+      sentence: `At #${at.event} ${at.node} wants "${entry.key}" in the update that gives it`,
+      at,
+      advice:
+        'Want a key only if a digest shows a newer version than yours. The answer to an update has wanted: []. If it repeats the wanted keys, two sites answer each other for ever.',
+    };
+  }
+  return undefined;
+};

@@ -89,7 +89,7 @@ export function whyMissing(
   return {
     sentence: `${lack}. ${question.node} has it and got a message from ${question.from}, and has not sent it there`,
     at: question,
-    advice: `Look at that message. If it is a graft, ${question.node} must answer with all texts that ${question.from} lacks, also those from other sources. If it is not, ${question.from} has not asked: check that digests show all texts, and that the graft timer is set again for each new gap.`,
+    advice: `Look at that message. If it is a graft, it must say what ${question.from} lacks: by the digest of ${question.from} itself, not by the one that it got. ${question.node} must answer with all texts that ${question.from} lacks, also those from other sources. If it is no graft, ${question.from} has not asked: check that digests show all texts, and that the graft timer is set again for each new gap.`,
   };
 }
 

@@ -52,23 +52,33 @@ export const wrongInterest: Explainer<Gossip> = (cluster, { kind }) => {
   return undefined;
 };
 
-/** A site has a hot rumour that it never spread, and no timer that would spread it. */
+/** A site has a hot rumour, and no timer that would spread it. */
 export const sleepingSite: Explainer<Gossip> = (cluster, { kind }) => {
   if (kind !== 'expectation') return undefined;
   const ticking = nodesWithTimers(cluster);
-  const handled = new Set([
-    ...cluster.outputs('tired').map(({ node, data }) => `${node} ${data.rumour}`),
-    ...cluster.sent(isRumour).map(({ node, message }) => `${node} ${message.rumour}`),
-  ]);
-  const at = learnings(cluster).find(
-    ({ node, data }) => !ticking.has(node) && !handled.has(`${node} ${data.rumour}`),
+  const cold = new Set(cluster.outputs('tired').map(({ node, data }) => `${node} ${data.rumour}`));
+  const learned = learnings(cluster).find(
+    ({ node, data }) => !ticking.has(node) && !cold.has(`${node} ${data.rumour}`),
   );
-  return (
-    at && {
-      sentence: `${at.node} learned "${at.data.rumour}" at #${at.event}, never spread it, and has no timer`,
-      at,
+  if (learned === undefined) return undefined;
+  const { node, data, event } = learned;
+  const spread = cluster
+    .sent(isRumour)
+    .findLast((act) => act.node === node && act.message.rumour === data.rumour);
+  if (spread === undefined) {
+    return {
+      sentence: `${node} learned "${data.rumour}" at #${event}, never spread it, and has no timer`,
+      at: learned,
       advice:
         'Keep the timer running as long as any rumour is hot. Set it when you learn a rumour, also after you have lost interest in all earlier ones.',
-    }
-  );
+    };
+  }
+  // Code that never outputs tired has its advice from the test.
+  if (cold.size === 0) return undefined;
+  return {
+    sentence: `${node} last spread "${data.rumour}" at #${spread.event}, has not output that it is tired of it, and has no timer`,
+    at: cluster.acts.findLast((act) => act.kind === 'timer' && act.node === node) ?? spread,
+    advice:
+      "Set the timer again as long as any rumour is hot, also if you have lost interest in another one. Call output('tired', { rumour }) for each rumour that you stop spreading.",
+  };
 };

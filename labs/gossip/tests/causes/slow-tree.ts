@@ -147,7 +147,10 @@ function skippedText(hops: readonly Hop[]): Cause | undefined {
     arrivals.add(`${act.to} ${text}`);
     return isAnswer || isCopy;
   });
-  if (change?.isAnswer !== true) return undefined;
+  const answer = hops.find(({ isAnswer }) => isAnswer);
+  if (change === undefined || answer === undefined) return undefined;
+  // A node uses a link as soon as it grafts it, so it may send a copy before the graft is answered.
+  if (answer.act.atMs > change.act.atMs + LINK_MS) return undefined;
   const pushed = new Set(
     hops.flatMap(({ text, act: { node, to }, isAnswer }) =>
       isAnswer ? [] : [`${node} ${to} ${text}`, `${to} ${node} ${text}`],
