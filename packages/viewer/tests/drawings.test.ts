@@ -147,7 +147,10 @@ describe('a table of a lab’s picture', () => {
   });
 });
 
-it('draws who owns which piece of a ring, and which keys are not with their owner', () => {
+it.each([
+  ['a field', (map: object) => map],
+  ['a class', (map: object) => ({ '@class': 'Store', map })],
+])('draws the pieces of a ring, and the keys that nodes keep in %s', (_, kept) => {
   const picture = {
     draw: 'ring',
     title: 'The ring',
@@ -157,7 +160,7 @@ it('draws who owns which piece of a ring, and which keys are not with their owne
   };
   const state = (node: string, isIn: boolean, keys: readonly string[]): unknown => [
     [['known'], { [node]: { isIn } }],
-    [['whatever'], { $map: keys.map((key) => [key, 'value']) }],
+    [['whatever'], kept({ $map: keys.map((key) => [key, 'value']) })],
   ];
   const start = { kind: 'start', incarnation: 0, effects: [] };
   const lines = run(['n1', 'n2', 'n3'], [picture])

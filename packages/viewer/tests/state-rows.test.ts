@@ -72,3 +72,15 @@ describe('the rows of a state', () => {
     expect(map?.value).toBe('empty Map');
   });
 });
+
+it('an instance shows its class as its value, and another class as a change', () => {
+  const role = (name: string, term: number) => ({ role: { '@class': name, term, votes: 1 } });
+  expect(stateRows(role('Follower', 1), role('Follower', 2), closed)).toMatchObject([
+    { name: 'role', value: 'Follower' },
+    { name: 'term' },
+    { name: 'votes' },
+  ]);
+  expect(stateRows(role('Follower', 1), role('Leader', 1), closed)).toMatchObject([
+    { change: 'changed' },
+  ]);
+});

@@ -9,6 +9,7 @@ import {
   type NodeState,
   type PathStep,
 } from '@netsplit/simulator/trace';
+import { CLASS_KEY, classOf } from './instance.ts';
 
 /** A row of a node's state: a field, or a part of its value. */
 export interface StateRow {
@@ -75,7 +76,7 @@ function addParts(
       steps,
       depth,
       name,
-      value: open ? sizeOf(value) : briefState(value, inside ? 1 : 2),
+      value: open ? (classOf(value) ?? sizeOf(value)) : briefState(value, inside ? 1 : 2),
       before: isReplaced && was !== undefined ? briefState(was, isDeep(was) ? 1 : 2) : undefined,
       change,
       hasInside: inside,
@@ -111,7 +112,9 @@ function partsOf(value: Encoded): readonly Part[] {
   if (tag === '$set')
     return membersOf(value).map((member) => [briefState(member, 1), true, { member }]);
   if (tag !== undefined) return [];
-  return Object.entries(value).map(([name, part]) => [fieldName(name), part, name]);
+  return Object.entries(value)
+    .filter(([name]) => name !== CLASS_KEY)
+    .map(([name, part]) => [fieldName(name), part, name]);
 }
 
 /**
@@ -120,6 +123,7 @@ function partsOf(value: Encoded): readonly Part[] {
  */
 function isLike(was: Encoded, value: Encoded): boolean {
   if (Array.isArray(was) !== Array.isArray(value) || tagOf(was) !== tagOf(value)) return false;
+  if (classOf(was) !== classOf(value)) return false;
   if (tagOf(value) === '$set' || partsOf(was).length === 0) return false;
   return partsOf(value).length > 1 || isDeep(value);
 }

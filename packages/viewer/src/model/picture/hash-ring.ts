@@ -6,6 +6,7 @@ import {
   type EncodedFields,
   type PictureRing,
 } from '@netsplit/simulator/trace';
+import { classOf } from '../instance.ts';
 import { isObject } from './role.ts';
 
 /** A hash ring, right after an event. */
@@ -102,7 +103,7 @@ function isMemberOf({ isMember }: PictureRing, node: string, state: EncodedField
  */
 function keysIn(state: EncodedFields, places: PictureRing['keys']): readonly string[] {
   const found = new Set<string>();
-  for (const value of Object.values(state)) {
+  for (const value of fieldsIn(state)) {
     const names =
       tagOf(value) === '$map'
         ? entriesOf(value).map(([key]) => key)
@@ -114,4 +115,11 @@ function keysIn(state: EncodedFields, places: PictureRing['keys']): readonly str
     }
   }
   return [...found].toSorted((one, other) => one.localeCompare(other, 'en', { numeric: true }));
+}
+
+/** The values of a node's fields, and of the fields of its helper objects, such as a `Store`. */
+function fieldsIn(fields: EncodedFields): readonly Encoded[] {
+  return Object.values(fields).flatMap((value) =>
+    isObject(value) && classOf(value) !== undefined ? fieldsIn(value) : [value],
+  );
 }
