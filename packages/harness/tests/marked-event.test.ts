@@ -21,6 +21,7 @@ class Ticking extends Node<never> {
   }
 
   override onRequest(_id: string, request: unknown): void {
+    if (request === 'fields') for (const name of 'abcdefghij') Object.assign(this, { [name]: 1 });
     if (request === 'timers') for (let at = 1; at <= 200; at++) this.setTimer(`t${at}`, 500);
   }
 }
@@ -135,4 +136,13 @@ test('an event with many timers names six of them', async () => {
     cluster.expect(false, 'n2 has too many timers', asked);
   });
   expect(text).toContain('set its timer t6 for 500 ms; changed 200 timers in all');
+});
+
+test('the marked event shows eight of ten changes', async () => {
+  const { events } = await reportOf(async (cluster) => {
+    const asked = cluster.request('n2', 'fields');
+    await cluster.runFor(1);
+    cluster.expect(false, 'n2 has not answered', asked);
+  });
+  expect(events.at(-1)?.sentence).toContain(', 2 more');
 });

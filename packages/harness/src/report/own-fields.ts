@@ -53,7 +53,7 @@ export function withOwnFields(
   const rankOf = (field: string): number =>
     (counts.get(field) ?? 0) + (isOwn(field, role) ? 0 : trace.events.length);
   const { length } = changesOf(event, trace);
-  const most = length <= (isMarked ? MOST_IF_MARKED : MOST_IN_FULL) ? length : undefined;
+  const most = isMarked ? MOST_IF_MARKED : length <= MOST_IN_FULL ? length : undefined;
   return sentence(event, trace, rankOf, most) + words.slice(sentence(event, trace).length);
 }
 
