@@ -39,6 +39,7 @@ import { openTokens } from './part-d/open-tokens.ts';
 import { outagesOfHandoffs } from './part-d/outages.ts';
 import { partE } from './part-e.ts';
 import { longIds, longWait, sharedWait } from './part-e/many.ts';
+import { changedNeighbours } from './part-e/neighbours.ts';
 import { editsEverywhere } from './part-e/positions.ts';
 import { besideTombstones } from './part-e/tombstones.ts';
 import { shortcuts } from './part-e/shortcuts.ts';
@@ -146,6 +147,7 @@ const plain: readonly LabTest[] = [
   longWait,
   longIds,
   besideTombstones,
+  changedNeighbours,
   sharedWait,
   wordsAtTombstones,
   ...shortcuts,

@@ -29,6 +29,7 @@ export function expectRightSession(
   functions: CalledFunctions<Crdts>,
   steps: readonly TextStep[],
   words: readonly string[] = [],
+  advice?: string,
 ): void {
   const { texts } = play(
     functions,
@@ -39,7 +40,7 @@ export function expectRightSession(
   const story: string[] = [];
   const earlier = new Set<string>();
   const fail = (sentence: string): void =>
-    functions.expect(false, `${sentence}. The session: ${story.join('; ')}`);
+    functions.expect(false, `${sentence}. The session: ${story.join('; ')}`, undefined, advice);
   for (const [index, step] of steps.entries()) {
     const { text: before, got } = replicas.get(step.replica) ?? {
       text: '',
