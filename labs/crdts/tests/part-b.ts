@@ -81,7 +81,7 @@ export const partB: readonly LabTest[] = [
     title: 'the set with a causal context obeys the laws of merge',
     reading: SETS,
     guide:
-      'Write down the dots and the context of both merged states. Decide about each dot with the contexts from before the merge.',
+      'Write down the dots and the context of both merged states. Decide about each dot with the contexts from before the merge. Skip no merge because one context covers the other: a remove adds no dot.',
   }),
   examplesOf(
     SET_MAP,

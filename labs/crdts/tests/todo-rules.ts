@@ -139,7 +139,7 @@ export const logsOnlyGrow = logRule(
 
 const oneCommitOrder = logRule(
   'all devices commit the same writes in the same order',
-  'Only the primary commits. It appends to the committed writes, saves them before it sends them, and never sorts them again.',
+  'Only the primary commits. It appends to the committed writes, saves them before it sends them, and never sorts them again. A commit names exactly one write: two devices may make the same update, with the same number.',
   (cluster) =>
     (node, { committed }, before) => {
       for (const [other, theirs] of before) {
