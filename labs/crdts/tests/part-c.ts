@@ -72,6 +72,29 @@ function expectGapsToStay(functions: CalledFunctions<Crdts>): void {
   );
 }
 
+/** A context may be a list of ranges. The dot of the first remove lies inside of one. */
+function expectContextToKeepItsEnd(functions: CalledFunctions<Crdts>): void {
+  const updates = [add('milk'), add('tea'), remove('milk'), add('jam'), remove('jam')];
+  const history = new History(
+    functions,
+    DELTA_SET,
+    updates.map((update) => at('a', update)),
+  );
+  for (const [step, expected] of [
+    [4, ['tea', 'jam']],
+    [5, ['tea']],
+  ] as const) {
+    const { value, result } = history.after(step);
+    const story = updates.slice(0, step).map(({ kind, element }) => `${kind}s ${element}`);
+    functions.expect(
+      told(value) === told(expected),
+      `replica a ${story.join(', ')}. Its state has the value ${told(value)} instead of ${told(expected)}`,
+      [history.after(3).result, result],
+      'Check that jam gets a dot of its own. The context after the remove of milk still has the dots of both adds: the merge of an old dot must not shorten it.',
+    );
+  }
+}
+
 function expectGapsToClose(functions: CalledFunctions<Crdts>): void {
   const rounds = Array.from({ length: 40 }, () => [at('a', add('milk')), at('a', remove('milk'))]);
   const history = new History(functions, DELTA_SET, rounds.flat());
@@ -112,6 +135,7 @@ export const partC: readonly LabTest[] = [
           `the delta of ${name} has ${size} characters; 400 are allowed`,
         );
       }
+      expectContextToKeepItsEnd(functions);
       expectGapsToStay(functions);
       expectGapsToClose(functions);
     },

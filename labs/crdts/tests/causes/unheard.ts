@@ -3,6 +3,7 @@
 import type { Act, Cluster } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
+import { SETTLE_MS } from '../../given.ts';
 import { told } from '../specifications.ts';
 
 export const ACKNOWLEDGED_TOO_EARLY =
@@ -46,13 +47,16 @@ export function unheardBy(
   const { node: writer, event } = update;
   const advice = adviceOnSending(cluster, node);
   const since = cluster.acts.filter((act) => act.node === writer && act.event >= event);
-  return since.some(({ kind }) => kind === 'sent')
-    ? {
-        sentence: `No chain of messages leads from the update of ${writer} in #${event} to ${node}`,
-        advice,
-      }
+  if (since.some(({ kind }) => kind === 'sent'))
+    return {
+      sentence: `No chain of messages leads from the update of ${writer} in #${event} to ${node}`,
+      advice,
+    };
+  const sentence = `${writer} has sent no message since its update in #${event}`;
+  return since.some(({ kind, atMs }) => kind === 'timer' && atMs > cluster.nowMs - SETTLE_MS / 3)
+    ? { sentence: `${sentence}, although a timer of it still fires`, advice }
     : {
-        sentence: `${writer} has sent no message since its update in #${event}`,
+        sentence,
         advice: `Check that ${writer} sets its timer in onStart, also after a restart, and again in onTimer. ${advice}`,
       };
 }

@@ -1,10 +1,10 @@
-// Part C: the buffer empties although acknowledgements are lost, or have numbers of two digits.
+// Part C: the buffer empties although acknowledgements are lost, follow a restart, or have numbers of two digits.
 
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { INTERVALS } from '../readings.ts';
-import { ask, expectSettled, replicas, type Replicas } from '../replicas.ts';
+import { ask, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { setRules } from '../set-replicas.ts';
 import { adviceOnSize, storedBy } from '../sizes.ts';
 import { add, remove } from '../specifications.ts';
@@ -33,7 +33,7 @@ async function expectEmptyBuffer(cluster: Replicas, story: string, advice: strin
 
 export const acknowledgements = labTest<Crdts>({
   id: 'C15',
-  title: 'the buffer empties after a lost acknowledgement, and after the tenth delta',
+  title: 'the buffer empties after a lost acknowledgement, a restart, and the tenth delta',
   reading: INTERVALS,
   guide:
     'First make C6 pass. Acknowledge every delta that arrives, also a copy. Compare acknowledgements as numbers.',
@@ -57,6 +57,17 @@ export const acknowledgements = labTest<Crdts>({
       busy,
       'd1 made 8 updates, and later 3 more',
       'Compare acknowledgements as numbers. As text, 11 sorts before 8.',
+    );
+
+    const restarted = replicas(subject, { delta: 2 }, setRules);
+    await ask(restarted, 'd1', add('milk'));
+    await restarted.runFor(500);
+    await reboot(restarted, 'd1');
+    await addAndRemoveLongElement(restarted);
+    await expectEmptyBuffer(
+      restarted,
+      'd1 restarted, and then made 3 updates',
+      'Acknowledgements must count after a restart, too, also those of a whole state. An acknowledgement repeats the numbers of the message that arrived: that of the delta, and that of the start if you number the starts.',
     );
   },
 });

@@ -2,8 +2,10 @@
 
 import { explainedTest, type LabTest } from '@netsplit/harness';
 import { deltaTrail } from '../causes/delta-trail.ts';
+import { lateReply } from '../causes/late-reply.ts';
 import { partC } from '../part-c.ts';
 
-export const explainedPartC: readonly LabTest[] = partC.map((test) =>
-  test.id === 'C7' ? explainedTest(test, deltaTrail) : test,
-);
+export const explainedPartC: readonly LabTest[] = partC.map((test) => {
+  if (test.id === 'C5') return explainedTest(test, lateReply);
+  return test.id === 'C7' ? explainedTest(test, deltaTrail) : test;
+});

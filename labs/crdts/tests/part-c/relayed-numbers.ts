@@ -1,14 +1,42 @@
-// Part C: a replica numbers a delta of its own and then received ones, and restarts before their acknowledgements arrive.
+// Part C: a replica numbers received deltas, and restarts before their acknowledgements arrive.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
+import { lateReply } from '../causes/late-reply.ts';
 import { INTERVALS } from '../readings.ts';
-import { ask, cut, expectSettled, reboot, replicas } from '../replicas.ts';
+import { ask, cut, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { add } from '../specifications.ts';
 
 const LATE_MS = 1500;
 
-export const relayedNumbers = labTest<Crdts>({
+async function restartBeforeAcknowledgements(cluster: Replicas): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'd2', to: 'd1', delayMs: LATE_MS });
+  for (const element of ['tea', 'salt']) {
+    await ask(cluster, 'd3', add(element));
+    await cluster.runFor(LATE_MS / 3);
+  }
+  cluster.cutOneWay('d1', 'd2');
+  await reboot(cluster, 'd1');
+  await ask(cluster, 'd1', add('jam'));
+  await cluster.runFor(LATE_MS);
+  cluster.heal();
+  cut(cluster, ['d2', 'd3']);
+}
+
+/** A design may number its starts. Here d1 has two restarts, and no update of its own between them. */
+async function expectRelayToGoOn(cluster: Replicas): Promise<void> {
+  cut(cluster, ['d2', 'd3']);
+  await cluster.runFor(1);
+  await reboot(cluster, 'd1');
+  await restartBeforeAcknowledgements(cluster);
+  await expectSettled(
+    cluster,
+    ['tea', 'salt', 'jam'],
+    'd1 restarted, and d3 added tea and salt. Then d1 restarted again and added jam, while the link from d2 to d1 was slow',
+  );
+}
+
+const numbers = labTest<Crdts>({
   id: 'C24',
   title: 'the number of a received delta is not used again after a restart',
   reading: INTERVALS,
@@ -17,22 +45,15 @@ export const relayedNumbers = labTest<Crdts>({
   run: async (subject) => {
     const cluster = replicas(subject, { delta: 3 }, []);
     cut(cluster, ['d2', 'd3']);
-    cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: LATE_MS });
     await ask(cluster, 'd1', add('milk'));
-    for (const element of ['tea', 'salt']) {
-      await ask(cluster, 'd3', add(element));
-      await cluster.runFor(LATE_MS / 3);
-    }
-    cluster.cutOneWay('d1', 'd2');
-    await reboot(cluster, 'd1');
-    await ask(cluster, 'd1', add('jam'));
-    await cluster.runFor(LATE_MS);
-    cluster.heal();
-    cut(cluster, ['d2', 'd3']);
+    await restartBeforeAcknowledgements(cluster);
     await expectSettled(
       cluster,
       ['milk', 'tea', 'salt', 'jam'],
       'd1 added milk, and d3 added tea and salt. Then d1 restarted and added jam, while the link from d2 to d1 was slow',
     );
+    await expectRelayToGoOn(replicas(subject, { delta: 3 }, []));
   },
 });
+
+export const relayedNumbers = explainedTest(numbers, lateReply);

@@ -5,7 +5,7 @@ import type { Crdts, TodoUpdate } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { labelOf } from '../labels.ts';
 import { LABELS } from '../readings.ts';
-import { reboot, replicas, type Replicas } from '../replicas.ts';
+import { ask, reboot, replicas, type Replicas } from '../replicas.ts';
 import { listedBy, plan, todoRules, toldWrite } from '../todo-rules.ts';
 
 const UPDATES: readonly TodoUpdate[] = [
@@ -51,9 +51,50 @@ async function expectReadToWait(
   });
 }
 
+/** The label is that of a read, so no write of it has seen all the others. */
+async function expectReadToWaitForBoth(cluster: Replicas): Promise<void> {
+  const writers = ['t2', 't3'];
+  cluster.partition(...cluster.nodes.map((node) => [node]));
+  for (const writer of writers) await ask(cluster, writer, plan(`call ${writer}`, 9));
+  // Each witness gets one of the two writes.
+  await meet(cluster, 1, ['t2', 't4'], ['t3', 't5']);
+  await meet(cluster, 2, writers);
+  const after = await labelOf(cluster, 't2', { kind: 'read' });
+  for (const [witness, missing] of [
+    ['t4', 't3'],
+    ['t5', 't2'],
+  ] as const) {
+    const read = cluster.request(witness, { kind: 'read', after });
+    await cluster.runFor(150);
+    cluster.expect(
+      !read.answered,
+      `${witness} answered a read without the write of ${missing}, although its label is from a list with the concurrent writes of t2 and t3`,
+      read,
+      'Neither of two concurrent writes stands for the other. A label names both, and a request waits for both.',
+    );
+  }
+}
+
+/** Connects only the devices of each group, until each of them has this many writes. */
+async function meet(
+  cluster: Replicas,
+  writes: number,
+  ...groups: readonly string[][]
+): Promise<void> {
+  const devices = groups.flat();
+  const others = cluster.nodes.filter((node) => !devices.includes(node));
+  cluster.heal();
+  cluster.partition(...groups, ...others.map((node) => [node]));
+  await cluster.runUntil(
+    () => devices.every((node) => listedBy(cluster, node)?.data.tentative.length === writes),
+    { withinMs: SETTLE_MS, what: 'connected devices list the same tentative writes' },
+  );
+}
+
 export const exactLabels = labTest<Crdts>({
   id: 'F19',
-  title: 'a label stands for an undo, a write without an effect, and a write after a crash',
+  title:
+    'a label stands for undos, concurrent writes, and writes without an effect or after a crash',
   reading: LABELS,
   guide: 'First make F5, F8 and F13 pass. Every write travels, and counts for a label.',
   run: async (subject) => {
@@ -83,5 +124,6 @@ export const exactLabels = labTest<Crdts>({
         't2 crashed in its earlier write. Save a write and its number before you send it, and read both in onStart. Otherwise the next write may get the same number, and a label cannot tell the two apart.',
       );
     }
+    await expectReadToWaitForBoth(replicas(subject, { todo: 5 }, todoRules));
   },
 });

@@ -56,6 +56,32 @@ function underAKey(step: Step): Step {
   return { ...step, update: { ...step.update, key: 'home' } };
 }
 
+/** A merge that keeps a removed dot beside a living one has the right value. Only the next merge shows the mistake. */
+function expectDotsToGoOneByOne(functions: CalledFunctions<Crdts>, type: Specification): void {
+  const steps = [add('milk'), remove('milk')].flatMap((update) => [
+    at('a', update),
+    at('b', update),
+  ]);
+  const history = new History(functions, type, type === SET_MAP ? steps.map(underAKey) : steps);
+  // The other side of the merge lacks the element, or has it with the dot of b.
+  for (const [base, late] of [
+    [1, 3],
+    [3, 1],
+  ] as const) {
+    const sides = [history.merge(history.after(base), history.after(2)), history.after(late)];
+    for (const merged of [history.merge(...sides), history.merge(...sides.toReversed())]) {
+      const { value, seen, result } = history.merge(merged, history.after(4));
+      const expected = told(type.allowed([...seen])[0]);
+      functions.expect(
+        told(value) === expected,
+        `in ${type.name}, a and b each add milk (states 1 and 2), and each removes its own (states 3 and 4). Merged one by one, the states ${base}, 2, ${late} and 4 have the value ${told(value)} instead of ${expected}`,
+        [merged.result, result],
+        'Decide about each tag or each dot by itself. A merge drops a removed one even if its element stays because of another, whether one side has that element or both.',
+      );
+    }
+  }
+}
+
 function expectExactRemoves(functions: CalledFunctions<Crdts>, type: Specification): void {
   for (const { steps, story, advice } of REMOVALS) {
     const history = new History(functions, type, type === SET_MAP ? steps.map(underAKey) : steps);
@@ -75,6 +101,7 @@ function expectExactRemoves(functions: CalledFunctions<Crdts>, type: Specificati
       );
     }
   }
+  expectDotsToGoOneByOne(functions, type);
 }
 
 const title = 'a remove is exact at a replica that lags, after many adds, and with similar names';
