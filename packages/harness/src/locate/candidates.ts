@@ -35,7 +35,7 @@ export function candidatesFor(
       if (!failed.reaches(places.place)) return [];
       return [
         ...conditionEdits(node, text),
-        ...expressionEdits(node, text),
+        ...expressionEdits(node, position.parent, text),
         ...statementEdits(node, position, text),
         ...borrowed.around(own),
       ].map((edit) => {

@@ -13,7 +13,11 @@ export interface Check {
   readonly options: RunOptions;
 }
 
-export type Outcome = 'passed' | 'failed' | 'too slow';
+export interface Outcome {
+  readonly status: 'passed' | 'failed' | 'too slow';
+  /** Of a run that has passed. */
+  readonly fingerprint?: string;
+}
 
 /** Runs a check for at most so much processor time. Many edits flood the network, and a test's own limits take seconds to reach. */
 export async function outcomeOf(
@@ -28,10 +32,10 @@ export async function outcomeOf(
   };
   try {
     const subject = subjectFor({ ...code, guard });
-    const { explored } = await runShared(test, subject, { ...options, shrink: false });
-    return explored?.neverMet === undefined ? 'passed' : 'failed';
+    const { explored, fingerprint } = await runShared(test, subject, { ...options, shrink: false });
+    return { status: explored?.neverMet === undefined ? 'passed' : 'failed', fingerprint };
   } catch (thrown) {
     const hangs = thrown instanceof LabFailure && isHang(thrown.violation);
-    return hangs || cpuMs() > untilMs ? 'too slow' : 'failed';
+    return { status: hangs || cpuMs() > untilMs ? 'too slow' : 'failed' };
   }
 }

@@ -6,11 +6,21 @@ import { type Edit, OFTEN, operand, replacement, SELDOM, SOMETIMES } from './edi
 
 type Alternative = readonly [text: string, weight: number];
 
-export function expressionEdits(node: SyntaxNode, code: string): readonly Edit[] {
-  return ofExpression(node, code).map(([now, weight]) => replacement(node, now, code, weight));
+export function expressionEdits(
+  node: SyntaxNode,
+  parent: SyntaxNode | undefined,
+  code: string,
+): readonly Edit[] {
+  return ofExpression(node, parent, code).map(([now, weight]) =>
+    replacement(node, now, code, weight),
+  );
 }
 
-function ofExpression(node: SyntaxNode, code: string): readonly Alternative[] {
+function ofExpression(
+  node: SyntaxNode,
+  parent: SyntaxNode | undefined,
+  code: string,
+): readonly Alternative[] {
   switch (node.type) {
     case 'BinaryExpression':
     case 'LogicalExpression':
@@ -18,6 +28,8 @@ function ofExpression(node: SyntaxNode, code: string): readonly Alternative[] {
       return ofOperator(node, code);
     case 'UnaryExpression':
       return node['operator'] === '!' ? alone([child(node, 'argument')], code, SOMETIMES) : [];
+    case 'UpdateExpression':
+      return ofUpdate(node, parent, code);
     case 'Literal':
       return ofLiteral(node['value']);
     case 'CallExpression':
@@ -66,11 +78,12 @@ function ofOperator(node: SyntaxNode, code: string): readonly Alternative[] {
   ];
   const hasOrder = ![left, right].some(isNoNumber);
   const others = (OPERATORS[operator.replace(/^[=!]=$/, '$&=')] ?? [])
-    .map((other, at) => [other, at === 0 ? OFTEN : SOMETIMES] as const)
+    .map((other, at) => [other, at === 0 && /[<>]/.test(other) ? OFTEN : SOMETIMES] as const)
     .filter(([other]) => hasOrder || !/[<>]/.test(other))
     .map(([other, weight]): Alternative => [head + tail.replace(operator, other), weight]);
   const variables = [left, right].filter(({ type }) => type !== 'Literal');
-  return KEEPS_TYPE.test(operator) ? [...alone(variables, code), ...others] : others;
+  if (!KEEPS_TYPE.test(operator)) return others;
+  return [...alone(variables, code, variables.length === 1 ? OFTEN : SOMETIMES), ...others];
 }
 
 /** esbuild writes `void 0` for `undefined`. */
@@ -90,6 +103,18 @@ function ofAssignment(target: string, right: SyntaxNode, code: string): readonly
     [`${target} = ${operand(right, code)} + 1`, SOMETIMES],
     [`${target} = ${operand(right, code)} - 1`, SELDOM],
   ];
+}
+
+/** `n++` and `++n` differ only if their value is used. */
+function ofUpdate(
+  node: SyntaxNode,
+  parent: SyntaxNode | undefined,
+  code: string,
+): readonly Alternative[] {
+  if (/^(Expression|For)Statement$/.test(parent?.type ?? '')) return [];
+  const text = textOf(node, code);
+  const cut = node['prefix'] === true ? 2 : -2;
+  return [[text.slice(cut) + text.slice(0, cut), OFTEN]];
 }
 
 /** Larger numbers are limits or delays. A test that passes with another one may still hide the mistake. */

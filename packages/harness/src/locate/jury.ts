@@ -14,6 +14,14 @@ const RUNS = 10;
 /** An edit shifts the random numbers of a run. So the test must also pass with other seeds, at best with some that fail now. */
 const SEEDS = { most: 12, failing: 2, withinMs: 3000 };
 
+/** The effect of an edit on the other tests of the part. */
+export interface Merit {
+  /** The ids of the failing tests that pass with it. */
+  readonly mended: readonly string[];
+  /** The number of passing tests whose runs it changes. An edit that only hides the mistake usually changes many. */
+  readonly disturbed: number;
+}
+
 export class Jury {
   /** The other tests of the part, by their result on the unchanged code. */
   readonly failing: KnownCheck[] = [];
@@ -43,8 +51,8 @@ export class Jury {
       if (test === failed.test || test.kind === 'exhaustive' || distance < 0) continue;
       if (distance === 0 && cpuMs() < untilMs) {
         const known = await unchanged({ test, options }, CHECK_MS);
-        if (known.outcome === 'passed') jury.passing.push(known);
-        if (known.outcome === 'failed') jury.failing.push(known);
+        if (known.status === 'passed') jury.passing.push(known);
+        if (known.status === 'failed') jury.failing.push(known);
       } else if (test.kind === 'example') jury.#earlier.add({ test, options });
     }
     jury.passing.sort((one, other) => one.ms - other.ms);
@@ -58,19 +66,19 @@ export class Jury {
     return { failing: count(this.failing), passing: count(this.passing) };
   }
 
-  /** The other failing tests that pass with an edit. Undefined if they are fewer than `fewest`, or if the edit is no mend. */
-  async mendedBy(
-    code: Hosting,
-    place: Place,
-    fewest: number,
-  ): Promise<readonly LabTest[] | undefined> {
-    if (await this.#breaksPart(code, place)) return undefined;
+  /** Undefined if the edit is no mend, or no better one than `best`. */
+  async judge(code: Hosting, place: Place, best: Merit | undefined): Promise<Merit | undefined> {
+    const disturbed = await this.#disturbedBy(code, place);
+    if (disturbed === undefined) return undefined;
+    const isBetter = (mended: number): boolean =>
+      best === undefined || (mended - best.mended.length || best.disturbed - disturbed) > 0;
+    const reaching = this.failing.filter((check) => check.reaches(place));
+    if (!isBetter(reaching.length)) return undefined;
     for (const check of this.#seeds) if (!(await passes(check, code))) return undefined;
-    const mended: LabTest[] = [];
-    for (const check of this.failing) {
-      if (check.reaches(place) && (await passes(check, code))) mended.push(check.test);
-    }
-    return mended.length < fewest || (await this.#breaksEarlier(code)) ? undefined : mended;
+    const mended: string[] = [];
+    for (const check of reaching) if (await passes(check, code)) mended.push(check.test.id);
+    if (!isBetter(mended.length) || (await this.#breaksEarlier(code))) return undefined;
+    return { mended, disturbed };
   }
 
   async #findSeeds({ test, options }: Check): Promise<void> {
@@ -79,20 +87,25 @@ export class Jury {
     let failing = 0;
     for (let more = 1; more <= SEEDS.most && failing < SEEDS.failing && cpuMs() < untilMs; more++) {
       const check = { test, options: { ...options, seed: options.seed + more } };
-      const hasFailed = (await this.#unchanged(check, CHECK_MS)).outcome === 'failed';
+      const hasFailed = (await this.#unchanged(check, CHECK_MS)).status === 'failed';
       if (hasFailed) failing++;
       if (hasFailed || more <= SEEDS.failing) this.#seeds.push(check);
     }
   }
 
-  async #breaksPart(code: Hosting, place: Place): Promise<boolean> {
+  /** Undefined if a passing test fails. */
+  async #disturbedBy(code: Hosting, place: Place): Promise<number | undefined> {
+    let disturbed = 0;
     for (const [at, check] of this.passing.entries()) {
-      if (!check.reaches(place) || (await passes(check, code))) continue;
+      if (!check.reaches(place)) continue;
+      const { status, fingerprint } = await outcomeOf(check, code, CHECK_MS);
+      if (fingerprint !== check.fingerprint) disturbed++;
+      if (status === 'passed') continue;
       // A test that has rejected one edit often rejects the next one, too.
       this.passing.unshift(...this.passing.splice(at, 1));
-      return true;
+      return undefined;
     }
-    return false;
+    return disturbed;
   }
 
   async #breaksEarlier(code: Hosting): Promise<boolean> {
@@ -100,7 +113,7 @@ export class Jury {
       if (await passes(check, code)) continue;
       this.#earlier.delete(check);
       const known = await this.#unchanged(check, CHECK_MS);
-      if (known.outcome !== 'passed') continue;
+      if (known.status !== 'passed') continue;
       this.passing.unshift(known);
       return true;
     }
@@ -109,5 +122,5 @@ export class Jury {
 }
 
 async function passes(check: Check, code: Hosting): Promise<boolean> {
-  return (await outcomeOf(check, code, CHECK_MS)) === 'passed';
+  return (await outcomeOf(check, code, CHECK_MS)).status === 'passed';
 }

@@ -13,7 +13,7 @@ export function statementEdits(node: SyntaxNode, position: TreePosition, code: s
   const own = textOf(node, code);
   const instead = (text: string): Edit =>
     edit(`{ ${text} }`, `with ${quoted(text)} instead of ${quoted(own)}`, SOMETIMES);
-  if (own === 'return;' || own === 'break;') return [instead('continue;')];
+  if (own === 'return;' || own === 'break;') return [{ ...instead('continue;'), weight: OFTEN }];
   if (node.type === 'IfStatement') return swaps(node, position, code);
   if (node.type !== 'ExpressionStatement') return [];
   const isKnown = checkForCopy(child(node, 'expression'), code);

@@ -12,8 +12,7 @@ import { type OwnNode, ownNodes } from './own-nodes.ts';
 import { type Place, ProbedBundle, TOP } from './probed-bundle.ts';
 
 /** A check with its result on the unchanged code. */
-export interface KnownCheck extends Check {
-  readonly outcome: Outcome;
+export interface KnownCheck extends Check, Outcome {
   /** Processor time. */
   readonly ms: number;
   reaches(place: Place): boolean;
@@ -49,7 +48,7 @@ export class Versions {
       const outcome = await outcomeOf(check, hosting, limitMs);
       const own = reached.slice();
       const reaches = (place: Place): boolean => place === TOP || own[place] === 1;
-      return { ...check, outcome, ms: cpuMs() - beganMs, reaches };
+      return { ...check, ...outcome, ms: cpuMs() - beganMs, reaches };
     };
   }
 
