@@ -50,7 +50,7 @@ test.each([
   const [result] = await runTests({ tests: [scene], subject: subjectOf({ server: Careless }) });
   expect(result?.failure?.events.map(({ sentence }) => sentence)).toContainEqual(said);
   expect(result?.failure?.text).not.toMatch(/15 ms +s1 crashed/);
-  expect(result?.failure?.text).toContain('wrote term and vote to disk, and deleted old');
+  expect(result?.failure?.text).toContain('wrote term = 1 and vote to disk, and deleted old');
 });
 
 test('a report names a write that one crash keeps and the next one loses', async () => {

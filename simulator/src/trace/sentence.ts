@@ -161,11 +161,16 @@ function isStored({ refused, landed }: Write): boolean {
 function writings(writes: readonly Write[]): string {
   const latest = [...new Map(writes.map((write) => [write.key, write])).values()];
   const named = (some: readonly Write[]): string =>
-    some.length <= MOST_KEYS ? enumerate(some.map(({ key }) => key)) : `${some.length} keys`;
+    some.length <= MOST_KEYS ? enumerate(some.map(written)) : `${some.length} keys`;
   const stored = latest.filter(({ value }) => value !== undefined);
   const deleted = latest.filter(({ value }) => value === undefined);
   if (stored.length === 0) return `deleted ${named(deleted)} from disk`;
   return `wrote ${named(stored)} to disk${deleted.length === 0 ? '' : `, and deleted ${named(deleted)}`}`;
+}
+
+/** A number shows whether the node saved its old value or its new one. Other values may be long. */
+function written({ key, value }: Write): string {
+  return typeof value === 'number' ? `${key} = ${brief(value)}` : key;
 }
 
 function failedWriting({ key, refused, landed }: Write): string {

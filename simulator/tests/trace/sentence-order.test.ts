@@ -16,11 +16,11 @@ class Voter extends Node<{ kind: 'vote' }, string, string> {
 }
 
 test.each([
-  ['write sync send', 'wrote term to disk; sent vote to n2'],
-  ['write sync send sync', 'wrote term to disk; sent vote to n2'],
-  ['send write sync', 'sent vote to n2; wrote term to disk'],
-  ['write send sync', 'wrote term to disk; sent vote to n2; then synced the disk'],
-  ['write respond sync', 'wrote term to disk; answered r1: ok; then synced the disk'],
+  ['write sync send', 'wrote term = 1 to disk; sent vote to n2'],
+  ['write sync send sync', 'wrote term = 1 to disk; sent vote to n2'],
+  ['send write sync', 'sent vote to n2; wrote term = 1 to disk'],
+  ['write send sync', 'wrote term = 1 to disk; sent vote to n2; then synced the disk'],
+  ['write respond sync', 'wrote term = 1 to disk; answered r1: ok; then synced the disk'],
 ])('the sentence of "%s" keeps the order of saving and sending', (calls, expected) => {
   const text = new TraceText();
   const { simulation } = scene(['n1', 'n2'], Voter, { record: new TraceWriter(text) });
