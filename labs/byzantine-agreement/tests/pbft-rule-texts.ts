@@ -14,11 +14,11 @@ export const RULES = {
   ],
   prepared: [
     'a replica commits only with a pre-prepare and 2f matching prepares of different backups',
-    'Count signers, not messages. A prepare counts if a backup has validly signed it, and its view, sequence and digest are those of the pre-prepare.',
+    'A prepare counts if a backup has validly signed it, and its view, sequence and digest are those of the pre-prepare. Count each signer once, and keep prepares apart from commits.',
   ],
   committed: [
     'a replica executes a request only with 2f + 1 matching commits of different replicas',
-    'Count signers, not messages. A commit counts if a replica has validly signed it, and its view, sequence and digest are those of the pre-prepare.',
+    'A commit counts if a replica has validly signed it, and its view, sequence and digest are those of the pre-prepare. Count each signer once, and keep commits apart from prepares.',
   ],
   inOrder: [
     'a replica executes requests in the order of their numbers, each once',

@@ -10,6 +10,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../contract.ts';
 import { type ClientRequest, groupOf, type PbftMessage } from '../given.ts';
+import { withQuorumAdvice } from './causes/quorum-advice.ts';
 import { Evidence } from './evidence.ts';
 import { isGenuine, shortfall } from './flaws.ts';
 import { misfit } from './form.ts';
@@ -25,16 +26,24 @@ class Audit {
   /** For a client: the texts that it was asked to append, by request, and the signed requests that it has answered. */
   readonly #asked = new Map<string, string>();
   readonly #answered = new Set<ClientRequest>();
+  /** The event of its latest message. In any other event, a replica acts on a timer. */
+  #lastDelivery: number | undefined;
 
   constructor(known: Evidence) {
     this.#known = known;
   }
 
   see(act: Act<Pbft>): Objection | undefined {
-    if (act.kind === 'sent') return this.#onSent(act.message);
+    if (act.kind === 'sent') {
+      const objection = this.#onSent(act.message);
+      return objection && withQuorumAdvice(objection, act.event !== this.#lastDelivery);
+    }
     if (act.kind === 'responded')
       return this.#onAnswer(this.#asked.get(act.id), act.response?.result);
-    if (act.kind === 'delivered') this.#known.add(act.message);
+    if (act.kind === 'delivered') {
+      this.#known.add(act.message);
+      this.#lastDelivery = act.event;
+    }
     if (act.kind === 'requested' && act.request.kind === 'append')
       this.#asked.set(act.id, act.request.text);
     return undefined;

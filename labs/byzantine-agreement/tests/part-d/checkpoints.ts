@@ -26,7 +26,7 @@ async function expectWindowMoved(backup: Solo): Promise<void> {
     `s3 sent no prepare for number 9 when s1, s2 and s3 had signed checkpoint 4. It ${hasMoved ? 'accepts' : 'also refuses'} a later pre-prepare for number 10`,
     lastCheckpoint,
     hasMoved
-      ? 'The water marks have moved. Keep a pre-prepare that is above the high water mark, and handle it again right after h has moved.'
+      ? 'The water marks have moved. Keep a pre-prepare that is above the high water mark, and handle it again right after h has moved. The commit of s1 for that number has waited, too, and must not replace it.'
       : 'The water marks have not moved. Count your own checkpoint among the 2f + 1, and compare states with digestOf. A forged message, or one with another state, must not block the others. Then set h to the number of the checkpoint.',
   );
 }
@@ -97,7 +97,7 @@ const fullWindow = labTest<Pbft>({
   title: 'the primary waits at the high water mark, and goes on after a checkpoint',
   reading: CHECKPOINTS,
   guide:
-    'The primary gives a request the next number if that is within the window. Otherwise the request waits for a stable checkpoint.',
+    'The primary gives a request the next number if that is within the window. Otherwise the request waits for a stable checkpoint: mark it as proposed only when it gets its number.',
   run: async (subject) => {
     const primary = new Solo(subject, 's1');
     for (let sequence = 1; sequence <= 8; sequence++) {

@@ -56,7 +56,7 @@ const severalCheckpoints = labTest<Pbft>({
     twice.expectSent(
       { kind: 'prepare', sequence: 17 },
       'checkpoint 8 lets it execute numbers 9 to 12, and its own message then makes checkpoint 12 stable',
-      'Keep a pre-prepare however far ahead it is. Count again after your own checkpoint message, and handle the messages that waited each time the water marks move.',
+      'Keep a pre-prepare however far ahead it is. Count again after your own checkpoint message, and handle the messages that waited each time the water marks move. A message that is still too early has to wait again.',
     );
 
     // Its own view-change shows which checkpoint the replica takes for stable.

@@ -276,6 +276,8 @@ const acrossViews = labTest<Pbft>({
     backup.expectSent(
       { kind: 'commit', view: 1, sequence: 1 },
       'that number has prepared again, and other replicas may need the vote',
+      backup.sent({ kind: 'prepare', view: 1, sequence: 1 }) &&
+        's3 has sent its prepare in view 1. A mark such as “prepared” or “commit sent” holds for one view. Count the prepares of the new view and commit again, also for a number that you have executed.',
     );
     backup.expectSent(
       { kind: 'reply', result: 'ab' },
