@@ -1,6 +1,6 @@
 import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../contract.ts';
-import type { Reply } from '../given.ts';
+import type { PbftMessage, Reply } from '../given.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
 import { append, replicas, Solo } from './replicas.ts';
 import { expectRepliesReachClients } from './reply-receiver.ts';
@@ -46,12 +46,26 @@ function expectFirstReplies(cluster: Cluster<Pbft>): void {
   }
 }
 
+/** The messages between replicas, without those that a timer retransmits. */
+function cost(cluster: Cluster<Pbft>, kind: PbftMessage['kind']) {
+  const deliveries = new Set(cluster.delivered().map(({ event }) => event));
+  const seen = new Set<string>();
+  return cluster
+    .sent(({ node, to, message }) => to !== node && to.startsWith('s') && message.kind === kind)
+    .filter(({ event, node, to, message }) => {
+      const key = `${node} ${to} ${message.signature}`;
+      const isCopy = seen.has(key) || message.signer !== node;
+      seen.add(key);
+      return !isCopy || deliveries.has(event);
+    });
+}
+
 const threePhases = labTest<Pbft>({
   id: 'C1',
   title: 'four replicas order a request with 24 messages among themselves, and all reply',
   reading: NORMAL_CASE,
   guide:
-    'The client sends its signed request to s1. The primary multicasts a pre-prepare, each backup a prepare, and each replica a commit. Then all reply.',
+    'The client sends its signed request to s1. The primary multicasts a pre-prepare, each backup a prepare, and each replica a commit. Then all reply. Send each message once; only a timer may repeat it.',
   run: async (subject) => {
     const cluster = replicas(subject);
     await append(cluster, 'a');
@@ -61,9 +75,7 @@ const threePhases = labTest<Pbft>({
       ['prepare', 9],
       ['commit', 12],
     ] as const) {
-      const sent = cluster.sent(
-        ({ node, to, message }) => to !== node && to.startsWith('s') && message.kind === kind,
-      );
+      const sent = cost(cluster, kind);
       const senders = [...new Set(sent.map(({ node }) => node))].toSorted().join(', ');
       cluster.expect(
         sent.length === due,
