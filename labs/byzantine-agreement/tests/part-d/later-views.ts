@@ -1,6 +1,6 @@
 // State that outlasts a view: null requests, a primary's numbers, and messages that came early.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
@@ -65,6 +65,29 @@ const primaryAgain = labTest<Pbft>({
   },
 });
 
+/** Views 1 and 5 have the same primary, so their messages differ only in the view. */
+async function expectTwoEarlyViews(subject: Subject<Pbft>): Promise<void> {
+  const views = [1, 5];
+  for (const order of [views, views.toReversed()]) {
+    const backup = await new Solo(subject, 's3').gets(
+      ...order.map((view) => proposal(1, A, view)).flatMap((one) => [one, ...prepares(one, 's4')]),
+    );
+    for (const view of views) {
+      await backup.gets(
+        newView(
+          view,
+          ['s1', 's2', 's4'].map((by) => viewChange(by, view)),
+        ),
+      );
+      backup.expectSent(
+        { kind: 'commit', view },
+        'that view has begun. In view 0, it got a pre-prepare and a prepare for number 1 of view 1, and the same of view 5',
+        'Tell early messages apart by kind, view, number and signer. One for a later view must neither replace nor block one for another later view.',
+      );
+    }
+  }
+}
+
 const ofLaterViews = labTest<Pbft>({
   id: 'D24',
   title: 'a message for a later view is kept, and judged by that view',
@@ -125,6 +148,7 @@ const ofLaterViews = labTest<Pbft>({
         'Keep the votes of each view apart. A replica’s vote must neither replace nor block its vote in another view.',
       );
     }
+    await expectTwoEarlyViews(subject);
   },
 });
 

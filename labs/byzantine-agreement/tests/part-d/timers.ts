@@ -5,7 +5,17 @@ import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
 import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
-import { B, letter, newView, nth, phases, proposal, request, viewChange } from '../script.ts';
+import {
+  B,
+  checkpoints,
+  letter,
+  newView,
+  nth,
+  phases,
+  proposal,
+  request,
+  viewChange,
+} from '../script.ts';
 
 const askFor = (view: number) => ['s1', 's2', 's3'].map((by) => viewChange(by, view));
 
@@ -70,6 +80,18 @@ const noPostponing = labTest<Pbft>({
       { kind: 'view-change', view: 2 },
       'it has waited twice its timeout, and every new-view was invalid',
       'Check a new-view before you stop or set the timer. An invalid one changes nothing.',
+    );
+
+    const served = await new Solo(subject, 's4').gets(
+      letter(1),
+      ...askFor(1),
+      ...checkpoints(4, 's1', 's2', 's3'),
+    );
+    await served.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+    served.expectSent(
+      { kind: 'view-change', view: 2 },
+      'it has waited twice its timeout for a new-view. In that time, the stable checkpoint 4 ended the wait of its only request',
+      'During a view change, the timer belongs to the new-view. It goes on after a checkpoint, also if no request waits any more.',
     );
   },
 });

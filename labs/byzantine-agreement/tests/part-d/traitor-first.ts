@@ -9,6 +9,7 @@ import {
   A,
   amended,
   B,
+  certificate,
   checkpoints,
   commits,
   newView,
@@ -50,14 +51,36 @@ async function proposalOfLaterView(subject: Subject<Pbft>, place: number): Promi
   );
 }
 
+/** The traitor s1 shows its certificate only to the new primary, or only to s3. */
+async function twoViewChanges(subject: Subject<Pbft>, isCarried: boolean): Promise<void> {
+  const asking = (shows: boolean) =>
+    viewChange('s1', 1, shows ? [certificate(proposal(1, A))] : []);
+  const backup = await new Solo(subject, 's3').gets(
+    asking(!isCarried),
+    newView(
+      1,
+      [asking(isCarried), viewChange('s2', 1), viewChange('s4', 1)],
+      isCarried ? [proposal(1, A, 1)] : [],
+    ),
+    ...(isCarried ? [] : [proposal(1, B, 1)]),
+  );
+  backup.expectSent(
+    { kind: 'prepare', view: 1, sequence: 1 },
+    'it has a valid new-view and a pre-prepare. The traitor s1 has sent one view-change to s3, and a different one to the primary',
+    'First make D6 pass. Judge a new-view and compute O only by the view-changes inside it. Those that you have got yourself may differ.',
+  );
+}
+
 export const traitorFirst = labTest<Pbft>({
   id: 'D40',
-  title: 'a traitor’s checkpoint or early pre-prepare does not take the place of the true one',
+  title:
+    'a traitor’s checkpoint, view-change or early pre-prepare does not take the place of the true one',
   reading: CHECKPOINTS,
   guide:
     'A traitor can sign a message for any sequence number. Keep it beside the others of that number.',
   run: async (subject) => {
     for (const place of [0, 4]) await falseCheckpoint(subject, place);
     for (const place of [0, 1]) await proposalOfLaterView(subject, place);
+    for (const isCarried of [false, true]) await twoViewChanges(subject, isCarried);
   },
 });
