@@ -20,6 +20,22 @@ const LOCATE = ['test', '--solution', '--locate'];
 const sendIf = (one: string): string => `this.send(\`c\${${one}}\`, word);`;
 
 test.each([
+  [sendIf('this.n ?? 9 - 6'), 'n = 7;', 'with `(this.n ?? 9) - 6` instead of `this.n ?? 9 - 6`'],
+  [
+    sendIf('Number(this.index)'),
+    'index = Number();',
+    'with `this.index + 1` instead of `this.index`',
+  ],
+  [
+    'this.note(from); this.send(this.lastFrom, word);',
+    "lastFrom = 'c9';",
+    'with `from` instead of `this.lastFrom`',
+  ],
+  [
+    'this.send(this.n ? from : word, word);',
+    'n = 0;',
+    'with `from` instead of `this.n ? from : word`',
+  ],
   [
     "if (from === 's1' || word !== undefined) return; this.send(from, word);",
     '',

@@ -3,8 +3,10 @@ import { conditionEdits } from './condition-edits.ts';
 import type { Edit } from './edit.ts';
 import { expressionEdits } from './expression-edits.ts';
 import type { Jury } from './jury.ts';
+import { languageEdits } from './language-edits.ts';
 import type { Place } from './probed-bundle.ts';
 import { statementEdits } from './statement-edits.ts';
+import { SimilarVariables } from './variable-edits.ts';
 import type { KnownCheck, Versions } from './versions.ts';
 
 export interface Candidate {
@@ -28,6 +30,7 @@ export function candidatesFor(
     return failed.reaches(place) ? (1 + failing) / Math.sqrt(1 + failing + passing) : 0;
   };
   const borrowed = new BorrowedStatements(nodes, text);
+  const variables = new SimilarVariables(nodes, text);
   return nodes
     .flatMap((own) => {
       const { node, position } = own;
@@ -35,7 +38,9 @@ export function candidatesFor(
       if (!failed.reaches(places.place)) return [];
       return [
         ...conditionEdits(node, text),
-        ...expressionEdits(node, position.parent, text),
+        ...languageEdits(node, position, text),
+        ...expressionEdits(node, text),
+        ...variables.insteadOf(own),
         ...statementEdits(node, position, text),
         ...borrowed.around(own),
       ].map((edit) => {

@@ -8,17 +8,15 @@ type Alternative = readonly [text: string, weight: number];
 
 export function expressionEdits(
   node: SyntaxNode,
-  parent: SyntaxNode | undefined,
+
   code: string,
 ): readonly Edit[] {
-  return ofExpression(node, parent, code).map(([now, weight]) =>
-    replacement(node, now, code, weight),
-  );
+  return ofExpression(node, code).map(([now, weight]) => replacement(node, now, code, weight));
 }
 
 function ofExpression(
   node: SyntaxNode,
-  parent: SyntaxNode | undefined,
+
   code: string,
 ): readonly Alternative[] {
   switch (node.type) {
@@ -28,8 +26,6 @@ function ofExpression(
       return ofOperator(node, code);
     case 'UnaryExpression':
       return node['operator'] === '!' ? alone([child(node, 'argument')], code, SOMETIMES) : [];
-    case 'UpdateExpression':
-      return ofUpdate(node, parent, code);
     case 'Literal':
       return ofLiteral(node['value']);
     case 'CallExpression':
@@ -103,18 +99,6 @@ function ofAssignment(target: string, right: SyntaxNode, code: string): readonly
     [`${target} = ${operand(right, code)} + 1`, SOMETIMES],
     [`${target} = ${operand(right, code)} - 1`, SELDOM],
   ];
-}
-
-/** `n++` and `++n` differ only if their value is used. */
-function ofUpdate(
-  node: SyntaxNode,
-  parent: SyntaxNode | undefined,
-  code: string,
-): readonly Alternative[] {
-  if (/^(Expression|For)Statement$/.test(parent?.type ?? '')) return [];
-  const text = textOf(node, code);
-  const cut = node['prefix'] === true ? 2 : -2;
-  return [[text.slice(cut) + text.slice(0, cut), OFTEN]];
 }
 
 /** Larger numbers are limits or delays. A test that passes with another one may still hide the mistake. */
