@@ -17,6 +17,8 @@ export interface Outcome {
   readonly status: 'passed' | 'failed' | 'too slow';
   /** Of a run that has passed. */
   readonly fingerprint?: string;
+  /** The number of clusters that the test has begun. */
+  readonly clusters: number;
 }
 
 /** Runs a check for at most so much processor time. Many edits flood the network, and a test's own limits take seconds to reach. */
@@ -32,10 +34,18 @@ export async function outcomeOf(
   };
   try {
     const subject = subjectFor({ ...code, guard });
-    const { explored, fingerprint } = await runShared(test, subject, { ...options, shrink: false });
-    return { status: explored?.neverMet === undefined ? 'passed' : 'failed', fingerprint };
+    const { explored, fingerprint, clusters } = await runShared(test, subject, {
+      ...options,
+      shrink: false,
+    });
+    return {
+      status: explored?.neverMet === undefined ? 'passed' : 'failed',
+      fingerprint,
+      clusters,
+    };
   } catch (thrown) {
     const hangs = thrown instanceof LabFailure && isHang(thrown.violation);
-    return { status: hangs || cpuMs() > untilMs ? 'too slow' : 'failed' };
+    const clusters = thrown instanceof LabFailure ? thrown.ran.clusters : 0;
+    return { clusters, status: hangs || cpuMs() > untilMs ? 'too slow' : 'failed' };
   }
 }

@@ -132,9 +132,9 @@ function ofCall(call: SyntaxNode, code: string): readonly Alternative[] {
   const found: Alternative[] = [];
   const opposite = OPPOSITES.find((pair) => pair.includes(name))?.find((one) => one !== name);
   if (opposite !== undefined) found.push([`${owner}.${opposite}${rest}`, OFTEN]);
+  if (SELECTS.test(name)) found.push([owner, OFTEN]);
   if (/^(sort|toSorted)$/.test(name) && args.length === 0)
     found.push([`${owner}.${name}((a, b) => a - b)`, OFTEN]);
-  if (SELECTS.test(name)) found.push([owner, OFTEN]);
   if (nameOf(object) === 'Math') found.push(...alone(args, code));
   const [key, value] = args;
   if (name === 'set' && key !== undefined && value !== undefined && !isNoNumber(value)) {

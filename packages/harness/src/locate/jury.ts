@@ -8,7 +8,7 @@ import type { Place } from './probed-bundle.ts';
 import type { KnownCheck, RunUnchanged } from './versions.ts';
 
 /** The time limit of one check. */
-export const CHECK_MS = 4000;
+export const CHECK_MS = 8000;
 /** The other properties get so many cases. */
 const RUNS = 10;
 /** An edit shifts the random numbers of a run. So the test must also pass with other seeds, at best with some that fail now. */

@@ -43,9 +43,17 @@ export async function tryEdits(
     await setImmediate();
     const quick = await versions.quick(edit);
     if (quick === undefined) continue;
-    const { status } = await outcomeOf(failed, quick, firstTryMs + (isFirstTry ? 0 : LONGER_MS));
-    if (status === 'too slow' && isFirstTry) queue.tryAgain(candidate);
-    if (status !== 'passed') continue;
+    const { status, clusters } = await outcomeOf(
+      failed,
+      quick,
+      firstTryMs + (isFirstTry ? 0 : LONGER_MS),
+    );
+    // A run that has got past the failing cluster is promising. The jury runs the whole test.
+    if (status === 'too slow' && clusters <= failed.clusters) {
+      if (isFirstTry) queue.tryAgain(candidate);
+      continue;
+    }
+    if (status === 'failed') continue;
     const merit = await jury.judge(await versions.exact(edit), place, best);
     if (merit === undefined) continue;
     best = { ...merit, edit };
