@@ -594,3 +594,50 @@ test('D7 fails a server that syncs a snapshot and its deletions together', async
   ];
   expect(await verdictsWith([edit], 'D7')).toEqual(failedWith(/only some of the unsynced/));
 });
+
+describe('if a leader appends no no-op', () => {
+  const noNoOp: Edit = [
+    'leader.ts',
+    "appendEntry(step, state.role, { kind: 'no-op', term: state.currentTerm });",
+    '',
+  ];
+  const countsLate: readonly Edit[] = [
+    noNoOp,
+    ['leader.ts', 'advanceCommitIndex(step, leader);', ''],
+    [
+      'replication.ts',
+      'import { sendSnapshot }',
+      "import { advanceCommitIndex } from './commit.ts'; $&",
+    ],
+    ['replication.ts', 'beginRound(step, leader);', '$& advanceCommitIndex(step, leader);'],
+  ];
+
+  test.each(['B29', 'B39'])('%s accepts one that counts copies at each heartbeat', async (id) => {
+    expect(await verdictsWith(countsLate, id)).toEqual(PASSED);
+  });
+
+  test('B29 rejects one that then commits an entry of an earlier term', async () => {
+    const anyTerm: Edit = ['commit.ts', ' || termAt(state.log, index) !== state.currentTerm', ''];
+    expect(await verdictsWith([...countsLate, anyTerm], 'B29')).toEqual(
+      failedWith(/an earlier term/),
+    );
+  });
+
+  test('B39 rejects a follower that replies with its last index', async () => {
+    const last: Edit = [
+      'follower.ts',
+      'matchIndex, round',
+      'matchIndex: lastIndex(state.log), round',
+    ];
+    expect(await verdictsWith([noNoOp, last], 'B39')).toEqual(failedWith(/replied matchIndex 6/));
+  });
+});
+
+test('B20 rejects a follower that stores a known entry of the present term anew', async () => {
+  const anew: Edit = [
+    'follower.ts',
+    'termAt(log, index) !== entry.term',
+    "($& || (entry.kind === 'command' && entry.term === step.state.currentTerm))",
+  ];
+  expect(await verdictsWith([anew], 'B20')).toEqual(failedWith(/late AppendEntries/));
+});

@@ -12,7 +12,7 @@ const INSTALLATION =
 const DISK =
   'Write and sync every change of the log before you reply, a deletion too, and repeat the changes in order in onStart.';
 const STORING =
-  'A follower stores each entry at its index, with the entry’s own term, before it acknowledges it, and deletes entries only from a conflict on.';
+  'A follower stores each entry at its index, with the entry’s own term, before it acknowledges it, and deletes entries only from a conflict on. A leader sends the entries from prevLogIndex + 1 on.';
 
 /**
  * @param step the act, with advice on its handler

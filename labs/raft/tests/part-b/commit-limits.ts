@@ -48,6 +48,12 @@ export const aCommandDuringOldEntries = labTest<Raft>({
       },
     );
     await expectOwnTermCounts(cluster, reign);
+
+    // A leader may count the copies on a timer, or at a later reply. So this one waits for its next command.
+    const idle = raftCluster(subject, { invariants: safetyInvariants });
+    const idleReign = await leadWithOldEntries(idle, 1);
+    await idle.runFor(6 * HEARTBEAT_MS);
+    await expectOwnTermCounts(idle, idleReign);
   },
 });
 

@@ -42,11 +42,18 @@ async function expectKept(
 
 export const lateEntriesOfAnOldTerm = labTest<Raft>({
   id: 'B20',
-  title: 'a late AppendEntries with an entry of an earlier term deletes nothing',
+  title: 'a late AppendEntries deletes nothing, also with an entry of an earlier term',
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2, AppendEntries RPC' },
   guide:
     'entries[i] belongs at index prevLogIndex + 1 + i. Compare its term with that of your entry at this index, and delete only if they differ.',
   run: async (subject) => {
+    const steady = raftCluster(subject, { invariants: contractInvariants });
+    const leader = await agreeOn(steady, put('x', 1));
+    const [follower = ''] = except(steady, leader);
+    await expectKept(steady, { from: leader, to: follower, nth: 1 }, async () => {
+      for (const value of [2, 3]) await agreeOn(steady, put('x', value));
+    });
+
     for (const nth of [2, 3]) {
       const cluster = raftCluster(subject, { invariants: contractInvariants });
       const [behind = ''] = except(cluster, await agreeOn(cluster, put('x', 1)));
