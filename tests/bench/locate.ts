@@ -1,6 +1,6 @@
 // `npm run bench:locate`: how often `netsplit test --locate` finds a mutant's mistake, from its first failing example.
 //
-//   npm run bench:locate                          every 25th mutant of all labs
+//   npm run bench:locate                          every 50th mutant of all labs
 //   npm run bench:locate -- raft --every 5 --each  a fifth of one lab's, each with its result
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -27,9 +27,9 @@ type Verdict = 'near' | 'elsewhere' | 'silent';
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    every: { type: 'string', default: '25' },
+    every: { type: 'string', default: '50' },
     first: { type: 'string', default: '0' },
-    seconds: { type: 'string', default: '60' },
+    seconds: { type: 'string', default: '45' },
     each: { type: 'boolean' },
   },
 });
@@ -79,8 +79,7 @@ async function judgeLab(lab: string): Promise<readonly Verdict[]> {
       `${verdict}: ${lab} ${test.id} ${mutant}, ${tried} of ${edits} edits, ${seconds} s`,
     );
     if (found === undefined) continue;
-    const others = `${found.alsoPassing.length} more pass, ${found.stillFailing.length} fail`;
-    console.log(`  ${found.place} ${found.change} (${others})`);
+    console.log(`  ${found.place} ${found.change}`);
   }
   return verdicts;
 }

@@ -65,10 +65,10 @@ test('a failure offers --locate, which shows the line and changes neither file n
   const lab = labWith('if (word.length < 5) this.send(from, word);', '', 'src');
   const before = lab.read('src/index.ts');
   const failing = ['test', '.', 'A1', '--seed', '7'];
-  expect((await typed(lab, ...failing)).stdout).toMatch(/Which line\? .* A1 --seed 7 --locate/);
+  expect((await typed(lab, ...failing)).stdout).toMatch(/Find the line: .* A1 --seed 7 --locate/);
   const { stdout, exitCode } = await typed(lab, ...failing, '--locate');
   expect(stdout).toMatch(/Look at src\/index\.ts:24:\d+\n[^]*24 .*word\.length < 5/);
-  expect(stdout).not.toContain('Which line?');
+  expect(stdout).not.toContain('Find the line');
   expect([exitCode, lab.read('src/index.ts')]).toEqual([1, before]);
 });
 
@@ -90,4 +90,23 @@ test('an exam turns --locate off', async () => {
   vi.stubEnv('NETSPLIT_DIAGNOSIS', 'off');
   onTestFinished(() => void vi.unstubAllEnvs());
   expect((await typed(labWith(''), ...LOCATE)).trouble?.message).toContain('turned off');
+});
+
+test('--locate names no edit that leaves another test of the part failing', async () => {
+  const lab = labWith('if (word.length < 5) this.send(from, word);');
+  // Only B1 needs the retry.
+  lab.write(
+    'solution/index.ts',
+    lab.read('solution/index.ts').replace('this.setTimer(word, 30);', ''),
+  );
+  expect(await asked(lab, ...LOCATE)).toHaveProperty('located.found');
+  const joined = new LoneLab();
+  joined.write('solution/index.ts', lab.read('solution/index.ts'));
+  joined.write('tests/index.ts', lab.read('tests/index.ts').replace("part: 'B'", "part: 'A'"));
+  const manifest = JSON.parse(lab.read('lab.json'));
+  manifest.parts.pop();
+  manifest.tests[1].part = 'A';
+  joined.write('lab.json', JSON.stringify(manifest));
+  const { located } = await asked(joined, ...LOCATE);
+  expect(located).toEqual({ test: 'A1', edits: expect.any(Number), tried: expect.any(Number) });
 });

@@ -17,7 +17,7 @@ export interface Candidate {
 }
 
 /**
- * The edits that may change a failing run, the likeliest first. A statement, or a result of a condition, is suspect if many failing
+ * The edits that may change all failing runs, the likeliest first. A statement, or a result of a condition, is suspect if many failing
  * tests reach it, and few passing ones (the Ochiai coefficient).
  */
 export function candidatesFor(
@@ -27,7 +27,7 @@ export function candidatesFor(
 ): Candidate[] {
   const suspicionOf = (place: Place): number => {
     const { failing, passing } = jury.reaching(place);
-    return failed.reaches(place) ? (1 + failing) / Math.sqrt(1 + failing + passing) : 0;
+    return failed.reaches(place) ? failing / Math.sqrt(failing + passing) : 0;
   };
   const borrowed = new BorrowedStatements(nodes, text);
   const variables = new SimilarVariables(nodes, text);
@@ -51,6 +51,6 @@ export function candidatesFor(
         return { edit, place: result ?? places.place, score };
       });
     })
-    .filter(({ score }) => score > 0)
+    .filter(({ score, place }) => score > 0 && jury.failing.every((check) => check.reaches(place)))
     .sort((one, other) => other.score - one.score);
 }

@@ -25,7 +25,7 @@ export interface LineSearch extends Pick<RunOptions, 'seed' | 'faultSet' | 'stat
   readonly tests: readonly LabTest[];
   readonly failure: Pick<FailureReport, 'test' | 'counterexample' | 'input' | 'walk'>;
   readonly runs?: number;
-  /** No edit is tried after so much processor time. Default: a minute. */
+  /** No edit is tried after so much processor time. Default: 45 s. */
   readonly withinMs?: number;
   readonly onProgress?: (tried: number, edits: number) => void;
 }
@@ -38,23 +38,20 @@ export interface FoundLine {
   readonly excerpt: string;
   /** Continues "the test passes …". */
   readonly change: string;
-  /** The ids of the part's other failing tests, by their result with the edit. */
-  readonly alsoPassing: readonly string[];
-  readonly stillFailing: readonly string[];
 }
 
 /** The result of {@link locate}. */
 export interface Located {
   readonly test: string;
-  /** The number of possible edits in the code that the failure has run. */
+  /** The number of possible edits in the code that all failures of the part have run. */
   readonly edits: number;
   readonly tried: number;
   readonly found?: FoundLine;
 }
 
-const WITHIN_MS = 60_000;
+const WITHIN_MS = 45_000;
 
-/** Looks for one small edit with which a failing test passes, also with other seeds, and no example up to its part breaks. */
+/** Looks for one small edit with which a failing test and its whole part pass, and no earlier example breaks. */
 export async function locate(search: LineSearch): Promise<Located> {
   const { labDir, source, files, tests, failure, withinMs = WITHIN_MS } = search;
   const { seed, faultSet, states, runs = DEFAULT_RUNS } = search;
@@ -68,8 +65,12 @@ export async function locate(search: LineSearch): Promise<Located> {
   const options = { seed, runs, faultSet, states };
   const jury = await Jury.of({ test, options }, tests, unchanged, untilMs - 0.75 * withinMs);
   const smallest = failure.counterexample?.scene ?? (failure.input ?? failure.walk)?.case;
-  const failed = await unchanged({ test, options: { ...options, case: smallest } }, CHECK_MS);
-  const candidates = failed.status === 'passed' ? [] : candidatesFor(versions, failed, jury);
+  const shown = await unchanged({ test, options: { ...options, case: smallest } }, CHECK_MS);
+  // An edit has to mend all failures, so the quickest one tries it first.
+  const [quickest = shown] = jury.failing;
+  const failed = quickest.ms < shown.ms / 2 ? quickest : shown;
+  if (shown.status !== 'passed') jury.failing.push(shown);
+  const candidates = shown.status === 'passed' ? [] : candidatesFor(versions, failed, jury);
   const edits = candidates.length;
   const onTry = (count: number): void => search.onProgress?.(count, edits);
   const { best, tried } = await tryEdits(candidates, { versions, failed, jury, untilMs, onTry });
@@ -79,8 +80,6 @@ export async function locate(search: LineSearch): Promise<Located> {
     place,
     excerpt,
     change: inSourceWords(best.edit.words, files),
-    alsoPassing: best.mended,
-    stillFailing: jury.failing.map((one) => one.test.id).filter((id) => !best.mended.includes(id)),
   };
   return { test: test.id, edits, tried, found };
 }

@@ -4,7 +4,7 @@ import type { Candidate } from './candidates.ts';
 import { outcomeOf } from './check.ts';
 import { EditQueue } from './edit-queue.ts';
 import type { Edit } from './edit.ts';
-import { CHECK_MS, type Jury, type Merit } from './jury.ts';
+import { CHECK_MS, type Jury } from './jury.ts';
 import type { KnownCheck, Versions } from './versions.ts';
 
 interface Trial {
@@ -15,13 +15,15 @@ interface Trial {
   readonly onTry: (tried: number) => void;
 }
 
-interface Mend extends Merit {
+interface Mend {
+  /** The number of passing tests whose runs it changes. */
+  readonly disturbed: number;
   readonly edit: Edit;
 }
 
 /** A second try gets so much more time than the first. */
 const LONGER_MS = 1000;
-/** After a mend that leaves a failure or disturbs a test, the search looks this far for a better one. */
+/** After a mend that disturbs a test, the search looks this far for a better one. */
 const FURTHER_EDITS = 150;
 
 /** Runs the failure with each edit in turn, and gives those that pass to the jury. */
@@ -36,7 +38,6 @@ export async function tryEdits(
   for (const candidate of queue) {
     if (cpuMs() > untilMs) break;
     const { edit, place } = candidate;
-    if (jury.reaching(place).failing < (best?.mended.length ?? 0)) continue;
     const isFirstTry = !tried.has(candidate);
     onTry(tried.add(candidate).size);
     // Lets Ctrl-C through.
@@ -54,10 +55,11 @@ export async function tryEdits(
       continue;
     }
     if (status === 'failed') continue;
-    const merit = await jury.judge(await versions.exact(edit), place, best);
-    if (merit === undefined) continue;
-    best = { ...merit, edit };
-    if (merit.disturbed === 0 && merit.mended.length === jury.failing.length) break;
+    const most = (best?.disturbed ?? Infinity) - 1;
+    const disturbed = await jury.judge(await versions.exact(edit), place, most);
+    if (disturbed === undefined) continue;
+    best = { edit, disturbed };
+    if (disturbed === 0) break;
     queue.endAfter(FURTHER_EDITS);
   }
   return { best, tried: tried.size };

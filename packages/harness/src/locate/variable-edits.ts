@@ -4,8 +4,8 @@ import { textOf } from '../mutation/change.ts';
 import { type Edit, replacement, SELDOM, SOMETIMES } from './edit.ts';
 import type { OwnNode } from './own-nodes.ts';
 
-const PATH = /^[a-z_$][\w$]*(\.[\w$]+)*$/;
-const COUNTS = /^(index|length|size|next|last|slot|number|count|sequence|seq)$/;
+const PATH = /^[a-z_$][\w$]*((\(\))?\.[\w$]+)*$/;
+const COUNTS = /^(index|length|size|next|prev|last|slot|number|count|sequence|seq)$/;
 /** The properties of syntax nodes under which a value is read. */
 const READS = /^(arguments|right|init|value|property|argument|elements)$/;
 

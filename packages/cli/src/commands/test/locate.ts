@@ -16,33 +16,31 @@ export async function sayLocated(
   const { dim } = terminal.colours;
   terminal.say();
   terminal.say(
-    dim(`Trying ${shown.id} with small edits of your code, for about a minute at most.`),
+    dim(`Trying ${shown.id} with small edits of your code. This may take a minute or two.`),
   );
   const onProgress = (tried: number, edits: number): void =>
     terminal.status(`  ${tried} of ${edits} edits`);
   const located = await locate({ ...how, failure, seed, onProgress });
   terminal.clearStatus();
-  if (located.found === undefined) terminal.say(wrap(notFound(located), terminal.columns, ''));
+  if (located.found === undefined)
+    terminal.say(wrap(notFound(located, shown.part), terminal.columns, ''));
   else sayFound(located.found, shown, terminal);
   return located;
 }
 
-function notFound({ test, edits, tried }: Located): string {
-  if (edits === 0) return `No line was found: ${test} ran no code that a small edit could change.`;
-  const which = tried < edits ? `the likeliest ${tried} of ${edits}` : edits;
-  return `No line was found with ${which} edits. Your code may lack a step or a check, or be wrong in two places.`;
+function notFound({ edits, tried }: Located, part: string): string {
+  const which = tried < edits ? `${tried} of ${edits}` : edits;
+  return `No line was found with ${which} edits: none lets all of part ${part} pass. Go on with the report above.`;
 }
 
 function sayFound(found: FoundLine, { id, part }: TestResult, terminal: Terminal): void {
-  const { place, excerpt, change, alsoPassing, stillFailing } = found;
+  const { place, excerpt, change } = found;
   const { bold, yellow } = terminal.colours;
   const say = (text: string): void => terminal.say(wrap(text, terminal.columns, '  '));
   terminal.say(yellow(bold(`Look at ${place}`)));
   terminal.say(excerpt.replaceAll(/^/gm, '  '));
-  say(`${id} passes ${change}.`);
-  if (alsoPassing.length > 0) say(`Also passing with this edit: ${alsoPassing.join(', ')}.`);
-  if (stillFailing.length > 0) say(`Still failing in part ${part}: ${stillFailing.join(', ')}.`);
+  say(`${id} and the rest of part ${part} pass ${change}.`);
   say(
-    'The edit may only hide the mistake. Find out why it helps, and write your own fix. Your files are unchanged.',
+    'Do not just copy this edit: it may only hide a mistake, here or in another line. Use the report to see why it helps. Your files are unchanged.',
   );
 }

@@ -37,7 +37,11 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
     // If all of several tests fail, the code is usually not written yet.
     const isBegun = results.length === 1 || failed.length < results.length;
     if (source === 'src' && locatesWith !== undefined && isBegun)
-      terminal.say(dim(`Which line? ${locateCommand(desk.wordFor(lab), shown, locatesWith)}`));
+      terminal.say(
+        dim(
+          `Part ${shown.part} is all written? Find the line: ${locateCommand(desk.wordFor(lab), shown, locatesWith)}`,
+        ),
+      );
     if (source !== 'solution' && (lab.manifest.hints[shown.id] ?? []).length > 0) {
       const option = language === undefined ? '' : ` --language ${language}`;
       terminal.say(dim(`Stuck? npx netsplit hint ${desk.wordFor(lab)} ${shown.id}${option}`));
