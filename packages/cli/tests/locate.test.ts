@@ -93,12 +93,8 @@ test('an exam turns --locate off', async () => {
 });
 
 test('--locate names no edit that leaves another test of the part failing', async () => {
-  const lab = labWith('if (word.length < 5) this.send(from, word);');
-  // Only B1 needs the retry.
-  lab.write(
-    'solution/index.ts',
-    lab.read('solution/index.ts').replace('this.setTimer(word, 30);', ''),
-  );
+  // Both tests reach the first mistake, and only B1 is late enough for the second.
+  const lab = labWith('if (word.length < 5) this.send(this.now() < 50 ? from : word, word);');
   expect(await asked(lab, ...LOCATE)).toHaveProperty('located.found');
   const joined = new LoneLab();
   joined.write('solution/index.ts', lab.read('solution/index.ts'));
