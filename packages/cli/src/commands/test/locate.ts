@@ -30,7 +30,7 @@ export async function sayLocated(
 
 function notFound({ edits, tried }: Located, part: string): string {
   const which = tried < edits ? `${tried} of ${edits}` : edits;
-  return `No line was found with ${which} edits: none lets all of part ${part} pass. Go on with the report above.`;
+  return `No line was found with ${which} edits. An edit counts only if all of part ${part} passes with it in time. Go on with the report above.`;
 }
 
 function sayFound(found: FoundLine, { id, part }: TestResult, terminal: Terminal): void {
