@@ -1,7 +1,4 @@
-import type { Encoded, EncodedFields } from '@netsplit/simulator/trace';
-
-/** A trace holds an instance as an object, with the name of its class under this key. */
-export const CLASS_KEY = '@class';
+import { CLASS_KEY, type Encoded, type EncodedFields } from '@netsplit/simulator/trace';
 
 /** Undefined if the value is no instance of a class. */
 export function classOf(value: Encoded): string | undefined {

@@ -1,5 +1,6 @@
 import {
   briefState,
+  CLASS_KEY,
   entriesOf,
   fieldName,
   membersOf,
@@ -9,7 +10,7 @@ import {
   type NodeState,
   type PathStep,
 } from '@netsplit/simulator/trace';
-import { CLASS_KEY, classOf } from './instance.ts';
+import { classOf } from './instance.ts';
 
 /** A row of a node's state: a field, or a part of its value. */
 export interface StateRow {
