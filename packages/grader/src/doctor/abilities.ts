@@ -10,6 +10,7 @@ import {
   OLDEST_BUBBLEWRAP,
 } from '../jail/confinement.ts';
 import { JAIL_LIMITS } from '../jail/limits.ts';
+import { END_SIGNAL } from '../jail/supervisor.ts';
 import { unnamedFile, unnamedOutput } from '../jail/unnamed-file.ts';
 import { PROBE, type ProbeResult } from './probe.ts';
 
@@ -105,7 +106,7 @@ async function probe(): Promise<readonly Ability[]> {
       stdio: ['ignore', 'ignore', 'pipe', nothing, answer.write, program],
       env: { ...process.env, NETSPLIT_SECRET: 'to be seen by nobody' },
       timeout: 30_000,
-      killSignal: 'SIGKILL',
+      killSignal: END_SIGNAL,
     });
     const text = readFileSync(answer.read, 'utf8');
     for (const fd of [program, answer.write, answer.read, nothing]) closeSync(fd);

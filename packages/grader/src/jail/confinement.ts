@@ -3,11 +3,14 @@ import { accessSync, constants, readdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { librariesOfNode } from './libraries.ts';
 import type { JailLimits } from './limits.ts';
+import { supervisor } from './supervisor.ts';
 
 /** A command that runs one program in the jail. */
 export interface Confinement {
   readonly command: string;
   readonly args: readonly string[];
+  /** The number of processes above the program: the supervisor, bubblewrap, and its init process. */
+  readonly depth: number;
 }
 
 /** From the range of systemd's dynamic users, which no account has. */
@@ -64,8 +67,10 @@ export function jailCommand(limits: ProcessLimits, inside: readonly string[]): C
   const isRoot = process.getuid?.() === 0;
   const megabyte = 1024 * 1024;
   const processes = limits.processes + (isRoot ? 0 : ownThreads());
+  const above = supervisor();
   // Change the user first, because the process limit does not bind root.
   const command = [
+    ...above,
     ...(isRoot ? ['setpriv', `--reuid=${uid}`, `--regid=${uid}`, '--clear-groups'] : []),
     'prlimit',
     `--as=${limits.addressSpaceMiB * megabyte}`,
@@ -85,7 +90,11 @@ export function jailCommand(limits: ProcessLimits, inside: readonly string[]): C
     '--die-with-parent',
     ...inside,
   ];
-  return { command: command[0] as string, args: command.slice(1) };
+  return {
+    command: command[0] as string,
+    args: command.slice(1),
+    depth: above.length === 0 ? 2 : 3,
+  };
 }
 
 /** A version of bubblewrap: `[0, 8]`. */

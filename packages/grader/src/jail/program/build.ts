@@ -5,6 +5,7 @@ import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import type { SubmittedFile } from '../../intake/intake.ts';
 import { bubblewrapVersion, isAtLeast, jailCommand } from '../confinement.ts';
 import { JailUnavailable } from '../jail-ended.ts';
+import { END_SIGNAL, SUPERVISOR_FD } from '../supervisor.ts';
 import { unnamedFile } from '../unnamed-file.ts';
 import { environment, mountsOf, type Toolchain, toolchainsOf } from './toolchain.ts';
 
@@ -71,6 +72,8 @@ export function buildInJail(language: Language, files: readonly SubmittedFile[])
 }
 
 const OUT = '/work/program';
+const FIRST_FILE_FD = SUPERVISOR_FD + 1;
+const UNUSED_FDS = Array.from({ length: FIRST_FILE_FD - 3 }, () => 'ignore' as const);
 
 const PACK_PYTHON = `
 import compileall, pathlib, sys, zipapp
@@ -96,7 +99,7 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
       : []),
     ...'--tmpfs /work --dev-bind /dev/null /dev/null'.split(' '),
     ...(language === 'rust' ? procForRust(toolchain) : []),
-    ...files.flatMap(({ path }, at) => ['--file', String(3 + at), `/src/${path}`]),
+    ...files.flatMap(({ path }, at) => ['--file', String(FIRST_FILE_FD + at), `/src/${path}`]),
     ...'--chdir /src /bin/sh -c'.split(' '),
     `"$0" "$@" >&2 && cat ${OUT}`,
     tool,
@@ -107,10 +110,10 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
   const fds = files.map(({ text }) => unnamedFile(text));
   try {
     const { pid, status, stdout, stderr, error } = spawnSync(command, args, {
-      stdio: ['ignore', 'pipe', 'pipe', ...fds],
+      stdio: ['ignore', 'pipe', 'pipe', ...UNUSED_FDS, ...fds],
       maxBuffer: PROGRAM_MIB * MEBIBYTE,
       timeout: BUILD_WALL_MS,
-      killSignal: 'SIGKILL',
+      killSignal: END_SIGNAL,
     });
     if (status === 0 && error === undefined) return stdout;
     // Without a status and without a limit that was exceeded, a signal has ended the jail: Ctrl-C, say.

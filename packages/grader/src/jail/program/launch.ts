@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { closeSync } from 'node:fs';
 import { jailCommand } from '../confinement.ts';
 import type { JailLimits } from '../limits.ts';
+import { END_SIGNAL } from '../supervisor.ts';
 import { unnamedFile } from '../unnamed-file.ts';
 import { type BuiltProgram, PROGRAM_MIB, printable } from './build.ts';
 import { systemCallFilter } from './system-calls.ts';
@@ -31,7 +32,7 @@ export function errorAtStart(built: BuiltProgram, limits: JailLimits): string {
     const { error, stderr } = spawnSync(command, args, {
       stdio: ['ignore', 'ignore', 'pipe', ...fds],
       timeout: limits.eventCpuMs,
-      killSignal: 'SIGKILL',
+      killSignal: END_SIGNAL,
     });
     if (error !== undefined) return '';
     const said = printable(stderr.subarray(-MOST_ERROR_BYTES));

@@ -1,6 +1,8 @@
 // Shared memory of the grader and its warden, because a blocked grader cannot receive messages: a few numbers
 // that both read and write.
 
+import type { Confinement } from '../confinement.ts';
+
 /** Positions in the ledger. */
 export const AT = {
   /** 0 while the process runs, 1 once it has ended. */
@@ -24,10 +26,8 @@ export const KILLED = { no: 0, time: 1, onRequest: 2, memory: 3 } as const;
 export const LEDGER_BYTES = 64;
 
 /** A process for the warden to start and watch. */
-export interface Watch {
+export interface Watch extends Confinement {
   readonly ledger: SharedArrayBuffer;
-  readonly command: string;
-  readonly args: readonly string[];
   /** Descriptors that the process inherits, from 3 on. */
   readonly fds: readonly number[];
   /** Its standard input and output. Default none. */

@@ -5,6 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { constants } from 'node:os';
 import { parentPort } from 'node:worker_threads';
+import { END_SIGNAL } from '../supervisor.ts';
 import { AT, KILLED, type Watch } from './ledger.ts';
 
 const LOOK_EVERY_MS = 20;
@@ -26,7 +27,7 @@ function begin(watch: Watch): void {
   let sinceCpuMs = 0;
   let ownKiB = 0;
   const look = (): void => {
-    pid ??= innermost(child);
+    pid ??= descendant(child, watch.depth);
     const cpuMs = pid === undefined ? 0 : (cpuOf(pid) ?? Atomics.load(ledger, AT.cpuMs));
     Atomics.store(ledger, AT.cpuMs, cpuMs);
     if (Atomics.load(ledger, AT.mustEnd) === 1) return kill(KILLED.onRequest);
@@ -48,8 +49,7 @@ function begin(watch: Watch): void {
   };
   const kill = (why: number): void => {
     if (Atomics.load(ledger, AT.killed) === KILLED.no) Atomics.store(ledger, AT.killed, why);
-    // Its children die with it, because it is the first process of its namespace.
-    child.kill('SIGKILL');
+    child.kill(END_SIGNAL);
   };
   const timer = setInterval(look, LOOK_EVERY_MS);
   const end = (code: number): void => {
@@ -64,16 +64,11 @@ function begin(watch: Watch): void {
   );
 }
 
-/** Finds Node.js at the end of the chain of processes: bubblewrap, its init process, Node.js. */
-function innermost(child: ChildProcess): number | undefined {
+/** The process so many levels below the child; undefined until it exists. */
+function descendant(child: ChildProcess, depth: number): number | undefined {
   let pid = child.pid;
-  let depth = 0;
-  for (; pid !== undefined; depth++) {
-    const next = childOf(pid);
-    if (next === undefined) break;
-    pid = next;
-  }
-  return depth >= 2 ? pid : undefined;
+  for (let level = 0; level < depth && pid !== undefined; level++) pid = childOf(pid);
+  return pid;
 }
 
 function childOf(pid: number): number | undefined {
