@@ -1,6 +1,6 @@
 import { runTests } from '@netsplit/harness';
 import { describe, expect, test } from 'vitest';
-import { type Edit, editedReference, testsOf } from './edited-reference.ts';
+import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case edits the reference a little, and runs only the tests that look at the edited behaviour.
 
@@ -640,4 +640,28 @@ test('B20 rejects a follower that stores a known entry of the present term anew'
     "($& || (entry.kind === 'command' && entry.term === step.state.currentTerm))",
   ];
   expect(await verdictsWith([anew], 'B20')).toEqual(failedWith(/late AppendEntries/));
+});
+
+test.each<[name: string, id: string, Edit, said: RegExp]>([
+  [
+    'a server that is no member votes for any log',
+    'E2.33',
+    ['election.ts', 'isUpToDate(state, request)', '(!isMember(state) || $&)'],
+    /whose log lacks that command/,
+  ],
+  [
+    'a refusal confirms the latest round',
+    'F2.31',
+    ['leader.ts', 'reply.round ?? 0', 'reply.success ? ($&) : leader.round'],
+    /AppendEntriesReply of s5 .* is older than the read/,
+  ],
+  [
+    'the reply to a snapshot raises the round of its follower',
+    'F2.31',
+    ['leader.ts', 'true;\n  acknowledge', 'true; progress.round = leader.round; acknowledge'],
+    /InstallSnapshotReply of s5 .* is older than the read/,
+  ],
+])('%s, and fails %s', async (_name, id, edit, said) => {
+  const [failure] = await failuresWith('raft', [edit], id);
+  expect(failure?.violation.sentence).toMatch(said);
 });
