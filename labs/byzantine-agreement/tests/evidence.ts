@@ -90,7 +90,8 @@ export class Evidence {
   notCommitted(wanted: PrePrepare): Flaw {
     const flaw = prePrepareFlaw(this.group, wanted);
     if (flaw !== undefined) return `the pre-prepare ${flaw}`;
-    return this.#lacksVotes('commit', 2 * this.group.f + 1, wanted, !this.notPrepared(wanted));
+    const mayVote = !this.notPrepared(wanted) && !this.#hasLeft(wanted.view);
+    return this.#lacksVotes('commit', 2 * this.group.f + 1, wanted, mayVote);
   }
 
   flawOf(newView: NewView): Flaw {
@@ -129,6 +130,10 @@ export class Evidence {
       states.set(number + 1, isNew ? perform(state, request) : state);
     }
     return states;
+  }
+
+  #hasLeft(view: number): boolean {
+    return [...this.own('view-change'), ...this.own('prepare')].some((one) => one.view > view);
   }
 
   /** A state that f + 1 replicas have signed is right, even before it is stable. */

@@ -39,6 +39,8 @@ import { slowProofs } from './part-d/slow-proofs.ts';
 import { oldTip } from './part-e/old-tip.ts';
 import { lyingClient } from './part-c/lying-client.ts';
 import { traitorFirst } from './part-d/traitor-first.ts';
+import { anyHistory } from './part-d/histories.ts';
+import { lateVotes } from './part-d/late-votes.ts';
 import { sideBranches } from './part-e/side-branches.ts';
 
 export const tests: readonly LabTest[] = [
@@ -77,6 +79,8 @@ export const tests: readonly LabTest[] = [
   manyEarly,
   slowProofs,
   traitorFirst,
+  anyHistory,
+  lateVotes,
   ...partE,
   relay,
   ...partELimits,

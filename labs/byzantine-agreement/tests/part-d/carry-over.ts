@@ -76,6 +76,23 @@ const EXAMPLES: readonly Example[] = [
     advice:
       'O keeps a request under every number for which it has the latest certificate. Only execution skips a repeated request.',
   },
+  {
+    proofs: [[[FIRST, proposal(2, null, 1)].map(certificate)]],
+    carried: [A, null],
+    although: 'O is right: the highest number with a certificate has the null request',
+    advice:
+      'A certificate for the null request counts for max-s, too. Another replica may have executed that number.',
+  },
+  {
+    before: [FIRST],
+    proofs: [
+      [[{ prePrepare: FIRST, prepares: prepares(FIRST, 's2', 's3', 's4') }]],
+      [[certificate(proposal(1, B, 1))]],
+    ],
+    carried: [B],
+    although: 'O is right: the certificate of view 1 beats that of view 0, which has more prepares',
+    advice: 'Only the view decides between two valid certificates.',
+  },
 ];
 
 function viewChangesOf({ proofs }: Example, view: number) {
