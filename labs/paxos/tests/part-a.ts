@@ -16,6 +16,7 @@ import {
   synod,
 } from './synod.ts';
 import { lateAndTorn } from './part-a/late-and-torn.ts';
+import { returningValue } from './part-a/returning-value.ts';
 import { synodLaws } from './synod-laws.ts';
 import { synodProperties } from './part-a/synod-properties.ts';
 
@@ -136,6 +137,7 @@ const theHighestCounts = labTest<Synod>({
         `${others.join(', ')} had accepted 'blue' in the higher ballot, and p3 answered that '${value}' is chosen`,
       );
     }
+    await returningValue(subject);
   },
 });
 

@@ -8,15 +8,17 @@ export const answersItsWish: Explainer<Synod> = (cluster, { kind, event }) => {
   const wrong = answers.find((act) => act.event === event);
   if (kind !== 'invariant' || wrong === undefined) return undefined;
   const { value } = wrong.response;
-  const asked = cluster.operations.find(({ id }) => id === wrong.id);
+  const asked = cluster.operations.findLast(
+    ({ node, request }) => node === wrong.node && request.value === value,
+  );
   const first = answers.find(({ node }) => node === wrong.node);
   const proposals = cluster.sent(
     ({ message }) => message.kind === 'Accept' && message.value === value,
   );
-  if (asked?.request.value !== value || proposals.length > 0) return undefined;
+  if (asked === undefined || proposals.length > 0) return undefined;
   if (first === undefined || first.response.value === value) return undefined;
   return {
-    sentence: `That is the value of the request, and ${first.node} had answered '${first.response.value}' at #${first.event}`,
+    sentence: `That is the value of ${asked.id === wrong.id ? 'the' : 'another'} request, and ${first.node} had answered '${first.response.value}' at #${first.event}`,
     at: wrong,
     advice:
       'A chosen value stays. Answer each later request with it, whichever value that request brings.',

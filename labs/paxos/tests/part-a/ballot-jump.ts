@@ -1,13 +1,33 @@
-// Part A: the same refusal lifts a proposer to a far higher ballot before and after its restart.
+// Part A: a refusal lifts a proposer to a far higher ballot, and the proposer restarts.
 
 import type { Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Synod } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
-import { acceptedBy, chosenFor, cutOff, lose, propose, restart, synod } from '../synod.ts';
+import {
+  acceptedBy,
+  chosenFor,
+  cutOff,
+  lose,
+  propose,
+  restart,
+  synod,
+  type SynodCluster,
+} from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
+
+/** A proposer that hears no refusal gets this time to count up to its old ballot. */
+const CLIMB_MS = 120_000;
 
 /** A proposer that saves a count of its tries, or the end of a block of ballots, may save less than it uses. */
 export async function restartAfterAJump(subject: Subject<Synod>): Promise<void> {
+  // Only a3 tells p1 how high to go, and a3 has missed its last ballot.
+  await proposeAgain(await jumpAndRestart(subject), ['a2'], 1000);
+  await proposeAgain(await jumpAndRestart(subject), ['a2', 'a3'], CLIMB_MS);
+}
+
+/** Only a1 accepts 'red' in the high ballot of p1. */
+async function jumpAndRestart(subject: Subject<Synod>): Promise<SynodCluster> {
   const cluster = synod(subject, { proposers: 5, invariants: synodLaws });
   // All acceptors promise ever higher ballots to p2, which hears none of them.
   for (const acceptor of cluster.nodesOf('acceptor')) cluster.cutOneWay(acceptor, 'p2');
@@ -23,12 +43,20 @@ export async function restartAfterAJump(subject: Subject<Synod>): Promise<void> 
   await acceptedBy(cluster, 'red', 'a1');
   await restart(cluster, 'p1');
   await cluster.runFor(ROUND_TRIP_MS);
-  // Only a3 tells p1 how high to go, and a3 has missed its last ballot.
+  return cluster;
+}
+
+/** p1 reaches a2 and a3, and gets no refusal from the `silent` ones for some time. */
+async function proposeAgain(
+  cluster: SynodCluster,
+  silent: readonly NodeId[],
+  forMs: number,
+): Promise<void> {
   cluster.heal();
   cutOff(cluster, 'a1');
-  lose(cluster, 'Refused', { from: 'a2' });
+  for (const from of silent) lose(cluster, 'Refused', { from });
   const asked = propose(cluster, 'p1', 'blue');
-  await cluster.runFor(1000);
+  for (let ms = 0; ms < forMs && !asked.answered; ms += 1000) await cluster.runFor(1000);
   cluster.heal();
   await chosenFor(cluster, asked);
 }

@@ -1,4 +1,4 @@
-// Part A: a proposer is asked again before it has answered.
+// Part A: a proposer is asked again before and after it has answered.
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
@@ -19,5 +19,8 @@ export const waitingRequests: LabTest = labTest<Synod>({
       await cluster.runFor(ROUND_TRIP_MS / 3);
     }
     for (const asked of cluster.operations) await chosenFor(cluster, asked);
+    const later = synod(subject, { invariants: synodLaws });
+    await chosenFor(later, propose(later, 'p1', 'red'));
+    for (const value of ['blue', 'green']) await chosenFor(later, propose(later, 'p2', value));
   },
 });

@@ -1,14 +1,17 @@
 // Part B: every replica gets past a filled hole, without the help of a further command.
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import {
   ANSWER_WITHIN_MS,
+  append,
   appliersOf,
   except,
   getDone,
   lastHeardBy,
+  type LogCluster,
   logCluster,
   put,
   told,
@@ -21,6 +24,30 @@ import { holdersOf } from './sent-stores.ts';
 
 /** A request that is repeated with a heartbeat closes the hole, so the tries begin all over a heartbeat's period. */
 const TRIES_AFTER_MS = [1, 11, 21, 31, 41];
+
+/** The replica says how far it is, and crashes. The others may then delete the slot of the no-op. */
+async function restartBehindTheNoOp(
+  cluster: LogCluster,
+  replica: NodeId,
+  slot: number,
+): Promise<void> {
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.crash(replica);
+  await cluster.runFor(3 * HEARTBEAT_MS);
+  cluster.restart(replica);
+  connectOnly(cluster, ...except(cluster), 'c2');
+  const next = append('x', 'c');
+  cluster.request('c2', next);
+  const hasIt = (): boolean => holdersOf(cluster, next).has(replica);
+  for (let ms = 0; ms < ANSWER_WITHIN_MS && !hasIt(); ms += HEARTBEAT_MS)
+    await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    hasIt(),
+    `${replica} got past the no-op in slot ${slot}, and restarted. ${ANSWER_WITHIN_MS} ms later it has not applied the next command, ${told(next)}`,
+    cluster.acts.findLast(({ kind }) => kind === 'crashed'),
+    `First make B25 pass. Then look how far ${replica} is after its restart. Save a chosen no-op before you say that you have its slot, and load it like a command. If a no-op is null, tell it from undefined.`,
+  );
+}
 
 export const missedNoOp: LabTest = labTest<ReplicatedLog>({
   id: 'B72',
@@ -56,6 +83,7 @@ export const missedNoOp: LabTest = labTest<ReplicatedLog>({
         `all replicas have been connected for ${ANSWER_WITHIN_MS} ms, and ${told(BEHIND)} is not applied at ${behind().join(', ')}${noOp === undefined ? '' : `. Slot ${noOp.data.slot} holds a no-op`}`,
         noOp ?? cluster.operations.at(-1),
       );
+      if (noOp !== undefined) await restartBehindTheNoOp(cluster, away, noOp.data.slot);
     }
   },
 });

@@ -221,6 +221,32 @@ const waitingProposal = sceneTest(
   },
 );
 
+async function restartBeforeTheAnswer(cluster: LogCluster): Promise<void> {
+  const others = [...OLD, 'r5'];
+  cluster.restart('r4');
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  cluster.crash('r4');
+  const asked = cluster.request('c1', TO_R4);
+  await cluster.runFor(HEARTBEAT_MS);
+  // With r5 back, the others can save their state. r4 crashes after each message that it sends, and misses the reply.
+  for (const restarting of [['r5'], others]) {
+    if (asked.answered) break;
+    await restart(cluster, ...restarting);
+    const untilMs = cluster.nowMs + 2 * LEADER_TIMEOUT_MAX_MS;
+    while (!asked.answered && cluster.nowMs < untilMs) {
+      cluster.restart('r4');
+      await runUntilSent(cluster, 'r4');
+      cluster.crash('r4');
+      await cluster.runFor(15);
+    }
+  }
+  cluster.restart('r4');
+  await doneWith(cluster, asked);
+  connectOnly(cluster, 'r4', 'c2');
+  crash(cluster, ...OLD);
+  await expectResult(cluster, 'c2', get('x'), 'a');
+}
+
 const answerAfterRestart = sceneTest(
   {
     id: 'D17',
@@ -230,30 +256,12 @@ const answerAfterRestart = sceneTest(
   },
   withTwoClients,
   async (begin) => {
-    const { cluster } = await begin();
-    const others = [...OLD, 'r5'];
-    cluster.restart('r4');
-    await cluster.runFor(2 * HEARTBEAT_MS);
-    cluster.crash('r4');
-    const asked = cluster.request('c1', TO_R4);
-    await cluster.runFor(HEARTBEAT_MS);
-    // With r5 back, the others can save their state. r4 crashes after each message that it sends, and misses the reply.
-    for (const restarting of [['r5'], others]) {
-      if (asked.answered) break;
-      await restart(cluster, ...restarting);
-      const untilMs = cluster.nowMs + 2 * LEADER_TIMEOUT_MAX_MS;
-      while (!asked.answered && cluster.nowMs < untilMs) {
-        cluster.restart('r4');
-        await runUntilSent(cluster, 'r4');
-        cluster.crash('r4');
-        await cluster.runFor(15);
-      }
+    // The client has to reach the leader before the log reaches r4. That depends on the time-outs, so there are several tries.
+    for (const afterMs of [0, 110, 220, 330]) {
+      const { cluster } = await begin();
+      await cluster.runFor(afterMs);
+      await restartBeforeTheAnswer(cluster);
     }
-    cluster.restart('r4');
-    await doneWith(cluster, asked);
-    connectOnly(cluster, 'r4', 'c2');
-    crash(cluster, ...OLD);
-    await expectResult(cluster, 'c2', get('x'), 'a');
   },
 );
 

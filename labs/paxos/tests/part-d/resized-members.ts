@@ -1,14 +1,23 @@
 // Part D: five members become three, and three become five.
 
 import { labTest, type LabTest } from '@netsplit/harness';
-import type { ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import type { NodeId } from '@netsplit/simulator';
+import type { Command, Members, ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { FIVE, nodesWith } from './nodes.ts';
 
 const NODES = nodesWith({ clients: 4 });
+
+/** Only one copy of the request arrives. A leader may give each copy a slot, and these scenes have no round trips for that. */
+function askOnce(hand: ByHand, client: NodeId, replica: NodeId, command: Command | Members): void {
+  hand.ask(client, command);
+  hand.wake(client, FIVE.length * LEADER_TIMEOUT_MAX_MS);
+  hand.deliverFirst(client, replica, 1);
+}
+
 const guide =
   'In this scene r3 gets the promises of r3, r4 and r5, and only r3 of these stays a member. Ask for promises after every change, also after one that adds no member.';
 
@@ -26,22 +35,22 @@ export const fewerMembers: LabTest = labTest<ReplicatedLog>({
     const others = FIVE.slice(1);
     hand.wake('r1');
     hand.roundTrip('r1', ...others);
-    hand.askThrough('c1', 'r1', { kind: 'members', replicas: FIVE });
+    askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
     hand.roundTrip('r1', ...others);
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', ...others);
     // r4 and r5 vote for their removal. Then r1 and r2 choose b, and only r1 knows that.
-    hand.askThrough('c2', 'r1', { kind: 'members', replicas: ['r1', 'r2', 'r3'] });
+    askOnce(hand, 'c2', 'r1', { kind: 'members', replicas: ['r1', 'r2', 'r3'] });
     hand.roundTrip('r1', 'r4', 'r5');
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', 'r2');
-    hand.askThrough('c3', 'r1', append('x', 'b'));
+    askOnce(hand, 'c3', 'r1', append('x', 'b'));
     hand.roundTrip('r1', 'r2');
     // r3 leads r4 and r5, has the change chosen again, and meets r2.
     hand.wake('r3', ALONE_MS);
     hand.roundTrip('r3', 'r4', 'r5');
     hand.roundTrip('r3', 'r4', 'r5');
-    hand.askThrough('c4', 'r3', append('x', 'c'));
+    askOnce(hand, 'c4', 'r3', append('x', 'c'));
     hand.roundTrip('r3', 'r2');
   },
 });
@@ -63,18 +72,18 @@ export const moreMembers: LabTest = labTest<ReplicatedLog>({
     // r1 and r2 choose the change. Then r1, r4 and r5 choose b, and only r1 knows that.
     hand.wake('r1');
     hand.roundTrip('r1', 'r2');
-    hand.askThrough('c1', 'r1', { kind: 'members', replicas: FIVE });
+    askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: FIVE });
     hand.roundTrip('r1', 'r2');
     hand.wake('r1', HEARTBEAT_MS);
     hand.roundTrip('r1', 'r4', 'r5');
-    hand.askThrough('c2', 'r1', append('x', 'b'));
+    askOnce(hand, 'c2', 'r1', append('x', 'b'));
     hand.roundTrip('r1', 'r4', 'r5');
     // r3 leads r2, has the change chosen again, and meets r4.
     hand.wake('r3', ALONE_MS);
     hand.roundTrip('r3', 'r2');
     hand.roundTrip('r3', 'r2');
     hand.lose('r3', 'r4');
-    hand.askThrough('c3', 'r3', append('x', 'c'));
+    askOnce(hand, 'c3', 'r3', append('x', 'c'));
     hand.roundTrip('r3', 'r2', 'r4');
   },
 });
