@@ -2,9 +2,13 @@
 
 import { explained as explainedWithRules } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
+import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
+import { overlookedValue } from './overlooked-value.ts';
+import { unsentValues } from './unsent-state.ts';
 import { noSecondView, ownBackup } from './choice-of-backup.ts';
 import { leftoverWrite } from './earlier-place.ts';
 import { explained, inTests } from './explained.ts';
+import { explainedProperties } from './explained-properties.ts';
 import { noServerAsked, noWriteAfterTheCopy } from './first-commands.ts';
 import {
   copyWithoutOutput,
@@ -48,6 +52,7 @@ export const explainedB = explained(
     lostState,
   ],
   stuckLineUp,
+  inTests(['B2', 'B3'], unsentValues),
   stuckCommand,
   stuckQueue,
   inTests(['B1'], firstWrongAnswer),
@@ -62,6 +67,8 @@ export const explainedC = explained(
   ],
   noFirstLineUp,
   inTests(['C3'], lostBetweenServers),
+  inTests(['C5'], lostWithTheMiddle),
+  inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),
   readWithoutState,
   inTests(['C8'], leftoverWrite),
   inTests(['C8'], noWriteAfterTheCopy),
@@ -75,7 +82,7 @@ export const explainedC = explained(
 );
 
 export const explainedD = explained(
-  partD,
+  explainedProperties(partD, tooFewServers, overlookedValue),
   stuckRound,
   tooFewServers,
   inTests(['D1'], firstWrongAnswer),

@@ -53,6 +53,16 @@ export function missedAsBackup(cluster: Service, violation: Violation): Finding 
     };
   }
   const command = told(write.request);
+  const promotion = lineUpsOf(cluster).find(({ servers }) => servers[0] === server);
+  const news =
+    promotion &&
+    new Traffic(cluster)
+      .arrivals(promotion.act.node, server)
+      .find(({ sentBy }) => sentBy >= promotion.act.event);
+  const keep =
+    news && read.response?.result === ''
+      ? ` If ${server} did store the value, check that it keeps its store when it becomes primary (#${news.event}).`
+      : '';
   const since = new Traffic(cluster)
     .arrivals(primary, server, Math.max(asked.event, copy.event))
     .filter(({ event }) => event < result.sentBy);
@@ -60,13 +70,13 @@ export function missedAsBackup(cluster: Service, violation: Violation): Finding 
   if (last !== undefined) {
     return {
       sentence: `${server} heard from ${primary} at #${last.event}, and ${primary} answered ${command} at #${result.sentBy}`,
-      advice: `If #${last.event} is that write, follow it through the code of the backup: it has to perform a forwarded command on its store before it confirms. If it takes the command for an old one or keeps it for later, check that primary and backup count from the same number in each view. If #${last.event} is another message, the primary has answered too early.`,
+      advice: `If #${last.event} is that write, follow it through the code of the backup: it has to perform a forwarded command on its store before it confirms. If it takes the command for an old one or keeps it for later, check that primary and backup count from the same number in each view. If #${last.event} is another message, the primary has answered too early.${keep}`,
     };
   }
   if (copy.event > asked.event) {
     return {
       sentence: `${server} said at #${copy.event} that it has the state, and that copy should have brought ${command}`,
-      advice: `Look at the message of #${copy.event}. The primary has to send its whole store as it is now, and the backup has to put it in place of its own. A write that is not in the copy has to be forwarded after it.`,
+      advice: `Look at the message of #${copy.event}. The primary has to send its whole store as it is now, and the backup has to put it in place of its own. A write that is not in the copy has to be forwarded after it.${keep}`,
     };
   }
   return {

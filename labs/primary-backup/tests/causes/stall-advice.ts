@@ -16,7 +16,9 @@ export function stuckCommand(
   test: LabTest,
 ): Finding | undefined {
   const found = kind === 'stalled' ? firstUnanswered(cluster) : undefined;
-  if (found?.advice === undefined || !sentence.endsWith(found.sentence.slice(1))) return undefined;
+  // The test may wait for another client, whose command is stuck at the same step.
+  const step = found?.sentence.slice(1).split('. But ').at(-1) ?? '';
+  if (found?.advice === undefined || !sentence.endsWith(step)) return undefined;
   const [first, second] = lineUpsOf(cluster);
   const isAlone = first !== undefined && second === undefined && first.servers.length === 1;
   if (isAlone && sentence.includes(`But ${first.servers[0]} has sent nothing`))

@@ -17,6 +17,8 @@ import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
 import { append, get, Workers } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { growingSent } from '../causes/backlog.ts';
+import { answerBeforeTheTail, repeatedAppend } from '../causes/chain-writes.ts';
+import { explainedProperties } from '../causes/explained-properties.ts';
 import { firstUnanswered } from '../causes/stall.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
 
@@ -160,7 +162,10 @@ const repeatedCrashes = labTest<PrimaryBackup>({
 });
 
 export const partCProperties: readonly LabTest[] = [
-  linearizable,
-  linearizableAcrossCrashes,
+  ...explainedProperties(
+    [linearizable, linearizableAcrossCrashes],
+    repeatedAppend,
+    answerBeforeTheTail,
+  ),
   ...explainedStops([repeatedCrashes], growingSent),
 ];

@@ -138,9 +138,15 @@ const slowRead = labTest<PrimaryBackup>({
     'A reader writes a value back with the number and the writer that it came with. With a new number, the old value may win over a later write.',
   run: async (subject) => {
     // The name of the reader lies between those of the writers, whichever way names break a tie.
-    for (const writer of ['c1', 'c3']) {
+    // A reader that raises only the number wins such a tie with the name of the first writer.
+    for (const [first, writer] of [
+      ['c1', 'c1'],
+      ['c3', 'c3'],
+      ['c1', 'c3'],
+      ['c3', 'c1'],
+    ] as const) {
       const cluster = registers(subject, { clients: 3 });
-      await done(cluster, writer, put('x', 'old'));
+      await done(cluster, first, put('x', 'old'));
       const read = cluster.request('c2', get('x'));
       await cluster.runFor(ASKED_MS);
       for (const server of cluster.nodesOf('server-with-register')) cluster.cutOneWay('c2', server);

@@ -3,6 +3,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
+import { explained } from '../causes/explained.ts';
+import { unaskedState } from '../causes/unsent-state.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { answerTo, append, done, expectValue, get } from '../clients.ts';
@@ -49,14 +51,19 @@ async function returnAndTakeOver(cluster: Service, write: Asked): Promise<void> 
   expectLinearizable(cluster);
 }
 
-/** The backup s2 gets the first write to a key, and cannot confirm it. s1 may drop that write with the view, or perform it. */
-async function returnAsBackup(subject: Subject<PrimaryBackup>): Promise<void> {
-  const cluster = await both(pairOfB, subject, 2);
+/**
+ * The backup s2 gets the first write to a key, and cannot confirm it. s1 may drop that write with the view, or perform it.
+ *
+ * @param standIn the backup while s2 is away. It never hears s1, so the write may still wait when s2 returns
+ */
+async function returnAsBackup(cluster: Service, standIn: 's3' | null): Promise<void> {
   cluster.cutOneWay('s2', 's1');
   const write = cluster.request('c1', append('x', 'a'));
   await cluster.runFor(3 * PING_EVERY_MS);
   for (const node of ['c1', 's2']) cutOff(cluster, node);
-  await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);
+  if (standIn !== null) cluster.cutOneWay('s1', standIn);
+  await reachView(cluster, 's1', standIn, `${VIEW_SERVICE} hears nothing from s2`);
+  if (standIn !== null) cluster.crash(standIn);
   cluster.heal();
   cutOff(cluster, 'c1');
   await join(pairOfB, cluster, 's1', 's2');
@@ -168,7 +175,11 @@ const formerPrimary = labTest<PrimaryBackup>({
     const write = writeToS1Alone(cluster);
     await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
     await returnAndTakeOver(cluster, write);
-    await returnAsBackup(subject);
+    await returnAsBackup(await both(pairOfB, subject, 2), null);
+    await returnAsBackup(
+      await withReadyBackup(subject, { servers: 3, clients: 2, invariants }),
+      's3',
+    );
   },
 });
 
@@ -251,5 +262,5 @@ const writeBehindAGap = labTest<PrimaryBackup>({
 
 export const unconfirmedWrites = {
   B: [writeAfterTheCopy, formerPrimary],
-  C: [formerHead, writeBehindAGap],
+  C: explained([formerHead, writeBehindAGap], unaskedState),
 };
