@@ -150,7 +150,7 @@ export const validity = invariant<Transactions>(
           `${node} committed ${transaction} with the change ${JSON.stringify(act.data.change)}, but its work was "${change}"`,
           act,
           cluster.acts.some((one) => one.kind === 'crashed' && one.node === node)
-            ? 'A yes promises that the participant can commit even after a crash. Write the change and sync before you vote.'
+            ? 'A yes promises that the participant can commit even after a crash. Write the change and sync before you vote. Keep it in the record of the commit too, because onStart repeats that output.'
             : "Keep the change of each transaction, and output it with 'decided' when that transaction commits.",
         );
       }

@@ -2,7 +2,7 @@
 
 import { type Act, invariant, type Invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import type { Answer, List, RowReply } from '../../given.ts';
+import { type Answer, type List, ORACLE, type RowReply } from '../../given.ts';
 import { isWellFormed, type Observed, readsOf } from '../history.ts';
 import { mentions } from './mentions.ts';
 import { type Call, callsOf, shownRow } from './row-traffic.ts';
@@ -207,6 +207,21 @@ function passed(miss: Miss, prewrite: Call, cluster: Run): Finding | undefined {
       };
 }
 
+function oldStart({ reader, writer }: Miss, cluster: Run): Finding | undefined {
+  const { id, client, invokedAt = 0, returnedAt = Infinity } = reader;
+  if ((writer.returnedAt ?? Infinity) > invokedAt) return undefined;
+  const timestamps = cluster.delivered(
+    ({ from, node, event }) =>
+      from === ORACLE && node === client && event > invokedAt && event <= returnedAt,
+  );
+  if (timestamps.length > 0) return undefined;
+  return {
+    sentence: `${client} got no timestamp from ${ORACLE} while ${id} was open`,
+    advice:
+      'Each transaction asks the oracle for a new start timestamp, also one that only reads. An older timestamp misses the commits since then.',
+  };
+}
+
 function whyMissed(miss: Miss, calls: readonly Call[], cluster: Run): Finding | undefined {
   const { writer, key } = miss;
   const { prewrite } = lockOf(calls, key, writer.id);
@@ -215,7 +230,11 @@ function whyMissed(miss: Miss, calls: readonly Call[], cluster: Run): Finding | 
     (one) => one.act.event > prewrite.act.event && !carries(one, writer.id),
   );
   if (removal !== undefined) return removed(miss, removal, calls);
-  return overwritten(miss, prewrite, calls, cluster) ?? passed(miss, prewrite, cluster);
+  return (
+    overwritten(miss, prewrite, calls, cluster) ??
+    oldStart(miss, cluster) ??
+    passed(miss, prewrite, cluster)
+  );
 }
 
 /** The same rule, with a report that ends at the call which lost an append. An anomaly with advice of its own stays as it is. */

@@ -19,8 +19,8 @@ export const missingHelp: Explainer<Transactions> = (cluster, violation, { id })
   );
   if (owed === undefined || helper === undefined) return undefined;
   const state = `${helper} ${has(helper, 'decided') ? 'knows the outcome' : 'has not voted'}`;
-  const hasSent = (from: string, to: string) =>
-    cluster.sent((act) => act.node === from && act.to === to).length > 0;
+  const hasSent = (from: string, to: string, since = 0) =>
+    cluster.sent((act) => act.node === from && act.to === to && act.event >= since).length > 0;
   if (!hasSent(owed.node, helper)) {
     return {
       sentence: `${state}, but ${owed.node} never sent it a message`,
@@ -28,10 +28,14 @@ export const missingHelp: Explainer<Transactions> = (cluster, violation, { id })
       advice: 'After PATIENCE_MS in doubt, a participant keeps asking all other participants.',
     };
   }
+  // Before its decision, the helper may have sent questions of its own.
+  const decidedAt = cluster.outputs('decided').find(({ node }) => node === helper)?.event ?? 0;
   const question = cluster
-    .delivered(({ from, node }) => from === owed.node && node === helper)
+    .delivered(
+      ({ from, node, event }) => from === owed.node && node === helper && event >= decidedAt,
+    )
     .at(-1);
-  if (question === undefined || hasSent(helper, owed.node)) return undefined;
+  if (question === undefined || hasSent(helper, owed.node, decidedAt)) return undefined;
   return {
     sentence: `${state}. It got a message from ${owed.node} in #${question.event}, and never replied`,
     at: question,

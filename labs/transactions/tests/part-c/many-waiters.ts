@@ -3,13 +3,37 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { transact } from '../../scenarios/clusters.ts';
-import { ends } from '../run.ts';
+import { isolation } from '../history.ts';
+import { answered, ends } from '../run.ts';
 import { LOCKS, type Planned, play, specOf } from './schedules.ts';
 import { answeredIn } from '../stalls.ts';
 import { audit } from '../workloads.ts';
 
 const { reading } = LOCKS;
 const SLOW_MS = 2000;
+
+/** The waiters ask for x while a writer holds it. */
+async function afterAWriter(
+  subject: Subject<Transactions>,
+  waiters: readonly string[],
+  advice: string,
+): Promise<void> {
+  const spec = specOf(LOCKS);
+  const cluster = subject.cluster({
+    ...spec,
+    invariants: spec.invariants?.map((one) =>
+      one === LOCKS.rule ? isolation('strict-serializable', advice) : one,
+    ),
+  });
+  await answered(
+    cluster,
+    cluster.request('c1', transact('append x, append y', { thinkMs: 100 })),
+    ...waiters.map((text, at) =>
+      cluster.request('c2', transact(text, { thinkMs: 20 }), { atMs: 20 + 10 * at }),
+    ),
+  );
+  await audit(cluster);
+}
 
 async function twoPathsMeet(subject: Subject<Transactions>): Promise<void> {
   const { cluster, asked } = await play(
@@ -120,6 +144,16 @@ export const manyWaiters: readonly LabTest[] = [
         'r3 (read x) still waited after the writer r1 had ended, although r2 and r4 only read x',
         quick,
         'When a transaction ends, grant every waiting statement that can have its lock now. Several readers can have it together.',
+      );
+      await afterAWriter(
+        subject,
+        ['read x, read y'],
+        'r2 asked for x while r1 held it. A commit applies its appends before it frees its locks. A read waits for its lock, and returns the list as it is then.',
+      );
+      await afterAWriter(
+        subject,
+        ['append x, append z', 'read x, read z'],
+        'r2 and r3 asked for x while r1 held it. Grant the waiters one by one: the lock that one gets may block the next. An append that waited builds on the list as it is then.',
       );
     },
   }),

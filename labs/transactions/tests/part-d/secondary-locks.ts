@@ -88,10 +88,11 @@ export const lostRelease: LabTest = labTest<Transactions>({
   run: async (subject) => {
     const advice =
       'After the commit, replace each other lock by a write, and repeat these calls like all others. Otherwise the next reader waits for PATIENCE_MS. You may answer first.';
-    // Either key may be the secondary.
-    for (const key of ['x', 'y']) {
+    // Any key may be a secondary, and two of them share a store.
+    const keys = ['x', 'y', 'y2', 'z'];
+    for (const key of keys) {
       const cluster = scene(subject, advice);
-      const writer = await untilLocked(cluster, 'c1', ['x', 'y']);
+      const writer = await untilLocked(cluster, 'c1', keys);
       const isChange = (act: Act<Transactions>) => act.kind === 'wrote' && act.key === key;
       const locked = cluster.acts.findLast(isChange);
       await untilNextWrite(cluster, writer);

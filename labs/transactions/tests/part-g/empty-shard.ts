@@ -1,6 +1,6 @@
-// Part G. A shard without any data moves away and back, before an old message arrives.
+// Part G. A shard without any data moves before an old message or a repeated request arrives.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
@@ -11,6 +11,23 @@ import { MOVE_MS, store } from './groups.ts';
 const LATE_MS = 3 * MOVE_MS;
 const guide =
   'A shard has no data while transactions only read it, and it still has a record of them. Move that record too, or a late message locks a key for ever.';
+
+/** The transaction has ended at all groups before the move begins. */
+async function lostAnswer(subject: Subject<Transactions>): Promise<void> {
+  const cluster = store(subject, { nodes: groups(1) });
+  for (const server of cluster.nodesOf('server')) cluster.cutOneWay(server, 'c1');
+  const reader = cluster.request('c1', transact('read x, read y'));
+  await cluster.runFor(500);
+  cluster.request(MASTER, assign('g3 g3 g3'));
+  await cluster.runFor(MOVE_MS);
+  cluster.heal();
+  await answeredIn(
+    cluster,
+    reader,
+    'No answer could reach c1 until the shards of r1 had moved to g3',
+    'The client finds the new group, and repeats its request there. The answers of finished transactions move with their shard, also when every group has acknowledged the commit.',
+  );
+}
 
 export const emptyShard = labTest<Transactions>({
   id: 'G35',
@@ -39,5 +56,6 @@ export const emptyShard = labTest<Transactions>({
       'It began after two moves and the late messages of r1',
       guide,
     );
+    await lostAnswer(subject);
   },
 });

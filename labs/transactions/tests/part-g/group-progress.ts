@@ -6,6 +6,7 @@ import { MASTER } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { store } from './groups.ts';
 import { answered, isolate } from '../run.ts';
+import { answeredIn } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
 
 const reading = { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' };
@@ -50,6 +51,21 @@ export const groupProgress: readonly LabTest[] = [
           cluster.request('c2', transact('append e, append x')),
         );
         await audit(cluster);
+      }
+      // The shards of x and g are both in g1.
+      for (const key of ['x2', 'g']) {
+        const cluster = store(subject, spec);
+        const rivals = [
+          cluster.request('c1', transact(`append x, append ${key}`)),
+          cluster.request('c2', transact(`append ${key}, append x`)),
+        ];
+        for (const asked of rivals)
+          await answeredIn(
+            cluster,
+            asked,
+            `r1 and r2 began together, and name the keys x and ${key} of g1 in opposite orders`,
+            'Each may hold a lock that the other needs. If you take locks one by one, use a fixed order within a group and within a shard too.',
+          );
       }
     },
   }),

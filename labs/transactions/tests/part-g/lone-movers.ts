@@ -1,9 +1,29 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { groupOf, MASTER, serversOf } from '../../given.ts';
-import { assign, transact } from '../../scenarios/clusters.ts';
+import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { answeredIn } from '../stalls.ts';
+import { commits } from '../workloads.ts';
 import { MOVE_MS, store } from './groups.ts';
+
+/** Both groups take the configuration. Then the shard arrives while the new group cannot append. */
+async function lostAppend(subject: Subject<Transactions>): Promise<void> {
+  const cluster = store(subject, { nodes: groups(1), network: { delayMs: 5 } });
+  await commits(cluster, 'c1', 'append x');
+  cluster.cutOneWay('s1', 's2');
+  cluster.request(MASTER, assign('g2'));
+  await cluster.runFor(300);
+  cluster.heal();
+  cluster.cutOneWay('s2', 'l1');
+  await cluster.runFor(1000);
+  cluster.heal();
+  await answeredIn(
+    cluster,
+    cluster.request('c2', transact('read x')),
+    'The shard of x went from g1 to g2, and the appends of s2 were lost for a second of that move',
+    'An append may be lost. Acknowledge a shard only when it has come out of the log. Until then, repeat the messages of the move, and append the shard again.',
+  );
+}
 
 export const loneMovers = labTest<Transactions>({
   id: 'G36',
@@ -33,5 +53,6 @@ export const loneMovers = labTest<Transactions>({
         );
       }
     }
+    await lostAppend(subject);
   },
 });

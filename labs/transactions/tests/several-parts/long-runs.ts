@@ -56,7 +56,13 @@ function slowReader(id: string, part: Part): LabTest {
       await cluster.runFor(10);
       await answered(cluster, cluster.request('c2', transact('read x, read y')));
       await healFor(cluster, reader);
-      await ends(cluster, reader, 'committed', 'it only reads');
+      await ends(
+        cluster,
+        reader,
+        'committed',
+        'it only reads',
+        'A reader never gives up. It repeats its read with no limit on the tries, and the old versions of a key stay for it.',
+      );
     },
   });
 }
