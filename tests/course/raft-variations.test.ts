@@ -650,6 +650,38 @@ test.each<[name: string, id: string, Edit, said: RegExp]>([
     /whose log lacks that command/,
   ],
   [
+    'a newcomer does not save its vote',
+    'E2.34',
+    [
+      'election.ts',
+      'if (state.votedFor === null) {',
+      'if (!isMember(state)) state.votedFor = from; $&',
+    ],
+    /n1 voted for s1.*now votes for s2/,
+  ],
+  [
+    'reads keep the majority of the first configuration',
+    'F2.32',
+    ['reads.ts', 'majority(members.length)', '2'],
+    /by index.*members are s1, s2, s3, n1, n2/,
+  ],
+  [
+    'a leader that is removing itself counts for its lease',
+    'F2.32',
+    [
+      'reads.ts',
+      'get(confirmedRound(state, leader))',
+      'get([leader.round, ...[...leader.followers.values()].map((one) => one.round)].sort((a, b) => b - a)[majority(state.members.length) - 1])',
+    ],
+    /by lease.*removing itself/,
+  ],
+  [
+    'a server that began alone needs no votes',
+    'E2.35',
+    ['election.ts', 'votes < majority', 'step.state.snapshot.members.length > 1 && $&'],
+    /s1 was elected/,
+  ],
+  [
     'a refusal confirms the latest round',
     'F2.31',
     ['leader.ts', 'reply.round ?? 0', 'reply.success ? ($&) : leader.round'],
@@ -665,3 +697,11 @@ test.each<[name: string, id: string, Edit, said: RegExp]>([
   const [failure] = await failuresWith('raft', [edit], id);
   expect(failure?.violation.sentence).toMatch(said);
 });
+
+test.each(['E2.33', 'E2.34', 'E2.35', 'F2.31', 'F2.32'])(
+  '%s accepts a leader that sends one entry with each heartbeat',
+  async (id) => {
+    const edits = [...ENTRIES_WITH_HEARTBEATS, ONE_ENTRY_A_MESSAGE];
+    expect(await verdictsWith(edits, id)).toEqual(PASSED);
+  },
+);
