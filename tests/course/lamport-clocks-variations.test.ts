@@ -135,3 +135,13 @@ test(
   },
   TIMEOUT_MS,
 );
+
+test.each(['release', 'request'])('C4 rejects any %s as a later message', async (kind) => {
+  const edit: Edit = [
+    'contender.ts',
+    'this.heard.set(from, time)',
+    `this.heard.set(from, Math.max(this.heard.get(from) ?? 0, kind === '${kind}' ? this.time : time))`,
+  ];
+  const [failure] = await failuresWith('lamport-clocks', [edit], 'C4');
+  expect(failure?.violation.sentence).toContain('that entered too early');
+});

@@ -135,6 +135,8 @@ const anOlderWordDoesNotCount = labTest<Mutex>({
     for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 40 });
     await everyoneIsServed(cluster, 2000);
     await expectALateArrivalDoesNotCount(subject);
+    await expectALateReleaseDoesNotCount(subject);
+    await expectALateRequestDoesNotCount(subject);
   },
 });
 
@@ -152,6 +154,37 @@ async function expectALateArrivalDoesNotCount(subject: Subject<Mutex>): Promise<
     cluster.request('p1', { kind: 'use', forMs }, { atMs: 4 });
   }
   cluster.request('p2', { kind: 'use', forMs: 20 }, { atMs: 8 });
+  await cluster.runFor(10);
+  await everyoneIsServed(cluster, 3000);
+}
+
+/** The same with a release: p2 leaves at 30 ms, before the requests of p1 reach it. */
+async function expectALateReleaseDoesNotCount(subject: Subject<Mutex>): Promise<void> {
+  const cluster = contenders(subject, {
+    nodes: { p1: 'contender', p2: 'contender' },
+    faults: [{ kind: 'cut', atMs: 36, links: [['p2', 'p1']], forMs: 200 }],
+  });
+  for (const atMs of [0, 32]) cluster.request('p2', { kind: 'use', forMs: 20 }, { atMs });
+  for (const forMs of [1, 1, 1, 1, 1, 1, 1, 300]) {
+    cluster.request('p1', { kind: 'use', forMs }, { atMs: 29 });
+  }
+  await cluster.runFor(35);
+  await everyoneIsServed(cluster, 3000);
+}
+
+/** The same with a request. p1 is served and asks again, when it has heard only two of the many requests of p2. */
+async function expectALateRequestDoesNotCount(subject: Subject<Mutex>): Promise<void> {
+  const cluster = contenders(subject, {
+    nodes: { p1: 'contender', p2: 'contender' },
+    faults: [
+      { kind: 'cut', atMs: 8, links: [['p2', 'p1']], forMs: 10 },
+      { kind: 'cut', atMs: 13, links: [['p1', 'p2']], forMs: 200 },
+    ],
+  });
+  for (const atMs of [0, 9]) cluster.request('p1', { kind: 'use', forMs: 1 }, { atMs });
+  for (let nth = 1; nth <= 12; nth++) {
+    cluster.request('p2', { kind: 'use', forMs: nth < 12 ? 1 : 300 }, { atMs: nth <= 2 ? 1 : 4 });
+  }
   await cluster.runFor(10);
   await everyoneIsServed(cluster, 3000);
 }
