@@ -615,3 +615,13 @@ test('B4 passes the reference when nobody probes the crashed member for five per
   expect(result?.failure?.violation.sentence).toBeUndefined();
   expect(result?.status).toBe('passed');
 });
+
+test('B8 rejects a member that passes an ack on without reading its updates', async () => {
+  const edit: Edit = [
+    'member.ts',
+    'this.hear(message);',
+    "if (message.kind !== 'ack' || !this.errands.has(message.number)) $&",
+  ];
+  const [failure] = await failuresWith('swim', [edit], 'B8');
+  expect(failure?.advice).toContain('only pass that ack on');
+});

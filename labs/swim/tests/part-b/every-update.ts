@@ -7,6 +7,7 @@ import {
   carries,
   deliver,
   expectBelief,
+  losePings,
   news,
   nextSent,
   numberOf,
@@ -22,6 +23,7 @@ export const everyUpdate = labTest<Swim>({
     'Read all updates of a message before you decide whether you still need the message. Send first what you have passed on least often.',
   run: async (subject) => {
     await hearALateAck(subject);
+    await hearARelayedAck(subject);
     await readPastOldNews(subject);
     await overtakeOldNews(subject);
   },
@@ -39,6 +41,26 @@ async function hearALateAck(subject: Subject<Swim>): Promise<void> {
     `an ack for an earlier ping told m1 that ${failure.member} failed`,
     await deliver(cluster, { kind: 'ack', ...said }),
     'A late ack answers no probe, but its updates are news. Read them before you look at the number.',
+  );
+}
+
+async function hearARelayedAck(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4);
+  // The test sends the ack, in place of the puppet.
+  losePings(cluster);
+  const request = { from: 'm2', target: 'm3', number: 77, updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  const ping = sentSince(cluster, asked, 'ping').find(({ to }) => to === 'm3');
+  // Part A checks that a ping follows.
+  if (ping === undefined) return;
+  const failure = news('m4', 'confirmed');
+  const said = { from: 'm3', member: 'm3', number: numberOf(ping), updates: [failure] };
+  expectBelief(
+    cluster,
+    failure,
+    'm1 pinged m3 for m2, and the ack of m3 told it that m4 failed',
+    await deliver(cluster, { kind: 'ack', ...said }),
+    'Read the updates of an ack also if you only pass that ack on.',
   );
 }
 
