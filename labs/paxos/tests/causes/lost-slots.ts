@@ -10,7 +10,7 @@ import { valueText } from '../vote-count.ts';
 const MANY_SLOTS = 8;
 
 /** The write that took the last copy of a command off a disk. Undefined if the disk still shows it, or never has. */
-function removalOf(
+export function removalOf(
   cluster: LogCluster,
   node: NodeId,
   { command }: SlotValue,

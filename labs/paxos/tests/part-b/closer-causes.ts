@@ -1,0 +1,23 @@
+// Explanations for single tests of part B. Their advice replaces the general one.
+
+import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog } from '../../contract.ts';
+import { raisedVote } from '../causes/raised-vote.ts';
+import { namedSlotReused, unfilledHole } from '../causes/short-takeovers.ts';
+import { deletedUnheard } from '../causes/unheard-replica.ts';
+import { withExplainedProperties } from './explained-properties.ts';
+import { missedNoOp } from './missed-no-op.ts';
+
+const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
+  B2: [deletedUnheard],
+  B15: [raisedVote, namedSlotReused],
+  B42: [raisedVote, namedSlotReused],
+  B60: [raisedVote],
+};
+
+export const withCloserCauses: readonly LabTest[] = withExplainedProperties.map((test) => {
+  const causes = CAUSES[test.id];
+  return causes === undefined ? test : explainedTest(test, ...causes);
+});
+
+export const explainedNoOp: LabTest = explainedTest(missedNoOp, unfilledHole);
