@@ -136,7 +136,8 @@ const anOlderWordDoesNotCount = labTest<Mutex>({
     await everyoneIsServed(cluster, 2000);
     await expectALateArrivalDoesNotCount(subject);
     await expectALateReleaseDoesNotCount(subject);
-    await expectALateRequestDoesNotCount(subject);
+    await expectALateRequestDoesNotCount(subject, 'p1', 'p2');
+    await expectALateRequestDoesNotCount(subject, 'p2', 'p1');
   },
 });
 
@@ -172,18 +173,22 @@ async function expectALateReleaseDoesNotCount(subject: Subject<Mutex>): Promise<
   await everyoneIsServed(cluster, 3000);
 }
 
-/** The same with a request. p1 is served and asks again, when it has heard only two of the many requests of p2. */
-async function expectALateRequestDoesNotCount(subject: Subject<Mutex>): Promise<void> {
+/** The same with a request. `first` wins a tie, is served and asks again, when it has heard only two of the many requests of `busy`. */
+async function expectALateRequestDoesNotCount(
+  subject: Subject<Mutex>,
+  first: string,
+  busy: string,
+): Promise<void> {
   const cluster = contenders(subject, {
     nodes: { p1: 'contender', p2: 'contender' },
     faults: [
-      { kind: 'cut', atMs: 8, links: [['p2', 'p1']], forMs: 10 },
-      { kind: 'cut', atMs: 13, links: [['p1', 'p2']], forMs: 200 },
+      { kind: 'cut', atMs: 8, links: [[busy, first]], forMs: 10 },
+      { kind: 'cut', atMs: 13, links: [[first, busy]], forMs: 200 },
     ],
   });
-  for (const atMs of [0, 9]) cluster.request('p1', { kind: 'use', forMs: 1 }, { atMs });
+  for (const atMs of [0, 9]) cluster.request(first, { kind: 'use', forMs: 1 }, { atMs });
   for (let nth = 1; nth <= 12; nth++) {
-    cluster.request('p2', { kind: 'use', forMs: nth < 12 ? 1 : 300 }, { atMs: nth <= 2 ? 1 : 4 });
+    cluster.request(busy, { kind: 'use', forMs: nth < 12 ? 1 : 300 }, { atMs: nth <= 2 ? 1 : 4 });
   }
   await cluster.runFor(10);
   await everyoneIsServed(cluster, 3000);
