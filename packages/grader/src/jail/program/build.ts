@@ -101,7 +101,7 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
     ...(language === 'rust' ? procForRust(toolchain) : []),
     ...files.flatMap(({ path }, at) => ['--file', String(FIRST_FILE_FD + at), `/src/${path}`]),
     ...'--chdir /src /bin/sh -c'.split(' '),
-    `"$0" "$@" >&2 && cat ${OUT}`,
+    `"$0" "$@" >&2 && cat ${OUT} || exit 1`,
     tool,
     ...compile,
     // One build serves all seeds, so optimizing pays. Overflows still panic, as on the student's machine.
@@ -116,8 +116,8 @@ function build(toolchain: Toolchain, files: readonly SubmittedFile[]): Buffer | 
       killSignal: END_SIGNAL,
     });
     if (status === 0 && error === undefined) return stdout;
-    // Without a status and without a limit that was exceeded, a signal has ended the jail: Ctrl-C, say.
-    if (!pid || (status === null && error === undefined))
+    // A compiler that fails gives 1. No status, or one above 128, means that a signal has ended the jail: Ctrl-C, say.
+    if (!pid || ((status === null || status > 128) && error === undefined))
       throw new JailUnavailable('The compiler’s jail did not run to its end.');
     const said = printable(stderr.subarray(0, MOST_MESSAGE_CHARACTERS));
     return error === undefined && said !== ''
