@@ -11,6 +11,7 @@ import { agreeOn, ask, leaderOf, propose } from '../cluster-scenes.ts';
 import { append, get, put, told } from '../commands.ts';
 import { lose } from '../next-message.ts';
 import { type Asked, cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { aRetryAtTheSameIndex } from './same-index.ts';
 
 /** A server that keeps only the latest hundred sessions, or fewer, has forgotten the first one. */
 const OTHER_SESSIONS = 101;
@@ -160,7 +161,7 @@ const afterManySessions = labTest<Raft>({
 
 const atTheSameLeader = labTest<Raft>({
   id: 'F.15',
-  title: 'a server that leads again takes the retry of a command that was overwritten',
+  title: 'an old leader lets a retry overwrite its entry, and takes the retry if it leads again',
   reading: { work: 'ongaro-2014', section: '§6.3, Implementing linearizable semantics' },
   guide:
     'When you step down, forget which clients wait for which entries, and which commands are under way. The next leader may put other entries at those indices.',
@@ -187,6 +188,7 @@ const atTheSameLeader = labTest<Raft>({
       `c1 asked ${old} to append b to 'a', another leader overwrote that entry, and c1 answered '${result}'`,
       asked,
     );
+    await aRetryAtTheSameIndex(subject);
   },
 });
 
