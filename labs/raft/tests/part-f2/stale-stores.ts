@@ -1,15 +1,20 @@
 // Scenes of part F2 in which a leader's store lacks a write that another leader has applied.
 
 import { labTest, type LabTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { doneWith } from '../client-scenes.ts';
+import { actsOf, sentIn } from '../causes/steps.ts';
+import { doneWith, getDone } from '../client-scenes.ts';
 import { agreeOn, ask, propose } from '../cluster-scenes.ts';
 import { get, put } from '../commands.ts';
 import { msUntil } from '../held-requests.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
-import { cutOff, except, raftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+
+/** Short, so that an election and a write fit into a lease. */
+const DELAY_MS = 1;
 
 /** Longer than a leader needs to give up two transfers. */
 const LATE_MS = 3 * ELECTION_TIMEOUT_MAX_MS;
@@ -19,21 +24,55 @@ const VERY_LATE_MS = 35_000;
 /** Long enough for a client to try each of three servers. */
 const SEARCH_MS = 5 * ELECTION_TIMEOUT_MAX_MS;
 
+/** How late TimeoutNow is, and whether the leader is asked for another transfer meanwhile. */
+const TRANSFERS = [
+  { lateMs: VERY_LATE_MS, triesAnother: false },
+  { lateMs: LATE_MS, triesAnother: true },
+  // The old leader still waits for this transfer when the reads arrive.
+  { lateMs: 1, triesAnother: false },
+] as const;
+
+const NO_LEASE_FOR_CLIENTS =
+  "A ClientRead follows the same rules as the request 'read'. From the moment at which you send TimeoutNow, neither gets a lease: not while the transfer is under way, and not after you have given it up.";
+
+/** Reads by lease at a leader that does not know of x ← new: first by a request, then through a client. */
+async function expectNoOldValue(cluster: RaftCluster, old: NodeId, story: string): Promise<void> {
+  const read = { kind: 'read', key: 'x', by: 'lease' } as const;
+  const began = cluster.eventCount;
+  const direct = cluster.request(old, read);
+  const ofClient = cluster.request('c1', read);
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    direct.response?.kind !== 'applied' || direct.response.result === 'new',
+    `${story}, ${old} answered a read by lease with ${JSON.stringify(direct.response)}`,
+    direct,
+  );
+  const [reply] = sentIn(actsOf(cluster, old, began), 'ClientReply');
+  cluster.expect(
+    reply === undefined || !ofClient.answered || reply.message.result === 'new',
+    `${story}, ${old} answered c1's read by lease with '${reply?.message.result}'`,
+    reply,
+    NO_LEASE_FOR_CLIENTS,
+  );
+}
+
 const aTargetCatchesUp = labTest<Raft>({
   id: 'F2.29',
-  title: 'a TimeoutNow that waits for its target to catch up ends the lease, too',
+  title:
+    'TimeoutNow ends the lease at once, also for clients and if it waits for its target to catch up',
   reading: { work: 'ongaro-2014', section: '§6.4.1, Using clocks to reduce messaging' },
   guide:
-    'Give up the lease wherever you send TimeoutNow, also in the handler of a reply. Only your next election brings it back: neither a wait nor a later transfer does.',
+    'Give up the lease wherever you send TimeoutNow, also in the handler of a reply, and not only when the transfer ends. Only your next election brings it back: neither a wait nor a later transfer does.',
   run: async (subject) => {
-    for (const triesAnother of [false, true]) {
-      const lateMs = triesAnother ? LATE_MS : VERY_LATE_MS;
-      const network = { delayMs: 1 };
+    for (const { lateMs, triesAnother } of TRANSFERS) {
       const cluster = raftCluster(subject, {
-        network,
+        clients: 1,
+        network: { delayMs: DELAY_MS },
         invariants: contractInvariants,
         maxEvents: 400_000,
       });
+      // The client finds the leader, and will ask it first.
+      await getDone(cluster, 'c1', put('y', 0));
       const old = await agreeOn(cluster, put('x', 'old'));
       const [target = '', other = ''] = except(cluster, old);
       const late = { message: 'TimeoutNow', verdict: 'delay', byMs: lateMs } as const;
@@ -44,24 +83,21 @@ const aTargetCatchesUp = labTest<Raft>({
       cluster.request(old, { kind: 'transfer-leadership', to: target });
       const what = `${old} brings ${target} up to date, and sends TimeoutNow`;
       const order = await nextSent(cluster, old, 'TimeoutNow', what);
-      await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS);
-      if (triesAnother) cluster.request(old, { kind: 'transfer-leadership', to: other });
+      if (triesAnother) {
+        await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS);
+        cluster.request(old, { kind: 'transfer-leadership', to: other });
+      }
       await cluster.runFor(msUntil(cluster, order.atMs + lateMs));
-      lose(cluster, { to: old });
+      lose(cluster, { from: target, to: old });
       const next = await agreeOn(cluster, put('x', 'new'), {
         by: [target],
         among: [target, other],
       });
-      const read = cluster.request(old, { kind: 'read', key: 'x', by: 'lease' });
-      await cluster.runFor(HEARTBEAT_MS);
       const meanwhile = triesAnother
         ? `, and was later asked to hand over to ${other}`
-        : `, which took ${lateMs} ms`;
-      cluster.expect(
-        read.response?.kind !== 'applied' || read.response.result === 'new',
-        `${old} sent TimeoutNow to ${target} (#${order.event})${meanwhile}. After ${next} was elected and had committed x ← new, ${old} answered a read by lease with ${JSON.stringify(read.response)}`,
-        read,
-      );
+        : `, which took ${lateMs + DELAY_MS} ms`;
+      const story = `${old} sent TimeoutNow to ${target} (#${order.event})${meanwhile}. After ${next} was elected and had committed x ← new`;
+      await expectNoOldValue(cluster, old, story);
     }
   },
 });
