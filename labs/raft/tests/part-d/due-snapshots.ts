@@ -15,6 +15,7 @@ import { lose } from '../next-message.ts';
 import { askTwice } from '../part-a/timer-scenes.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { crown } from '../reigns.ts';
+import { findTheStartOfTheLog } from './log-start.ts';
 
 /** Servers differ a little in when a snapshot is due: a leader may append entries of its own. */
 const MARGIN = 4;
@@ -24,7 +25,8 @@ const MOST_ROUNDS = 5;
 
 const itsTerm = labTest<Raft>({
   id: 'D40',
-  title: 'a snapshot that a server takes by itself has the term of its last applied entry',
+  title:
+    'a snapshot that a server takes by itself has the right term, and so has the start of its log',
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
     'The term of a snapshot is termAt(log, lastApplied). The log may go on with entries of a later term.',
@@ -50,6 +52,7 @@ const itsTerm = labTest<Raft>({
     cluster.heal();
     cluster.restart(old);
     await agreeOn(cluster, put('z', 3), { by: [old, behind] });
+    await findTheStartOfTheLog(subject);
   },
 });
 
