@@ -181,6 +181,21 @@ describe('if a log keeps entries that its snapshot covers', () => {
     const verdicts = await verdictsWith([...keepsEntries(100), term], 'D31');
     expect(verdicts).toEqual(failedWith(/with lastIncludedTerm/));
   });
+
+  test.each([1, 100])('D40 accepts %i of them', async (count) => {
+    expect(await verdictsWith(keepsEntries(count), 'D40', [1])).toEqual(['passed']);
+  });
+
+  test.each([1, 100])('D40 rejects %i of them after a wrong term on the disk', async (count) => {
+    const term: Edit = [
+      'records.ts',
+      'restore(state.machine,',
+      'if (state.snapshot.trailing) state.snapshot = { ...state.snapshot, trailing: { ...state.snapshot.trailing, snapshotTerm: state.log.snapshotTerm } }; $&',
+    ];
+    expect(await verdictsWith([...keepsEntries(count), term], 'D40', [1])).toEqual([
+      expect.stringMatching(/and crashed .* the entry at that index has term/),
+    ]);
+  });
 });
 
 /** After a write, all that leaves the server waits for a timer of 2 ms, which syncs. */
@@ -616,6 +631,10 @@ describe('if a leader appends no no-op', () => {
     expect(await verdictsWith(countsLate, id)).toEqual(PASSED);
   });
 
+  test('F.15 accepts it', async () => {
+    expect(await verdictsWith([noNoOp], 'F.15')).toEqual(PASSED);
+  });
+
   test('B29 rejects one that then commits an entry of an earlier term', async () => {
     const anyTerm: Edit = ['commit.ts', ' || termAt(state.log, index) !== state.currentTerm', ''];
     expect(await verdictsWith([...countsLate, anyTerm], 'B29')).toEqual(
@@ -658,6 +677,16 @@ test.each<[name: string, id: string, Edit, said: RegExp]>([
       'if (!isMember(state)) state.votedFor = from; $&',
     ],
     /n1 voted for s1.*now votes for s2/,
+  ],
+  [
+    'a snapshot drops the vote for a candidate that is no member',
+    'E2.34',
+    [
+      'compaction.ts',
+      'term, votedFor, snapshot,',
+      'term, votedFor: step.state.members.includes(votedFor) ? votedFor : null, snapshot,',
+    ],
+    /took a snapshot .* n1 is not in its configuration/,
   ],
   [
     'reads keep the majority of the first configuration',
@@ -703,5 +732,13 @@ test.each(['E2.33', 'E2.34', 'E2.35', 'F2.31', 'F2.32'])(
   async (id) => {
     const edits = [...ENTRIES_WITH_HEARTBEATS, ONE_ENTRY_A_MESSAGE];
     expect(await verdictsWith(edits, id)).toEqual(PASSED);
+  },
+);
+
+test.each(['D40', 'E2.34', 'F.15'])(
+  '%s accepts late syncs, slow entries and elections without a pre-vote',
+  async (id) => {
+    for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS, NO_PRE_VOTE])
+      expect(await verdictsWith(edits, id)).toEqual(PASSED);
   },
 );
