@@ -32,11 +32,11 @@ async function moveTwice(subject: Subject<ShardedStore>, slow: string): Promise<
 /** The last move has number 22 or 33. As text, that begins and ends with the number of the first move. */
 async function moveOften(subject: Subject<ShardedStore>, slow: string, far: string): Promise<void> {
   const cluster = await storeWithShard(subject, ['g1', 'g2']);
-  const links = [
+  const links: [string, string][] = [
     [slow, LOG],
     [far, 's1'],
     [far, 's2'],
-  ] as const;
+  ];
   cluster.inject({ kind: 'hold', atMs: cluster.nowMs, links });
   const { number: first } = await moveTo(cluster, 'g2');
   await cluster.runFor(200);
