@@ -520,6 +520,30 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
     ],
     /is not silent/,
   ],
+  [
+    'a welcome sets the timers of suspicions anew',
+    'D12',
+    [['member.ts', "case 'welcome':", '$& this.resumeSuspicions();']],
+    /may come late or twice/,
+  ],
+  [
+    'a welcome clears the suspicion of its sender',
+    'D12',
+    [
+      [
+        'member.ts',
+        "case 'welcome':",
+        "$& if (this.records.get(from)?.state === 'suspect') { this.records.delete(from); this.hear(message); }",
+      ],
+    ],
+    /may come late or twice/,
+  ],
+  [
+    'a life has room for a million incarnations',
+    'D16',
+    [['override.ts', 'lives > 0', '1e6 * lives + heard.incarnation > known.incarnation']],
+    /as two numbers/,
+  ],
   ['its own probe does not tell a suspect first', 'E3', buddyIf('!this.isProbing'), /suspected/],
 ];
 

@@ -16,6 +16,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { howOften } from '../how-often.ts';
+import { refuteManyTimes } from './many-refutations.ts';
 
 export const hearsayOfLives = labTest<Swim>({
   id: 'D16',
@@ -31,6 +32,7 @@ export const hearsayOfLives = labTest<Swim>({
     await hearANewcomer(subject);
     await countWithoutTheLeft(subject);
     await keepDisplacedNews(subject, 'confirmed');
+    await refuteManyTimes(subject);
   },
 });
 

@@ -30,6 +30,10 @@ export const welcomes = labTest<Swim>({
     await tellASuspicion(subject);
     await hearOfASuspectedStranger(subject);
     await suspectTheNextLife(subject);
+    for (const sender of ['m2', 'm3']) {
+      await suspectBeforeAWelcome(subject, sender, []);
+      await suspectBeforeAWelcome(subject, sender, ['m2']);
+    }
   },
 });
 
@@ -41,6 +45,15 @@ async function restart(cluster: Group): Promise<void> {
   cluster.crash('m1');
   await cluster.runFor(100);
   cluster.restart('m1');
+}
+
+/** Runs until m1 has sent a 'hello' to two peers, and returns them. */
+async function askTwo(cluster: Group): Promise<ReadonlySet<NodeId>> {
+  const asked = new Set<NodeId>();
+  for (let tries = 0; asked.size < 2 && tries < 20; tries++) {
+    asked.add((await nextSent(cluster, 'hello')).to);
+  }
+  return asked;
 }
 
 async function joinTwice(subject: Subject<Swim>): Promise<void> {
@@ -64,10 +77,7 @@ async function joinTwice(subject: Subject<Swim>): Promise<void> {
 async function hearASecondWelcome(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 8);
   await restart(cluster);
-  const asked = new Set<NodeId>();
-  for (let tries = 0; asked.size < 2 && tries < 20; tries++) {
-    asked.add((await nextSent(cluster, 'hello')).to);
-  }
+  const asked = await askTwo(cluster);
   const [first = 'm2', second = first] = asked;
   const other = ['m6', 'm7'].find((node) => !asked.has(node)) ?? 'm8';
   const update = news(other, 'alive', 1);
@@ -150,4 +160,30 @@ async function suspectTheNextLife(subject: Subject<Swim>): Promise<void> {
     advice:
       'The next life is another member. Its suspicion is a new one: set the timer anew. When it fires, confirm the whole name of the suspect: that of its node is only its first life.',
   });
+}
+
+/** A welcome that is older than a suspicion comes late or twice. It may come from the suspect, too. */
+async function suspectBeforeAWelcome(
+  subject: Subject<Swim>,
+  sender: NodeId,
+  earlier: readonly NodeId[],
+): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  await restart(cluster);
+  await askTwo(cluster);
+  const welcome = (from: NodeId): Promise<GroupAct> =>
+    welcomeFrom(cluster, from, [news(from === 'm2' ? 'm3' : 'm2', 'alive')]);
+  for (const from of earlier) await welcome(from);
+  const suspicion = news('m3', 'suspect');
+  const since = await tell(cluster, [suspicion]);
+  await cluster.runFor(periods(2));
+  const late = await welcome(sender);
+  const story = `m1 restarted, and heard that m3 is suspected. Then it got its ${earlier.length === 0 ? 'first' : 'second'} 'welcome', in which ${sender} said ${inWords(news('m3', 'alive'))}`;
+  const advice =
+    "A 'welcome' may come late or twice. Take each of its updates only if it overrides: 'alive' with the same incarnation refutes nothing. So the suspicion stays, and its timer is neither stopped nor set anew.";
+  expectBelief(cluster, suspicion, story, late, advice);
+  const wait = spreadRounds(3);
+  await cluster.runFor(since.atMs + periods(wait + 0.5) - cluster.nowMs);
+  const over = `${story}. The ${wait} periods of the suspicion (#${since.event}) are over`;
+  expectBelief(cluster, news('m3', 'confirmed'), over, late, advice);
 }
