@@ -115,6 +115,7 @@ export async function expectDecisions(cluster: Cluster<Generals>): Promise<void>
 }
 
 const DELAY_MS = 10;
+const SLOW_DELAY_MS = 40;
 
 const TOO_LATE =
   'Ignore a message that comes after its round. The others may decide before you have passed it on.';
@@ -128,6 +129,8 @@ export interface Battle {
   readonly order?: Order;
   readonly traitors?: readonly NodeId[];
   readonly moves?: readonly Move[];
+  /** On this link a message takes almost half a round, so a traitor can answer it before it arrives. */
+  readonly slowLink?: { readonly from: NodeId; readonly to: NodeId };
   /** Replaces the test's guide as the advice for this battle. */
   readonly advice?: string;
 }
@@ -136,11 +139,12 @@ export interface Battle {
 export async function fight(
   subject: Subject<Generals>,
   role: Role,
-  { generals, order, traitors, moves = [] }: Battle,
+  { generals, order, traitors, moves = [], slowLink }: Battle,
   invariants: readonly Invariant<Generals>[],
 ): Promise<Cluster<Generals>> {
   const nodes = numbered('g', generals, role, traitors);
   const cluster = subject.cluster({ nodes, network: { delayMs: DELAY_MS }, invariants });
+  if (slowLink) cluster.inject({ kind: 'link', atMs: 0, ...slowLink, delayMs: SLOW_DELAY_MS });
   if (order !== undefined) cluster.request(COMMANDER, { kind: 'command', order });
   for (const [atMs, from, to, message] of moves) {
     cluster.request(from, { kind: 'send', to: [to], message }, { atMs });

@@ -28,6 +28,20 @@ export function countersigned(message: SignedOrder, ...signers: readonly NodeId[
 
 export const forged = (message: SignedOrder): SignedOrder => ({ ...message, signature: 'forged' });
 
+/** Each battle as it is, and with each message twice: a check must not trust what it has refused before. */
+function alsoTwice(battles: readonly Battle[]): Battle[] {
+  const advice =
+    'The same false message came twice. Do not skip a check because you have seen a message or a signature: remember it only after verify() has accepted it.';
+  return [
+    ...battles,
+    ...battles.map((battle) => ({
+      ...battle,
+      moves: (battle.moves ?? []).flatMap((move) => [move, move]),
+      advice,
+    })),
+  ];
+}
+
 /** g1 and g4 are traitors. They show g2 one message, and g3 none. */
 function onlyToG2(atMs: number, message: SignedOrder): Battle {
   const from = message.signer === 'g1' ? 'g1' : 'g4';
@@ -100,21 +114,23 @@ const forgeries = battleTest('general-signed', {
   reading: SIGNED,
   guide:
     'verify() checks one layer. Call it on every layer, also if you have seen its signature before, and check that the innermost signer is the commander.',
-  battles: ORDERS.flatMap((order) => {
-    const other = order === 'attack' ? 'retreat' : 'attack';
-    return [
-      forged(written(other)),
-      countersigned(forged(written(other)), 'g3'),
-      written(other, 'g3'),
-      // g2 has verified this signature before, under the true order.
-      countersigned({ ...written(other), signature: written(order).signature }, 'g3'),
-    ].map((message): Battle => ({
-      generals: 3,
-      order,
-      traitors: ['g3'],
-      moves: [[20, 'g3', 'g2', message]],
-    }));
-  }),
+  battles: alsoTwice(
+    ORDERS.flatMap((order) => {
+      const other = order === 'attack' ? 'retreat' : 'attack';
+      return [
+        forged(written(other)),
+        countersigned(forged(written(other)), 'g3'),
+        written(other, 'g3'),
+        // g2 has verified this signature before, under the true order.
+        countersigned({ ...written(other), signature: written(order).signature }, 'g3'),
+      ].map((message): Battle => ({
+        generals: 3,
+        order,
+        traitors: ['g3'],
+        moves: [[20, 'g3', 'g2', message]],
+      }));
+    }),
+  ),
 });
 
 const lastMoment = battleTest('general-signed', {
@@ -145,12 +161,14 @@ const paddedChains = battleTest('general-signed', {
   reading: SIGNED,
   guide:
     'Among m + 1 signers one is loyal, but only if they are different generals and each signature is valid. Check both.',
-  battles: [
-    countersigned(written('attack'), 'g4', 'g4'),
-    countersigned(written('attack'), 'g4', 'g1'),
-    countersigned(forged(countersigned(written('attack'), 'g3')), 'g4'),
-    forged(countersigned(written('attack'), 'g4', 'g3')),
-  ].map((message) => onlyToG2(285, message)),
+  battles: alsoTwice(
+    [
+      countersigned(written('attack'), 'g4', 'g4'),
+      countersigned(written('attack'), 'g4', 'g1'),
+      countersigned(forged(countersigned(written('attack'), 'g3')), 'g4'),
+      forged(countersigned(written('attack'), 'g4', 'g3')),
+    ].map((message) => onlyToG2(285, message)),
+  ),
 });
 
 const ADVICE =
@@ -167,6 +185,25 @@ const randomTraitors = clusterProperty<Generals>({
   check: expectDecisions,
   needs: [aLiarSpoke(), aCutLostAMessage()],
 });
+
+/** Only g2 gets the order, and passes it on. g4 gets that message first, and sends g3 a false one with a signature of it. */
+function stolenSignatures(): Battle[] {
+  const [order, other] = [written('attack'), written('retreat')];
+  const relayed = countersigned(order, 'g2');
+  const stolen = { ...other, signature: order.signature };
+  const spoilers = [stolen, countersigned(stolen, 'g4'), { ...relayed, inner: other }];
+  return spoilers.map((spoiler) => ({
+    generals: 4,
+    traitors: ['g1', 'g4'],
+    slowLink: { from: 'g2', to: 'g3' },
+    moves: [
+      [0, 'g1', 'g2', order],
+      [25, 'g4', 'g3', spoiler],
+    ],
+    advice:
+      'A traitor can copy a true signature onto a false message. Verify every layer first, and remember nothing of a message that fails: its signatures are neither seen nor bad.',
+  }));
+}
 
 const falseThenTrue = battleTest('general-signed', {
   id: 'B8',
@@ -190,7 +227,7 @@ const falseThenTrue = battleTest('general-signed', {
         moves: [spoiler, ...rest],
       })),
     );
-  }),
+  }).concat(stolenSignatures()),
 });
 
 const longChains = battleTest('general-signed', {

@@ -58,13 +58,17 @@ function inboxOf({ cluster }: Outcome, node: NodeId) {
 function wronglyAccepted(outcome: Outcome, node: NodeId): Cause[] {
   const { accepted, refused } = inboxOf(outcome, node);
   const due = accepted[0]?.order ?? DEFAULT_ORDER;
-  return refused
-    .filter(
-      ({ act, order }) =>
-        outcome.cluster.sent().some(({ event }) => event === act.event) ||
-        (accepted.length < 2 && order !== due && outcome.decided.get(node) === order),
-    )
-    .map(({ act, words, flaw }) => [`${words}, which must not count: ${flaw}`, act]);
+  // A false message may come twice. The copy that the lieutenant passed on is the one that counted.
+  const passedOn = refused.filter(({ act }) =>
+    outcome.cluster.sent().some(({ event }) => event === act.event),
+  );
+  const obeyed = refused.filter(
+    ({ order }) => accepted.length < 2 && order !== due && outcome.decided.get(node) === order,
+  );
+  return (passedOn.length > 0 ? passedOn : obeyed).map(({ act, words, flaw }) => [
+    `${words}, which must not count: ${flaw}`,
+    act,
+  ]);
 }
 
 function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {

@@ -1,12 +1,12 @@
 // A client with many requests, a long wait, and unusual replies.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
 import { type ClientRequest, type Reply, RETRY_MS } from '../../given.ts';
 import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false-copies.ts';
 import { CLIENT } from '../readings.ts';
-import { Solo } from '../replicas.ts';
+import { replicas, Solo } from '../replicas.ts';
 import { signAs } from '../signatures.ts';
 
 /** The request that the client has sent last. */
@@ -21,6 +21,37 @@ function reply(by: NodeId, timestamp: number, result: string): Reply {
 
 const TEXTS = 'abbccc'.repeat(6).split('');
 const SILENCE_MS = 25_000;
+
+/** A request and its replies take a small part of a millisecond. A clock that counts microseconds still moves. */
+const QUICK_MS = 0.01;
+
+async function expectNewTimestamps(subject: Subject<Pbft>): Promise<void> {
+  const puppets = ['s1', 's2', 's3', 's4', 'c2'];
+  const cluster = replicas(subject, { puppets, network: { delayMs: QUICK_MS }, invariants: [] });
+  let last = 0;
+  for (const text of ['a', 'b', 'c']) {
+    const asked = cluster.request('c1', { kind: 'append', text });
+    const sent = () =>
+      cluster.sent(({ message }) => message.kind === 'request' && message.text === text)[0];
+    const what = `c1 sends its request for "${text}"`;
+    await cluster.runUntil(() => sent() !== undefined, { withinMs: 2 * RETRY_MS, what });
+    const act = cluster.need(sent(), what);
+    const { timestamp } = act.message as ClientRequest;
+    cluster.expect(
+      timestamp > last,
+      `c1 signed "${text}" with the timestamp ${timestamp}, which is not above ${last}. So replicas would not execute it. In this scene a message takes ${QUICK_MS} ms`,
+      act,
+      'Two requests may begin within one millisecond, so a clock may give both the same timestamp. Count the requests, or take at least the last timestamp plus 1.',
+    );
+    last = timestamp;
+    for (const by of ['s1', 's2'])
+      cluster.request(by, { kind: 'send', to: ['c1'], message: reply(by, timestamp, text) });
+    await cluster.runUntil(() => asked.answered, {
+      withinMs: RETRY_MS,
+      what: `c1 answers, because s1 and s2 replied "${text}"`,
+    });
+  }
+}
 
 const longQueue = labTest<Pbft>({
   id: 'C14',
@@ -56,6 +87,7 @@ const longQueue = labTest<Pbft>({
       last,
       'Repeat the request until it has an answer, however long that takes.',
     );
+    await expectNewTimestamps(subject);
   },
 });
 
