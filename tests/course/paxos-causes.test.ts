@@ -31,7 +31,8 @@ test.each<[string, string, Edit[], RegExp]>([
     'B42',
     'a leader that takes the last key for the highest slot',
     [EACH_COPY_TAKES_A_SLOT, [REPLICA, '...highest.keys()', '[...highest.keys()].at(-1) ?? 0']],
-    /took over only up to slot/,
+    // With a crash in the story, an extra sync would hide the mistake, and the report would recommend it.
+    /^(?!.*crashed).*took over only up to slot/,
   ],
 ])('%s names %s', async (id, _, edits, sentence) => {
   expect(sentencesOf(await failuresWith('paxos', edits, id)).join()).toMatch(sentence);

@@ -6,6 +6,8 @@ import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
 const PROPOSER = 'proposer.ts';
 const SYNODS = 'slot-synods.ts';
 
+const EACH_COPY_TAKES_A_SLOT: Edit = ['replica.ts', '!this.isUnderWay(request)', 'true'];
+
 const ASKS_ITSELF_BY_MESSAGE: Edit[] = [
   [SYNODS, 'const own = this.answer(question);', ''],
   [SYNODS, 'this.count(this.id, own);', 'this.send(this.id, question);'],
@@ -74,7 +76,7 @@ test.each([
   ['D27', '>'],
 ])('%s rejects old promises also if each copy of a request takes a slot', async (id, than) => {
   const edits: Edit[] = [
-    ['replica.ts', '!this.isUnderWay(request)', 'true'],
+    EACH_COPY_TAKES_A_SLOT,
     [
       'movable-replica.ts',
       'this.members = command.replicas;',
@@ -83,4 +85,18 @@ test.each([
     ['movable-replica.ts', 'else if (this.leader === this.id', '$& && !this.stays'],
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, id)).join()).toMatch(/heard no majority/);
+});
+
+test.each<[string, Edit]>([
+  [
+    'a no-op that does not wait for its members',
+    [
+      'movable-replica.ts',
+      'slot <= this.applied + 1',
+      "($& || this.proposals.get(slot)?.entry.kind === 'no-op')",
+    ],
+  ],
+  ['a found value that loses its slot', ['movable-replica.ts', 'waiting.entry', 'entry']],
+])('D25 rejects %s also if each copy of a request takes a slot', async (_, edit) => {
+  expect(await failuresWith('paxos', [EACH_COPY_TAKES_A_SLOT, edit], 'D25')).toHaveLength(1);
 });

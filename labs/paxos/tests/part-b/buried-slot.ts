@@ -34,8 +34,14 @@ const TRIES_AFTER_MS = [1, 18, 35];
 /** Step 2: four messages, and less than 8 ms in which the leader collects commands. */
 const ONE_COMMAND_MS = 2 * ROUND_TRIP_MS + 8;
 
+/** Commands come a little sooner than a timer of 1, 2 or 5 ms ends. A wide gap also stretches a batch of limited size. */
+const GAPS_MS = [0.9, 1.9, 4.9];
+
+/** More than twice the time in which a leader may collect commands. */
+const TOO_LONG_MS = 2 * ROUND_TRIP_MS + 15;
+
 /** Only the first command is timed, because a leader may limit its open slots. */
-async function expectNoLongBatch(cluster: LogCluster): Promise<void> {
+async function expectNoLongBatch(cluster: LogCluster, gapMs: number): Promise<void> {
   for (const earlier of cluster.operations) await doneWith(cluster, earlier);
   await cluster.runFor(5 * ROUND_TRIP_MS);
   const alone = cluster.request('c1', put('x', 'c'));
@@ -46,12 +52,12 @@ async function expectNoLongBatch(cluster: LogCluster): Promise<void> {
   const asked = cluster.request('c1', put('x', 'd'));
   const others = cluster.nodesOf('client').filter((client) => client !== 'c1');
   for (const [at, client] of others.entries())
-    cluster.request(client, put(client, 'd'), { atMs: cluster.nowMs + at + 1 });
+    cluster.request(client, put(client, 'd'), { atMs: cluster.nowMs + (at + 1) * gapMs });
   await doneWith(cluster, asked);
   const tookMs = cluster.nowMs - asked.invokedAtMs;
   cluster.expect(
-    tookMs < 2 * ROUND_TRIP_MS + others.length,
-    `the four messages of a command take ${2 * ROUND_TRIP_MS} ms. ${others.length} further commands followed ${told(asked.request)}, one each millisecond, and c1 answered only after ${Math.round(tookMs)} ms`,
+    tookMs < TOO_LONG_MS,
+    `the four messages of a command take ${2 * ROUND_TRIP_MS} ms. ${others.length} further commands followed ${told(asked.request)}, one every ${gapMs} ms, and c1 answered only after ${Math.round(tookMs)} ms`,
     asked,
     'A leader may collect commands for up to 7 ms, counted from the first one. setTimer replaces a running timer of the same name: if each command sets the timer of the batch anew, the batch waits for as long as commands keep coming.',
   );
@@ -86,7 +92,8 @@ export const buriedSlot: LabTest = labTest<ReplicatedLog>({
         `c1 was asked for ${told(asked.request)}, and the messages from ${leader} to the other replicas were lost for ${LOST_MS} ms. ${others.length} other clients got commands after c1. Nothing has failed for ${WITHIN_MS} ms, and c1 has not answered`,
         asked,
       );
-      if (afterMs === TRIES_AFTER_MS.at(-1)) await expectNoLongBatch(cluster);
+      if (afterMs !== TRIES_AFTER_MS.at(-1)) continue;
+      for (const gapMs of GAPS_MS) await expectNoLongBatch(cluster, gapMs);
     }
   },
 });

@@ -6,6 +6,7 @@ import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, told } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { askOnce } from './ask-once.ts';
 import { nodesWith } from './nodes.ts';
 
 const nodes = nodesWith({ clients: 3 });
@@ -45,7 +46,7 @@ function afterAChange(
   const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
   hand.wake('r1');
   hand.roundTrip('r1', 'r3');
-  hand.askThrough('c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
+  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r2', 'r4', 'r5'] });
   hand.roundTrip('r1', 'r3');
   for (let beats = 0; beats < 3; beats++) {
     hand.wake('r1', HEARTBEAT_MS);
@@ -66,11 +67,11 @@ function behindAChange(subject: Subject<ReplicatedLog>): void {
   const hand = afterAChange(subject, lawsWith(waitAdvice));
   // Only r2 votes for b. Then r4 and r5 choose c for its slot.
   hand.lose('r1', 'r2');
-  hand.askThrough('c2', 'r1', append('x', 'b'));
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r2');
   hand.wake('r4');
   hand.roundTrip('r4', 'r5');
-  hand.askThrough('c3', 'r4', append('x', 'c'));
+  askOnce(hand, 'c3', 'r4', append('x', 'c'));
   hand.roundTrip('r4', 'r5');
   leadOldMembers(hand);
 }
@@ -81,10 +82,10 @@ function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
     { ...noAppendIsLost, advice: holeAdvice },
   ]);
   // r4 and r5 choose b. r2 misses that, and votes for c in the next slot.
-  hand.askThrough('c2', 'r1', append('x', 'b'));
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
   hand.roundTrip('r1', 'r4', 'r5');
   hand.lose('r1', 'r2');
-  hand.askThrough('c3', 'r1', append('x', 'c'));
+  askOnce(hand, 'c3', 'r1', append('x', 'c'));
   hand.roundTrip('r1', 'r2');
   leadOldMembers(hand);
   hand.lose('r3', 'r4');
@@ -113,7 +114,7 @@ function behindCommands(subject: Subject<ReplicatedLog>): void {
     ['c3', 'c', 'r3'],
   ] as const) {
     hand.lose('r1', voter);
-    hand.askThrough(client, 'r1', append('x', value));
+    askOnce(hand, client, 'r1', append('x', value));
     hand.roundTrip('r1', voter);
   }
   hand.wake('r2');
@@ -123,7 +124,7 @@ function behindCommands(subject: Subject<ReplicatedLog>): void {
     ['c4', 'd'],
     ['c5', 'e'],
   ] as const) {
-    hand.askThrough(client, 'r2', append('x', value));
+    askOnce(hand, client, 'r2', append('x', value));
     for (let trips = 0; trips < 5; trips++) hand.roundTrip('r2', 'r3');
   }
 }

@@ -1,23 +1,15 @@
 // Part D: five members become three, and three become five.
 
 import { labTest, type LabTest } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
-import type { Command, Members, ReplicatedLog } from '../../contract.ts';
-import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
+import type { ReplicatedLog } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { askOnce } from './ask-once.ts';
 import { FIVE, nodesWith } from './nodes.ts';
 
 const NODES = nodesWith({ clients: 4 });
-
-/** Only one copy of the request arrives. A leader may give each copy a slot, and these scenes have no round trips for that. */
-function askOnce(hand: ByHand, client: NodeId, replica: NodeId, command: Command | Members): void {
-  hand.ask(client, command);
-  hand.wake(client, FIVE.length * LEADER_TIMEOUT_MAX_MS);
-  hand.deliverFirst(client, replica, 1);
-}
-
 const guide =
   'In this scene r3 gets the promises of r3, r4 and r5, and only r3 of these stays a member. Ask for promises after every change, also after one that adds no member.';
 

@@ -14,6 +14,7 @@ import {
   logCluster,
   put,
 } from '../log-cluster.ts';
+import { leadAfterReversedVotes } from '../part-b/reversed-votes.ts';
 import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from '../steering.ts';
 import { chosenFor, cutOff, propose, restart, synod } from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
@@ -125,6 +126,8 @@ export const sameCommand: LabTest = labTest<ReplicatedLog>({
   reading,
   guide: SAVE_THE_BALLOT,
   run: async (subject, { seed }) => {
+    // Otherwise the restarts below show this mistake, and it looks like a missing sync.
+    leadAfterReversedVotes(subject);
     for (let round = 0; round < 3; round++) {
       const { cluster, first, second, voter } = await twoLeaders(
         subject,
