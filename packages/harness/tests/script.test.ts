@@ -262,3 +262,13 @@ test('a script says that an earlier cut has ended when another takes its place',
     'at 5 ms nothing gets from n2 to n3; no other link is cut',
   ]);
 });
+
+test('a script lists a crash before a cut that follows it in the same moment', async () => {
+  const script = await scriptOf(async (cluster) => {
+    await cluster.runFor(5);
+    cluster.crash('n2');
+    cluster.restart('n2');
+    cluster.partition(['n1'], ['n2', 'n3']);
+  });
+  expect(script).toEqual(['at 5 ms n2 crashes', 'at 5 ms n2 restarts', 'at 5 ms n1 alone']);
+});

@@ -19,11 +19,7 @@ export const interruptedVote = withCrashesBeforeSyncs(
     run: async (subject, { seed }) => {
       for (let round = 1; round <= ROUNDS; round++) {
         const cluster = raftCluster(subject, { seed: seed + round, invariants });
-        await askTwice(cluster, async () => {
-          restart(cluster, 's3');
-          // A report lists the cuts of a moment first, so the next cut needs a later moment.
-          await cluster.runFor(1);
-        });
+        await askTwice(cluster, () => restart(cluster, 's3'));
       }
     },
   }),

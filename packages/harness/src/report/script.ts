@@ -1,4 +1,4 @@
-import { type NetworkConditions, type Trace, type TraceEvent } from '@netsplit/simulator';
+import type { Fault, NetworkConditions, Trace, TraceEvent } from '@netsplit/simulator';
 import { isIdleCrash } from './crash.ts';
 import { healsNothing } from './healing.ts';
 import { linksWords, type Step, together } from './joined-steps.ts';
@@ -72,7 +72,7 @@ export function stepsOf(
   return lines;
 }
 
-/** The events of one time from a position on. A healing after a request begins a new moment, because the request met the cut. */
+/** The events of one time from a position on, as far as their cuts may be listed first. */
 function momentAt(
   events: readonly TraceEvent[],
   first: number,
@@ -80,12 +80,24 @@ function momentAt(
 ): readonly TraceEvent[] {
   const moment: TraceEvent[] = [];
   for (let event = events[first]; event !== undefined; event = events[first + moment.length]) {
-    if (event.t !== events[first]?.t) break;
-    if (trace.faultOf(event)?.kind === 'heal' && moment.some(({ kind }) => kind === 'request'))
-      break;
+    if (event.t !== events[first]?.t || beginsAMoment(event, moment, trace)) break;
     moment.push(event);
   }
   return moment;
+}
+
+const LINK_FAULTS: readonly Fault['kind'][] = ['partition', 'cut', 'heal'];
+
+/** A healing stays after a request, which met the cut. The first change of links stays after a crash or a restart. */
+function beginsAMoment(event: TraceEvent, before: readonly TraceEvent[], trace: Trace): boolean {
+  const isOneOf = (kinds: readonly Fault['kind'][], one: TraceEvent): boolean =>
+    kinds.some((kind) => trace.faultOf(one)?.kind === kind);
+  if (!isOneOf(LINK_FAULTS, event)) return false;
+  if (isOneOf(['heal'], event) && before.some(({ kind }) => kind === 'request')) return true;
+  return (
+    !before.some((one) => isOneOf(LINK_FAULTS, one)) &&
+    before.some((one) => isOneOf(['crash', 'restart'], one))
+  );
 }
 
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
