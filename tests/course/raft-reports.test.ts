@@ -1026,3 +1026,19 @@ test.each([
   });
   expect(result?.failure?.text).toMatch(said);
 });
+
+test('B8 blames no slow search if a leader skips the entries beyond its limit for a message', async () => {
+  const edits: Edit[] = [
+    ['replication.ts', '1 : Infinity', '1 : 8'],
+    ['replication.ts', '+= entries.length', '= log.snapshotIndex + log.entries.length + 1'],
+  ];
+  const [failure] = await failuresWith('raft', edits, 'B8');
+  expect(failure?.violation.sentence).toMatch(/had found where their logs agree/);
+  expect(failure?.advice).toContain('behind the last entry of that message');
+});
+
+test('B8 blames the search if a leader goes back one entry with each refusal', async () => {
+  const edit: Edit = ['leader.ts', 'Math.min(guess, prevLogIndex)', 'prevLogIndex'];
+  const [failure] = await failuresWith('raft', [edit], 'B8');
+  expect(failure?.advice).toMatch(/conflictIndex/);
+});

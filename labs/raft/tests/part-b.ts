@@ -16,6 +16,7 @@ import {
   propose,
 } from './cluster-scenes.ts';
 import { append, put, told } from './commands.ts';
+import { expectFewRefusals } from './part-b/few-refusals.ts';
 import { figure7 } from './part-b/figure-7.ts';
 import { safetyInvariants } from './invariants.ts';
 import { logProperties } from './part-b/log-properties.ts';
@@ -243,18 +244,7 @@ const backingUpFast = labTest<Raft>({
     cutOff(cluster, next);
     const fromMs = cluster.nowMs;
     await agreeOn(cluster, put('x', 'the end'), { by: except(cluster, next) });
-    const refusals = cluster.sent(
-      ({ node, message, atMs }) =>
-        atMs >= fromMs &&
-        [old, beside].includes(node) &&
-        message.kind === 'AppendEntriesReply' &&
-        !message.success,
-    );
-    cluster.expect(
-      refusals.length <= 20,
-      `${old} and ${beside}, each with fifty entries of one term too many, and eighty too few, refused AppendEntries ${refusals.length} times until they agreed`,
-      refusals[20],
-    );
+    expectFewRefusals(cluster, [old, beside], fromMs);
   },
 });
 
