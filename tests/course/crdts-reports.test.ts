@@ -321,6 +321,50 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       "label: { ...this.version(), [this.id]: Number(this.disk.read('made') ?? 0) }",
     ],
   ],
+  [
+    'a map that skips the add of an element that it has',
+    'B5',
+    /Every add gets a new dot, even if its key has the element/,
+    [
+      'sets.ts',
+      'const rest = join(store, removal(store, matches));',
+      "if (update.kind === 'add' && store.entries.some(({ item }) => matches(item))) return store; $&",
+    ],
+  ],
+  [
+    'a map that hides the empty key',
+    'B14',
+    /adds milk under the key "".*The empty string is a key, too/,
+    ['sets.ts', 'sets.set(key,', 'if (key) $&'],
+  ],
+  [
+    'a merge that overlooks the dots after a gap',
+    'C1',
+    /has left "milk".*mend merge: a context has seen the dots of that list, too/,
+    ['dot-store.ts', ' || isAmong(loose, dot);', ';'],
+  ],
+  [
+    'a round that ends at a peer that lacks nothing',
+    'C6',
+    /d3 lacks "milk".*must not end the round for the others/,
+    ['deltas.ts', 'if (missing <= 0) continue;', 'if (missing <= 0) break;'],
+  ],
+  [
+    'a delta that is dropped after the first acknowledgement',
+    'C6',
+    /d2 sent \d+ characters to d3.*Keep a delta until every peer has acknowledged it/,
+    ['deltas.ts', 'Math.max(0, ...this.peers.map(', 'Math.min(...this.peers.map('],
+  ],
+  [
+    'a wait that only a commit ends',
+    'F5',
+    /t4 answers when it has the writes.*whenever a message brings writes, tentative ones too/s,
+    [
+      'todo-device.ts',
+      'this.reorder();\n    this.serve();',
+      'this.reorder(); if (message.committed.length > 0) this.serve();',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('crdts reports %s in %s', async ([, id, said, ...edits]) => {

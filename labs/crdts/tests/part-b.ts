@@ -90,7 +90,7 @@ export const partB: readonly LabTest[] = [
       title: 'a cleared key keeps only the elements that were added concurrently',
       reading: SETS,
       guide:
-        'Use one causal context for the whole map. A clear drops the dots under exactly its key, and leaves the context as it is.',
+        'Every add gets a new dot, even if its key has the element. Merge as in B3, with one causal context for the whole map. A clear drops the dots under exactly its key, and leaves the context as it is.',
     },
     [
       [

@@ -19,7 +19,7 @@ const deltasInAnyOrder = functionProperty<Crdts, { steps: Step[]; early: number[
   title: 'deltas give the right set in any order, and any number of times',
   reading: DELTAS,
   guide:
-    'In deltas.ts, the context of a delta has only the dots that the update adds or removes. A version vector cannot say that: keep the dots after a gap in a list.',
+    'In deltas.ts, the context of a delta has only the dots that the update adds or removes. A version vector cannot say that: keep the dots after a gap in a list. If a removed element stays, look at the delta of the remove. If it lacks a dot of the element, mend delta. If it has them all, mend merge: a context has seen the dots of that list, too.',
   violates: 'a delta is a state that contains one update',
   cases: fc.record({ steps: histories(DELTA_SET), early: fc.array(fc.nat(13), { maxLength: 5 }) }),
   told: ({ steps }) => toldSteps(steps),
@@ -206,7 +206,7 @@ export const partC: readonly LabTest[] = [
     title: 'a small update sends small messages, and acknowledged deltas are dropped',
     reading: INTERVALS,
     guide:
-      'Send only deltas that the peer has not acknowledged. Acknowledge every delta, with the number that came with it, but buffer it only if it changed your state. Send the whole state only if the buffer lacks one of these deltas.',
+      'In every round, send each peer the deltas that it has not acknowledged. A peer that lacks nothing must not end the round for the others. Acknowledge every delta, with the number that came with it, but buffer it only if it changed your state.',
     run: async (subject) => {
       const cluster = replicas(subject, { delta: 3 }, setRules);
       for (const element of LONG_ELEMENTS) await ask(cluster, 'd1', add(element));
@@ -226,6 +226,7 @@ export const partC: readonly LabTest[] = [
           size <= SMALL,
           `${act.node} sent ${size} characters to ${act.to}, although only the add of milk is new; ${SMALL} are allowed`,
           act,
+          'Send only deltas that the peer has not acknowledged. Acknowledge every delta, with the number that came with it, but buffer it only if it changed your state. Send the whole state only if the buffer lacks one of these deltas. Keep a delta until every peer has acknowledged it.',
         );
       }
       await settle(cluster, wrongSet);

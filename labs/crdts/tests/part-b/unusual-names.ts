@@ -1,4 +1,4 @@
-// Part B: a key or an element has a name that every plain object inherits, or has punctuation.
+// Part B: a key or an element has a name that every plain object inherits, or has punctuation. A key is empty.
 
 import { type CalledFunctions, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
@@ -66,6 +66,30 @@ function expectPairsToStayApart(functions: CalledFunctions<Crdts>): void {
   }
 }
 
+function expectEmptyKeyToCount(functions: CalledFunctions<Crdts>): void {
+  const history = new History(functions, SET_MAP, [
+    at('a', { ...add('milk'), key: '' }),
+    at('b', { ...add('tea'), key: 'home' }),
+    merges('b', 1),
+    at('b', { kind: 'clear', key: '' }),
+  ]);
+  const added = 'in setMap, a adds milk under the key ""';
+  const merged = `${added}. b adds tea under "home", and merges the state of a`;
+  for (const [step, story, expected] of [
+    [1, added, { '': ['milk'] }],
+    [3, merged, { '': ['milk'], home: ['tea'] }],
+    [4, `${merged}. Then it clears the key ""`, { home: ['tea'] }],
+  ] as const) {
+    const { value, result } = history.after(step);
+    functions.expect(
+      told(value) === told(expected),
+      `${story}. Its state has the value ${JSON.stringify(value)} instead of ${JSON.stringify(expected)}`,
+      result,
+      'First make B5 pass. The empty string is a key, too, but `if (key)` takes it for a missing one.',
+    );
+  }
+}
+
 export const unusualNames = labTest<Crdts>({
   id: 'B14',
   title: 'a key or an element may be called constructor, or contain punctuation',
@@ -79,5 +103,6 @@ export const unusualNames = labTest<Crdts>({
       );
     }
     expectPairsToStayApart(subject.functions());
+    expectEmptyKeyToCount(subject.functions());
   },
 });
