@@ -1,7 +1,7 @@
 // Part B: a replica may answer a candidate with several messages, and only some of them may arrive.
 
 import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
+import type { NodeId, PendingDescription } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { beforeTheScene } from '../causes/guides.ts';
@@ -19,6 +19,23 @@ const CHOSEN_WINS =
 
 const ALL_PIECES = `In this scene r1 has missed over ${MANY} slots. If a replica answers its ballot with several messages, the first half is lost and the second arrives twice. A promise in pieces counts only when you have each piece: neither the last piece nor the number of arrivals shows that.`;
 
+const NO_GAP = `In this scene r1 has missed over ${MANY} slots. If a replica answers its ballot with several messages, only the first and the last arrive. Number the pieces of a promise, and count it only when no number is missing.`;
+
+/** Chooses the replies of a voter that arrive. The link has doubled each of them. */
+type Arrivals = (replies: readonly PendingDescription[]) => readonly PendingDescription[];
+
+const secondHalf: Arrivals = (replies) => replies.slice(Math.floor(replies.length / 2));
+const bothEnds: Arrivals = (replies) =>
+  replies.filter((_, at) => at === 0 || at === replies.length - 1);
+
+interface Scene {
+  /** The number of commands that r1 misses after the slot of its old vote. */
+  readonly further: number;
+  readonly advice: string;
+  readonly arrivals?: Arrivals;
+  readonly Hand?: typeof ByHand;
+}
+
 /** Gives each replica time for a timer that syncs its writes and then sends its replies. */
 class WithSyncs extends ByHand {
   override roundTrip(caller: NodeId, ...callees: readonly NodeId[]): void {
@@ -35,21 +52,18 @@ class WithSyncs extends ByHand {
   }
 }
 
-/** The link doubles each reply of the voter, and then loses the first half of the copies. */
-function hearSecondHalf(cluster: LogCluster, hand: ByHand, voter: NodeId): void {
+function hearSome(cluster: LogCluster, hand: ByHand, voter: NodeId, arrivals: Arrivals): void {
   const before = cluster.eventCount;
   hand.deliverFirst('r1', voter, Infinity);
   const replies = cluster
     .pending()
     .filter(({ from, node, cause }) => from === voter && node === 'r1' && cause > before);
-  for (const reply of replies.slice(Math.floor(replies.length / 2))) cluster.take(reply);
+  for (const reply of arrivals(replies)) cluster.take(reply);
 }
 
 function leadAfterMissing(
   subject: Subject<ReplicatedLog>,
-  further: number,
-  advice: string,
-  Hand = ByHand,
+  { further, advice, arrivals = secondHalf, Hand = ByHand }: Scene,
 ): void {
   const spec = { replicas: 5, clients: 2, invariants: lawsWith(advice), isByHand: true };
   const cluster = logCluster(subject, spec);
@@ -83,7 +97,7 @@ function leadAfterMissing(
   for (const voter of ['r3', 'r5']) hand.lose('r1', voter);
   hand.wakeUntilSent('r1');
   hand.lose('r1', 'r4');
-  for (const voter of ['r3', 'r5']) hearSecondHalf(cluster, hand, voter);
+  for (const voter of ['r3', 'r5']) hearSome(cluster, hand, voter, arrivals);
   hand.wake('r1', BATCH_MS);
   hand.roundTrip('r1', 'r4', 'r5');
 }
@@ -95,9 +109,10 @@ const halfHeard = labTest<ReplicatedLog>({
   guide: 'First make B62 pass.',
   run: async (subject) => {
     await expectAnAnswer(logCluster(subject));
-    leadAfterMissing(subject, 0, CHOSEN_WINS);
-    leadAfterMissing(subject, MANY, ALL_PIECES);
-    leadAfterMissing(subject, 0, CHOSEN_WINS, WithSyncs);
+    leadAfterMissing(subject, { further: 0, advice: CHOSEN_WINS });
+    leadAfterMissing(subject, { further: MANY, advice: ALL_PIECES });
+    leadAfterMissing(subject, { further: 0, advice: CHOSEN_WINS, Hand: WithSyncs });
+    leadAfterMissing(subject, { further: MANY, advice: NO_GAP, arrivals: bothEnds });
   },
 });
 
