@@ -53,7 +53,7 @@ const OPTIONS = {
 /**
  * Bundles a student's files, from memory.
  *
- * Takes 4 to 5 ms. esbuild's `context.rebuild` would take 3.5 ms, but its context has to be disposed of.
+ * esbuild's `context.rebuild` would be a little faster, but its context has to be disposed of.
  *
  * @param isDebugged whether the script also contains its source map, for a debugger
  * @throws {SubjectError}

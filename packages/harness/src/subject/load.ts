@@ -53,7 +53,7 @@ export interface LoadedSubject extends Hosting {
   guard<Result>(run: () => Result, timeoutMs?: number): Result;
   /** The error with all of the student's stack frames; `explain` shows only the first. */
   mapError(thrown: unknown): MappedError;
-  /** Loads the current files as a new subject. Takes 10 to 20 ms. */
+  /** Loads the current files as a new subject. */
   reload(): Promise<LoadedSubject>;
 }
 
