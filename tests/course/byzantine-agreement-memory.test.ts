@@ -1,4 +1,4 @@
-// What a general may remember of a message, and which clocks a client may use for its timestamps.
+// A general remembers signatures and messages in right and wrong ways, and a client takes its timestamps from a clock.
 
 import { expect, it } from 'vitest';
 import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';

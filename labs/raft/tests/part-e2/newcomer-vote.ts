@@ -22,7 +22,7 @@ import { addAndCutOff, changeMembers } from '../reconfiguration.ts';
 
 const HELD_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 
-/** What happens to a voter between two requests for its vote. */
+/** The steps that a voter takes between two requests for its vote. */
 const MEANWHILE = ['nothing', 'restart', 'snapshot and restart'] as const;
 type Meanwhile = (typeof MEANWHILE)[number];
 

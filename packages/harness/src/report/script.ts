@@ -72,7 +72,7 @@ export function stepsOf(
   return lines;
 }
 
-/** The events of one time from a position on, as far as their cuts may be listed first. */
+/** The events of one time from a position on, up to one that begins a new moment. A script lists the cuts of each moment first. */
 function momentAt(
   events: readonly TraceEvent[],
   first: number,
