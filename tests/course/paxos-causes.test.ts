@@ -2,11 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import { EACH_COPY_TAKES_A_SLOT } from './paxos-edits.ts';
 
 const REPLICA = 'replica.ts';
 const ACCEPTOR = 'log-acceptor.ts';
-
-const EACH_COPY_TAKES_A_SLOT: Edit = [REPLICA, '!this.isUnderWay(request)', 'true'];
 
 test.each<[string, string, Edit[], RegExp]>([
   [

@@ -2,11 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import { EACH_COPY_TAKES_A_SLOT } from './paxos-edits.ts';
 
 const PROPOSER = 'proposer.ts';
 const SYNODS = 'slot-synods.ts';
-
-const EACH_COPY_TAKES_A_SLOT: Edit = ['replica.ts', '!this.isUnderWay(request)', 'true'];
 
 const ASKS_ITSELF_BY_MESSAGE: Edit[] = [
   [SYNODS, 'const own = this.answer(question);', ''],
