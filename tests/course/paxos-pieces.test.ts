@@ -32,4 +32,6 @@ test('B80 rejects a candidate that waits only for the first and the last piece',
   const edits = inPieces('got.has(0) && got.has(message.last)');
   const [failure] = await failuresWith('paxos', edits, 'B80');
   expect(failure?.advice).toContain('only the first and the last arrive');
+  // Both values had the votes of a majority, so a rule about majorities alone would be the wrong one.
+  expect(failure?.violation).toMatchObject({ rule: expect.stringContaining('a single value') });
 });

@@ -7,7 +7,7 @@ import type { ReplicatedLog, SlotValue } from '../contract.ts';
 import { majority, replicasOf } from '../given.ts';
 import { told } from './log-cluster.ts';
 
-const RULE = 'a replica takes a value for chosen only when a majority has accepted it';
+const RULE = 'a single value is chosen for a slot, and only when a majority has accepted it';
 
 const ADVICE =
   "A value is chosen when a majority has accepted it in one ballot. That holds for each slot on its own, also for a command that does nothing, and behind a hole. The tests count by output('accepted', …): a replica says it for each value that it accepts, the leader too.";
