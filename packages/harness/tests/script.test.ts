@@ -4,6 +4,14 @@ import { type Cluster, labTest, runTests, subjectOf } from '../src/index.ts';
 
 class Idle extends Node<never> {}
 
+class Greeter extends Node<string> {
+  override onStart(): void {
+    this.broadcast('hello');
+  }
+
+  override onMessage(): void {}
+}
+
 test.each([
   [500, true],
   [10, false],
@@ -62,6 +70,7 @@ test('a fault that comes again and again takes one line', async () => {
 async function scriptOf(
   play: (cluster: Cluster) => Promise<void>,
   names = ['n1', 'n2', 'n3'],
+  idle: typeof Idle | typeof Greeter = Idle,
 ): Promise<unknown> {
   const failing = labTest({
     id: 'A1',
@@ -75,7 +84,7 @@ async function scriptOf(
       await cluster.runUntil(() => false, { withinMs: 100, what: 'it ends' });
     },
   });
-  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle: Idle }) });
+  const [result] = await runTests({ tests: [failing], subject: subjectOf({ idle }) });
   return result?.failure?.script;
 }
 
@@ -271,4 +280,21 @@ test('a script lists a crash before a cut that follows it in the same moment', a
     cluster.partition(['n1'], ['n2', 'n3']);
   });
   expect(script).toEqual(['at 5 ms n2 crashes', 'at 5 ms n2 restarts', 'at 5 ms n1 alone']);
+});
+
+test('a script lists a cut that a message met, although it healed in the same moment', async () => {
+  const script = await scriptOf(
+    async (cluster) => {
+      await cluster.runFor(50);
+      cluster.partition(['n1'], ['n2', 'n3']);
+      cluster.crash('n1');
+      cluster.restart('n1');
+      await cluster.runFor(0);
+      cluster.heal();
+    },
+    undefined,
+    Greeter,
+  );
+  const steps = ['n1 alone', 'n1 crashes', 'n1 restarts', 'all reach each other again'];
+  expect(script).toEqual(steps.map((step) => `at 50 ms ${step}`));
 });

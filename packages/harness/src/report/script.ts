@@ -88,16 +88,20 @@ function momentAt(
 
 const LINK_FAULTS: readonly Fault['kind'][] = ['partition', 'cut', 'heal'];
 
-/** A healing stays after a request, which met the cut. The first change of links stays after a crash or a restart. */
+/**
+ * A healing stays after a request, which met the cut. The first change of links stays after a crash or a restart, and a later
+ * one after the messages that met the links before it.
+ */
 function beginsAMoment(event: TraceEvent, before: readonly TraceEvent[], trace: Trace): boolean {
   const isOneOf = (kinds: readonly Fault['kind'][], one: TraceEvent): boolean =>
     kinds.some((kind) => trace.faultOf(one)?.kind === kind);
   if (!isOneOf(LINK_FAULTS, event)) return false;
   if (isOneOf(['heal'], event) && before.some(({ kind }) => kind === 'request')) return true;
-  return (
-    !before.some((one) => isOneOf(LINK_FAULTS, one)) &&
-    before.some((one) => isOneOf(['crash', 'restart'], one))
-  );
+  const earlier = before.findLast((one) => isOneOf(LINK_FAULTS, one));
+  if (earlier === undefined) return before.some((one) => isOneOf(['crash', 'restart'], one));
+  return trace.events
+    .slice(trace.positionOf(earlier.n), trace.positionOf(event.n))
+    .some(({ kind, effects }) => kind === 'message' || effects.some((one) => one.do === 'send'));
 }
 
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
