@@ -461,6 +461,61 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'of this.unacknowledged) if (transfer) this.send',
     ],
   ],
+  [
+    'an empty site that begins no contact',
+    'B2',
+    /s1 has sent no compare.*also if your database is empty/,
+    ['replica.ts', 'partner !== undefined', '$& && this.entries.size > 0'],
+  ],
+  [
+    'an empty site that sends no digest',
+    'B2',
+    /s2 has not answered the compare.*also if your database is empty/,
+    ['replica.ts', '=== theirs', '$& || versions.length === 0'],
+  ],
+  [
+    'certificates that wait for the end of the youngest',
+    'B8',
+    /s1 has had it since #\d+.*Each certificate has an end of its own/,
+    [
+      'replica.ts',
+      'private retire(): void {',
+      "$& const last = [...this.entries.values()].at(-1); if (last?.kind === 'death certificate' && stageOf(last, this.now()) === 'active') return;",
+    ],
+  ],
+  [
+    'a batch timer that an empty batch ends for good',
+    'C8',
+    /was asked to broadcast.*sent no text unasked.*even if the batch was empty/,
+    ['thrifty-broadcaster.ts', 'this.waiting.length === 0', '!this.isSet && (this.isSet = true)'],
+    ['thrifty-broadcaster.ts', 'if (texts.length > 0) ', '$& (this.isSet = false), '],
+  ],
+  [
+    'transfers that are counted for each receiver',
+    'D1',
+    /gave the number \d+ to two transfers.*one counter for all receivers/,
+    [
+      'aggregator.ts',
+      'this.lastNumber += 1;',
+      'this.counts ??= {}; this.lastNumber = this.counts[to] = (this.counts[to] ?? 0) + 1;',
+    ],
+  ],
+  [
+    'a receipt that confirms all earlier transfers',
+    'D4',
+    /last sent that transfer at #\d+, and got a receipt from n\d.*only one transfer/,
+    [
+      'aggregator.ts',
+      'if (this.unacknowledged.get(from)?.number === number) this.unacknowledged.delete(from);',
+      'for (const [to, one] of this.unacknowledged) if (one.number <= number) this.unacknowledged.delete(to);',
+    ],
+  ],
+  [
+    'a copy that is known only by the last number',
+    'D12',
+    /greatest number.*a smaller one is a copy/,
+    ['aggregator.ts', 'number > (this.added', 'number !== (this.added'],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

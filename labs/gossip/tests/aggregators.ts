@@ -4,7 +4,13 @@ import type { Cluster, ClusterSpec, SentAct, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation, AggregatorOutputs } from '../contract.ts';
 import { measurement, type Transfer } from '../given.ts';
-import { isClose, massIsConserved, oneAtATime, receiptsAreTrue } from './mass-rules.ts';
+import {
+  estimatesAreOfTheMass,
+  isClose,
+  massIsConserved,
+  oneAtATime,
+  receiptsAreTrue,
+} from './mass-rules.ts';
 import { IN_STEP } from './sites.ts';
 
 export type Aggregators = Cluster<Aggregation>;
@@ -12,7 +18,7 @@ export type Mass = AggregatorOutputs['holds'];
 export type TransferAct = SentAct<Aggregation> & { readonly message: Transfer };
 
 /** The invariants of part D, checked after every event. */
-export const BOOKS = [massIsConserved, receiptsAreTrue, oneAtATime];
+export const BOOKS = [massIsConserved, receiptsAreTrue, oneAtATime, estimatesAreOfTheMass];
 
 /** A cluster of nodes `n1`, `n2` and so on. The default network is {@link IN_STEP}. */
 export function aggregators(

@@ -26,6 +26,14 @@ interface Account {
   last?: { readonly act: Act<Aggregation>; readonly advice: string };
 }
 
+/** A transfer as it was first sent. */
+interface Sent {
+  readonly to: NodeId;
+  readonly transfer: Transfer;
+  /** The event in which its receipt came. */
+  confirmedAt?: number;
+}
+
 /**
  * Computes the mass that each node should hold: its mass at the beginning of the epoch, plus what it received, less what it
  * sent. If all nodes hold that, the total mass of an epoch, with transfers on their way, is the same after every event.
@@ -46,7 +54,7 @@ export const massIsConserved = invariant<Aggregation>(
         mayAwaitRetry: false,
       });
     }
-    const sent = new Map<string, { to: NodeId; transfer: Transfer }>();
+    const sent = new Map<string, Sent>();
     return (act) => {
       if (!('node' in act) || act.node === undefined) return;
       const { node } = act;
@@ -66,6 +74,10 @@ export const massIsConserved = invariant<Aggregation>(
         compare(report, node, account);
         account.last = { act, advice: ruleFor(account, act.from, act.message) };
         arrive(node, account, act.from, act.message);
+        if (act.message.kind === 'receipt') {
+          const first = sent.get(`${node} ${act.message.epoch} ${act.message.number}`);
+          if (first !== undefined) first.confirmedAt ??= act.event;
+        }
       } else if (act.kind === 'timer' || act.kind === 'requested') {
         compare(report, node, account);
         account.last = { act, advice: HALVES };
@@ -121,6 +133,36 @@ export const receiptsAreTrue = invariant<Aggregation>(
   {
     advice:
       'Neither add nor acknowledge a transfer of an earlier epoch: answer it with outdated. A receipt repeats the epoch and the number of its transfer.',
+  },
+);
+
+/** A node may round its estimate. */
+const ESTIMATE_ERROR = 1e-3;
+
+/** The other rules and most goals look only at outputs. This one ties the answers to them. */
+export const estimatesAreOfTheMass = invariant<Aggregation>(
+  'an estimate is the sum that a node holds, divided by its weight, and names its epoch',
+  (report) => {
+    const shown = new Map<NodeId, { mass: Mass; event: number }>();
+    return (act) => {
+      if (act.kind === 'crashed') shown.delete(act.node);
+      if (act.kind === 'output') shown.set(act.node, { mass: act.data, event: act.event });
+      if (act.kind !== 'responded') return;
+      const last = shown.get(act.node);
+      if (last === undefined) return;
+      const { epoch, average } = act.response;
+      const ratio = last.mass.sum / last.mass.weight;
+      const holds = `it holds ${massText(last.mass)} (#${last.event})`;
+      if (!(Math.abs(average - ratio) <= ESTIMATE_ERROR)) {
+        report(`${act.node} estimates ${average}, not ${ratio}: ${holds}`, act);
+      } else if (epoch !== last.mass.epoch) {
+        report(`the estimate of ${act.node} names epoch ${epoch}, but ${holds}`, act);
+      }
+    };
+  },
+  {
+    advice:
+      'Answer with your present epoch and with sum / weight, however small the weight is. Transfers that wait for a receipt do not count. If you keep the estimate in a field, renew it when you join an epoch, too.',
   },
 );
 
@@ -196,7 +238,7 @@ function ruleFor({ mass, added }: Account, from: NodeId, message: AggregatorMess
   if (message.epoch < epoch)
     return 'Do not add a transfer of an earlier epoch. Answer it with outdated.';
   return added.has(`${from} ${message.number}`)
-    ? 'This transfer had arrived before. Remember the last number added from each sender: acknowledge a copy, and do not add it.'
+    ? 'This transfer had arrived before. Remember the greatest number added from each sender. A transfer with that number or a smaller one is a copy: acknowledge it, and do not add it.'
     : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). Each sender counts for itself: the same number from another sender is no copy. If you added it, look at the round before: halve only when you send a new transfer, not for a retry.";
 }
 
@@ -217,7 +259,7 @@ function arrive(node: NodeId, account: Account, from: NodeId, message: Aggregato
 
 function leave(
   report: Report,
-  sent: Map<string, { to: NodeId; transfer: Transfer }>,
+  sent: Map<string, Sent>,
   {
     node,
     account,
@@ -232,6 +274,15 @@ function leave(
     const isSame =
       before.to === to && before.transfer.sum === sum && before.transfer.weight === weight;
     if (isSame) return;
+    // A retry would not take half of what the node holds now.
+    const isHalf = isClose(2 * weight, account.mass?.weight ?? 0);
+    if (isHalf && before.confirmedAt !== undefined) {
+      return report(
+        `${node} gave the number ${number} to two transfers of epoch ${epoch}: to one for ${before.to}, whose receipt came at #${before.confirmedAt}, and to this one for ${to}`,
+        undefined,
+        'Each new transfer takes the next number. Keep one counter for all receivers, and set it back only when you join an epoch.',
+      );
+    }
     return report(
       `${node} sent transfer ${number} of epoch ${epoch} to ${before.to} first, then ${before.to === to ? 'with another mass' : `to ${to}`}: what is sent again has to be the same`,
       undefined,

@@ -5,6 +5,7 @@ import { compareStamps } from '../given.ts';
 import { whyNotSpread } from './causes/old-copy.ts';
 import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
+import { breakATie, fillAnEmptySite } from './part-b/first-contacts.ts';
 import { forgetBesideAYoungerCertificate } from './part-b/own-ends.ts';
 import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/written-again.ts';
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
@@ -140,6 +141,8 @@ const eachDirection = labTest<AntiEntropy>({
       await expectFound(cluster, direction, 's1', 'at once', takes ? 'of s2' : 'of s1');
       await expectFound(cluster, direction, 's2', 'at once', 'of s2');
     }
+    for (const direction of ['push', 'pull'] as const) await fillAnEmptySite(subject, direction);
+    await breakATie(subject);
   },
 });
 
@@ -509,9 +512,21 @@ async function meetLateCertificates(subject: Subject<AntiEntropy>): Promise<void
     const told =
       message.kind === 'digest' ? message.versions : 'entries' in message ? message.entries : [];
     const late = told.find(({ key }) => act.atMs > (untilMs.get(key) ?? Infinity) + CYCLE_MS);
+    if (late === undefined) continue;
+    const endMs = untilMs.get(late.key) ?? 0;
+    const wasToEnd = `the certificate of "${late.key}" was to go round until ${endMs} ms`;
+    const taken = changes(cluster).find(
+      ({ node, data }) => node === act.node && data.key === late.key,
+    );
     cluster.expect(
-      late === undefined,
-      `the certificate of "${late?.key}" was to go round until ${untilMs.get(late?.key ?? '')} ms. It came to ${act.node} after that, by a message that was late, and at ${act.atMs} ms ${act.node} told ${act.to} of it: so it would go round for ever`,
+      taken === undefined || taken.atMs >= endMs,
+      `${wasToEnd}. ${act.node} has had it since #${taken?.event}, and still told ${act.to} of it at ${act.atMs} ms`,
+      act,
+      'Each certificate has an end of its own, ACTIVE_MS after its activation. Check the age of every certificate in each cycle. If you keep one timer or one deadline for all, a later certificate must not put it off.',
+    );
+    cluster.expect(
+      false,
+      `${wasToEnd}. It came to ${act.node} after that, by a message that was late, and at ${act.atMs} ms ${act.node} told ${act.to} of it: so it would go round for ever`,
       act,
       'What arrives may have been under way for long. When you take a certificate, look at once whether its time is over: it cancels what is older, and goes round no more.',
     );

@@ -69,7 +69,8 @@ export function whySlow(cluster: Group, limits: Limits): Cause | undefined {
     longWait(hops, USUAL_WAY, limits.medianMs) ??
     heldBatch(hops, limits.medianMs) ??
     skippedText(hops) ??
-    earlyGraft(hops)
+    earlyGraft(hops) ??
+    silentSource(cluster, hops, limits.medianMs)
   );
 }
 
@@ -202,6 +203,31 @@ function earlyGraft(hops: readonly Hop[]): Cause | undefined {
     };
   }
   return undefined;
+}
+
+/** A node was asked to broadcast a text before the tree began to change, and from then on sent texts only in answers. */
+function silentSource(cluster: Group, hops: readonly Hop[], limitMs: number): Cause | undefined {
+  const requests = new Set(
+    cluster.acts.flatMap(({ kind, event }) => (kind === 'requested' ? [event] : [])),
+  );
+  const firstAnswer = hops.find(({ isAnswer }) => isAnswer)?.act.event ?? 0;
+  const hop = hops.find(
+    (one) =>
+      requests.has(one.got.event) &&
+      one.got.event < firstAnswer &&
+      waitOf(one) >= limitMs &&
+      hops.every(
+        ({ act, isAnswer }) => isAnswer || act.node !== one.act.node || act.event < one.got.event,
+      ),
+  );
+  return (
+    hop && {
+      sentence: `${hop.act.node} was asked to broadcast ${hop.text} (#${hop.got.event}), and has sent no text unasked since`,
+      at: hop.act,
+      advice:
+        'If texts wait for a batch, check that each batch sets its timer. Reset any flag for that timer each time it fires, even if the batch was empty. Otherwise the node has no link of the tree left: keep the link by which a text came first.',
+    }
+  );
 }
 
 /** Texts wait for each other and none is sent twice, but few share a message. */

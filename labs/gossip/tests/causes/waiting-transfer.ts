@@ -3,17 +3,19 @@
 import type { Cluster, Explainer, SentAct } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation } from '../../contract.ts';
+import { CYCLE_MS } from '../../given.ts';
 
 /** The sentence goes on after the sender's name. `event` is the one since which the transfer waits. */
 export function whyWaiting(
   cluster: Cluster<Aggregation>,
-  { node: sender, to: receiver }: SentAct<Aggregation>,
+  next: SentAct<Aggregation>,
   {
     epoch,
     number,
     event,
   }: { readonly epoch: number; readonly number: number; readonly event: number },
 ): { readonly sentence: string; readonly advice?: string } {
+  const { node: sender, to: receiver } = next;
   const arrival = (kind: 'transfer' | 'receipt', from: NodeId, to: NodeId) =>
     cluster.delivered(
       ({ message, ...act }) =>
@@ -34,7 +36,8 @@ export function whyWaiting(
   }
   const sentence = `has no receipt yet for ${named}`;
   const came = arrival('transfer', sender, receiver);
-  if (came === undefined) return { sentence };
+  const stopped = () => endedRetries(cluster, next, { epoch, number }, sentence) ?? { sentence };
+  if (came === undefined) return stopped();
   // A node in another epoch owes no receipt.
   const held = cluster
     .outputs('holds')
@@ -42,11 +45,45 @@ export function whyWaiting(
   const answers = cluster.sent(
     (act) => act.node === receiver && act.event >= came.event && act.message.kind === 'receipt',
   );
-  if (held?.data.epoch !== epoch || answers.length > 0) return { sentence };
+  if (held?.data.epoch !== epoch || answers.length > 0) return stopped();
   return {
     sentence: `${sentence}. ${receiver} got that transfer at #${came.event}, and sent no receipt`,
     advice: "Answer each transfer of your epoch at once with { kind: 'receipt', epoch, number }.",
   };
+}
+
+/** The sender has retried the transfer, and stopped after a receipt from another node. */
+function endedRetries(
+  cluster: Cluster<Aggregation>,
+  next: SentAct<Aggregation>,
+  { epoch, number }: { readonly epoch: number; readonly number: number },
+  sentence: string,
+): { readonly sentence: string; readonly advice: string } | undefined {
+  const tries = cluster.sent(
+    ({ node, message }) =>
+      node === next.node &&
+      message.kind === 'transfer' &&
+      message.epoch === epoch &&
+      message.number === number,
+  );
+  const last = tries.at(-1);
+  if (last === undefined || tries.length === 1 || next.atMs - last.atMs <= CYCLE_MS)
+    return undefined;
+  const [receipt] = cluster.delivered(
+    ({ node, from, event, atMs, message }) =>
+      node === next.node &&
+      from !== next.to &&
+      message.kind === 'receipt' &&
+      event > last.event &&
+      atMs < last.atMs + CYCLE_MS,
+  );
+  return (
+    receipt && {
+      sentence: `${sentence}. ${next.node} last sent that transfer at #${last.event}, and got a receipt from ${receipt.from} at #${receipt.event}`,
+      advice:
+        'A receipt confirms only one transfer: the one to its sender, with its epoch and number. All other transfers go on waiting. Send each again in every round, however many rounds that takes.',
+    }
+  );
 }
 
 /** A node sent a transfer again after its receipt had come. */

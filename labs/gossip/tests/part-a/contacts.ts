@@ -129,12 +129,16 @@ function expectAllAnswered(cluster: Sites, manner: Manner): void {
   }
 }
 
+/** Texts that change if a site makes them part of a name and splits it again, or trims them, or ignores their case. */
+const ODD = ['news: rain', 'news: snow', 'a/b|c,d;e-f_g.h#i@j=k', ' tea ', 'Tea'];
+
 const MANY = [
   'tea',
   '',
   'constructor',
   '__proto__',
-  ...Array.from({ length: 66 }, (_, index) => `rumour ${index + 1}`),
+  ...ODD,
+  ...Array.from({ length: 61 }, (_, index) => `rumour ${index + 1}`),
 ];
 
 const manyRumours = labTest<Gossip>({
@@ -142,7 +146,7 @@ const manyRumours = labTest<Gossip>({
   title: 'a site keeps many rumours apart, whatever they say, and forgets none',
   reading: { work: 'demers-1987', section: 'Complex Epidemics' },
   guide:
-    'Keep a manner and a counter for each rumour, and spread every hot rumour in each cycle, however many there are.',
+    'Keep a manner and a counter for each rumour, and spread every hot rumour in each cycle, however many there are. A rumour may contain any character: if you put it into the name of a timer, do not split that name at a separator.',
   run: async (subject, { seed }) => {
     const invariants = [heardFromSomebody, feedbackIsOfTheCyclesStart, interestIsLostByTheRule];
     const cluster = sites(subject, 2, { seed, invariants });
@@ -158,7 +162,7 @@ const manyRumours = labTest<Gossip>({
         learnings(cluster).length > index,
         `s1 was told "${rumour}" and did not say that it learned it`,
         request,
-        'Output each new rumour as learned. Any text may be a rumour, the empty text too. Keep rumours in a Map: a plain object already has keys such as "constructor".',
+        'Output each new rumour as learned. Any text may be a rumour, the empty text too, and a space or a capital makes another one. Keep rumours in a Map: a plain object already has keys such as "constructor".',
       );
     }
     await cluster.runFor(cycles(2) + 1 - cluster.nowMs);

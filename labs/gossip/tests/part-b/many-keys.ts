@@ -9,6 +9,7 @@ import { changes, lastChange, read, remove, replicas, resolveBy } from '../repli
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles, names } from '../sites.ts';
+import { awakenOddKeys, pullALargeCopy } from './unusual-keys.ts';
 import { loseMessages, overtakeAnItem } from './missed-items.ts';
 
 const DORMANT = { work: 'demers-1987', section: 'Dormant Death Certificates' };
@@ -66,6 +67,7 @@ const everyItemSpreads = labTest<AntiEntropy>({
       await loseMessages(subject, direction);
       await overtakeAnItem(subject, direction);
     }
+    await pullALargeCopy(subject);
   },
 });
 
@@ -169,6 +171,7 @@ const certificatesWithoutItems = labTest<AntiEntropy>({
         },
       });
     }
+    await awakenOddKeys(subject);
   },
 });
 

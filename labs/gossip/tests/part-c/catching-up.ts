@@ -100,6 +100,7 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
       },
     });
     await loseEveryGraft(subject, seed);
+    await passOnAFetchedText(subject, seed);
   },
 });
 
@@ -121,6 +122,36 @@ async function loseEveryGraft(subject: Subject<TreeBroadcast>, seed: number): Pr
       at: cluster.delivered(({ node }) => node === 'b2').at(-1),
       advice:
         'Never give up on a text or on a neighbour. A digest with a missing text must lead to a graft, however many grafts were lost before.',
+    }),
+  });
+}
+
+/** No text comes along the tree in this run. So only b2's own word of a text that it has fetched can bring it to b3. */
+async function passOnAFetchedText(subject: Subject<TreeBroadcast>, seed: number): Promise<void> {
+  const cluster = nodes(subject, 3, { seed });
+  cluster.partition(['b1'], ['b2'], ['b3']);
+  broadcast(cluster, 'b1', 'tea');
+  await cluster.runFor(ALL_TURNS_MS);
+  cluster.heal();
+  cluster.partition(['b1', 'b2'], ['b3']);
+  await cluster.runUntil(() => reached(cluster, 'tea').includes('b2'), {
+    withinMs: CAUGHT_UP_MS,
+    what: 'b1 and b2 reach each other again, and b2 delivers "tea"',
+    cause: () => whyMissing(cluster, 'tea', { among: ['b1', 'b2'], withinMs: CAUGHT_UP_MS }),
+  });
+  const fetched = cluster.outputs('delivered').at(-1);
+  cluster.crash('b1');
+  await cluster.runFor(ALL_TURNS_MS);
+  const healedAtMs = cluster.nowMs;
+  cluster.heal();
+  await cluster.runUntil(() => reached(cluster, 'tea').includes('b3'), {
+    withinMs: CAUGHT_UP_MS,
+    what: 'b1 has crashed, and b3 gets "tea" from b2',
+    cause: () => ({
+      sentence: `b2 had missed that text, and got it by a repair at #${fetched?.event}, while b3 was cut off`,
+      at: cluster.delivered(({ node, atMs }) => node === 'b3' && atMs > healedAtMs)[0] ?? fetched,
+      advice:
+        'A text that a graft brings counts like any other: your digests must show it, and you must send it when a neighbour asks. If you keep a digest in a field, renew it for each new text, whichever message brings it.',
     }),
   });
 }

@@ -3,7 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Aggregation } from '../../contract.ts';
 import { CYCLE_MS } from '../../given.ts';
-import { aggregators, held, transfers } from '../aggregators.ts';
+import { aggregators, estimate, held, transfers } from '../aggregators.ts';
 import { cycles } from '../sites.ts';
 
 /** After so many halvings the weight is about 1e-12. */
@@ -45,6 +45,8 @@ export const smallMasses: readonly LabTest[] = [
         `n1 has made ${made} transfers in ${ROUNDS} rounds, and keeps a weight of ${held(cluster, 'n1')?.weight}, although the network lost no message of n1 and no receipt`,
         sent.at(-1),
       );
+      // The invariants judge the answer.
+      await estimate(cluster, 'n1');
     },
   }),
 ];
