@@ -15,6 +15,10 @@ const AFTER_WAITING = `const waited = session.servedAt === this.now() && this.no
   if (waited) { this.reply(client, session, number);`;
 const KEEPS_NO_SECOND = `${AFTER_WAITING} session.answers.delete(number); }`;
 const OVERWRITES_FIRST = `${AFTER_WAITING} session.answers.set(number - 1, session.answers.get(number)); }`;
+const RESEND = 'this.reply(client, session, ask.number);';
+const BY_ITS_PLACE = `const response = [...session.answers.values()][ask.number - ask.answeredBelow];
+  if (response) this.send(client, { kind: 'reply', number: ask.number, response });`;
+const ONE_OBJECT = "Object.assign((this.answer ??= { kind: 'printed' }), { page: this.pages })";
 
 test.each([
   ['A1', 'session.next += 1;', '', /r2 has no answer: s1 got a message of c1 at #6/],
@@ -152,6 +156,15 @@ test.each([
   ['A5', RETRY, `${RETRY} this.cancelTimer(timer);`, /c1 has no timer now/],
   ['B1', RETRY, AS_A_NEW_REQUEST, /number 1 → 2.*A retry keeps the number/],
   ['B3', 'if (ask.number >= session.next) {', KEEPS_THE_LAST, /not only the last one/],
+  ['A5', ', RETRY_AFTER_MS)', ', 50 + this.now() / 100)', /c1 waited 15\d\d ms between two/],
+  ['B5', RESEND, BY_ITS_PLACE, /An old copy[^]*under its number/],
+  ['B3', "{ kind: 'printed', page: this.pages }", ONE_OBJECT, /a new object/],
+  [
+    'A2',
+    'session.early.get(number);',
+    'session.early.keys().next().value === number ? session.early.get(number) : undefined;',
+    /sort\(\) without a function/,
+  ],
 ])('%s explains a change of %s', async (id, was, now, words) => {
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toMatch(words);
@@ -181,4 +194,20 @@ test.each([
   const [failure] = await failuresWith('first-contact', [['index.ts', was, now]], id);
   expect(failure?.violation.kind).toBe('code');
   expect(failure?.text).not.toContain('may follow from');
+});
+
+test.each([
+  ['text', PERFORMED, 'this.perform(client, this.latest.request)'],
+  ['number', REPLY, "{ kind: 'reply', number: this.latest.number, response }"],
+])('A6 finds replies to waiting requests that have the same %s', async (field, was, now) => {
+  const [failure] = await failuresWith(
+    'first-contact',
+    [
+      ['index.ts', SERVE, `this.latest = ask; ${SERVE}`],
+      ['index.ts', RESEND, `this.latest = ask; ${RESEND}`],
+      ['index.ts', was, now],
+    ],
+    'A6',
+  );
+  expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(`have the same ${field}`);
 });

@@ -1,6 +1,10 @@
 /** A client with one open request at a time leaves one or two answers unconfirmed. The limit allows a few more. */
 export const MOST_REMEMBERED = 4;
 
+/** Advice for a stored answer that has changed by the time a copy asks for it. */
+export const A_NEW_OBJECT =
+  'Make a new object for each answer: if the server changes an object later, the stored answer changes too.';
+
 /**
  * The size of a node's state in characters: the names of properties, and their values. It does not depend on
  * particular fields, so it can measure any solution.

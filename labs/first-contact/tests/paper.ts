@@ -2,6 +2,7 @@
 
 import { SERVER } from '../given.ts';
 import { adviceOnOddField } from './causes/odd-fields.ts';
+import { A_NEW_OBJECT } from './memory.ts';
 import { type Asked, type Exchange, pageOf, shown } from './exchange.ts';
 
 /** Expects that each of these lines is printed on exactly one page, and that its answer names that page. */
@@ -66,7 +67,7 @@ function adviceOnOtherLine(cluster: Exchange, operation: Asked): string | undefi
   if (!cluster.nodesOf('client').includes(other.client)) return undefined;
   return other.client === node
     ? `That is the page of '${other.line}'. In the client, give each number once, and respond only to the request whose number the reply has. In the server, keep each answer under the number of its request, and give a copy that answer.`
-    : `That is the page of a line of ${other.client}. Two clients use the same numbers: keep each answer under its client and its number, and give a copy that answer, not the latest page. If your code does that, check that each client gets a Map of its own: a copy such as { ...empty } shares the Maps in it.`;
+    : `That is the page of a line of ${other.client}. Two clients use the same numbers: keep each answer under its client and its number, and give a copy that answer, not the latest page. If your code does that, check that each client gets a Map of its own: a copy such as { ...empty } shares the Maps in it. ${A_NEW_OBJECT}`;
 }
 
 /** Advice for a server whose output is missing or names no client. The advice of the tests is about copies. */

@@ -19,6 +19,7 @@ import { longFirstTimer, WAIT_LESS } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
+import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
 import { sizeOf } from './memory.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
@@ -290,15 +291,7 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
         ? `Only an answer ends the retries. ${WAIT_LESS}`
         : 'Only an answer ends the retries, but c1 has no timer now. A timer fires once: set it again with each attempt, however many there were.',
     );
-    for (const [at, copy] of copies.entries()) {
-      const pauseMs = Math.round((copies[at + 1] ?? copy).atMs - copy.atMs);
-      cluster.expect(
-        pauseMs <= LONGEST_PAUSE_MS,
-        `c1 waited ${pauseMs} ms between two attempts: too long to notice soon that the network has healed`,
-        copy,
-        WAIT_LESS,
-      );
-    }
+    expectShortPauses(cluster);
     cluster.expect(
       copies.length <= MOST_COPIES,
       `c1 sent the same request ${copies.length} times in ${PARTITION_MS} ms: more than one for each ` +
@@ -313,12 +306,27 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
   },
 });
 
-/** Fails a client that gives up after some minutes, or after some thousand attempts. */
+/** Expects that c1 never waits long between two messages. It must have had an open request all that time. */
+function expectShortPauses(cluster: Exchange): void {
+  const copies = cluster.sent(({ node }) => node === 'c1');
+  for (const [at, copy] of copies.entries()) {
+    const pauseMs = Math.round((copies[at + 1] ?? copy).atMs - copy.atMs);
+    cluster.expect(
+      pauseMs <= LONGEST_PAUSE_MS,
+      `c1 waited ${pauseMs} ms between two attempts: too long to notice soon that the network has healed`,
+      copy,
+      WAIT_LESS,
+    );
+  }
+}
+
+/** Fails a client that gives up after some minutes or some thousand attempts, or whose pauses grow slowly and without a limit. */
 async function expectNoGivingUp(subject: Subject<FirstContact>): Promise<void> {
   const faults = [longSilence('c1', SERVER, 0)];
   const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
   const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
   await cluster.runFor(LONG_SILENCE_MS);
+  expectShortPauses(cluster);
   const last = cluster.sent(({ node }) => node === 'c1').at(-1);
   await cluster.runUntil(() => hello.answered, {
     withinMs: EVENTUALLY_MS,
@@ -351,7 +359,8 @@ const anAnswerIsItsRequestsOwn = invariant<FirstContact>(
 );
 
 /** The request to which the wrong text belongs shows who mixed the two up. */
-function adviceOnWrongEcho(cluster: Exchange, { node, response }: Asked): string | undefined {
+function adviceOnWrongEcho(cluster: Exchange, operation: Asked): string | undefined {
+  const { node, response } = operation;
   const owners = cluster.operations.filter(
     ({ request, invokedAtMs }) =>
       invokedAtMs <= cluster.nowMs &&
@@ -363,6 +372,8 @@ function adviceOnWrongEcho(cluster: Exchange, { node, response }: Asked): string
   if (owner === undefined) return undefined;
   if (owner.node !== node)
     return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
+  const inALoop = adviceOnRepliesOfOneEvent(cluster, operation);
+  if (inALoop !== undefined) return `That is the text of ${owner.id}. ${inALoop}`;
   return owner.answered
     ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
     : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number. If your code does that, check that onRequest stores the id under the number that it sends, and that onMessage takes the id from that entry.`;

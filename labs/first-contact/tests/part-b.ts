@@ -9,7 +9,10 @@ import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { expectClientsKeptApart, expectNineBeforeTen } from './part-b/forgetting.ts';
-import { expectALateConfirmationDoesNoHarm } from './part-b/late-confirmation.ts';
+import {
+  expectALateConfirmationDoesNoHarm,
+  expectAnOldCopyGetsItsOwnAnswer,
+} from './part-b/late-confirmation.ts';
 import { furtherLine, lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
@@ -202,6 +205,7 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     await expectHundredsKept(subject);
     await expectSilentClientKept(subject);
     await expectALateConfirmationDoesNoHarm(subject);
+    await expectAnOldCopyGetsItsOwnAnswer(subject);
   },
 });
 

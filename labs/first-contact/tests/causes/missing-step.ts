@@ -115,7 +115,7 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
     advice:
       retry === undefined
         ? 'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.'
-        : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy.`,
+        : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy. If ${SERVER} keeps early requests in a list, check its order: sort() without a function does not sort by number.`,
   };
 }
 

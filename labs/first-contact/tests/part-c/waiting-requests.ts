@@ -5,7 +5,7 @@ import type { FirstContact, Request } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
 import { ANSWER_WITHIN_MS, told, valueOf, type ExchangeAct } from '../exchange.ts';
-import { sizeOf } from '../memory.ts';
+import { A_NEW_OBJECT, sizeOf } from '../memory.ts';
 
 const ADD: Request = { kind: 'add', counter: 'apples', amount: 1 };
 const ROUNDS = 20;
@@ -55,7 +55,7 @@ export async function expectEchoInTurn(subject: Subject<FirstContact>): Promise<
 export async function expectOwnAnswers(subject: Subject<FirstContact>): Promise<void> {
   const advice =
     'Store each answer under the number of its own request, also if that request has waited for its turn. ' +
-    'Keep it until the client has it, and give a copy that answer, not the present value.';
+    `Keep it until the client has it, and give a copy that answer, not the present value. ${A_NEW_OBJECT}`;
   const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 10 * ROUND_TRIP_MS)] });
   await overtake(cluster, ADD);
   for (const [index, addition] of cluster.operations.entries()) {
