@@ -115,8 +115,48 @@ test.each([
   ['F2', 'hybrid-process', "this.tick('send');", '', /In onRequest, for 'tell'/],
   ['G1', 'branch', 'this.transmit(to,', 'void (to,', /p1 paid 70, and transmitted nothing to p2/],
   ['G3', 'branch', '?.push(amount)', '', /the snapshot 'on its way' has nothing/],
+  [
+    'A9',
+    'process',
+    'a.process === b.process',
+    'a.process[1] === b.process[1]',
+    /Compare whole names/,
+  ],
+  [
+    'B2',
+    'endpoint',
+    'this.send(to, data);\n    this.setTimer(to, RESEND_AFTER_MS);',
+    'this.send(to, data); this.setTimer(to, 99 * this.now());',
+    /is set for \d+ ms[^]*at most double/,
+  ],
+  ['B1', 'endpoint', "this.output('delivered', { from, text });", '$& $&', /twice in one event/],
+  [
+    'C4',
+    'contender',
+    "'leave', user.forMs",
+    "'leave', this.users.at(-1).forMs * 100",
+    /set its timer for \d+ ms[^]*not that of the latest user/,
+  ],
+  ['E1', 'total-process', 'peers.every(', 'peers.some(', /some\(\) is false/],
+  ['E2', 'total-process', 'waiting.shift()', 'waiting.pop()', /take out the one that you deliver/i],
+  [
+    'E2',
+    'total-process',
+    'this.waiting.shift();',
+    'this.waiting = this.waiting.filter(({ time }) => time !== first.time);',
+    /which has the same time/,
+  ],
+  ['G3', 'branch', '?.push(amount)', '?.unshift(amount)', /only their order is wrong/],
+  ['G3', 'branch', '[peer, []]', '[peer, (this.none ??= [])]', /got 2 from p3/],
+  [
+    'G5',
+    'branch',
+    'this.recordings.values()',
+    '[...this.recordings.values()].slice(0, 1)',
+    /for the snapshot 'two'/,
+  ],
 ])('%s explains a mistake in %s: %s', async (id, file, was, now, words) => {
-  expect(await reportOf(id, file, was, now)).toMatch(words);
+  expect((await reportOf(id, file, was, now)).replaceAll(/\s+/g, ' ')).toMatch(words);
 });
 
 test('the fields of the given links leave room for those of the student', async () => {
@@ -160,6 +200,10 @@ test.each([
   ['E7', 'delivers-ten-at-a-time', /70 broadcasts of p1 are settled/],
   ['E9', 'broadcasts-put-the-word-off', /never set that timer anew/],
   ['G10', 'channel-of-64', /got 70 amounts[^]*recorded 64/],
+  ['B12', 'empty-text-is-not-sent-again', /An empty text is a text/],
+  ['B12', 'empty-text-is-never-confirmed', /An empty text is a text/],
+  ['G8', 'name-ends-at-a-colon', /do not split a key/],
+  ['G2', 'no-money-is-no-record', /A balance of 0 is a balance/],
 ])('%s explains the mutant %s', async (id, mutant, words) => {
   const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
   const tests = (await testsOf('lamport-clocks')).filter((one) => one.id === id);

@@ -48,7 +48,7 @@ export async function agreedOrder(
       order === ownFirst,
       `the events have two orders: ${node} says ${ownFirst}, and when it is given them in reverse, it says ${order}`,
       answer,
-      onlyTiesDiffer ? BREAK_TIES : RETURN_A_NUMBER,
+      onlyTiesDiffer ? adviceOnTies(firstOrder, orderIn(answer)) : RETURN_A_NUMBER,
     );
   }
   const [first] = answers;
@@ -62,6 +62,14 @@ export async function agreedOrder(
     );
   }
   return order;
+}
+
+/** If only names with the same beginning change places, the code does break ties, but by a part of the name. */
+function adviceOnTies(one: readonly Stamp[], other: readonly Stamp[]): string {
+  const moved = one.filter(({ process }, at) => process !== other[at]?.process);
+  const names = [...new Set(moved.map(({ process }) => process))].sort();
+  if (new Set(names.map((name) => name.slice(0, 2))).size !== 1) return BREAK_TIES;
+  return `Only ${names.join(', ')} change places, and these names begin alike. Compare whole names with < and >, not one digit of each.`;
 }
 
 function sortedText(stamps: readonly Stamp[]): string {

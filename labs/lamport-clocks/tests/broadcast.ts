@@ -38,6 +38,9 @@ const OUT_OF_TURN =
 const NOT_ITS_TEXT =
   'That process never broadcast this text. Keep the sender and the text with each broadcast that waits, and output those: not the sender or the text of the message that has just arrived.';
 
+const DELIVERED_AGAIN =
+  'This process has delivered that text of that sender more often than it was broadcast. Of the broadcasts that wait, take out the one that you deliver: shift() takes the first, pop() the last, and slice() none. Deliver your own only once.';
+
 /** Advice for the checks that are not about order. */
 const OWN_ADVICE = new Map<Check, string>([
   [checkNoCreation, NUMBERING],
@@ -90,6 +93,23 @@ class Log {
       : NOT_ITS_TEXT;
   }
 
+  /** Advice for the delivery that was added last, if it has a new number and the text of an earlier delivery. */
+  adviceOnRepeat(act: Act<Broadcasting>): string | undefined {
+    if (act.kind !== 'output') return undefined;
+    const { from, text } = act.data;
+    const made = this.acts.filter(
+      (one) => one.kind === 'requested' && one.node === from && one.request.text === text,
+    );
+    const delivered = this.acts.filter(
+      (one) =>
+        one.kind === 'output' &&
+        one.node === act.node &&
+        one.data.from === from &&
+        one.data.text === text,
+    );
+    return made.length > 0 && delivered.length > made.length ? DELIVERED_AGAIN : undefined;
+  }
+
   #push(event: BroadcastEvent, act: Act<Broadcasting>): void {
     this.events.push(event);
     this.acts.push(act);
@@ -121,7 +141,9 @@ export function broadcastInvariant<P extends Broadcasting>(
         const verdict = check(run);
         if (verdict.verdict !== 'violated') continue;
         const cause = checks.includes(check) ? whyOutOfOrder(cluster) : undefined;
-        if (cause === undefined) report(verdict.why, act, OWN_ADVICE.get(check));
+        const repeat =
+          check === checkNoCreation ? log.adviceOnRepeat(act as Act<Broadcasting>) : undefined;
+        if (cause === undefined) report(verdict.why, act, repeat ?? OWN_ADVICE.get(check));
         else report(`${verdict.why}. ${cause.sentence}`, act, cause.advice);
       }
     };

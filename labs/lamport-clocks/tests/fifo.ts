@@ -10,12 +10,16 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../contract.ts';
 import { arrivedInItsTurn, whatBecameOf } from './causes/first-attempt.ts';
-import { whatRetriesCarry } from './causes/retries.ts';
+import { pausesTooLong, whatRetriesCarry } from './causes/retries.ts';
 
 const EQUAL_TEXTS =
   'Two requests may have the same text, and each is delivered. Only the number tells a copy from a new text. Deliver the number that is due, and no other.';
 const ONLY_THE_NEXT =
   'Deliver a text only if its number is exactly the next one of its sender. A greater number is not enough: keep that text for later, or drop it. If your code does that, look at the number in that message: each text of a link needs a number of its own.';
+const ITS_OWN_TEXT =
+  'Deliver each text in one place of your code. If a loop delivers the texts that came early, output the one that is kept under the number that is due, not that of the message that has just arrived.';
+export const AN_EMPTY_TEXT =
+  'An empty text is a text, but `if (text)` takes it for none. Ask whether a number is there: with has(), or with `!== undefined`.';
 const TWO_SENDERS =
   'Deliver a text with the name of its sender. Each sender has its own row of numbers: if you keep texts that came too early, keep them by sender and number.';
 
@@ -40,6 +44,7 @@ export const fifoOrder = invariant<FifoLinks>(
   'a link delivers the texts that were sent, each once, in the order of sending',
   (report, cluster) => {
     const delivered = new Map<string, string[]>();
+    const lastEvents = new Map<string, number>();
     return (act) => {
       if (act.kind !== 'output') return;
       const { node: to } = act;
@@ -47,6 +52,8 @@ export const fifoOrder = invariant<FifoLinks>(
       const link = `${from}>${to}`;
       const before = delivered.get(link) ?? [];
       delivered.set(link, [...before, text]);
+      const isRepeated = lastEvents.get(link) === act.event && before.at(-1) === text;
+      lastEvents.set(link, act.event);
       const sent = asked(cluster, from, to);
       const due = sent[before.length];
       if (text === due) return;
@@ -55,6 +62,12 @@ export const fifoOrder = invariant<FifoLinks>(
         const other = cluster.nodes.find((node) => asked(cluster, node, to).includes(text));
         if (other === undefined) report(`${said}, who was never asked to send that`);
         else report(`${said}, and it was ${other} that sent this text`, act, TWO_SENDERS);
+      } else if (isRepeated) {
+        report(
+          `${said} twice in one event; ${due === undefined ? 'no text' : `'${due}'`} was due`,
+          act,
+          ITS_OWN_TEXT,
+        );
       } else if (due === undefined) {
         report(`${said} once more: all of its texts were delivered before`);
       } else if (!sent.includes(text, before.length)) {
@@ -86,7 +99,7 @@ export const fifoOrder = invariant<FifoLinks>(
   },
   {
     advice:
-      'Number the texts of each link, and remember the number of the next one to deliver. One with an earlier number is a copy: drop it. One with a later number waits, or is sent again. A retry carries the number that its text had the first time.',
+      'Number the texts of each link, and remember the number of the next one to deliver. One with an earlier number is a copy: drop it. One with a later number waits, or is sent again. A retry carries the number that its text had the first time. A new text gets a new number: count all texts of the link, not only those that still wait.',
   },
 );
 
@@ -116,9 +129,7 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const missing = `${to} has not delivered '${due}', text no. ${delivered.length + 1} on the link from ${from}`;
     const sentence = `${missing}. ${from} sent its last message to ${to} at ${Math.round(last.atMs)} ms (#${last.event})`;
     if (due === '') {
-      const advice =
-        'An empty text is a text, but `if (text)` takes it for none. Ask whether a number is there: with has(), or with `!== undefined`.';
-      return { sentence, at: arrived, advice };
+      return { sentence, at: arrived ?? last, advice: AN_EMPTY_TEXT };
     }
     const wasAnswered = heard !== undefined && heard.event > last.event;
     // A sender that doubles its pause after each attempt may have been silent for half of the run.
@@ -136,7 +147,8 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const dueSince = previous?.event ?? 0;
     const fate =
       whatBecameOf(cluster, requested, dueSince, hasStopped) ??
-      whatRetriesCarry(cluster, requested, requests, dueSince);
+      whatRetriesCarry(cluster, requested, requests, dueSince) ??
+      pausesTooLong(cluster, requested);
     const advice = fate?.advice ?? (hasStopped ? whenStopped : COMPARE_THE_NUMBERS);
     return {
       sentence: fate === undefined ? sentence : `${missing}. ${fate.sentence}`,
@@ -183,8 +195,14 @@ export function deliveredTexts(
     .map(({ data }) => data.text);
 }
 
+const STOP_WHEN_CONFIRMED =
+  'Acknowledge every text that comes, a copy too, and never an acknowledgement. Forget a text when it is confirmed, and send nothing when no text is left. If an acknowledgement says how far the receiver has come, it confirms all earlier texts too.';
+
 /** Expects that endpoints stop sending once all texts are confirmed. */
-export async function expectRest(cluster: Cluster<FifoLinks>): Promise<void> {
+export async function expectRest(
+  cluster: Cluster<FifoLinks>,
+  advice = STOP_WHEN_CONFIRMED,
+): Promise<void> {
   const beganMs = cluster.nowMs;
   await cluster.runFor(LONG_ENOUGH_MS);
   // A sender may double its pause after each attempt, so a late attempt may still be its last.
@@ -198,7 +216,7 @@ export async function expectRest(cluster: Cluster<FifoLinks>): Promise<void> {
       watchMs < LONGEST_WATCH_MS,
       `all texts were delivered ${Math.round(restMs - beganMs)} ms ago, and ${late.node} still sends messages to ${late.to}`,
       late,
-      'Acknowledge every text that comes, a copy too, and never an acknowledgement. Forget a text when it is confirmed, and send nothing when no text is left. If an acknowledgement says how far the receiver has come, it confirms all earlier texts too.',
+      advice,
     );
   }
 }

@@ -63,7 +63,7 @@ const everyoneDelivers = labTest<TotalOrderBroadcast>({
       undeliveredBroadcasts(alone) === 0,
       'p1 is the only process, and has not delivered its broadcast: there is nobody to hear from',
       alone.operations[0],
-      'Look for what is settled also when you make a broadcast, not only when a message comes.',
+      'Look for what is settled also when you make a broadcast, not only when a message comes. If your code does that, try your rule without peers: every() is true for an empty list, and some() is false. The rule needs a word of every peer.',
     );
   },
 });

@@ -1,6 +1,6 @@
 import { clusterExploration, clusterProperty, labTest, linkFaults } from '@netsplit/harness';
-import { oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
-import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/harness';
+import { explained, oneWayCuts, partitions, requests, scene } from '@netsplit/harness';
+import type { Cluster, ClusterSpec, Finding, LabTest, Need, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Bank, Snapshot, Transfer } from '../contract.ts';
@@ -81,15 +81,33 @@ const aBankAtRest = labTest<Bank>({
     'The branch that is asked records itself and sends a marker on each channel. One that gets its first marker ' +
     'does the same. Each marker ends the recording of the channel that it came on.',
   run: async (subject) => {
-    const cluster = bank(subject, {});
-    cluster.request('p1', transfer('p2', 30));
-    await cluster.runFor(100);
-    cluster.request('p2', snapshot('at rest'));
-    await theSnapshotIsComplete(cluster, 'at rest', 500);
-    await cluster.runFor(200);
-    expectConsistentCut(cluster, 'at rest');
+    // In the later runs p1 has nothing left. It learns of the snapshot from a marker, and then from a request.
+    for (const [amount, asked] of [
+      [30, 'p2'],
+      [OPENING_BALANCE, 'p2'],
+      [OPENING_BALANCE, 'p1'],
+    ] as const) {
+      const cluster = bank(subject, {});
+      cluster.request('p1', transfer('p2', amount));
+      await cluster.runFor(100);
+      cluster.request(asked, snapshot('at rest'));
+      await theSnapshotIsComplete(cluster, 'at rest', 500);
+      await cluster.runFor(200);
+      expectConsistentCut(cluster, 'at rest');
+    }
   },
 });
+
+/** Explains a failure in a later run of G2. The code has passed the first, in which every branch had money. */
+function aBranchHasNothing(cluster: Cluster<Bank>): Finding<Bank> | undefined {
+  const payment = cluster.outputs('paid').find(({ data }) => data.amount === OPENING_BALANCE);
+  if (payment === undefined) return undefined;
+  return {
+    sentence: `${payment.node} has had a balance of 0 since #${payment.event}`,
+    advice:
+      'A balance of 0 is a balance, but `if (balance)` takes it for none. Ask whether a snapshot is recorded with has(), or with `!== undefined`.',
+  };
+}
 
 const moneyOnItsWay = labTest<Bank>({
   id: 'G3',
@@ -348,7 +366,7 @@ export function snapshot(name: string): Snapshot {
 
 export const partG: readonly LabTest[] = withOutputsExplained([
   moneyMoves,
-  aBankAtRest,
+  ...explained([aBankAtRest], aBranchHasNothing),
   moneyOnItsWay,
   moneyAfterTheMarker,
   twoAtOnce,

@@ -4,6 +4,7 @@ import { invariant, type Act, type Cluster, type OutputAct } from '@netsplit/har
 import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../contract.ts';
 import { OPENING_BALANCE } from '../given.ts';
+import { whyWrongChannel } from './causes/wrong-channel.ts';
 import { orderOverLinks } from './link-order.ts';
 
 type Recorded = OutputAct<Bank, 'recorded'>;
@@ -171,14 +172,18 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       const was = onChannel(cluster, from, to);
       const told = channel?.data.amounts ?? [];
       cluster.expect(Array.isArray(told), `${to.node} recorded no list for a channel`, channel);
-      cluster.expect(
-        channels.length === 1 && told.join() === was.join(),
-        `the snapshot '${snapshot}' has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
-          `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}` +
-          (told.length === 0 ? unrecordedReceipt(cluster, to, channel) : ''),
-        channels.at(-1) ?? to,
-        "The state of a channel is the money that came in on it after this branch was recorded and before that channel's marker, in the order of arrival. Money that this branch pays is no part of it. Give each channel of each snapshot a list of its own, not one shared array. Add an amount to its sender's list in every snapshot for which that channel is still open, and output each channel once.",
-      );
+      if (channels.length !== 1 || told.join() !== was.join()) {
+        const why = whyWrongChannel(cluster, channel, was);
+        cluster.expect(
+          false,
+          `the snapshot '${snapshot}' has ${listed(told)} on the channel from ${from.node} to ${to.node}` +
+            `${channels.length > 1 ? `, and ${channels.length - 1} times more` : ''}, and there was ${listed(was)}` +
+            (told.length === 0 ? unrecordedReceipt(cluster, to, channel) : '') +
+            why.sentence,
+          channels.at(-1) ?? to,
+          why.advice,
+        );
+      }
       total += told.reduce((sum, amount) => sum + amount, 0);
     }
     const balance = balanceAt(cluster, to);

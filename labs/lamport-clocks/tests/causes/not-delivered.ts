@@ -204,13 +204,35 @@ export function whyNotSettled(
     };
   }
   const settled = `${lacks}. No broadcast that it lacks has a smaller time, and it has heard something later from every other process`;
-  const missed = missedLook(cluster, node, from, time);
+  const missed = missedLook(cluster, node, from, time) ?? tieDelivered(cluster, node, time);
   if (missed !== undefined) return { ...missed, sentence: `${settled}. ${missed.sentence}` };
   return {
     sentence: settled,
     at,
     advice:
       "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself.",
+  };
+}
+
+/** Finds that the last broadcast that a process delivered has this time too. */
+function tieDelivered(
+  cluster: Cluster<TotalOrderBroadcast>,
+  node: NodeId,
+  time: number,
+): StallCause<TotalOrderBroadcast> | undefined {
+  const last = cluster.outputs('delivered').findLast((act) => act.node === node);
+  if (last === undefined) return undefined;
+  const { from, number, text } = last.data;
+  const peer = cluster.nodes.find((other) => other !== from) ?? from;
+  const made = transmitted(cluster.acts, from, peer).filter(
+    ({ payload }) => payload.kind === 'broadcast',
+  );
+  if (made[number - 1]?.payload.time !== time) return undefined;
+  return {
+    sentence: `At #${last.event} it delivered '${text}' of ${from}, which has the same time`,
+    at: last,
+    advice:
+      'A time alone does not name a broadcast. Keep each in the queue, your own too, under its time and its sender, and take out only the one that you deliver. Then look at the next one, until the first is not settled. A delivery keeps what you have heard.',
   };
 }
 

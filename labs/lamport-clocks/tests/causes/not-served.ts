@@ -3,6 +3,7 @@
 import type { Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../../contract.ts';
+import { linkTimers } from '../../given.ts';
 import { keepsAcknowledgements, permissionMissing } from './kept-acknowledgements.ts';
 import { linksBypassed } from './link-misuse.ts';
 import { requestsOf } from '../mutual-exclusion.ts';
@@ -19,6 +20,24 @@ export function whyNotServed(cluster: Cluster<Mutex>): Cause {
 function notLeft(cluster: Cluster<Mutex>): Cause {
   const entry = cluster.outputs('entered')[cluster.outputs('left').length];
   if (entry === undefined) return undefined;
+  const { node, event } = entry;
+  const timer = cluster
+    .pending()
+    .find(
+      ({ kind, cause, name }) =>
+        kind === 'timer' && cause === event && !linkTimers(cluster.nodes).includes(name ?? ''),
+    );
+  const stays = cluster.outputs('left').filter((act) => act.node === node).length;
+  const forMs = requestsOf(cluster.acts, node)[stays]?.request.forMs ?? Infinity;
+  const setForMs = Math.round((timer?.atMs ?? 0) - entry.atMs);
+  if (setForMs > forMs) {
+    return {
+      sentence: `${node} entered at #${event} for a user that asked for ${forMs} ms, and set its timer for ${setForMs} ms`,
+      at: entry,
+      advice:
+        'Keep forMs with each request. Set the timer for the forMs of the request that is granted, not that of the latest user. setTimer takes the length of the stay, so do not add this.now() to it.',
+    };
+  }
   return {
     sentence: `${entry.node} entered at #${entry.event}, and has not left`,
     at: entry,

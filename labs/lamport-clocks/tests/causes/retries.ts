@@ -5,6 +5,8 @@ import type { FifoLinks } from '../../contract.ts';
 
 /** Fewer retries may be those of a sender that has not come to the text yet. */
 const MANY_RETRIES = 10;
+/** Far longer than any round trip of the tests. */
+const LONG_PAUSE_MS = 10_000;
 
 const LEFT_OUT =
   'Look for this text in the fields of the sender. If it is there, onTimer leaves it out: the oldest text that waits has to be sent again. If it is gone, a new text has replaced it, or an acknowledgement has taken it out. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.';
@@ -60,4 +62,29 @@ export function whatRetriesCarry(
   if (new Set(retries.map(({ event }) => event)).size < MANY_RETRIES) return undefined;
   const sentence = `${from} sends later texts again, and has not sent this one since #${last?.event}`;
   return { sentence, at: retries[0], advice: LEFT_OUT };
+}
+
+/** Finds that no attempt with a text has arrived, and that the sender set a long timer with its last one. */
+export function pausesTooLong(
+  cluster: Cluster<FifoLinks>,
+  { node: from, request: { to, text } }: RequestedAct<FifoLinks>,
+): StallCause<FifoLinks> | undefined {
+  const hasText = (message: unknown): boolean =>
+    JSON.stringify(message).includes(JSON.stringify(text));
+  const arrived = cluster.delivered((act) => act.node === to && act.from === from);
+  const last = cluster
+    .sent((act) => act.node === from && act.to === to)
+    .findLast(({ message }) => hasText(message));
+  if (last === undefined || arrived.some(({ message }) => hasText(message))) return undefined;
+  const timer = cluster
+    .pending()
+    .find(({ kind, cause }) => kind === 'timer' && cause === last.event);
+  const pauseMs = Math.round((timer?.atMs ?? 0) - last.atMs);
+  if (pauseMs < LONG_PAUSE_MS) return undefined;
+  return {
+    sentence: `No attempt has arrived. ${from} made its last at #${last.event}, and its timer '${timer?.name}' is set for ${pauseMs} ms`,
+    at: last,
+    advice:
+      'The pause is too long: the network may be whole again long before the next attempt. A pause may at most double from one attempt for a text to the next. A fixed pause is simplest. setTimer takes the length of the pause, so do not add this.now() to it.',
+  };
 }

@@ -9,7 +9,14 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
-import { deliveredTexts, expectRest, fifoOrder, undelivered, whyUndelivered } from '../fifo.ts';
+import {
+  AN_EMPTY_TEXT,
+  deliveredTexts,
+  expectRest,
+  fifoOrder,
+  undelivered,
+  whyUndelivered,
+} from '../fifo.ts';
 import { numbered } from '../many-peers.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, IN_ORDER, transmit } from '../part-b.ts';
 
@@ -210,8 +217,20 @@ const equalTextsAreKeptApart = labTest<FifoLinks>({
       await expectAllDelivered(cluster);
     }
     await expectATextUnchanged(subject);
+    await expectAnEmptyTextSentAgain(subject);
   },
 });
+
+/** Fails a sender that takes an empty text for a missing one, in a retry or at its acknowledgement. */
+async function expectAnEmptyTextSentAgain(subject: Subject<FifoLinks>): Promise<void> {
+  const cluster = endpoints(subject, {
+    network: CALM,
+    faults: [{ kind: 'link', atMs: 0, from: 'p1', to: 'p2', lossProbability: 1, forMs: 1 }],
+  });
+  transmit(cluster, 'p1', 'p2', '');
+  await expectAllDelivered(cluster, `${AN_EMPTY_TEXT} First make B2 pass.`);
+  await expectRest(cluster, `${AN_EMPTY_TEXT} First make B5 and B6 pass.`);
+}
 
 async function expectATextUnchanged(subject: Subject<FifoLinks>): Promise<void> {
   // This run leaves the rule of order out: its advice is about numbers.

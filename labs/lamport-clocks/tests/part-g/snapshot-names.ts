@@ -1,14 +1,16 @@
-// Part G: names of snapshots that a plain object or a test for truth gets wrong, and names that come again.
+// Part G: names of snapshots that a plain object, a test for truth or a split gets wrong, and names that come again.
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Bank } from '../../contract.ts';
 import { whyNotComplete } from '../causes/not-complete.ts';
-import { bank, OUTLINE, snapshot, theSnapshotIsComplete } from '../part-g.ts';
+import { bank, OUTLINE, snapshot, theSnapshotIsComplete, transfer } from '../part-g.ts';
 import { expectConsistentCut, isComplete } from '../snapshot.ts';
 
 /** More than a table of 64 holds. */
 const MANY = 70;
 const A_MINUTE_MS = 60_000;
+/** The last has the characters with which programs commonly join the parts of a key. */
+const NAMES = ['s10', 's1', 'constructor', '', 'at 9:30, a-b|c/d_e#f;g.h'];
 
 export const aSnapshotMayHaveAnyName = labTest<Bank>({
   id: 'G8',
@@ -19,14 +21,24 @@ export const aSnapshotMayHaveAnyName = labTest<Bank>({
     "'constructor' from the start, and `if (name)` takes an empty name for none.",
   run: async (subject) => {
     const cluster = bank(subject, {});
-    for (const name of ['s10', 's1', 'constructor', '']) {
+    for (const name of NAMES) {
       cluster.request('p1', snapshot(name));
+      cluster.request('p2', transfer('p1', 1));
       await cluster.runFor(500);
       const cause = whyNotComplete(cluster);
       cluster.expect(
         isComplete(cluster, name),
         cause?.sentence ?? `the snapshot '${name}' is not complete`,
         cause?.at,
+      );
+      const channel = cluster
+        .outputs('channel')
+        .find(({ node, data }) => node === 'p1' && data.from === 'p2' && data.snapshot === name);
+      cluster.expect(
+        name === NAMES[0] || channel?.data.amounts?.length !== 0,
+        `the snapshot '${name}' has nothing on the channel from p2 to p1, and there was 1. The snapshot '${NAMES[0]}' was right`,
+        channel,
+        'A name may be empty, or have any characters. When money comes in, do not ask `if (name)`, and do not split a key: keep a Map of channels for each name. A snapshot that is complete must not keep the money from a later one.',
       );
       expectConsistentCut(cluster, name);
     }
