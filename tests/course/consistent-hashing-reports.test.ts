@@ -174,6 +174,42 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /also needs quorums/,
     ['member.ts', 'size < request.needed', 'size < this.copies'],
   ],
+  [
+    'a join that clears the keys',
+    'E8',
+    /asked to join again, and now it has nothing.*no fresh start/,
+    ['member.ts', 'this.copies = request.copies;', '$& this.kept.clear();'],
+  ],
+  [
+    'a join that clears the hints',
+    'G6',
+    /lost the value at the join/,
+    ['member.ts', 'this.copies = request.copies;', '$& this.hints.clear();'],
+  ],
+  [
+    'a hint that always names the owner',
+    'G1',
+    /nobody has it for n\d, which could not/,
+    ['member.ts', 'request, standIn, keeper);', 'request, standIn, keepers[0]);'],
+  ],
+  [
+    'lists on a ring whose ties go by the list of members',
+    'B2',
+    /are both at place \d+/,
+    ['ring.ts', 'members.toSorted(byName)', 'members'],
+  ],
+  [
+    'lists on a ring without weights',
+    'B5',
+    /would be right if all weights were 1/,
+    ['ring.ts', 'points * weight', 'points'],
+  ],
+  [
+    'bounded loads on a ring whose ties go by the list of members',
+    'D5',
+    /are both at place \d+/,
+    ['ring.ts', 'members.toSorted(byName)', 'members'],
+  ],
 ];
 
 const EACH_KEY = 'keys.map((key) => ring.owner(key))';

@@ -6,8 +6,9 @@ import { failForKey } from './causes/wrong-key.ts';
 import { expectAllBitsCount } from './close-places.ts';
 import { preferencesByDefinition, walkFrom, zonesOf } from './definition.ts';
 import { drawnKeys, keys, namesOf, reversed, without, zonedMemberships } from './memberships.ts';
-import { adviceOnList } from './part-b/advice.ts';
+import { adviceOnList, adviceOnOrder } from './part-b/advice.ts';
 import { type Called, expectOneEach, placed } from './placement.ts';
+import { TIED } from './tied-points.ts';
 import { toldKeys, toldMembership } from './told.ts';
 
 // Part B: weights, zones, and preference lists of distinct members.
@@ -90,6 +91,7 @@ const replicasAreDistinct = labTest<ConsistentHashing>({
     const functions = subject.functions();
     for (const count of [1, 3, 6]) expectPreferences(functions, PLAIN, count, KEYS);
     expectPreferences(functions, reversed(PLAIN), 3, KEYS);
+    for (const tied of TIED) expectPreferences(functions, tied, 2, KEYS);
     expectAllBitsCount(functions, (ring, asked) =>
       functions.call('preferenceLists', ring, 1, asked),
     );
@@ -263,7 +265,7 @@ function expectPreferences(
       sentence:
         `a walk from ${key} meets ${walk.join(', ')}; its ${expected.length === 1 ? 'copy belongs' : `${expected.length} copies belong`} to ${expected.join(', ')}, and ` +
         `preferenceLists says ${list.length === 0 ? 'nobody' : list.join(', ')}`,
-      advice: adviceOnList(list, expected),
+      advice: adviceOnList(list, expected) ?? adviceOnOrder(membership, key, list, expected),
       ask: (alone) => functions.call('preferenceLists', membership, count, alone),
     });
   }

@@ -246,7 +246,9 @@ const jumpCountsByTheList = labTest<ConsistentHashing>({
   run: async (subject) => {
     const functions = subject.functions();
     const membership = { members: FOUR.map((name) => ({ name })), points: 1, bits: 53 };
-    for (const listed of [membership, reversed(membership)]) {
+    const members = FOUR.map((name, index) => ({ name, weight: index + 1 }));
+    const weighted = { ...membership, members };
+    for (const listed of [membership, reversed(membership), weighted]) {
       for (const [key, owner] of placed(functions, 'jumpOwners', listed, KEYS)) {
         const bucket = jumpByDefinition(hash64(key), FOUR.length);
         const expected = listed.members[bucket]?.name;
@@ -255,6 +257,10 @@ const jumpCountsByTheList = labTest<ConsistentHashing>({
           key,
           expected,
           sentence: `${key} is in bucket ${bucket}, which is ${expected} in the list ${namesOf(listed).join(', ')}, and jumpOwners says ${owner}`,
+          advice:
+            listed === weighted
+              ? 'These members have weights. Weights give points on the ring, and jump hash has no ring: each member is one bucket.'
+              : undefined,
           ask: (alone) => functions.call('jumpOwners', listed, alone),
         });
       }

@@ -64,7 +64,7 @@ const nobodyIsAboveTheBound = functionProperty<ConsistentHashing, Placing>({
   title: 'no member takes more than the bound, and no key goes further than it must',
   reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
   guide:
-    'Compare the case with the walk that D1 describes, key by key, in the order in which they are listed.',
+    'Compare the case with the walk that D1 describes, key by key, in the order in which they are listed. If two points are at one place, their names decide the order as in A3.',
   violates: 'no load is above the bound',
   cases: fc.record({
     membership: memberships(),

@@ -288,7 +288,7 @@ const noAcknowledgedWriteIsLost = clusterProperty<ConsistentHashing>({
   title: 'members come and go on a bad network, and no acknowledged write is lost',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
-    'Find the key in the trace: which node had it last? Two members may disagree about its owner. So each node, also one that has left, keeps ' +
+    'If a request has no answer: find the event in which its node forgot it. A join or a leave ends no waiting put or get. If a value is missing, find its key in the trace: which node had it last? Two members may disagree about its owner. So each node, also one that has left, keeps ' +
     'the keys that it gets, and sends each misplaced key to the owner in its view, until that owner confirms.',
   violates: 'no acknowledged write is lost when members join and leave',
   invariants: [responsesFitTheContract],

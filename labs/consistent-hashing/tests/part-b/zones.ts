@@ -22,6 +22,16 @@ const CASES: readonly { members: readonly Member[]; rule: string; advice?: strin
   },
   {
     members: [
+      { name: 'a', zone: 'constructor' },
+      { name: 'b', zone: 'constructor' },
+      { name: 'c', zone: 'x' },
+    ],
+    rule: "a and b share the zone 'constructor'",
+    advice:
+      'A zone may be any text, also one that every plain object seems to have. Keep the zones in a Set.',
+  },
+  {
+    members: [
       { name: 'a', zone: '', weight: 50 },
       { name: 'b', zone: '' },
       { name: 'c', zone: 'x' },

@@ -4,6 +4,7 @@ import type { Membership } from '../../given.ts';
 import { expectAllBitsCount } from '../close-places.ts';
 import { ownersByDefinition } from '../definition.ts';
 import { expectOneEach } from '../placement.ts';
+import { adviceOnTie, TIED } from '../tied-points.ts';
 
 const KEYS = Array.from({ length: 40 }, (_, index) => `k${index + 1}`);
 const WEIGHTED: Membership = {
@@ -28,6 +29,16 @@ export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
       functions.expect(
         owners[index] === owner,
         `a, b and c have the weights 1, 3 and 5, and at ${PERCENT} % no member is ever full. On the ring ${owner} owns ${KEYS[index]}, and boundedOwners says ${owners[index]}`,
+      );
+    }
+    for (const tied of TIED) {
+      const [owner] = ownersByDefinition(tied, ['k1']);
+      const said = functions.call('boundedOwners', tied, PERCENT, ['k1']);
+      functions.expect(
+        said[0] === owner,
+        `with 1 bit, the points of both members share their places, and no member is full. On the ring ${owner} owns k1, and boundedOwners says ${said[0]}`,
+        said,
+        adviceOnTie(tied, 'k1', owner, said[0]),
       );
     }
     expectAllBitsCount(functions, (ring, asked) =>

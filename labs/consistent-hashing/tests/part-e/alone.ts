@@ -2,6 +2,7 @@ import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { noHandover } from '../causes/unanswered.ts';
 import { answered, EVENTUALLY_MS, expectKept, kept, listed, stored, storeOf } from '../store.ts';
+import type { Store } from '../store.ts';
 
 export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
   id: 'E8',
@@ -21,6 +22,7 @@ export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
       store.operations.at(-1),
       'If you own the key yourself, put the value into your own copy before you answer.',
     );
+    await joinAgain(store, 'was a member already');
     const leave = store.request('n2', { kind: 'leave' });
     await store.runFor(500);
     store.expect(
@@ -28,7 +30,7 @@ export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
       `n2 is cut off with the only copy of k1, was asked to leave, and said ${leave.response?.kind}`,
       leave,
     );
-    await answered(store, store.request('n2', { kind: 'join', copies: 1 }));
+    await joinAgain(store, 'had begun to leave');
     await answered(store, leave);
     store.expect(
       leave.response?.kind === 'refused',
@@ -47,3 +49,22 @@ export const aLoneMemberKeepsItsKeys = labTest<ConsistentHashing>({
     await expectKept(store, ['n1'], 1, new Map([['k1', ['one']]]));
   },
 });
+
+/** n2 is cut off with the only copy of k1, and is asked to join. */
+async function joinAgain(store: Store, standing: string): Promise<void> {
+  const join = store.request('n2', { kind: 'join', copies: 1 });
+  await answered(store, join);
+  store.expect(
+    join.response?.kind === 'done',
+    `n2 ${standing}, was asked to join, and said ${join.response?.kind}`,
+    join,
+    'Answer every join with done at once, also a repeated one.',
+  );
+  const { values } = await kept(store, 'n2', 'k1');
+  store.expect(
+    values.includes('one'),
+    `n2 had the only copy of k1, and ${standing}. It was asked to join again, and now it has ${listed(values)}`,
+    join,
+    'A join is no fresh start. A node may join many times, and keeps its keys and its waiting requests each time.',
+  );
+}

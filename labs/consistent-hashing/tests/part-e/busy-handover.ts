@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ConsistentHashing } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { handOverUnderLoss } from '../alternate-loss.ts';
-import { oneUnderEach } from '../backlog.ts';
+import { keyWithWalk, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { eventually, expectKept, firstKeyOf, keepersOf } from '../store.ts';
 import { kept, put, stored, storeOf } from '../store.ts';
 
@@ -23,6 +23,7 @@ export const aBusyMemberHandsOver = labTest<ConsistentHashing>({
   run: async (subject) => {
     await handOverWhileBusy(subject);
     await handOverUnderLoss(subject);
+    await handOverPastAnAbsentOwner(subject);
   },
 });
 
@@ -56,6 +57,30 @@ async function handOverWhileBusy(subject: Subject<ConsistentHashing>): Promise<v
       `${key} reached its new owner n2 only when the writes stopped, ${BUSY_MS / 1000} seconds later`,
     lastLook,
     'setTimer replaces a pending timer of the same name. If each write sets the timer of the handover, it never fires at a busy member. Set it only when it is not pending.',
+  );
+}
+
+/** n1 has keys for two new members. No message reaches n2, whose keys were written first and last. */
+async function handOverPastAnAbsentOwner(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, members: 1, copies: 1 });
+  const [before = '', after = ''] = manyKeysOf('n2', store.nodes, 2);
+  // n1 owns this key until n3 joins.
+  const key = keyWithWalk(['n3', 'n1', 'n2']);
+  for (const one of [before, key, after]) await stored(store, 'n1', one, 'one');
+  for (const from of ['n1', 'n3']) store.cutOneWay(from, 'n2');
+  store.request('n2', { kind: 'join', copies: 1 });
+  await store.runFor(200);
+  store.request('n3', { kind: 'join', copies: 1 });
+  await eventually(
+    store,
+    async () => {
+      const story = `n2 and n3 joined, and no message reaches n2. n1 reaches n3, which owns ${key} now`;
+      if (!(await kept(store, 'n3', key)).values.includes('one'))
+        return `${story}, but n3 has not got it`;
+      const { values } = await kept(store, 'n1', key);
+      return values.length === 0 ? undefined : `${story} and has it, but n1 still keeps its copy`;
+    },
+    'Send the keys of every new owner each time that your timer fires, and delete each key when its own owner has confirmed it. An owner that stays away must not hold up the others.',
   );
 }
 

@@ -1,11 +1,13 @@
 // Part F: one of three keepers is away. The other two are enough for a request, but not for a handover.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { COPIES } from '../five.ts';
 import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.ts';
-import { answered, EVENTUALLY_MS, get, keepersOf, put, stored, storeOf } from '../store.ts';
+import { allIn, answered, EVENTUALLY_MS, get, keepersOf, kept, put } from '../store.ts';
+import { stored, storeOf } from '../store.ts';
+import { keyWhoseWalk } from '../walks.ts';
 
 export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
   id: 'F13',
@@ -63,5 +65,22 @@ export const aMajorityEndsNoHandover = labTest<ConsistentHashing>({
     store.heal();
     await allowForBackoff(store, () => leave.answered);
     await answered(store, leave);
+    await makeRoomForAnAbsentKeeper(subject);
   },
 });
+
+/** n4 joins, and takes the place of the keeper n3, which stays a member. No message reaches n4. */
+async function makeRoomForAnAbsentKeeper(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: COPIES + 1, members: COPIES, copies: COPIES });
+  const { key } = keyWhoseWalk(store.nodes, (walk) => walk.at(-1) === 'n3');
+  await stored(store, 'n1', key, 'one', { w: COPIES });
+  for (const from of ['n1', 'n2', 'n3']) store.cutOneWay(from, 'n4');
+  store.request('n4', { kind: 'join', copies: COPIES });
+  await store.runFor(3000);
+  store.expect(
+    allIn(await kept(store, 'n3', key)).includes('one'),
+    `n4 joined, and is to keep ${key} in the place of n3. No message has reached n4, but n3 has deleted its copy: of three copies only those of n1 and n2 are left`,
+    store.operations.at(-1),
+    'A member that a join pushes off the preference list hands the key over like one that leaves. Keep your copy until each keeper has confirmed it: the first confirmations may come from those that had the key before.',
+  );
+}

@@ -45,8 +45,31 @@ export const aContextCoversWhatWasRead = labTest<ConsistentHashing>({
         `No writer has seen "two", but a read of both keepers now finds ${JSON.stringify(values)}`,
       read,
     );
+    await readWhileAWriteWaits(subject);
   },
 });
+
+/** The first try of a write is lost. So a read at the same member does not find it. */
+async function readWhileAWriteWaits(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const key = firstKeyOf('n2', store.nodes);
+  const { nowMs: atMs } = store;
+  store.inject({ kind: 'link', atMs, from: 'n1', to: 'n2', lossProbability: 1, forMs: 1 });
+  const write = put(store, 'n1', key, 'one');
+  await store.runFor(2);
+  const read = get(store, 'n1', key);
+  await answered(store, read, write);
+  const { values: seen, context } = foundBy(store, read);
+  await stored(store, 'n1', key, 'two', { context });
+  const { values } = await found(store, 'n1', key);
+  store.expect(
+    seen.includes('one') || values.includes('one'),
+    `while the write of "one" under ${key} waited at n1, a read there returned ${JSON.stringify(seen)}. Then "two" was written with its context. ` +
+      `No writer has seen "one", but a read now finds ${JSON.stringify(values)}`,
+    read,
+    'Compute the values and the context of a read from the same list of versions. Add no write to a context or a past because you coordinate it: it may be another client’s.',
+  );
+}
 
 function delayAnswersOf(store: Store, from: string): void {
   store.inject({ kind: 'link', atMs: store.nowMs, from, to: 'n1', delayMs: LATE_MS });

@@ -1,7 +1,10 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
+import { FOUNDER } from '../../given.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { answered, expectKept, keepersOf, namesUpTo, stored, storeOf } from '../store.ts';
+import { allIn, answered, expectKept, keepersOf, kept, namesUpTo } from '../store.ts';
+import { stored, storeOf } from '../store.ts';
+import { keyWhoseWalk } from '../walks.ts';
 import {
   askAStandInThatLeft,
   deliverToAFormerKeeper,
@@ -16,6 +19,7 @@ import {
 } from './confirmations.ts';
 import { reachAStandInAfterLong } from './long-absence.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
+import { completeAQuorumLate } from './two-silent-keepers.ts';
 
 export const anyMemberStandsIn = labTest<ConsistentHashing>({
   id: 'G8',
@@ -36,6 +40,8 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await confirmACopyOrAHint(subject);
     await deliverAHintDuringAHandover(subject);
     await standInDuringAHandover(subject);
+    await handAHintToAllKeepers(subject);
+    await completeAQuorumLate(subject);
   },
 });
 
@@ -63,5 +69,24 @@ async function loseTheKeeperToANewMember(subject: Subject<ConsistentHashing>): P
     1,
     oneUnderEach([key]),
     `n1 held the only copy of ${key}, as a hint for n2. Then n3 joined and became the keeper. Do not drop such a hint: send it to n2, which hands it on, or hand it over yourself.`,
+  );
+}
+
+/** A keeper leaves while the last member holds a hint for it. No message reaches that keeper, or the member that takes its place. */
+async function handAHintToAllKeepers(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 4, copies: 2 });
+  const { key, walk } = keyWhoseWalk(store.nodes, ([, second]) => second !== FOUNDER);
+  const [owner = '', leaver = '', heir = '', holder = ''] = walk;
+  for (const to of [leaver, heir]) for (const from of [owner, holder]) store.cutOneWay(from, to);
+  await stored(store, owner, key, 'one', { w: 2, sloppy: true });
+  // A timer may tick before the owner has answered itself. A hint for the owner is rightly delivered and deleted.
+  if ((await kept(store, holder, key)).hints[leaver] === undefined) return;
+  store.request(leaver, { kind: 'leave' });
+  await store.runFor(2000);
+  store.expect(
+    allIn(await kept(store, holder, key)).includes('one'),
+    `${holder} held "one" under ${key} as a hint for ${leaver}. Then ${leaver} left, so ${owner} and ${heir} keep the key. ${holder} reaches neither ${leaver} nor ${heir}, but has deleted the value: of two copies only that of ${owner} is left`,
+    store.operations.at(-1),
+    'If the keeper of a hint leaves, hand the hint over like a key: send it to all keepers, and delete it when each has confirmed it.',
   );
 }

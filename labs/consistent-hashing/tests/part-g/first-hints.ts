@@ -34,9 +34,11 @@ export async function expectHintsAfter(
     const isHeld = hints.some(({ holder, value }) => STAND_INS.includes(holder) && value === 'one');
     if (needless === undefined && (absent === undefined || isHeld)) return store;
     if (atMs < LAST_AT_MS) continue;
+    const isMisnamed = absent !== undefined && hints.every(({ keeper }) => keeper !== absent);
+    const instead = isMisnamed ? `, and nobody has it for ${absent}, which could not` : '';
     store.expect(
       needless === undefined,
-      `${needless?.holder} has k1 for ${needless?.keeper}, which could be reached: a member stands in only for a keeper that is silent`,
+      `${needless?.holder} has k1 for ${needless?.keeper}, which could be reached${instead}: a member stands in only for a keeper that is silent`,
       store.operations.findLast(({ node }) => node === needless?.holder),
       'Give the keepers a round trip (ROUND_TRIP_MS) to answer. Then ask a stand-in for each silent one, and name that keeper.',
     );

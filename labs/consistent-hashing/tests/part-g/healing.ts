@@ -56,7 +56,7 @@ export const allIsWellAfterHealing = clusterProperty<ConsistentHashing>({
     section: '4.7 Handling permanent failures: Replica synchronization',
   },
   guide:
-    'If a value is missing: find the member that deleted it too early, or that never sent it because it compares keys and not versions. If a replaced value is back: a message carried a version without its past.',
+    'If a request has no answer: find the event in which its node forgot it, or gave its number to another request. A join or a leave ends no waiting put or get, and resets no counter. If a value is missing: find the member that deleted it too early, or that never sent it because it compares keys and not versions. If a replaced value is back: a message carried a version without its past.',
   violates:
     'after healing, copies are equal, hold every acknowledged write, and nothing that was replaced',
   invariants: [responsesFitTheContract],

@@ -1,8 +1,10 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { COPIES, FIVE, others, STAND_INS } from '../five.ts';
+import { expectReaderRepaired } from '../part-f/stale-reader.ts';
 import { answered, expectKept, firstKeyOf, found, keepersOf, kept, listed } from '../store.ts';
 import { stored, storeOf, type Store } from '../store.ts';
+import { keyWhoseWalk } from '../walks.ts';
 
 const [AWAY = '', ASKED = '', , NEXT = ''] = keepersOf(FIVE, FIVE.length, 'k1');
 
@@ -37,6 +39,12 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
     );
     await expectNoEmptyHint(store, 'k2');
     await leaveWithOneHint(subject);
+    await readFromTheNextMember(subject);
+    await expectReaderRepaired(
+      subject,
+      { r: COPIES, sloppy: true },
+      'A sloppy get repairs stale keepers as a strict one does. Leave out only the stand-ins.',
+    );
   },
 });
 
@@ -67,4 +75,29 @@ async function leaveWithOneHint(subject: Subject<ConsistentHashing>): Promise<vo
   store.heal();
   await answered(store, leave);
   await expectKept(store, ['n1'], 1, new Map([[key, ['one']]]));
+}
+
+/** Only the next member has the value. Of the three members that may stand in, its name is neither the first nor the last. */
+async function readFromTheNextMember(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 5, copies: 2 });
+  const { key, walk } = keyWhoseWalk(FIVE, (one) => one.slice(2).toSorted()[1] === one[2]);
+  const [away = '', asked = '', next = '', ...later] = walk;
+  store.partition([next], others(next));
+  await stored(store, next, key, 'one', { sloppy: true });
+  // The cut has to drop the copies of the write that are under way.
+  await store.runFor(330);
+  // A hint for the other keeper may be delivered and deleted during the read.
+  if ((await kept(store, next, key)).hints[away] === undefined) return;
+  store.heal();
+  store.partition([away], others(away));
+  // So a member that asks all stand-ins at once hears the next one first.
+  for (const from of later)
+    store.inject({ kind: 'link', atMs: store.nowMs, from, to: asked, delayMs: 8 });
+  const { values } = await found(store, asked, key, 2, true);
+  store.expect(
+    values.includes('one'),
+    `the walk from ${key} is ${walk.join(', ')}. The keeper ${away} is out of reach, and ${next} holds "one" as a hint for it. The keeper ${asked} was asked to read ${key} (r = 2, sloppy), and found ${listed(values)}`,
+    store.operations.at(-1),
+    'A get asks stand-ins in the same order as a put: along the walk from the key, beginning with the first member after the keepers. That is where the hints are.',
+  );
 }
