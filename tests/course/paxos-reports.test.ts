@@ -445,3 +445,13 @@ test.each([
   const [failure] = await failuresWith('paxos', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(sentence);
 });
+
+test('B76 shows the empty text in a command', async () => {
+  const edit: Edit = [
+    'log-learner.ts',
+    'latest: [...latest] }',
+    'latest: [...latest].filter(([, { result }]) => result) }',
+  ];
+  const [failure] = await failuresWith('paxos', [edit], 'B76');
+  expect(failure?.violation.sentence).toContain("applied x ← '' in slot");
+});

@@ -49,13 +49,16 @@ export function get(key: string): Command {
   return { kind: 'get', key };
 }
 
+/** An empty text would leave a gap in a sentence. */
+const visible = (text: string): string => (text === '' ? "''" : text);
+
 /** Returns a command in short: `x ← 3`. Equal commands have equal texts. */
 export function told(command: Command | Members): string {
   switch (command.kind) {
     case 'put':
-      return `${command.key} ← ${command.value}`;
+      return `${command.key} ← ${visible(command.value)}`;
     case 'append':
-      return `${command.key} ← ${command.key} + ${command.value}`;
+      return `${command.key} ← ${command.key} + ${visible(command.value)}`;
     case 'get':
       return `get ${command.key}`;
     case 'members':
