@@ -2,9 +2,11 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { allIn, answered, expectKept, kept, put, type Store, stored, storeOf } from '../store.ts';
+import { allIn, answered, eventually, expectKept, kept, put } from '../store.ts';
+import { type Store, stored, storeOf } from '../store.ts';
 import { compareAfterLong } from './long-absence.ts';
 import { expectGapRepaired } from '../overtaken-writes.ts';
+import { keyWhoseWalk } from '../walks.ts';
 
 /** Long enough for a comparison to begin. */
 const LATE_MS = 1500;
@@ -26,6 +28,7 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await handOffUnderLoss(subject);
     await compareWithLateAnswers(subject);
     await expectGapRepaired(subject);
+    await compareWhileHintsWait(subject);
   },
 });
 
@@ -61,6 +64,30 @@ async function compareWithLateAnswers(subject: Subject<ConsistentHashing>): Prom
     2,
     oneUnderEach([first, second]),
     `n2 missed the write of ${second}, while its earlier messages to n1 were under way. An answer to a comparison says nothing about later writes, so compare again.`,
+  );
+}
+
+/** n3 stays away, and both other members hold a hint for it. Then n2 misses a write. */
+async function compareWhileHintsWait(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, copies: 2 });
+  const keyNotKeptBy = (member: string): string =>
+    keyWhoseWalk(store.nodes, (walk) => walk.at(-1) === member).key;
+  store.partition(['n1', 'n2'], ['n3']);
+  for (const holder of ['n1', 'n2'])
+    await stored(store, holder, keyNotKeptBy(holder), 'one', { w: 2, sloppy: true });
+  const key = keyNotKeptBy('n3');
+  store.partition(['n1'], ['n2']);
+  await stored(store, 'n1', key, 'one');
+  await store.runFor(500);
+  store.heal();
+  store.partition(['n1', 'n2'], ['n3']);
+  await eventually(
+    store,
+    async () =>
+      (await kept(store, 'n2', key)).values.includes('one')
+        ? undefined
+        : `n3 is away, and n1 and n2 stood in for it. Then the keeper n2 missed the write of ${key}. It reaches the keeper n1 again, but still lacks the value`,
+    'Go on comparing while a hint waits, and while another member does not answer: that member may stay away for long.',
   );
 }
 
