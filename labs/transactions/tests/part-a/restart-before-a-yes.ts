@@ -1,6 +1,6 @@
 // Part A. A participant restarts before it has voted yes, and is then asked for its vote.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS } from '../../given.ts';
 import { TWO_PHASE } from '../../scenarios/clusters.ts';
@@ -12,12 +12,14 @@ import {
   work,
 } from '../commit-rules.ts';
 import { ends } from '../run.ts';
+import { splitText } from '../several-parts/punctuation.ts';
+import { keepsUnusualTexts, lostEmptyChange } from './unusual-texts.ts';
 
-export const restartBeforeAYes = labTest<Transactions>({
+const test = labTest<Transactions>({
   id: 'A18',
-  title: 'a restart neither undoes an abort whose no was lost nor keeps work for ever',
+  title: 'a restart undoes no abort whose no was lost, keeps no work for ever, and alters no text',
   reading,
-  guide: 'First make A2 and A6 pass.',
+  guide: 'First make A2 to A6 pass.',
   run: async (subject) => {
     const withRestart = () =>
       subject.cluster({
@@ -44,5 +46,9 @@ export const restartBeforeAYes = labTest<Transactions>({
       'p3 had not been asked for its vote for more than three times PATIENCE_MS since its restart',
       'A crash erases timers. If your journal holds work without a vote, abort that work in onStart, or set its timeout again.',
     );
+
+    await keepsUnusualTexts(subject);
   },
 });
+
+export const restartBeforeAYes = explainedTest<Transactions>(test, splitText, lostEmptyChange);

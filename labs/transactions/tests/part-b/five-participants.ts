@@ -1,6 +1,6 @@
 // Part B. Three-phase commit with more participants and transactions than the other tests have.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest, type Subject } from '@netsplit/harness';
 import type { Fault } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { nodesOf } from '../../scenarios/clusters.ts';
@@ -9,10 +9,12 @@ import {
   ATOMIC_COMMITMENT as reading,
   begin,
   settle,
+  untilPrepared,
   validity,
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
 import { crashPoints, WITHIN_MS } from '../run.ts';
+import { PUNCTUATED_NAME, splitText } from '../several-parts/punctuation.ts';
 import { answeredIn } from '../stalls.ts';
 
 /** Enough for five messages and a few timers. It bounds the cost for code with many effects. */
@@ -26,7 +28,19 @@ const spec = {
   network: { delayMs: 5 },
 };
 
-export const fiveParticipants = labTest<Transactions>({
+/** Only timers can end the transaction: that of c1 if p5 crashes, and those of the participants if c1 does. */
+async function timeOut(subject: Subject<Transactions>, transaction: string): Promise<void> {
+  for (const node of ['p5', 'c1']) {
+    const cluster = subject.cluster(spec);
+    begin(cluster, transaction);
+    if (node === 'c1') await untilPrepared(cluster, 'p1');
+    else await cluster.runFor(1);
+    cluster.crash(node);
+    await settle(cluster);
+  }
+}
+
+const test = labTest<Transactions>({
   id: 'B11',
   title: 'with three phases, five participants end two open transactions',
   reading,
@@ -74,5 +88,8 @@ export const fiveParticipants = labTest<Transactions>({
         'The coordinator aborts when a vote does not come. Give each transaction its own timer, which the end of another one does not cancel.',
       );
     await settle(silent);
+    for (const transaction of ['t1', PUNCTUATED_NAME]) await timeOut(subject, transaction);
   },
 });
+
+export const fiveParticipants = explainedTest<Transactions>(test, splitText);

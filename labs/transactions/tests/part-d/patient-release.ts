@@ -1,8 +1,11 @@
 // Part D. Readers clean up old locks, so a client may give up on a secondary lock. But it may not before its patience ends.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { PATIENCE_MS, RETRY_MS, storeOf } from '../../given.ts';
+import { IN_D } from '../several-parts/designs.ts';
+import { interruptWriter, lastingCrash, shortCut } from '../several-parts/punctuated-keys.ts';
+import { splitText } from '../several-parts/punctuation.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 /** A client may count its patience from the request, or in ticks. */
@@ -37,12 +40,17 @@ async function triesLongEnough(subject: Subject<Transactions>, key: string): Pro
   );
 }
 
-export const patientRelease: LabTest = labTest<Transactions>({
+const test = labTest<Transactions>({
   id: 'D29',
-  title: 'a client does not give up on a secondary lock before its patience ends',
+  title:
+    'a client does not give up on a secondary lock before its patience ends, and keys may have punctuation',
   reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
-  guide: 'First make D26 pass.',
+  guide: 'First make D4, D13 and D26 pass.',
   run: async (subject) => {
     for (const key of ['x', 'y']) await triesLongEnough(subject, key);
+    for (const interrupt of [shortCut, lastingCrash])
+      await interruptWriter(subject, IN_D, interrupt);
   },
 });
+
+export const patientRelease: LabTest = explainedTest<Transactions>(test, splitText);

@@ -5,13 +5,16 @@ import type { Transactions } from '../../contract.ts';
 import { skew, SPANNER, transact } from '../../scenarios/clusters.ts';
 import { answered } from '../run.ts';
 import { IN_F } from '../several-parts/designs.ts';
+import { interruptWriter, shortCut } from '../several-parts/punctuated-keys.ts';
+import { splitText } from '../several-parts/punctuation.ts';
 import { externalConsistency } from './timestamp-rules.ts';
 
-const guide = 'First make F1 to F3 and F7 pass.';
+const guide = 'First make F1 to F3, F5 and F7 pass.';
 
 const test = labTest<Transactions>({
   id: 'F28',
-  title: 'a writer commits above a reader, whichever key of a store they share',
+  title:
+    'a writer commits above a reader, whichever key of a store they share, and keys may have punctuation',
   reading: IN_F.reading,
   guide,
   run: async (subject) => {
@@ -33,13 +36,18 @@ const test = labTest<Transactions>({
         cluster.request('c2', transact(writer), { atMs: 130 }),
       );
     }
+    await interruptWriter(subject, IN_F, shortCut);
   },
 });
 
-export const neighbouringKeys = explainedTest<Transactions>(test, (_cluster, { sentence }) =>
-  sentence.includes('without the append')
-    ? {
-        advice: `${guide} x and x2 are both at s1. A read marks each of its keys as used at its timestamp, and a proposal is above the marks of all keys of the writer.`,
-      }
-    : undefined,
+export const neighbouringKeys = explainedTest<Transactions>(
+  test,
+  splitText,
+  ({ operations }, { sentence }) =>
+    sentence.includes('without the append') &&
+    operations.some(({ request }) => JSON.stringify(request).includes('x2'))
+      ? {
+          advice: `${guide} x and x2 are both at s1. A read marks each of its keys as used at its timestamp, and a proposal is above the marks of all keys of the writer.`,
+        }
+      : undefined,
 );

@@ -20,6 +20,7 @@ import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
 import { allAnswered, isolate, type Run, WITHIN_MS } from '../run.ts';
 import { commits } from '../workloads.ts';
 import { IN_F, type Part } from './designs.ts';
+import { whileIntervalsGrow } from './growing-intervals.ts';
 
 /** After this long, an interval that grows by half at each try is above `WITHIN_MS`. */
 const SILENCE_MS = 2.5 * WITHIN_MS;
@@ -49,12 +50,14 @@ async function outlastsSilence(
   what: string,
   goal: (cluster: Run) => boolean,
 ): Promise<void> {
+  const cutAtMs = cluster.nowMs;
   isolate(cluster, cutOff);
   await cluster.runFor(SILENCE_MS);
   const seen = cluster.acts.length;
   const hasTried = () => cluster.acts.slice(seen).some(({ kind }) => kind === 'dropped');
   for (let ms = 0; ms < SILENCE_MS && !hasTried(); ms += PATIENCE_MS)
     await cluster.runFor(PATIENCE_MS);
+  await whileIntervalsGrow(cluster, cutAtMs, ({ node, to }) => node === cutOff || to === cutOff);
   cluster.heal();
   const healedAtMs = cluster.nowMs;
   await cluster.runUntil(() => goal(cluster), {

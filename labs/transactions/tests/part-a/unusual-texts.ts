@@ -1,0 +1,59 @@
+// Part A. Scenes of A18, in which a name or a change has to get through a timeout and a restart unchanged.
+
+import type { Explainer, Subject } from '@netsplit/harness';
+import type { Transactions } from '../../contract.ts';
+import { TWO_PHASE } from '../../scenarios/clusters.ts';
+import { begin, settle, twoPhaseRules, untilPrepared } from '../commit-rules.ts';
+import { answered } from '../run.ts';
+import { PUNCTUATED_NAME } from '../several-parts/punctuation.ts';
+
+const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
+
+/** c1 gets no vote of p3, and p3 is never asked. Both have to give up. */
+async function timeOut(subject: Subject<Transactions>, transaction: string): Promise<void> {
+  const cluster = subject.cluster(spec);
+  cluster.partition(['p3'], ['c1', 'p1', 'p2']);
+  begin(cluster, transaction);
+  await settle(cluster);
+}
+
+/** p1 restarts in doubt, and again after its decision. c1 restarts after its answer. */
+async function restart(
+  subject: Subject<Transactions>,
+  transaction: string,
+  change: string,
+): Promise<void> {
+  const cluster = subject.cluster(spec);
+  const restartNow = (node: string) =>
+    cluster.inject({ kind: 'crash', atMs: cluster.nowMs, node, forMs: 1 });
+  cluster.request('p1', { kind: 'work', transaction, change });
+  const asked = begin(cluster, transaction, 'p1');
+  await untilPrepared(cluster, 'p1');
+  for (const node of ['c1', 'p2', 'p3']) cluster.cutOneWay(node, 'p1');
+  await answered(cluster, asked);
+  restartNow('p1');
+  restartNow('c1');
+  await cluster.runFor(20);
+  cluster.heal();
+  cluster.request('c1', { kind: 'commit', transaction });
+  await settle(cluster);
+  restartNow('p1');
+  await settle(cluster);
+}
+
+export async function keepsUnusualTexts(subject: Subject<Transactions>): Promise<void> {
+  for (const transaction of ['t1', PUNCTUATED_NAME]) {
+    await timeOut(subject, transaction);
+    await restart(subject, transaction, 'pay 5');
+  }
+  await restart(subject, 't1', '');
+}
+
+export const lostEmptyChange: Explainer<Transactions> = ({ operations }) =>
+  operations.some(({ request }) => request.kind === 'work' && request.change === '')
+    ? {
+        sentence: 'Your code has passed the same scene with a change that is not empty',
+        advice:
+          "An empty change is work too, also when it goes to the journal or comes back from it. `if (change)` and `change || null` take '' for none.",
+      }
+    : undefined;
