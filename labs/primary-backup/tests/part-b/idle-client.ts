@@ -3,12 +3,14 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, VIEW_SERVICE } from '../../given.ts';
 import { done, put } from '../clients.ts';
 import { primaryAndBackup } from '../service.ts';
+import { stopsBackingOff } from '../several-parts/growing-waits.ts';
+import { storeOfB } from '../stores.ts';
 
 const COMMANDS = 5;
 
 export const idleClient = labTest<PrimaryBackup>({
   id: 'B25',
-  title: 'a client does not ask for the view after each answer',
+  title: 'a client does not ask for the view after each answer, and limits its back-off',
   reading: { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' },
   guide:
     'Ask for the view again only when a command gets no answer. Cancel the retry timer with the answer, or let it do nothing while no command is open.',
@@ -30,5 +32,6 @@ export const idleClient = labTest<PrimaryBackup>({
       `c1 did ${COMMANDS} commands without a fault, and sent ${questions.length} messages to ${VIEW_SERVICE} while no command was open`,
       questions[0],
     );
+    await stopsBackingOff(storeOfB, subject);
   },
 });

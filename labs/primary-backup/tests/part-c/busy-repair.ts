@@ -5,13 +5,16 @@ import type { PrimaryBackup } from '../../contract.ts';
 import { chainOf } from '../chain.ts';
 import { ANSWER_WITHIN_MS, done, put } from '../clients.ts';
 import { told } from '../told.ts';
+import { stopsBackingOff } from '../several-parts/growing-waits.ts';
+import { storeOfC } from '../stores.ts';
 
 /** The clients begin one after the other, so their retries do not come together. */
 const APART_MS = 15;
 
 export const busyRepair: LabTest = labTest<PrimaryBackup>({
   id: 'C50',
-  title: 'a lost write is sent again while other clients keep the head busy',
+  title:
+    'a lost write is sent again while other clients keep the head busy, and a client limits its back-off',
   reading: { work: 'vanrenesse-schneider-2004', section: '3, Chain Replication Protocol' },
   guide:
     'First make C23 pass. setTimer replaces a running timer of the same name. If each write or retry of a client sets the timer for Sent anew, a busy server never sends the lost write again.',
@@ -34,5 +37,6 @@ export const busyRepair: LabTest = labTest<PrimaryBackup>({
         at: asked,
       }),
     });
+    await stopsBackingOff(storeOfC, subject);
   },
 });

@@ -4,7 +4,10 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { get, put } from '../clients.ts';
 import { registers } from '../part-d.ts';
+import { stopsBackingOff } from '../several-parts/growing-waits.ts';
+import { storeOfD } from '../stores.ts';
 import { told } from '../told.ts';
+import { retriesAnyKey } from './unusual-keys.ts';
 
 /** A round trip stays below the half second at which the handout stops a back-off. */
 const DELAY_MS = 120;
@@ -14,7 +17,7 @@ const WITHIN_MS = 10_000;
 
 export const slowAnswers: LabTest = labTest<PrimaryBackup>({
   id: 'D29',
-  title: 'a client finishes though the answers are slower than its retries',
+  title: 'a client finishes though the answers are slower than its retries, or are lost',
   reading: { work: 'attiya-1995', section: 'the unbounded emulator' },
   guide:
     'First make D1 pass. A retry is the same question, so an answer to an earlier try still counts. If each retry gets a new number, every answer on a slow network comes too late.',
@@ -36,5 +39,7 @@ export const slowAnswers: LabTest = labTest<PrimaryBackup>({
         },
       });
     }
+    await retriesAnyKey(subject);
+    await stopsBackingOff(storeOfD, subject);
   },
 });
