@@ -1,11 +1,32 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { ACK_WITHIN_MS } from '../../given.ts';
 import { names, periods } from '../group.ts';
-import { amongPuppets, deliver, nextSent, sentSince } from '../puppets.ts';
+import { amongPuppets, deliver, nextSent, numberOf, sentSince } from '../puppets.ts';
 import { answerALowerNumber } from './lower-numbers.ts';
 
 const SIZE = 6;
+
+/** Another member may count its pings from 0. */
+async function answerNumberZero(subject: Subject<Swim>, kind: 'ping' | 'ping-req'): Promise<void> {
+  const words = kind === 'ping' ? { kind } : { kind, target: 'm3' };
+  for (const number of [1, 0]) {
+    const cluster = await amongPuppets(subject, 3);
+    const asked = await deliver(cluster, { ...words, from: 'm2', number, updates: [] });
+    await cluster.runFor(100);
+    const isAcked = sentSince(cluster, asked, 'ack').some(
+      (act) => act.to === 'm2' && numberOf(act) === number,
+    );
+    // A1 and A3 report a member that answers none.
+    if (!isAcked && number !== 0) return;
+    cluster.expect(
+      isAcked,
+      `m1 got a ${kind} of m2 with number 0, and sent no ack with that number. In the same scene with number 1, it sent one`,
+      asked,
+      'Another member may count its pings from 0, and `if (number)` takes 0 for none. Compare with undefined instead.',
+    );
+  }
+}
 
 export const busyProxy = labTest<Swim>({
   id: 'A11',
@@ -33,5 +54,6 @@ export const busyProxy = labTest<Swim>({
       cluster.delivered(({ node, message }) => node === 'm1' && message.kind === 'ping-req').at(-1),
     );
     await answerALowerNumber(subject, 'ping', 'm2');
+    for (const kind of ['ping', 'ping-req'] as const) await answerNumberZero(subject, kind);
   },
 });

@@ -3,7 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
 import { countNoFailed, countTheSuspects, overtakeASuspicion } from './group-size.ts';
-import { refuteAmongFailures, waitInALargeGroup } from './large-groups.ts';
+import { refuteAmongFailures, refuteASimilarName, waitInALargeGroup } from './large-groups.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
   amongPuppets,
@@ -230,6 +230,7 @@ const eachSuspicionHasItsWait = labTest<Swim>({
     }
     await waitInALargeGroup(subject);
     await overtakeASuspicion(subject);
+    await refuteASimilarName(subject);
   },
 });
 

@@ -37,3 +37,26 @@ export async function waitInALargeGroup(subject: Subject<Swim>): Promise<void> {
       'A suspicion waits spreadRounds(n) periods, without an upper limit: in a larger group its refutation needs longer.',
   });
 }
+
+/** The name of one suspect begins with that of the other. The first scene has no such names. */
+export async function refuteASimilarName(subject: Subject<Swim>): Promise<void> {
+  const size = 30;
+  const APART =
+    'Each suspicion has a timer of its own, and a refutation ends only that of its member.';
+  const WHOLE_NAMES = `The same scene has passed with m4 and m30. ${APART} Compare whole names: 'm30' begins with 'm3'.`;
+  for (const [refuter, advice] of [
+    ['m4', APART],
+    ['m3', WHOLE_NAMES],
+  ] as const) {
+    const cluster = await amongPuppets(subject, size);
+    const since = await tell(cluster, [news('m30', 'suspect'), news(refuter, 'suspect')]);
+    await tell(cluster, [news(refuter, 'alive', 1)]);
+    await expectWait(cluster, {
+      member: 'm30',
+      since,
+      least: spreadRounds(size),
+      story: `m1 heard that m30 and ${refuter} are suspected, and then the refutation of ${refuter}`,
+      advice,
+    });
+  }
+}
