@@ -282,19 +282,32 @@ test('a script lists a crash before a cut that follows it in the same moment', a
   expect(script).toEqual(['at 5 ms n2 crashes', 'at 5 ms n2 restarts', 'at 5 ms n1 alone']);
 });
 
-test('a script lists a cut that a message met, although it healed in the same moment', async () => {
+const APART = 'every node alone';
+const HEALED = 'all reach each other again';
+const RESTART = ['n1 crashes', 'n1 restarts'];
+
+// A cut drops a message when it arrives, not when it is sent.
+test.each([
+  ['a cut that drops a message', 0, false, [APART, ...RESTART, HEALED]],
+  ['no cut that ends before the message arrives', 9, false, RESTART],
+  ['a healing that lets a message pass', 0, true, [HEALED, ...RESTART, APART]],
+])('within one instant, a script lists %s', async (_, delayMs, isCutAtFirst, steps) => {
   const script = await scriptOf(
     async (cluster) => {
+      const setLinks = (isCut: boolean) =>
+        isCut ? cluster.partition(['n1'], ['n2']) : cluster.heal();
+      if (isCutAtFirst) setLinks(true);
       await cluster.runFor(50);
-      cluster.partition(['n1'], ['n2', 'n3']);
+      setLinks(!isCutAtFirst);
+      cluster.inject({ kind: 'link', atMs: 50, from: 'n1', to: 'n2', delayMs });
       cluster.crash('n1');
       cluster.restart('n1');
       await cluster.runFor(0);
-      cluster.heal();
+      setLinks(isCutAtFirst);
     },
-    undefined,
+    ['n1', 'n2'],
     Greeter,
   );
-  const steps = ['n1 alone', 'n1 crashes', 'n1 restarts', 'all reach each other again'];
-  expect(script).toEqual(steps.map((step) => `at 50 ms ${step}`));
+  const told = (script as string[]).filter((line) => /^at 50 ms (?!the (link|network))/.test(line));
+  expect(told).toEqual(steps.map((step) => `at 50 ms ${step}`));
 });

@@ -90,7 +90,7 @@ const LINK_FAULTS: readonly Fault['kind'][] = ['partition', 'cut', 'heal'];
 
 /**
  * A healing stays after a request, which met the cut. The first change of links stays after a crash or a restart, and a later
- * one after the messages that met the links before it.
+ * one after each message that arrived or was dropped before it.
  */
 function beginsAMoment(event: TraceEvent, before: readonly TraceEvent[], trace: Trace): boolean {
   const isOneOf = (kinds: readonly Fault['kind'][], one: TraceEvent): boolean =>
@@ -101,7 +101,7 @@ function beginsAMoment(event: TraceEvent, before: readonly TraceEvent[], trace: 
   if (earlier === undefined) return before.some((one) => isOneOf(['crash', 'restart'], one));
   return trace.events
     .slice(trace.positionOf(earlier.n), trace.positionOf(event.n))
-    .some(({ kind, effects }) => kind === 'message' || effects.some((one) => one.do === 'send'));
+    .some(({ kind }) => kind === 'message' || kind === 'drop');
 }
 
 /** A line about the network's conditions during the whole run. None if the network only has a delay. */
