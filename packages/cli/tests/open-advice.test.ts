@@ -38,6 +38,13 @@ test.each([
   ['First make A1 pass. this.now() stands still.', [], 'this.now() stands still.'],
   ['First make A1 to A2 and A3 pass. Then send it again.', [], 'Send it again.'],
   ['First make A1 and A2 pass. Send it.', ['A2', 'A4'], 'First make A1 and A2 pass. Send it.'],
+  [
+    'Send it again. First make A1 pass.',
+    [],
+    'Send it again. Your code passes A1: look at what this test adds.',
+  ],
+  ['First make A1 and A2 pass.', [], 'Your code passes A1 and A2: look at what this test adds.'],
+  ['First make A1 and A2 pass.', ['A2', 'A4'], 'First make A1 and A2 pass.'],
 ])('the advice "%s" after a run of %j reads "%s"', async (guide, ids, advice) => {
   const { stdout } = await typed(labWith(guide), 'test', ...ids, '--jobs', '1');
   expect(stdout).toContain(`What to do    ${advice}\n`);

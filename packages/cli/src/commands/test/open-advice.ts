@@ -1,17 +1,19 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { TestResult } from '@netsplit/harness';
 
-/** `First make A1 to A5 and A9 pass. `, and the first word of the next sentence without its "Then". */
+/** `First make A1 to A5 and A9 pass. `, and the first word of any next sentence without its "Then". */
 const FIRST_MAKE =
-  /First make ((?:[A-Z]\d*\.?\d+(?:, | and | to )?)+) pass[.:;] (?:[Tt]hen )?(\w+(?:\.\w|\()?)/;
+  /First make ((?:[A-Z]\d*\.?\d+(?:, | and | to )?)+) pass(?:\.$|[.:;] (?:[Tt]hen )?(\w+(?:\.\w|\()?))/;
 
 /** The same failure, without the advice to make tests pass that have just passed. */
 export function withOpenAdvice(result: TestResult, results: readonly TestResult[]): TestResult {
   const { failure } = result;
   if (failure?.advice === undefined) return result;
   const { advice, text } = failure;
-  const open = advice.replace(FIRST_MAKE, (whole, ids: string, word: string) => {
+  const open = advice.replace(FIRST_MAKE, (whole, ids: string, word: string | undefined) => {
     if (!ids.split(/, | and /).every((range) => hasPassed(range, results))) return whole;
+    // The sentence may be the whole advice, or follow a colon.
+    if (word === undefined) return `Your code passes ${ids}: look at what this test adds.`;
     // The name of a node or a method keeps its spelling.
     return /^[a-z]+$/.test(word) ? word.charAt(0).toUpperCase() + word.slice(1) : word;
   });
