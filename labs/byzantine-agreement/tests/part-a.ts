@@ -194,7 +194,7 @@ const twoTraitors = battleTest('general-oral', {
         ...FIVE.slice(1).map((to) => says(['g1', 'g7'], to, 'attack')),
       ],
       advice:
-        'A missing order is one vote for DEFAULT_ORDER. Its path still has a majority, in which the extensions can outvote it.',
+        'A missing order is one vote for DEFAULT_ORDER. Its path still has a majority, in which the extensions can outvote it. If your code does that, look at your keys: [g1, g2, g7] and [g1, g7, g2] are two paths.',
     },
   ],
 });

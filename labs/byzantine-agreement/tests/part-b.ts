@@ -155,20 +155,32 @@ const lastMoment = battleTest('general-signed', {
   lastMoment: (atMs) => [[atMs, 'g1', 'g2', written('attack')]],
 });
 
+/** The false signature is in the name of the message's sender, or of its receiver. */
+const KNOWN_SIGNERS = [
+  onlyToG2(0, forged(written('attack'))),
+  onlyToG2(100, forged(countersigned(written('attack'), 'g4'))),
+  onlyToG2(285, countersigned(forged(countersigned(written('attack'), 'g2')), 'g4')),
+].map((battle) => ({
+  ...battle,
+  advice:
+    'Verify every layer, also that of the sender and one in your own name. The others will verify it, and refuse the order that you have kept.',
+}));
+
 const paddedChains = battleTest('general-signed', {
   id: 'B6',
   title: 'traitors cannot gain a round with repeated or forged countersignatures',
   reading: SIGNED,
   guide:
     'Among m + 1 signers one is loyal, but only if they are different generals and each signature is valid. Check both.',
-  battles: alsoTwice(
-    [
+  battles: alsoTwice([
+    ...[
       countersigned(written('attack'), 'g4', 'g4'),
       countersigned(written('attack'), 'g4', 'g1'),
       countersigned(forged(countersigned(written('attack'), 'g3')), 'g4'),
       forged(countersigned(written('attack'), 'g4', 'g3')),
     ].map((message) => onlyToG2(285, message)),
-  ),
+    ...KNOWN_SIGNERS,
+  ]),
 });
 
 const ADVICE =
@@ -230,6 +242,35 @@ const falseThenTrue = battleTest('general-signed', {
   }).concat(stolenSignatures()),
 });
 
+/** Of ten generals, only g2 and one other lieutenant are loyal. */
+function amongTen(loyal: NodeId, move: Move, advice?: string): Battle {
+  const traitors = Array.from({ length: 10 }, (_, at) => `g${at + 1}`).filter(
+    (one) => one !== 'g2' && one !== loyal,
+  );
+  return { generals: 10, traitors, moves: [move], ...(advice !== undefined && { advice }) };
+}
+
+const WHOLE_NAMES = 'Compare whole names. "g10" begins with "g1", and is not the commander.';
+const CHAIN = ['g4', 'g5', 'g6', 'g7', 'g8', 'g9', 'g10'];
+
+const TEN_GENERALS: readonly Battle[] = [
+  amongTen('g10', [0, 'g1', 'g2', written('attack')], WHOLE_NAMES),
+  amongTen('g3', [785, 'g10', 'g2', countersigned(written('attack'), ...CHAIN)]),
+  amongTen('g3', [
+    885,
+    'g10',
+    'g2',
+    countersigned(forged(countersigned(written('attack'), 'g3')), ...CHAIN),
+  ]),
+  ...ORDERS.map((order): Battle => ({
+    generals: 10,
+    order,
+    traitors: ['g3', ...CHAIN],
+    moves: [[0, 'g10', 'g2', written(order === 'attack' ? 'retreat' : 'attack', 'g10')]],
+    advice: WHOLE_NAMES,
+  })),
+];
+
 const longChains = battleTest('general-signed', {
   id: 'B9',
   title: 'every check holds for a long chain of signatures, too',
@@ -253,6 +294,7 @@ const longChains = battleTest('general-signed', {
     ...[395, 415, 435, 455, 485].map((atMs) =>
       onlyToG2OfFive(atMs, countersigned(written('attack'), 'g4', 'g5')),
     ),
+    ...TEN_GENERALS,
   ],
 });
 

@@ -6,7 +6,8 @@ import { type Cause, lateness, type Outcome } from './cause.ts';
 
 type Path = readonly NodeId[];
 
-const named = (path: Path): string => `[${path.join(', ')}]`;
+const named = (path: Path): string =>
+  `[${path.map((one) => (one === '' ? '""' : one)).join(', ')}]`;
 
 export function oralCause(outcome: Outcome): Cause | undefined {
   const replays = outcome.loyal.map((node) => replay(outcome, node));

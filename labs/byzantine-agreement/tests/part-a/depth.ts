@@ -1,6 +1,7 @@
 // The rules of OM(m) on every level of the recursion.
 
-import type { LabTest } from '@netsplit/harness';
+import { type Explainer, explainedTest, type LabTest } from '@netsplit/harness';
+import type { Generals } from '../../contract.ts';
 import { type Battle, battleTest, expectAllObey, type Move } from '../army.ts';
 import { says } from '../part-a.ts';
 import { ORAL } from '../readings.ts';
@@ -100,4 +101,20 @@ const tenGenerals = battleTest('general-oral', {
   },
 });
 
-export const partADepth: readonly LabTest[] = [falsePaths, lateRelays, tenGenerals];
+/** g2 and g10 run the same code, but only g10 is left out. */
+const nameOfG10: Explainer<Generals> = (cluster) => {
+  const hasDecided = (general: string) =>
+    cluster.outputs('obeys').some(({ node }) => node === general);
+  const receivers = new Set(cluster.sent(({ node }) => node === 'g2').map(({ to }) => to));
+  const advice = 'Compare whole names. "g10" begins with "g1", and is not the commander.';
+  if (hasDecided('g2') && !hasDecided('g10')) return { sentence: 'g2 has decided', advice };
+  if (receivers.size === PLAYED.length - 1 && !receivers.has('g10'))
+    return { sentence: 'g2 has passed orders on to every lieutenant but g10', advice };
+  return undefined;
+};
+
+export const partADepth: readonly LabTest[] = [
+  falsePaths,
+  lateRelays,
+  explainedTest(tenGenerals, nameOfG10),
+];

@@ -1,6 +1,6 @@
 // OM(3) has paths of four names. They can agree in their ends, or in all names, and still be different paths.
 
-import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
+import { type Cluster, type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Generals } from '../../contract.ts';
 import { COMMANDER, oralDepth, type Order } from '../../given.ts';
@@ -12,6 +12,7 @@ const GENERALS = Array.from({ length: 10 }, (_, at) => `g${at + 1}`);
 
 /** The only general that runs the code under test, which keeps the run short. */
 const TESTED = 'g2';
+const ARMY = { generals: GENERALS.length, traitors: GENERALS.filter((one) => one !== TESTED) };
 
 interface Run {
   readonly liars: readonly NodeId[];
@@ -23,18 +24,24 @@ interface Run {
   readonly advice?: string;
 }
 
-/** The messages to {@link TESTED} in a run of OM(3) in which the liars draw each order that they send. */
-function inbox({ liars, seed, isSilent = false }: Run): readonly Move[] {
+/** The order that a liar sends along a path. */
+type Lie = (path: readonly NodeId[], to: NodeId) => Order;
+
+function drawnLies(seed: number): Lie {
   let drawn = seed;
-  const lie = (): Order => {
+  return () => {
     // Park and Miller's generator: the runs below depend on its exact numbers.
     drawn = (drawn * 48_271) % 2_147_483_647;
     return drawn % 2 === 0 ? 'attack' : 'retreat';
   };
+}
+
+/** The messages to {@link TESTED} in a run of OM(3). */
+function inbox({ liars, lie, isSilent = false }: Pick<Run, 'liars' | 'isSilent'> & { lie: Lie }) {
   const passOn = (path: readonly NodeId[], heard: Order): Move[] =>
     GENERALS.filter((to) => !path.includes(to)).flatMap((to) => {
       const isLiar = liars.includes(path.at(-1) ?? '');
-      const order = isLiar ? lie() : heard;
+      const order = isLiar ? lie(path, to) : heard;
       if (to === TESTED)
         return isLiar && isSilent && order === 'retreat' ? [] : [says(path, to, order)];
       return path.length > oralDepth(GENERALS.length) ? [] : passOn([...path, to], order);
@@ -55,6 +62,57 @@ const RUNS: readonly Run[] = [
       'Work out the value of each path on its own: [g1, g3, g4] and [g1, g4, g3] have different majorities. A path whose order is missing has a majority too, however long it is.',
   },
 ];
+
+const LIARS = ['g1', 'g9', 'g10'];
+
+/** The liars tell these generals to attack. One more vote on any of these paths turns the retreat of g2 into an attack. */
+const ATTACKERS = new Map([
+  ['g1', ['g3', 'g4', 'g5', 'g6']],
+  ['g1,g9', ['g3', 'g4', 'g5', 'g6']],
+  ['g1,g9,g10', ['g3', 'g4', 'g5']],
+]);
+
+const onTheEdge: Lie = (path, to) =>
+  ATTACKERS.get(path.join())?.includes(to) ? 'attack' : 'retreat';
+
+function claims(from: NodeId, path: readonly NodeId[], atMs: number): Move {
+  return [atMs, from, TESTED, { kind: 'oral', path, order: 'attack' }];
+}
+
+const WHOLE_NAMES =
+  'Compare whole names, and put whole names into a key. "g10" begins with "g1", and they are two generals.';
+
+/** Messages that would be that vote, if they counted. */
+const FALSE_VOTES: readonly (readonly [readonly Move[], advice: string])[] = [
+  [[], 'Make A1 to A11 pass first. A tie gives DEFAULT_ORDER on every level.'],
+  [
+    [claims('g10', [...LIARS, 'g6'], 300)],
+    'Compare the last name of every path with `from`, also in the last round.',
+  ],
+  [
+    [claims('g10', LIARS, 350)],
+    'A path of k names counts only until round k ends. That holds for every k.',
+  ],
+  [[claims('g10', ['g1'], 0)], WHOLE_NAMES],
+  [[claims('g1', LIARS, 200), claims('g1', ['g1', 'g9', 'g1'], 200)], WHOLE_NAMES],
+  [
+    [claims('g1', ['', 'g1'], 150), claims('g1', ['g0', 'g1'], 150)],
+    'A traitor may put any text into a path, also an empty name. Ignore a path that the algorithm does not have, or join the names of a key with a separator.',
+  ],
+];
+
+async function expectNoFalseVote(subject: Subject<Generals>): Promise<void> {
+  // An absent order counts as a retreat, so the run leaves those messages out.
+  const attacks = inbox({ liars: LIARS, lie: onTheEdge }).filter(
+    ([, , , message]) => message.kind === 'oral' && message.order === 'attack',
+  );
+  for (const [votes, advice] of FALSE_VOTES) {
+    const battle = { ...ARMY, moves: [...attacks, ...votes] };
+    const cluster = await fight(subject, 'general-oral', battle, armyRules(advice));
+    const reason = `only ${LIARS.join(', ')} lied, and OM(3) makes the other lieutenants obey retreat`;
+    expectAllObey(cluster, 'retreat', reason, advice);
+  }
+}
 
 const guide =
   'Make A1 to A11 pass first. Then look at the key under which you keep an order: it needs all names of the path, in their sequence. [g1, g3, g4, g5], [g1, g4, g3, g5] and [g1, g6, g4, g5] are three paths, each with its own order.';
@@ -91,14 +149,14 @@ export const longPaths: LabTest = labTest<Generals>({
   reading: ORAL,
   guide,
   run: async (subject) => {
-    const puppets = GENERALS.filter((general) => general !== TESTED);
     for (const run of RUNS) {
       const { liars, due, advice } = run;
-      const battle = { generals: GENERALS.length, traitors: puppets, moves: inbox(run) };
+      const battle = { ...ARMY, moves: inbox({ ...run, lie: drawnLies(run.seed) }) };
       const cluster = await fight(subject, 'general-oral', battle, armyRules(guide));
       const reason = `only ${liars.join(', ')} lied, and OM(3) makes the other lieutenants obey ${due}`;
       expectAllObey(cluster, due, reason, advice);
       expectAttacksPassedOn(cluster);
     }
+    await expectNoFalseVote(subject);
   },
 });
