@@ -30,7 +30,7 @@ export const RULES = {
   ],
   answer: [
     'a client accepts a result only from f + 1 different replicas',
-    'A reply counts if a replica has validly signed it for this client and this timestamp. Count the signers of each result.',
+    'A reply counts if a replica has validly signed it for this client and this timestamp. Count the signers of each result. Compare whole values, each on its own.',
   ],
   presentView: [
     'a replica votes only in its present view',
@@ -38,7 +38,7 @@ export const RULES = {
   ],
   checkpoint: [
     'a checkpoint has the state after its sequence number',
-    'Make the checkpoint right after you have executed that number, before the next one. Null and repeated requests have numbers, too.',
+    'Make the checkpoint right after you have executed that number, before the next one. Null and repeated requests have numbers, too. If you have taken the state of a checkpoint, go on from all of it, with its `last`.',
   ],
   window: [
     'a replica votes only between its water marks',

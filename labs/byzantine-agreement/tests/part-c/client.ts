@@ -10,13 +10,13 @@ import { replicas, Solo } from '../replicas.ts';
 import { signAs } from '../signatures.ts';
 
 /** The request that the client has sent last. */
-function presentRequest(client: Solo): ClientRequest {
-  client.expectSent({ kind: 'request' }, 'it was asked to append', 'First make C1 pass.');
+function presentRequest(client: Solo, advice = 'First make C1 pass.'): ClientRequest {
+  client.expectSent({ kind: 'request' }, 'it was asked to append', advice);
   return client.sent({ kind: 'request' })?.message as ClientRequest;
 }
 
-function reply(by: NodeId, timestamp: number, result: string): Reply {
-  return signAs(by, { kind: 'reply', view: 0, client: 'c1', timestamp, result });
+function reply(by: NodeId, timestamp: number, result: string, client = 'c1'): Reply {
+  return signAs(by, { kind: 'reply', view: 0, client, timestamp, result });
 }
 
 const TEXTS = 'abbccc'.repeat(6).split('');
@@ -91,6 +91,42 @@ const longQueue = labTest<Pbft>({
   },
 });
 
+/** Each round has one lie. A counter's timestamp 10 meets a reply for 1, and 11 meets one for c11 with 1. */
+const ROUNDS = 11;
+
+/** The rules object if the client counts a reply that only resembles the right one. */
+async function expectWholeValues(subject: Subject<Pbft>): Promise<void> {
+  const client = new Solo(subject, 'c1');
+  let first: number | undefined;
+  for (let round = 1; round <= ROUNDS; round++) {
+    const asked = client.cluster.request('c1', { kind: 'append', text: 'a' });
+    await client.gets();
+    const { timestamp } = presentRequest(client);
+    const result = 'a'.repeat(round);
+    const digits = String(timestamp);
+    first ??= timestamp;
+    const lies = [
+      reply('s4', timestamp, `${result.slice(1)}x`),
+      reply('s4', timestamp, result.slice(1)),
+      reply('s4', timestamp, `${result}a`),
+      reply('s4', first, result),
+      reply('s4', Number(digits.slice(1)), result, `c1${digits[0]}`),
+      reply('s4', timestamp, result, 'c11'),
+    ];
+    await client.gets(
+      reply('s1', timestamp, result),
+      ...lies.filter((_, at) => at === (round - 1) % lies.length),
+      reply('s2', timestamp, result),
+    );
+    client.cluster.expect(
+      asked.answered,
+      `c1 has not answered, although s1 and s2 replied "${result}"`,
+      client.cluster.delivered().at(-1),
+      'First make C6 and C14 pass. A reply that does not count changes nothing.',
+    );
+  }
+}
+
 const unusualReplies = labTest<Pbft>({
   id: 'C15',
   title: 'a reply counts for its signer and its timestamp, whatever its result',
@@ -102,7 +138,10 @@ const unusualReplies = labTest<Pbft>({
       const client = new Solo(subject, 'c1');
       const asked = client.cluster.request('c1', { kind: 'append', text });
       await client.gets();
-      const { timestamp } = presentRequest(client);
+      const { timestamp } = presentRequest(
+        client,
+        'First make C1 pass. The empty text is falsy, but its request is like any other.',
+      );
       // The rules object if the client counts a reply twice, or one for a later request.
       const first = reply('s1', timestamp, text);
       await client.gets(first);
@@ -126,6 +165,7 @@ const unusualReplies = labTest<Pbft>({
       client.cluster.delivered().at(-1),
       VERIFY_FIRST,
     );
+    await expectWholeValues(subject);
   },
 });
 

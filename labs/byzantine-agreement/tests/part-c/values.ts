@@ -1,15 +1,22 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
+import type { ClientRequest } from '../../given.ts';
 import { NORMAL_CASE } from '../readings.ts';
 import { replicas } from '../replicas.ts';
 import { request } from '../script.ts';
 import { numbered } from '../traitors.ts';
 
-const OLD = request('a', 9);
+/** A request with its result, and the advice if its reply is missing. */
+type Step = readonly [ClientRequest, result: string, advice: string];
 
-/** Each request with its result, and the advice if its reply is missing. */
-const STEPS = [
-  [OLD, 'a', 'First make C1 pass. A client’s first timestamp may be any number above 0.'],
+const FIRST: Step = [
+  request('a', 9),
+  'a',
+  'First make C1 pass. A client’s first timestamp may be any number above 0.',
+];
+
+const STEPS: readonly Step[] = [
+  FIRST,
   [request('b', 10), 'ab', 'Compare timestamps as numbers. As text, 10 comes before 9.'],
   [request('', 11), 'ab', 'The empty text is falsy, but its request is like any other.'],
   [
@@ -17,7 +24,61 @@ const STEPS = [
     'abc',
     'Put a separator between the parts of a key. Without one, c1 with 11 is the same as c11 with 1.',
   ],
-] as const;
+  FIRST,
+];
+
+const EMPTY: Step = [
+  request(''),
+  '',
+  'The empty result is falsy, but a replica sends and repeats it like any other.',
+];
+
+const FROM_EMPTY: readonly Step[] = [
+  EMPTY,
+  EMPTY,
+  [request('0a', 2), '0a', 'First make C1 pass.'],
+  [
+    request('a', 20),
+    '0aa',
+    'Put a separator between the parts of a key. Without one, 2 with "0a" is the same as 20 with "a".',
+  ],
+];
+
+async function play(subject: Subject<Pbft>, steps: readonly Step[]): Promise<void> {
+  const nodes = { ...numbered('s', 4, 'server'), c1: 'puppet', c11: 'puppet' };
+  // The rules would object first, with advice about the order of execution.
+  const cluster = replicas(subject, { nodes, invariants: [] });
+  const repliesTo = ({ signer, timestamp }: ClientRequest) =>
+    cluster.sent(
+      ({ to, message }) =>
+        to === signer && message.kind === 'reply' && message.timestamp === timestamp,
+    );
+  const latest = new Map<string, number>();
+  for (const [message, result, advice] of steps) {
+    const { signer, text, timestamp } = message;
+    // Replicas keep only the reply to a client's last request.
+    const isOvertaken = repliesTo(message).length > 0 && timestamp < (latest.get(signer) ?? 0);
+    latest.set(signer, timestamp);
+    const before = repliesTo(message).length;
+    cluster.request(signer, { kind: 'send', to: ['s1'], message });
+    await cluster.runFor(100);
+    const words = `"${text}" of ${signer} with the timestamp ${timestamp}`;
+    cluster.expect(
+      repliesTo(message).length > before || isOvertaken,
+      `no replica has ${before === 0 ? 'replied' : 'repeated its reply'} to ${words}`,
+      cluster.delivered().at(-1),
+      advice,
+    );
+    for (const act of repliesTo(message)) {
+      if (act.message.kind !== 'reply') continue;
+      cluster.expect(
+        act.message.result === result,
+        `${act.node} replied "${act.message.result}" to ${words}, whose result is "${result}"`,
+        act,
+      );
+    }
+  }
+}
 
 export const unusualRequests = labTest<Pbft>({
   id: 'C16',
@@ -26,33 +87,7 @@ export const unusualRequests = labTest<Pbft>({
   guide:
     'A repeated reply has the timestamp and the result of its client’s entry in the service’s `last`. Never give that result the timestamp of an older request.',
   run: async (subject) => {
-    const nodes = { ...numbered('s', 4, 'server'), c1: 'puppet', c11: 'puppet' };
-    // The rules would object first, with advice about the order of execution.
-    const cluster = replicas(subject, { nodes, invariants: [] });
-    const repliesTo = ({ signer, timestamp }: typeof OLD) =>
-      cluster.sent(
-        ({ to, message }) =>
-          to === signer && message.kind === 'reply' && message.timestamp === timestamp,
-      );
-    for (const [message, result, advice] of [...STEPS, STEPS[0]]) {
-      const { signer, text, timestamp } = message;
-      cluster.request(signer, { kind: 'send', to: ['s1'], message });
-      await cluster.runFor(100);
-      const words = `"${text}" of ${signer} with the timestamp ${timestamp}`;
-      cluster.expect(
-        repliesTo(message).length > 0,
-        `no replica has replied to ${words}`,
-        cluster.delivered().at(-1),
-        advice,
-      );
-      for (const act of repliesTo(message)) {
-        if (act.message.kind !== 'reply') continue;
-        cluster.expect(
-          act.message.result === result,
-          `${act.node} replied "${act.message.result}" to ${words}, whose result is "${result}"`,
-          act,
-        );
-      }
-    }
+    await play(subject, STEPS);
+    await play(subject, FROM_EMPTY);
   },
 });
