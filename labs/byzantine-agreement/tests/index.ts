@@ -25,6 +25,7 @@ import { postponedChecks } from './part-d/postponed.ts';
 import { partDProgress } from './part-d/progress.ts';
 import { partDProofs } from './part-d/proofs.ts';
 import { fullTime, partDTimers } from './part-d/timers.ts';
+import { twoDigits } from './part-d/two-digits.ts';
 import { partDViews } from './part-d/views.ts';
 import { waitingRequests } from './part-d/waiting.ts';
 import { partE } from './part-e.ts';
@@ -68,6 +69,7 @@ export const tests: readonly LabTest[] = [
   ...partDProofs,
   ...partDLaterViews,
   fullTime,
+  twoDigits,
   ...partDLarge,
   waitingRequests,
   discardedLog,

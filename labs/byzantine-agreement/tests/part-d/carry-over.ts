@@ -16,6 +16,7 @@ import {
   phases,
   prepares,
   proposal,
+  request,
   viewChange,
 } from '../script.ts';
 
@@ -36,6 +37,12 @@ interface Example {
 
 const STABLE = checkpoints(4, 's1', 's2', 's4');
 const FIRST = proposal(1, A);
+const NOTHING = proposal(1, null, 1);
+const EMPTY = request('');
+/** The order of keys is no part of a signature. */
+const REORDERED = STABLE.map((one) =>
+  one.signer === 's2' ? { ...one, state: { last: one.state.last, text: one.state.text } } : one,
+);
 
 const EXAMPLES: readonly Example[] = [
   {
@@ -92,6 +99,33 @@ const EXAMPLES: readonly Example[] = [
     carried: [B],
     although: 'O is right: the certificate of view 1 beats that of view 0, which has more prepares',
     advice: 'Only the view decides between two valid certificates.',
+  },
+  ...(
+    [
+      [NOTHING, FIRST],
+      [FIRST, NOTHING],
+    ] as const
+  ).map(([one, other]): Example => ({
+    proofs: [[[certificate(one)]], [[certificate(other)]]],
+    carried: [null],
+    although: 'O is right: the certificate of view 1 for the null request beats that of view 0',
+    advice:
+      'A certificate for the null request is not a missing one. It beats an older certificate, because the null request may have committed.',
+  })),
+  {
+    proofs: [[[certificate(proposal(1, EMPTY))]]],
+    carried: [EMPTY],
+    although: 'O is right: a request with the empty text has prepared',
+    advice: 'The empty text is falsy, but its request is not the null request.',
+  },
+  {
+    proofs: [[[certificate(nth(5))], REORDERED]],
+    minS: 4,
+    carried: [letter(5)],
+    although:
+      'the view-changes are valid; in the proof of s1, one state only has its keys in another order',
+    advice:
+      'Compare states with digestOf, not with JSON.stringify. That holds inside a view-change, too.',
   },
 ];
 

@@ -121,7 +121,7 @@ const catchingUp = labTest<Pbft>({
   title: 'a replica that is behind takes the state of a stable checkpoint',
   reading: CHECKPOINTS,
   guide:
-    'If a checkpoint above your last executed number becomes stable, take its whole state, and execute the committed requests after it.',
+    'If a checkpoint above your last executed number becomes stable, take its whole state, and execute the committed requests after it. Compare its number as a number: as text, 16 comes before 4.',
   run: async (subject) => {
     const backup = await new Solo(subject, 's3').gets(
       ...phases(nth(5)),

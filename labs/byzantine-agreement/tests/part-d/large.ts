@@ -23,73 +23,6 @@ const OTHERS = ['s1', 's2', 's4'];
 const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
 const stable = (sequence: number) => checkpoints(sequence, ...OTHERS);
 
-const twoDigits = labTest<Pbft>({
-  id: 'D26',
-  title: 'sequence numbers and views keep their order from 9 to 10',
-  reading: VIEW_CHANGES,
-  guide:
-    'Compare numbers as numbers. sort() without a function compares them as text, and the keys of an object are text: there, 10 comes before 9.',
-  run: async (subject) => {
-    const joining = await new Solo(subject, 's3').gets(viewChange('s1', 9), viewChange('s4', 11));
-    joining.expectSent(
-      { kind: 'view-change', view: 9 },
-      'two others ask for views 9 and 11, and 9 is the lowest',
-      'Count a view-change however far ahead its view is. Find the lowest view with Math.min: sort() without a function puts 11 before 9.',
-    );
-
-    const rivals = [proposal(5, A, 11), proposal(1, A, 51)];
-    const backup = await new Solo(subject, 's3').gets(
-      newView(1, [...TWO, viewChange('s4', 1)]),
-      ...rivals,
-      proposal(15, B, 1),
-      ...rivals,
-      ...stable(8),
-    );
-    backup.expectSent(
-      { kind: 'prepare', view: 1, sequence: 15 },
-      'checkpoint 8 is stable, and it has that pre-prepare; those of s4 are for other views and numbers',
-      'First make D1 and D6 pass. Put a separator between view and number in a key: 1 and 15 must not give the same text as 11 and 5.',
-    );
-
-    // The rules judge the certificates in its view-change, and the O of each new-view.
-    await new Solo(subject, 's3').gets(
-      ...stable(4),
-      ...[9, 10].map(nth).flatMap((one) => [one, ...prepares(one, 's4')]),
-      ...stable(8),
-      ...TWO,
-    );
-    for (const [one, other] of [
-      [
-        viewChange('s1', 14, [9, 10, 11].map(nth).map(certificate), stable(8)),
-        viewChange('s2', 14),
-      ],
-      [
-        viewChange('s1', 14, [], stable(8)),
-        viewChange('s2', 14, [certificate(nth(13))], stable(12)),
-      ],
-      [
-        viewChange('s1', 14, [certificate(proposal(1, A, 9))]),
-        viewChange('s2', 14, [certificate(proposal(1, B, 12))]),
-      ],
-    ] as const) {
-      const primary = await new Solo(subject, 's3').gets(one, other);
-      primary.expectSent(
-        { kind: 'new-view', view: 14 },
-        'it is the primary of that view, and two others ask for it',
-        'First make D5 pass. Then check that your sorts and comparisons treat numbers as numbers, not as text.',
-      );
-      const act = primary.sent({ kind: 'new-view' });
-      if (act?.message.kind !== 'new-view') continue;
-      const numbers = act.message.prePrepares.map(({ sequence }) => sequence);
-      primary.cluster.expect(
-        numbers.every((number, at) => number > (numbers[at - 1] ?? 0)),
-        `s3 sent a new-view whose O has the order ${numbers.join(', ')}, not that of the numbers`,
-        act,
-      );
-    }
-  },
-});
-
 const FAR = 1000;
 const FAR_VIEW = 21;
 
@@ -185,4 +118,4 @@ const wholeLists = labTest<Pbft>({
   },
 });
 
-export const partDLarge: readonly LabTest[] = [twoDigits, farAhead, wholeLists];
+export const partDLarge: readonly LabTest[] = [farAhead, wholeLists];

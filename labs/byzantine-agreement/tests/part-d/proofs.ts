@@ -2,7 +2,7 @@
 
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
-import { digestOf } from '../../given.ts';
+import { digestOf, emptyService, perform, type ServiceState } from '../../given.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -17,6 +17,7 @@ import {
   phases,
   prepares,
   proposal,
+  request,
   viewChange,
 } from '../script.ts';
 import {
@@ -29,10 +30,15 @@ const TWO = [viewChange('s1', 1), viewChange('s2', 1)];
 const EMPTY = newView(1, [...TWO, viewChange('s4', 1)]);
 const LEAVE = [viewChange('s1', 3), viewChange('s4', 3)];
 const STABLE = checkpoints(4, 's1', 's2', 's4');
-/** The right text, without the last request of its client. */
-const FORGETFUL = checkpoints(4, 's2').map((one) =>
-  amended(one, { state: { ...one.state, last: {} } }),
-);
+/** A checkpoint with the right text, and other last requests. */
+const withLast = (last: ServiceState['last']) =>
+  checkpoints(4, 's2').map((one) => amended(one, { state: { ...one.state, last } }));
+const FORGETFUL = withLast({});
+const FALSE_STATES = [
+  ...FORGETFUL,
+  ...withLast({ c1: { timestamp: 4, result: '?' } }),
+  ...withLast({ c1: { timestamp: 3, result: 'abcd' } }),
+];
 
 const wholeProof = labTest<Pbft>({
   id: 'D20',
@@ -116,7 +122,8 @@ const wholeProof = labTest<Pbft>({
     );
 
     // The rules judge the proof in its own view-change.
-    await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), ...FORGETFUL, ...TWO);
+    for (const lie of FALSE_STATES)
+      await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4'), lie, ...TWO);
     await new Solo(subject, 's3').gets(...checkpoints(4, 's1', 's4', 's1'), ...TWO);
     await new Solo(subject, 's3').gets(...STABLE, EMPTY, ...LEAVE);
     await new Solo(subject, 's3').gets(
@@ -130,6 +137,18 @@ const wholeProof = labTest<Pbft>({
     await new Solo(subject, 's3').gets(
       newView(1, [...TWO, viewChange('s4', 1, [], STABLE)]),
       ...LEAVE,
+    );
+
+    // The four numbers have changed the state, but not its text.
+    const state = perform(emptyService(), request(''));
+    const sameText = await new Solo(subject, 's3').gets(
+      ...STABLE.map((one) => amended(one, { state })),
+      ...[5, 6, 7, 8].flatMap((sequence) => phases(proposal(sequence, B))),
+    );
+    sameText.expectSent(
+      { kind: 'checkpoint', sequence: 8 },
+      'checkpoint 4 is stable with the empty text, and numbers 5 to 8 have committed',
+      'First make D3 pass. Take the whole state of a checkpoint above your last executed number, also if its text is empty or equals yours.',
     );
 
     await expectAnyOrderOfKeys(subject);

@@ -137,6 +137,16 @@ export const fullTime = labTest<Pbft>({
     }
     busy.expectNoViewChange('no request has been the oldest waiting one for VIEW_TIMEOUT_MS');
 
+    // s3 lags behind, so the next request of c1 comes just before it executes the last one.
+    const lagging = await new Solo(subject, 's3').gets(letter(1));
+    for (const sequence of [1, 2]) {
+      await lagging.cluster.runFor(0.8 * VIEW_TIMEOUT_MS);
+      await lagging.gets(letter(sequence + 1), ...phases(nth(sequence)));
+    }
+    lagging.expectNoViewChange(
+      'no request has waited for VIEW_TIMEOUT_MS: each request of c1 has a time of its own',
+    );
+
     const few = await new Solo(subject, 's4', 7).gets(...askFor(1), viewChange('s1', 2));
     await expectToStay(few, 'its five view-changes are of only four replicas, and 2f + 1 is 5');
 
