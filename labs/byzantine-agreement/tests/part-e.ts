@@ -259,7 +259,7 @@ const formula = labTest<Mining>({
     'an attacker with a tenth of the power catches up with five blocks with a chance of 0.0018',
   reading: CALCULATIONS,
   guide:
-    'Use the handout’s negative binomial distribution for the attacker’s blocks. With half of the power or more, the attacker always catches up.',
+    'Use the handout’s negative binomial distribution for the attacker’s blocks. With half of the power or more, or for z = 0, the attacker always catches up.',
   run: async (subject) => {
     const functions = subject.functions();
     for (const q of [0.1, 0.3, 0.45, 0, 0.5, 0.7, 1]) {

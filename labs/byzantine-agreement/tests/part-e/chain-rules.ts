@@ -88,7 +88,7 @@ class Ledger {
     const before = this.#chains.get(block.parent);
     if (before === undefined) return this.#flawOf(this.#seen.get(block.parent));
     const coin = block.payment?.coin;
-    return placeOf(coin, before) === -1 ? undefined : `two payments of the coin ${coin}`;
+    return placeOf(coin, before) === -1 ? undefined : `two payments of the coin ${coin || '""'}`;
   }
 
   #toTip(hash: string, block: Block): Objection | undefined {

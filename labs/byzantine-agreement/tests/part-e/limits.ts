@@ -14,6 +14,7 @@ import {
 import { settle } from './chain-rules.ts';
 import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
 import { NETWORK } from '../readings.ts';
+import { guideForRules } from '../causes/guide-advice.ts';
 import { blockInOwnName } from '../causes/own-name.ts';
 
 const blockOn = (parent: string, payment: Payment | null = null, miner = 'm2'): Block =>
@@ -108,12 +109,40 @@ async function announcesWhileBusy(cluster: Cluster<Mining>, grows: boolean): Pro
   );
 }
 
+const tipOf = (cluster: Cluster<Mining>): string =>
+  cluster.outputs('adopts').at(-1)?.data?.hash ?? GENESIS;
+
+/** Two blocks with the same parent, miner and nonce. The second has more work. */
+function twins(): readonly Block[] {
+  const light = new Map<number, Block>();
+  for (let count = 0; ; count++) {
+    const block = blockOn(GENESIS, { coin: `tin${count}`, to: 'shop' });
+    light.set(block.nonce, block);
+    const heavy = solve({ parent: GENESIS, miner: 'm2', work: 2, payment: block.payment });
+    const twin = light.get(heavy.nonce);
+    if (twin !== undefined) return [twin, heavy];
+  }
+}
+
+/** The rule judges each block and each receipt. */
+async function similarNames(cluster: Cluster<Mining>): Promise<void> {
+  for (const block of twins()) await tell(cluster, { kind: 'block', block });
+  for (const ending of ['12', '1', '123']) {
+    cluster.request('m1', { kind: 'find-payment', coin: `gold${ending}` });
+    await cluster.runFor(1);
+    await mine(cluster, 'm1', { coin: `gold${ending}`, to: 'shop' });
+    const block = blockOn(tipOf(cluster), { coin: `silver${ending}`, to: 'shop' });
+    await tell(cluster, { kind: 'block', block });
+  }
+  await settle(cluster);
+}
+
 const unusualNames = labTest<Mining>({
   id: 'E12',
   title: 'any text may name a coin, a payee, a miner or a missing block',
   reading: NETWORK,
   guide:
-    'The empty text is falsy, and every plain object has the key "constructor". Keep blocks and coins in a Map or a Set, and compare with null.',
+    'The empty text is falsy, and every plain object has the key "constructor". Keep blocks and coins in a Map or a Set, and compare with null. Compare whole names of coins, and tell a block by its hash alone.',
   run: async (subject) => {
     const cluster = miners(subject, 2, ['m2']);
     // A traitor may put any name into a block, which is valid all the same.
@@ -125,15 +154,18 @@ const unusualNames = labTest<Mining>({
         await cluster.runFor(1);
         await mine(cluster, 'm1', { coin: name, to });
       }
+      const again = blockOn(tipOf(cluster), { coin: name, to: 'self' });
+      await tell(cluster, { kind: 'block', block: again });
       await tell(cluster, { kind: 'get-block', hash: name });
       await tell(cluster, { kind: 'block', block: blockOn(name) });
     }
     await settle(cluster);
+    await similarNames(miners(subject, 2, ['m2']));
   },
 });
 
 export const partELimits: readonly LabTest[] = [
   longChains,
   longCut,
-  ...explained([unusualNames], blockInOwnName),
+  ...explained([unusualNames], blockInOwnName, guideForRules()),
 ];
