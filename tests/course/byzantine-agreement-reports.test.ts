@@ -219,6 +219,66 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'confirmations',
     'both included',
   ],
+  [
+    'g10 takes itself for the commander',
+    'A11',
+    ['oral-general.ts', 'this.id !== COMMANDER', '!this.id.startsWith(COMMANDER)'],
+    'g2 has decided',
+    'whole names',
+  ],
+  [
+    'g10 seems to be on every path',
+    'A11',
+    ['oral-general.ts', '!path.includes(peer)', '!path.some((one) => peer.startsWith(one))'],
+    'every lieutenant but g10',
+    'whole names',
+  ],
+  [
+    'a client takes the empty text for no request',
+    'C15',
+    ['client.ts', 'if (open === undefined) return;', 'if (!open?.text) return;'],
+    'has sent no request',
+    'empty text is falsy',
+  ],
+  [
+    'a client compares the lengths of results',
+    'C15',
+    ['client.ts', 'result === reply.result', 'result.length === reply.result.length'],
+    'has another result',
+    'whole values',
+  ],
+  [
+    'checkpoints are compared as text',
+    'D3',
+    [
+      'replica.ts',
+      'if (sequence <= this.low) return;',
+      'if (String(sequence) <= String(this.low)) return;',
+    ],
+    'checkpoint 16 is stable',
+    'as text',
+  ],
+  [
+    'no prepare of s1 counts',
+    'D5',
+    [NORMAL, 'primaryOf(vote.view, this.group())', "'s1'"],
+    'has sent no reply',
+    's1 is a backup',
+  ],
+  [
+    'certificates are sorted as text',
+    'D26',
+    ['proofs.ts', 'other.view - one.view', '(String(other.view) > String(one.view) ? 1 : -1)'],
+    'prepared there in view 12',
+    'numbers as numbers',
+  ],
+  [
+    'the empty coin has no receipt',
+    'E12',
+    ['miner.ts', '=> payment?.coin === coin', '=> coin && payment?.coin === coin'],
+    'went to null',
+    'empty text is falsy',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {
@@ -226,6 +286,20 @@ describe('the reports of lab byzantine-agreement', () => {
     const [failure] = await failuresWith(LAB, [edit], id);
     expect(failure?.violation.sentence).toContain(sentence);
     expect(failure?.advice).toContain(advice);
+  });
+
+  it('the key of a path is sorted, and its first order stays', async () => {
+    const key = 'path.toSorted().join()';
+    const edits: Edit[] = [
+      [
+        'oral-general.ts',
+        'set(path.join(), order)',
+        `set(${key}, this.heard.get(${key}) ?? order)`,
+      ],
+      ['oral-general.ts', 'get(path.join())', `get(${key})`],
+    ];
+    const [failure] = await failuresWith(LAB, edits, 'A6');
+    expect(failure?.advice).toContain('look at your keys');
   });
 
   it('a backup does not verify the members of O', async () => {
@@ -278,6 +352,9 @@ it.each([
   ['D21', 'view-change-counts-for-sender', /new-view.*second one of s1.*whoever has sent it/],
   ['D21', 'checkpoint-counts-for-sender', /view-change.*second one of s1/],
   ['D22', 'null-certificate-not-sent', /for a null request/],
+  ['A12', 'path-key-without-separator', /the path \["", g1\].*separator/],
+  ['D20', 'same-text-keeps-state', /go on from all of it/],
+  ['E12', 'empty-coin-spent-twice', /two payments of the coin "".*falsy/],
   ['E12', 'own-name-is-known', /names m1 as its miner/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/byzantine-agreement');
