@@ -216,8 +216,11 @@ function fields(
   if (parts.length === 0) return '';
   if (depth === 0) return '…';
   const shown = parts.slice(0, MOST_PARTS).map(([name, part]) => {
-    const tiny = depth === 1 ? tinyRecord(part) : undefined;
-    return `${shorten(name)} ${tiny ?? say(part, depth - 1)}`;
+    const words = (depth === 1 ? tinyRecord(part) : undefined) ?? say(part, depth - 1);
+    // The words of such a value begin with the field's name already.
+    return kindOf(part) === name && !(CLASS_KEY in Object(part))
+      ? words
+      : `${shorten(name)} ${words}`;
   });
   return [...shown, ...(parts.length > MOST_PARTS ? ['…'] : [])].join(', ');
 }

@@ -215,6 +215,7 @@ describe('a value in a few words', () => {
       { kind: 'ask', number: 1, request: { kind: 'print', line: 'a b' } },
       'ask(number 1, request print(line "a b"))',
     ],
+    [{ kind: 'order', request: { kind: 'request', text: 'a' } }, 'order(request(text a))'],
     [{ type: 'Ping' }, 'Ping'],
     [{ a: { b: { c: 1, d: 's1' } } }, '{a {b {1, s1}}}'],
     [{ a: { b: { p1: 2, p3: 1 } } }, '{a {b {p1 2, p3 1}}}'],
