@@ -16,6 +16,7 @@ export const proxies = labTest<Swim>({
   run: async (subject) => {
     await askDifferentProxies(subject);
     for (const hasErrand of [false, true]) await askTheOnlyProxy(subject, hasErrand);
+    await askASimilarName(subject);
     await hearASlowTarget(subject);
     await hearALateRequest(subject);
     await outliveAnOlderErrand(subject);
@@ -66,6 +67,26 @@ async function askTheOnlyProxy(subject: Subject<Swim>, hasErrand: boolean): Prom
       ? 'If the group has fewer than PROXIES other members, ask all of them.'
       : 'An errand and its ack change nothing of your own probe: they neither answer it nor stop its timer.',
   );
+}
+
+/** The name of one of the two other members begins with that of the other. Each is the only proxy for the other. */
+async function askASimilarName(subject: Subject<Swim>): Promise<void> {
+  for (const [target, proxy] of [
+    ['m2', 'm20'],
+    ['m20', 'm2'],
+  ] as const) {
+    const nodes = { m1: 'member', m2: 'puppet', m20: 'puppet' };
+    const cluster = subject.cluster({ nodes, network: { delayMs: 5 } });
+    cluster.cutOneWay('m1', target);
+    await cluster.runFor(periods(4));
+    const [probe] = cluster.sent(({ to, message }) => to === target && message.kind === 'ping');
+    cluster.expect(
+      probe === undefined || sentSince(cluster, probe, 'ping-req').some(({ to }) => to === proxy),
+      `m1 probed ${target} (#${probe?.event}), got no ack of it, and did not ask ${proxy} to ping it`,
+      probe,
+      "The same scene has passed with m2 and m3. Compare whole names when you leave the target out of the proxies: 'm20' begins with 'm2'.",
+    );
+  }
 }
 
 /** The ack comes after the ping-reqs and within the period. The proxy forwards nothing. */
