@@ -60,11 +60,53 @@ const MISTAKES = {
     inServer('this.awaited.size === 0', 'this.awaited.size + this.leaving.length === 0'),
     inServer("case 'delete':", "case 'delete': return;"),
   ],
+  'a client that drops the answer to an empty put': [
+    [
+      'client.ts',
+      'message.result === null',
+      "!message.result && this.waiting[0]?.command.value === ''",
+    ],
+  ],
+  'a latest configuration that misses moves': [
+    ['shard-master.ts', 'done = new', 'shown = NO_GROUPS; done = new'],
+    [
+      'shard-master.ts',
+      'return configuration;',
+      "if (request.kind !== 'move') this.shown = configuration; return configuration;",
+    ],
+    [
+      'shard-master.ts',
+      'this.find(request.number)',
+      'this.find(request.number ?? this.shown.number)',
+    ],
+  ],
+  'a group that can leave only once': [
+    ['shard-master.ts', 'done = new', 'left = new Set(); done = new'],
+    [
+      'shard-master.ts',
+      'const next = changed(',
+      `if (request.kind === 'leave' && this.left.size === this.left.add(String(request.groups)).size) return this.latest();
+      const next = changed(`,
+    ],
+  ],
 } satisfies Record<string, Edit[]>;
 
 type Mistake = keyof typeof MISTAKES;
 
 test.each<[string, Mistake, RegExp, RegExp]>([
+  [
+    'A4',
+    'a latest configuration that misses moves',
+    /a move made configuration 2/,
+    /after every change/,
+  ],
+  ['A18', 'a group that can leave only once', /still among the groups/, /any number of times/],
+  [
+    'B10',
+    'a client that drops the answer to an empty put',
+    /c1 answers a ← ''\./,
+    /an empty result/,
+  ],
   ['C1', 'a stored refusal', /answered '' to d ← d1 .* did not serve/, /Store nothing/],
   ['D5', 'a stored refusal', /did not serve/, /a refusal is not stored/],
   [
@@ -106,6 +148,7 @@ test.each([
   ['A4', 'the-last-group-leaves', /The rule .* every shard to one of its groups/],
   ['A10', 'finds-a-group-by-a-part-of-its-name', /lack g1, g2, which no leave has named/],
   ['B14', 'skips-an-empty-put', /The key should hold ''/],
+  ['C3', 'asks-the-first-owner-again', /still sends to g3 .* had the shard earlier/s],
   ['C5', 'gives-nothing-while-it-waits', /also while it waits for another one/],
   ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
   ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],

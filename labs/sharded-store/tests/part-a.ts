@@ -192,6 +192,13 @@ const movesAndMistakes = labTest<ShardedStore>({
         ? 'The move changed nothing. A move to a group that has joined makes the next configuration, for any shard: 0 is falsy.'
         : 'A move makes the next configuration, in which only this shard has another group. Do not call assign for it.',
     );
+    const latest = await ask(cluster, query());
+    cluster.expect(
+      latest.number === after.number,
+      `a move made configuration ${after.number}, and then m1 answers that configuration ${latest.number} is the latest`,
+      cluster.operations.at(-1),
+      'A move makes the latest configuration, as a join or leave does. If you keep the latest one in a field of its own, set that field after every change.',
+    );
     const nonsense = [
       [join('g1'), 'g1 is there'],
       [leave('g3'), 'g3 is not there'],
@@ -206,6 +213,14 @@ const movesAndMistakes = labTest<ShardedStore>({
         `${why}, so nothing changes, and the answer to ${request.kind} is configuration ${number}: ${toldConfiguration(same)}`,
       );
     }
+    const left = await ask(cluster, leave('g1'));
+    const late = await ask(cluster, move(shard, 'g1'), { after: ', though g1 has left' });
+    cluster.expect(
+      late.number === left.number,
+      `g1 left in configuration ${left.number}, so a move to it changes nothing, and the answer is configuration ${late.number}: ${toldConfiguration(late)}`,
+      cluster.operations.at(-1),
+      'Look for the group of a move among the groups of the latest configuration.',
+    );
   },
 });
 

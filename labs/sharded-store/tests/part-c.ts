@@ -6,6 +6,7 @@ import { LOG, shardOf } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
 import { cutGroups, moveTo, storeWithShard } from './one-shard.ts';
+import { expectServedAfterRefusal } from './part-c/lifted-refusal.ts';
 import { invariants } from './rules.ts';
 import { expectOnceAfterRestart } from './part-c/retry-after-restart.ts';
 import {
@@ -220,6 +221,7 @@ const theOldGroupIsSilent = labTest<ShardedStore>({
     await expectValue(cluster, KEY, 'new', 'c2 has written it');
     expectLinearizable(cluster);
     await expectNoReadFromCopy(subject);
+    await expectServedAfterRefusal(subject);
   },
 });
 

@@ -34,7 +34,7 @@ export const mastersAgree = invariant<ShardedStore>(
         report(
           `configuration ${data.number} gives shard ${data.shards.indexOf(stranger)} to ${JSON.stringify(stranger)}, which is not among its groups (${data.groups.join(', ') || 'none'})`,
           act,
-          'Every shard needs a group that has joined. A move to another group changes nothing, and neither does a leave of all groups.',
+          'Every shard needs a group that has joined, and has not left since. A move to another group changes nothing, and neither does a leave of all groups.',
         );
     };
   },

@@ -145,7 +145,7 @@ export async function expectValue(
     (previous.response as Done | undefined)?.result === result;
   cluster.expect(
     result === value,
-    `${client} answers '${result}' to get ${key} (shard ${shardOf(key)}). The key should hold '${value}': ${why}`,
+    `${client} answers '${result}' to ${told(get(key))} (shard ${shardOf(key)}). The key should hold '${value}': ${why}`,
     asked,
     isOfAnotherKey
       ? 'This is the result of the client’s previous command, for another key. Give each command a new number, and accept only an answer with that number.'

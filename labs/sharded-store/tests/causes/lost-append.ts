@@ -20,7 +20,7 @@ export const lostAppend: Explainer<ShardedStore> = (cluster, violation) => {
   )
     return undefined;
   const result = String(write.response?.result);
-  const answered = `${write.node} answered '${result}' to ${told(write.request).trim()}, on a message that ${reply.from} sent at #${reply.sentBy}`;
+  const answered = `${write.node} answered '${result}' to ${told(write.request)}, on a message that ${reply.from} sent at #${reply.sentBy}`;
   if (!result.endsWith(valueOf(write)))
     return {
       sentence: `It goes wrong earlier: ${answered}`,

@@ -161,7 +161,7 @@ function notAtOwner(cluster: Store, { node }: Asked, shard: number): Finding | u
     sentence: `${silence}. It still hears from ${reply?.from} (#${reply?.event})`,
     at: reply,
     advice:
-      'Look at the configuration in that message. If it is an old one, ask the masters in turn. If not, the client has to take it: compare the numbers of configurations as numbers.',
+      'Look at the configuration in that message. If it is an old one, ask the masters in turn, and let each answer with its latest. If not, the client has to take it (compare the numbers as numbers), and to look the group up in it for each try.',
     isCertain: true,
   };
 }

@@ -3,7 +3,7 @@
 import type { Act, Cluster, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../../contract.ts';
-import { LOG, MASTERS } from '../../given.ts';
+import { groupOf, LOG, MASTERS, TICK_MS } from '../../given.ts';
 import { firstOfChain, type Move, sendsUnasked, stopOf, unfinishedMoves } from './moves.ts';
 import {
   alone,
@@ -173,6 +173,8 @@ function notFetched(cluster: Store, old: Party, next: Party, move: Move): Findin
   if (!isRecent(cluster, question)) {
     const silence = `${next.name} has sent nothing to ${old.name}${toldSince(cluster, question)}`;
     const unasked = `If your groups send shards unasked: ${dutyToSend(old)}`;
+    const wrong = asksAThirdGroup(cluster, move);
+    if (wrong !== undefined) return { ...wrong, sentence: `${silence}. ${wrong.sentence}` };
     const hasAsked = (question?.event ?? 0) > move.made.event;
     const asksMasters = isRecent(cluster, messages(cluster, next, group(cluster, MASTERS)).at(-1));
     if (hasAsked || !asksMasters) {
@@ -216,6 +218,28 @@ function notFetched(cluster: Store, old: Party, next: Party, move: Move): Findin
     at: late ?? entry,
     advice: `${keep} If the entry of #${entry.event} deleted them, look at which shard and which move were confirmed, and whether ${next.name} had that shard by then.`,
   };
+}
+
+/** Finds a new group that keeps sending to a former owner of the shard, although no open move concerns these two. */
+function asksAThirdGroup(cluster: Store, { shard, number, from, to }: Move): Finding | undefined {
+  const open = unfinishedMoves(cluster);
+  const formerOwners = cluster
+    .outputs('stops')
+    .flatMap(({ node, data }) => (data.shard === shard ? [groupOf(node)] : []));
+  for (const third of new Set(formerOwners)) {
+    const isParty = (name: string | null): boolean => name === to || name === third;
+    if (third === from || third === to || open.some((one) => isParty(one.from) && isParty(one.to)))
+      continue;
+    const at = messages(cluster, group(cluster, to), group(cluster, third)).at(-1);
+    if (cluster.nowMs - (at?.atMs ?? -Infinity) > 2 * TICK_MS) continue;
+    return {
+      sentence: `It still sends to ${third} (#${at?.event}), which had the shard earlier`,
+      at,
+      advice: `Look whether that message asks for shard ${shard}. The data are with ${from}, which had the shard in configuration ${number - 1}. Look the old group up anew for each move. If the message is about something else, find the condition that keeps ${to} from asking ${from}.`,
+      isCertain: true,
+    };
+  }
+  return undefined;
 }
 
 /** Says whether a group appends anything, although messages still come to it. */

@@ -51,7 +51,7 @@ export const doubledAppend: Explainer<ShardedStore> = (cluster, violation) => {
     return { sentence: facts.join('. '), at: shown, advice };
   }
   const events = [...new Set(copies.map(({ event }) => `#${event}`))].join(', ');
-  const sentence = `By #${last.event}, ${told(write.request).trim()} of ${write.node} had come out of the log of ${groupOf(first.node)} ${copies.length} times (${events}), with no move in between`;
+  const sentence = `By #${last.event}, ${told(write.request)} of ${write.node} had come out of the log of ${groupOf(first.node)} ${copies.length} times (${events}), with no move in between`;
   const changed = changedRetry(cluster, write, last.event);
   if (changed !== undefined)
     return {

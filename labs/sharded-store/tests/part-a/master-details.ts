@@ -57,6 +57,12 @@ const changeAfterMoves = labTest<ShardedStore>({
     for (const shard of shards.keys()) await ask(cluster, move(shard, 'g1'));
     const even = await ask(cluster, leave('g3'));
     cluster.expect(
+      !even.groups.includes('g3'),
+      `g3 left, joined again, and left a second time without a shard. It is still among the groups of configuration ${even.number}`,
+      cluster.operations.at(-1),
+      'A group may join and leave any number of times. Decide by the groups of the latest configuration whether a leave changes anything.',
+    );
+    cluster.expect(
       even.shards.filter((group) => group === 'g1').length === shards.length / 2,
       `moves gave all shards to g1. Then g3 left, and g1 and g2 do not have five each: ${toldConfiguration(even)}`,
       cluster.operations.at(-1),

@@ -20,7 +20,7 @@ async function expectFewestMoves(
     moved <= least,
     `${moved} shards move, and ${least} would do. Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`,
     cluster.operations.at(-1),
-    'Make A2 pass, and call assign with the shards of the latest configuration. Call it once for a request, however many groups the request names.',
+    'Make A2 pass, and call assign with the shards of the latest configuration. Call it once for each request, however many groups the request names, and also if the same groups were there before.',
   );
   return after;
 }
@@ -45,6 +45,8 @@ export const mixedChanges = labTest<ShardedStore>({
     // If the groups left one by one, g2 would give a shard away and then get another one.
     for (const shard of before.shards.keys())
       before = await ask(cluster, move(shard, shard < SHARDS / 2 ? 'g2' : 'g5'));
-    await expectFewestMoves(cluster, before, leave('g4', 'g5'), ['g2', 'g3']);
+    before = await expectFewestMoves(cluster, before, leave('g4', 'g5'), ['g2', 'g3']);
+    // An earlier configuration had the same groups, and divided the shards in another way.
+    await expectFewestMoves(cluster, before, join('g1'), ['g1', 'g2', 'g3']);
   },
 });

@@ -15,7 +15,7 @@ import {
   storeWithShard,
 } from '../one-shard.ts';
 import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from '../outage.ts';
-import { ask, done, leave, move, MOVED_WITHIN_MS, put, type Store } from '../store.ts';
+import { ask, done, leave, move, MOVED_WITHIN_MS, put, query, type Store } from '../store.ts';
 import { group, keepsToOne } from '../causes/traffic.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
@@ -115,12 +115,20 @@ const shardComesBack = labTest<ShardedStore>({
   },
 });
 
+/** Afterwards each server of g1 may know a server of g2 that has confirmed a move. */
+async function moveAnotherShard(cluster: Store): Promise<void> {
+  const { shards } = await ask(cluster, query());
+  const other = shards.findIndex((owner, shard) => owner === 'g1' && shard !== SHARD);
+  await moveTo(cluster, 'g2', other);
+  await cluster.runFor(400);
+}
+
 const oneServerConfirms = labTest<ShardedStore>({
   id: 'D12',
   title: 'a moved shard is deleted while one server of each group is down',
   reading,
   guide:
-    'One server of a group is enough for its work. Send the messages about a confirmation to the servers of the other group in turn.',
+    'One server of a group is enough for its work. Send the messages about a confirmation to the servers of the other group in turn, also if one of them has answered before.',
   run: async (subject) => {
     for (const [down, up] of [
       [['s1', 's3'], 's2'],
@@ -128,13 +136,16 @@ const oneServerConfirms = labTest<ShardedStore>({
       [['s1', 's4'], 's2'],
       [['s2', 's3'], 's1'],
     ] as const) {
-      const cluster = await storeWithLongValue(subject);
-      for (const server of down) cluster.crash(server);
-      await moveTo(cluster, 'g2');
-      await expectDeleted(cluster, [up], {
-        story: `shard ${SHARD} moved from g1 to g2 while ${down.join(' and ')} were down`,
-        withinMs: MOVED_WITHIN_MS,
-      });
+      for (const hasEarlierMove of [false, true]) {
+        const cluster = await storeWithLongValue(subject);
+        if (hasEarlierMove) await moveAnotherShard(cluster);
+        for (const server of down) cluster.crash(server);
+        await moveTo(cluster, 'g2');
+        await expectDeleted(cluster, [up], {
+          story: `${hasEarlierMove ? 'after a move between the same groups, ' : ''}shard ${SHARD} moved from g1 to g2 while ${down.join(' and ')} were down`,
+          withinMs: MOVED_WITHIN_MS,
+        });
+      }
     }
   },
 });

@@ -1,6 +1,6 @@
 // Scenes in which g1 keeps the only copy of a shard, and seems to have a reason to delete it.
 
-import { explained, labTest, type LabTest } from '@netsplit/harness';
+import { explained, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { arrival } from '../arrival.ts';
 import { cutFromLog, cutGroups, KEY, moveTo, SHARD, storeWithShard } from '../one-shard.ts';
@@ -19,12 +19,25 @@ import { toldRequest } from '../told.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
+/** g2 has had the shard before, and knows the configuration that gives it to g3. */
+async function expectKeptForAThirdGroup(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1', 'g2', 'g3']);
+  for (const group of ['g2', 'g1']) await moveTo(cluster, group);
+  stop(cluster, 'g3');
+  const moved = await ask(cluster, move(SHARD, 'g3'));
+  await cluster.runFor(600);
+  start(cluster, 'g3');
+  const why = `shard ${SHARD} moved from g1 to g2 and back. Then it was moved to g3, which was down for 600 ms`;
+  await arrival(cluster, moved, why, 4 * MOVED_WITHIN_MS);
+  await expectValue(cluster, KEY, '1', why);
+}
+
 const keptAfterLeave = labTest<ShardedStore>({
   id: 'D19',
   title: 'a copy is kept until it is confirmed, whichever group leaves or joins',
   reading,
   guide:
-    'A group that has left still goes through all its moves. Delete a copy only on its confirmation, and not because either group leaves or joins again.',
+    'Delete a copy only when the group of that very move confirms it: not on the word of an earlier owner, and not because either group leaves or joins again. A group that has left still goes through all its moves.',
   run: async (subject) => {
     for (const changes of [[leave('g2')], [leave('g1'), join('g1')]]) {
       const cluster = await storeWithShard(subject, ['g1', 'g2']);
@@ -38,6 +51,7 @@ const keptAfterLeave = labTest<ShardedStore>({
       await arrival(cluster, back, why, 4 * MOVED_WITHIN_MS);
       await expectValue(cluster, KEY, '1', why);
     }
+    await expectKeptForAThirdGroup(subject);
   },
 });
 
