@@ -1,4 +1,4 @@
-// Parts A, B, D and F. Names and keys contain the characters at which code may split a joined text.
+// Names and keys contain the characters at which code may split a joined text.
 // Each scene first runs with a plain name, so a failure of its second run is due to the name.
 
 import type { Explainer } from '@netsplit/harness';
