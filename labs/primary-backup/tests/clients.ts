@@ -3,7 +3,7 @@
 import type { NodeId } from '@netsplit/simulator';
 import { type Command, DEAD_AFTER_MS, PING_EVERY_MS } from '../given.ts';
 import { firstUnanswered, whyUnanswered } from './causes/stall.ts';
-import { told } from './told.ts';
+import { told, visible } from './told.ts';
 import { type Asked, NEXT_VIEW_WITHIN_MS, type Service } from './service.ts';
 
 /** The longest time to an answer after a crash: the view changes, and the client finds the new primary. */
@@ -55,7 +55,7 @@ export async function expectValue(
   const result = await answerTo(cluster, asked, `: ${why}`);
   cluster.expect(
     result === value,
-    `${client} reads '${result}' from ${key}. It holds '${value}': ${why}`,
+    `${client} reads '${result}' from ${visible(key)}. It holds '${value}': ${why}`,
     asked,
     adviceOn?.(result),
   );
