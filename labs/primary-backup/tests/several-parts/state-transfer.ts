@@ -46,6 +46,7 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
     ['z', ANY_TEXT, `${AS_PAIRS}: in a joined text, a value may contain the separator.`],
     [ANY_TEXT, 'b', `${AS_PAIRS}: in a joined text, a key may contain the separator.`],
     ['constructor', 'c', `${AS_PAIRS}: a plain object seems to have this key already.`],
+    ['', 'd', `${AS_PAIRS}: the empty text is a key, too, although it is falsy.`],
   ] as const;
   for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
   cluster.cutOneWay('s1', 'c1');
