@@ -73,24 +73,26 @@ const pingFromBeforeTheCopy = labTest<PrimaryBackup>({
   title: 'a late ping from before the copy does not keep the backup from taking over',
   reading,
   guide:
-    'Pings may overtake each other. When the primary has reported the copy, that holds for the rest of the view, whatever a later ping says.',
+    'Pings may overtake each other. When the primary has acknowledged the view or reported the copy, that holds for the rest of the view, whatever a later ping says.',
   run: async (subject) => {
-    const cluster = await pairOfB.begin(subject, 1);
-    await done(cluster, 'c1', put('x', 'a'));
-    await beginWithoutCopy(cluster);
-    const [atMs, forMs, delayMs] = [cluster.nowMs, PING_EVERY_MS, 2 * NEXT_VIEW_WITHIN_MS];
-    cluster.inject({ kind: 'link', atMs, forMs, from: 's1', to: VIEW_SERVICE, delayMs });
-    await cluster.runFor(forMs);
-    cluster.heal();
-    await cluster.runFor(delayMs - forMs - ROUND_TRIP_MS);
-    cluster.crash('s1');
-    const read = cluster.request('c1', get('x'));
-    await expectAnswer(
-      cluster,
-      read,
-      `s2 got the state long before s1 crashed. The last ping of s1 that reached ${VIEW_SERVICE} was sent before that copy`,
-    );
-    expectLinearizable(cluster);
+    for (const before of ['that copy', 'the view with s2']) {
+      const cluster = await pairOfB.begin(subject, 1);
+      await done(cluster, 'c1', put('x', 'a'));
+      if (before === 'that copy') await beginWithoutCopy(cluster);
+      const [atMs, forMs, delayMs] = [cluster.nowMs, PING_EVERY_MS, 2 * NEXT_VIEW_WITHIN_MS];
+      cluster.inject({ kind: 'link', atMs, forMs, from: 's1', to: VIEW_SERVICE, delayMs });
+      await cluster.runFor(forMs);
+      cluster.heal();
+      await cluster.runFor(delayMs - forMs - ROUND_TRIP_MS);
+      cluster.crash('s1');
+      const read = cluster.request('c1', get('x'));
+      await expectAnswer(
+        cluster,
+        read,
+        `s2 got the state long before s1 crashed. The last ping of s1 that reached ${VIEW_SERVICE} was sent before ${before}`,
+      );
+      expectLinearizable(cluster);
+    }
   },
 });
 
