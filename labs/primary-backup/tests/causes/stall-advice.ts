@@ -93,6 +93,22 @@ export function stuckQueue(cluster: Service, { kind }: Violation): Finding | und
   };
 }
 
+/** Finds a client that keeps answering newer requests, while an older one waits. */
+export function overtakenRequest(cluster: Service, { kind }: Violation): Finding | undefined {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  if (kind !== 'stalled' || open === undefined) return undefined;
+  const newer = cluster.operations.filter(
+    ({ node, answered, invokedAtMs }) =>
+      node === open.node && answered && invokedAtMs > open.invokedAtMs,
+  );
+  if (newer.length < 2) return undefined;
+  return {
+    sentence: `${open.node} has answered ${newer.length} requests that came after ${open.id}`,
+    advice:
+      'Take the requests out of the queue in the order in which they came: push goes with shift, and pop takes the newest. If several commands are under way at once, each needs its own retries.',
+  };
+}
+
 /** Advice for a wait in which no view or chain has begun at all. */
 export function stuckLineUp(
   cluster: Service,

@@ -3,6 +3,8 @@
 import { answeredUnderLoad, labTest, type LabTest } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
+import { explained } from '../causes/explained.ts';
+import { overtakenRequest } from '../causes/stall-advice.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, put, Workers } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
@@ -13,19 +15,31 @@ const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: 'Primary/Backup Protocols' };
 
 const REQUEST_EVERY_MS = 15;
+/** Less than a command takes, so the queue of the client grows. */
+const QUEUE_EVERY_MS = 5;
 const WAIT_MS = 300;
 
 const title = 'neither new requests nor repeated messages disturb the retries of a client';
 const guide =
   'Put a new request into the queue, and leave the open command and its timer alone. A command that each request begins again never ends.';
 
-function expectAnswerUnderLoad(cluster: Service, situation: string): Promise<void> {
+function expectAnswerUnderLoad(
+  cluster: Service,
+  situation: string,
+  everyMs = REQUEST_EVERY_MS,
+): Promise<void> {
   return answeredUnderLoad(cluster, cluster.request('c1', put('x', 'b')), {
     request: (count) => put('y', `${count}`),
-    everyMs: REQUEST_EVERY_MS,
+    everyMs,
     withinMs: ANSWER_WITHIN_MS,
     situation,
   });
+}
+
+/** The awaited request is the oldest one only after it has waited in the queue, where newer ones join it. */
+function expectAnswerFromQueue(cluster: Service): Promise<void> {
+  cluster.request('c1', put('z', 'a'));
+  return expectAnswerUnderLoad(cluster, 'It came while another one was open', QUEUE_EVERY_MS);
 }
 
 /** c1 waits for the only server, and gets each message of the view service or master twice. */
@@ -59,6 +73,7 @@ const ofPrimary = labTest<PrimaryBackup>({
     cluster.crash('s1');
     await reachView(cluster, 's2', null, 's1 has crashed');
     await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
+    await expectAnswerFromQueue(await withReadyBackup(subject, { clients: 1 }));
   },
 });
 
@@ -67,7 +82,7 @@ const manyClients = labTest<PrimaryBackup>({
   title: 'each of sixteen busy clients gets its turn',
   reading,
   guide:
-    'Keep a command that arrives while another one is under way, or the same client may lose each time. Keep it once: otherwise retries fill the queue faster than the backup confirms.',
+    'Keep a command that arrives while another one is under way, or the same client may lose each time. Keep it once: otherwise retries fill the queue faster than the backup confirms. Two commands are the same only if both the client and the number are.',
   run: async (subject) => {
     const cluster = await withReadyBackup(subject, { clients: 16 });
     // c1 is so near that it alone can keep the primary busy.
@@ -104,6 +119,7 @@ const ofChain = labTest<PrimaryBackup>({
     await cluster.runFor(PING_EVERY_MS);
     cluster.heal();
     await expectAnswerUnderLoad(cluster, 's2 has taken the place of s1');
+    await expectAnswerFromQueue(await chainOf(subject, { servers: 2, clients: 1 }));
   },
 });
 
@@ -117,12 +133,13 @@ const ofRegister = labTest<PrimaryBackup>({
     const cluster = registers(subject);
     cluster.inject({ kind: 'rule', atMs: 0, from: 'c1', verdict: 'drop', forMs: 10 });
     await expectAnswerUnderLoad(cluster, 'Its first messages were lost');
+    await expectAnswerFromQueue(registers(subject));
   },
 });
 
 /** The tests of this file, by part. */
 export const progress: Readonly<Record<'B' | 'C' | 'D', readonly LabTest[]>> = {
-  B: [ofPrimary, manyClients],
-  C: [ofChain],
-  D: [ofRegister],
+  B: [...explained([ofPrimary], overtakenRequest), manyClients],
+  C: explained([ofChain], overtakenRequest),
+  D: explained([ofRegister], overtakenRequest),
 };
