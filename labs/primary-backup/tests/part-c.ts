@@ -9,7 +9,7 @@ import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from 
 import { expectLinearizable } from './history.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { expectedReadMs, expectedUpdateMs, measuredMs } from './part-c/latency.ts';
-import type { Asked } from './service.ts';
+import type { Asked, Service } from './service.ts';
 import { told } from './told.ts';
 import { wrongServer } from './causes/wrong-server.ts';
 
@@ -462,29 +462,47 @@ const recoveryIsShort = labTest<PrimaryBackup>({
       ['s3', 'read', true],
       ['s3', 'write', true],
     ] as const) {
-      const cluster = await chainOf(subject, { servers: 3, clients: 1, invariants });
-      await done(cluster, 'c1', put('x', 'a'));
-      cluster.crash(gone);
-      const command = what === 'read' ? get('x') : append('x', 'b');
-      const asked = cluster.request('c1', command);
-      await answerTo(cluster, asked, `, though ${gone} has crashed`);
-      // A read takes a message to the tail and one back. A write takes one more, between the two servers that are left.
-      const usualMs = (what === 'read' ? 2 : 3) * MESSAGE_MS;
-      // The usual time counts from the request, or from two messages after the new chain began if the request may wait for that.
-      const noticedAtMs = mayWait
-        ? (latestChain(cluster)?.atMs ?? 0) + 2 * MESSAGE_MS
-        : asked.invokedAtMs;
-      const lateMs = Math.round(answeredAtMs(asked) - noticedAtMs - usualMs);
-      cluster.expect(
-        lateMs <= 1,
-        mayWait
-          ? `${gone} has crashed, and a ${what} is answered ${lateMs + 2 * MESSAGE_MS} ms later than usual after the new chain began: two messages take ${2 * MESSAGE_MS} ms`
-          : `${gone} has crashed, and a ${what} does not need it, and is answered ${lateMs} ms later than usual`,
-        asked,
-      );
+      for (const clients of [1, 3]) {
+        const cluster = await chainOf(subject, { servers: 3, clients, invariants });
+        await expectShortDelay(cluster, gone, what, mayWait);
+      }
     }
   },
 });
+
+const ALL_OF_SENT =
+  'Several commands wait here, and none of them may wait for a timer. When the chain changes, a server sends its whole list Sent to the next server, and a new tail answers every write in it.';
+
+/** A server crashes, and each client gets a command at that moment. */
+async function expectShortDelay(
+  cluster: Service,
+  gone: string,
+  what: 'read' | 'write',
+  mayWait: boolean,
+): Promise<void> {
+  const clients = cluster.nodesOf('client-of-chain');
+  for (const client of clients) await done(cluster, client, put('x', 'a'));
+  cluster.crash(gone);
+  const command = what === 'read' ? get('x') : append('x', 'b');
+  for (const asked of clients.map((client) => cluster.request(client, command))) {
+    await answerTo(cluster, asked, `, though ${gone} has crashed`);
+    // A read takes a message to the tail and one back. A write takes one more, between the two servers that are left.
+    const usualMs = (what === 'read' ? 2 : 3) * MESSAGE_MS;
+    // The usual time counts from the request, or from two messages after the new chain began if the request may wait for that.
+    const noticedAtMs = mayWait
+      ? (latestChain(cluster)?.atMs ?? 0) + 2 * MESSAGE_MS
+      : asked.invokedAtMs;
+    const lateMs = Math.round(answeredAtMs(asked) - noticedAtMs - usualMs);
+    cluster.expect(
+      lateMs <= 1,
+      mayWait
+        ? `${gone} has crashed, and a ${what} of ${asked.node} is answered ${lateMs + 2 * MESSAGE_MS} ms later than usual after the new chain began: two messages take ${2 * MESSAGE_MS} ms`
+        : `${gone} has crashed, and a ${what} of ${asked.node} does not need it, and is answered ${lateMs} ms later than usual`,
+      asked,
+      what === 'write' && clients.length > 1 ? ALL_OF_SENT : undefined,
+    );
+  }
+}
 
 function answeredAtMs({ answeredAtMs: atMs = Infinity }: Asked): number {
   return atMs;
