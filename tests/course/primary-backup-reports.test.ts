@@ -242,6 +242,46 @@ test.each([
     /2 of 3 servers replied.*now asks only s3/,
     /must not depend on a minority/,
   ],
+  [
+    'A2',
+    'view-service.ts',
+    ' && this.isAlive(member)) return member;',
+    ') return member;',
+    /chose s2 as the backup of view 3/,
+    /look for an idle server/,
+  ],
+  [
+    'B7',
+    'client.ts',
+    'this.waiting.shift()',
+    'this.waiting.pop()',
+    /does not end with the value/,
+    /id of the very request/,
+  ],
+  [
+    'B10',
+    'client.ts',
+    'this.ask();\n    if (this.primary !== null)',
+    "this.setTimer('retry', RETRY_AFTER_MS);\n    if (this.primary === null) this.ask();\n    else",
+    /has sent nothing to s1/,
+    /also if the view is still the same/,
+  ],
+  [
+    'B16',
+    'server.ts',
+    'if (this.copiedIn !== view) {',
+    'if (this.copiedIn > 0) this.copiedIn = view;\n    else {',
+    /has not said that it copied/,
+    /If s2 remembers that it has copied/,
+  ],
+  [
+    'C8',
+    'chain-server.ts',
+    "if (!this.hasState()) return;\n    if (message.kind === 'copy') this.giveState(from);",
+    "if (message.kind === 'copy') this.giveState(from);\n    if (!this.hasState()) return;",
+    /got the state for its own place only at/,
+    /only when it has the state/,
+  ],
 ])('%s names the cause of a mistake in %s: %s', async (id, file, was, now, cause, advice) => {
   const [failure] = await failuresWith('primary-backup', [[file, was, now]], id);
   expect(failure?.violation.sentence).toMatch(cause);
@@ -334,9 +374,14 @@ test.each([
   ['B10', 'forwards-without-an-order', /word \d+ of that value/],
   ['B17', 'forwards-without-an-order', /second arrived at #\d+, and the first only at #\d+/],
   ['B20', 'waits-for-a-backup-that-is-gone', /finishes the commands that waited/],
+  ['B23', 'the-newest-request-is-next', /requests that came after.*push goes with shift/],
+  ['B43', 'a-late-ping-undoes-the-acknowledgement', /sent before the view with s2/],
+  ['B49', 'the-empty-key-is-not-copied', /reads '' from ''.*the empty text is a key/],
   ['B54', 'knows-three-servers', /how c1 chooses a server/],
+  ['C12', 'repeats-only-the-first-of-sent', /its whole list Sent/],
   ['C22', 'a-busy-head-does-not-ping', /s1 was up, and had sent it nothing/],
   ['C26', 'a-timer-ends-the-lease', /between two ticks/],
+  ['D11', 'register-client-takes-the-newest-request', /push goes with shift/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/primary-backup');
   const subject = await loadSubject({ labDir, source: { mutant } });
@@ -426,4 +471,11 @@ test('D7 shows an answer that is no text as it is', async () => {
   const [failure] = await failuresWith('primary-backup', [edit], 'D7');
   expect(failure?.violation.sentence).toContain('answered null');
   expect(failure?.advice).toContain("''");
+});
+
+test('D17 shows the empty text in a command', async () => {
+  const drop = "if (command.kind === 'put' && command.value === '') return; $&";
+  const edit = ['register-client.ts', 'this.waiting.push({ id, command });', drop] as const;
+  const [failure] = await failuresWith('primary-backup', [edit], 'D17');
+  expect(failure?.violation.sentence).toMatch(/answers \w+ ← ''/);
 });

@@ -135,7 +135,7 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
 /** Advice if a value has a letter twice, and the test appended each once. */
 function adviceOnRepeats(value: string): string | undefined {
   if (new Set(value).size === value.length) return undefined;
-  return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command under the name of its client, as the primary does. Both perform a command only if its number is higher than the remembered one.';
+  return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command under the name of its client, as the primary does, and to keep them when it becomes primary. Both perform a command only if its number is higher than the remembered one.';
 }
 
 const theBackupHasItFirst = labTest<PrimaryBackup>({
@@ -262,6 +262,8 @@ const theDeposedIsSilent = labTest<PrimaryBackup>({
       }
       cluster.heal();
       for (const one of asked) await answerTo(cluster, one, ' once the network has healed');
+      // A wrong answer to c1 is nearer to its cause than the value that follows from it.
+      expectLinearizable(cluster);
       await expectValue(cluster, 'c2', 'x', 'new!', 'both have written to it, each once');
       expectLinearizable(cluster);
     }

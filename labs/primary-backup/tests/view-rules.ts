@@ -154,9 +154,13 @@ export const aPromotedBackupHasTheState = eachView(
     const sentence = `${backup} becomes primary in view ${next.data.number}, and has not said that it copied the state in view ${number}`;
     const earlier = cluster.outputs('copied').findLast(({ data }) => data.view < number);
     if (earlier === undefined) return sentence;
+    const ownCopy =
+      earlier.node === backup
+        ? ` If ${backup} remembers that it has copied, it forgets that, too: otherwise it confirms the next state without taking it.`
+        : '';
     return {
       sentence,
-      advice: `The last copy was that of ${earlier.node} in view ${earlier.data.view}, and counts for no later view. Primary and view service both forget it when a view begins, whoever is backup then, and the primary ignores a late confirmation of it. ${REPORT_COUNTS}`,
+      advice: `The last copy was that of ${earlier.node} in view ${earlier.data.view}, and counts for no later view. Primary and view service both forget it when a view begins, whoever is backup then, and the primary ignores a late confirmation of it.${ownCopy} ${REPORT_COUNTS}`,
     };
   },
   'Only the primary knows when its backup has the whole state, and tells the view service with its pings. Before that, the backup cannot become primary. If the state travels in pieces, the primary waits until all of them are confirmed.',

@@ -1,7 +1,7 @@
 // Explains a view service that chooses no first backup, or the wrong one.
 
 import type { Violation } from '@netsplit/harness';
-import { VIEW_SERVICE } from '../../given.ts';
+import { DEAD_AFTER_MS, VIEW_SERVICE } from '../../given.ts';
 import type { Service } from '../service-types.ts';
 import type { Finding } from './explained.ts';
 import { Traffic } from './traffic.ts';
@@ -21,6 +21,21 @@ export function noSecondView(cluster: Service, violation: Violation): Finding | 
     sentence: `${VIEW_SERVICE} hears the idle ${ping.from} (#${ping.event})`,
     at: ping,
     advice: `The second view needs three things in ViewService. A ping of ${primary} with the number ${number} counts as its acknowledgement. ${primary} counts as alive, and not as restarted: each ping renews its time. And the search for an idle server finds ${ping.from}. Follow #${ping.event} through your code to see which one is missing.`,
+  };
+}
+
+/** Finds a view service that has chosen a silent server as backup. */
+export function silentBackup(cluster: Service, { kind }: Violation): Finding | undefined {
+  const views = cluster.outputs('view');
+  const backup = views.at(-1)?.data.backup ?? null;
+  if (kind !== 'stalled' || backup === null) return undefined;
+  const heardAtMs = new Traffic(cluster).arrivals(backup, VIEW_SERVICE).at(-1)?.atMs ?? 0;
+  const chosen = views.findLast(({ data }, at) => data.backup !== views[at - 1]?.data.backup);
+  if (chosen === undefined || chosen.atMs - heardAtMs < DEAD_AFTER_MS) return undefined;
+  return {
+    sentence: `${VIEW_SERVICE} chose ${backup} as the backup of view ${chosen.data.number} (#${chosen.event}) after ${Math.round(chosen.atMs - heardAtMs)} ms of silence`,
+    advice:
+      'When you look for an idle server, look at when it was heard last. One that was silent for DEAD_AFTER_MS does not become backup, and that includes the primary that has just lost its part.',
   };
 }
 

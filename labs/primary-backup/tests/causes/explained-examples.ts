@@ -4,8 +4,8 @@ import { explained as explainedWithRules } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
 import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
 import { overlookedValue } from './overlooked-value.ts';
-import { unsentValues } from './unsent-state.ts';
-import { noSecondView, ownBackup } from './choice-of-backup.ts';
+import { copyOfNoState, unsentValues } from './unsent-state.ts';
+import { noSecondView, ownBackup, silentBackup } from './choice-of-backup.ts';
 import { leftoverWrite } from './earlier-place.ts';
 import { explained, inTests } from './explained.ts';
 import { explainedProperties } from './explained-properties.ts';
@@ -37,6 +37,7 @@ import { lostState } from '../several-parts/state-transfer.ts';
 export const explainedA = explained(
   explainedWithRules(partA, ownBackup),
   noFirstLineUp,
+  silentBackup,
   stuckLineUp,
   inTests(['A1'], noSecondView),
   inTests(['A6'], restartedPrimary),
@@ -70,6 +71,7 @@ export const explainedC = explained(
   inTests(['C5'], lostWithTheMiddle),
   inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),
   readWithoutState,
+  inTests(['C8'], copyOfNoState),
   inTests(['C8'], leftoverWrite),
   inTests(['C8'], noWriteAfterTheCopy),
   stuckLineUp,

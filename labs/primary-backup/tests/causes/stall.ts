@@ -163,10 +163,13 @@ function breakOnTheWay(
         isCertain: true,
       };
     }
+    const hasTried = (traffic.lastSent(client, first)?.event ?? 0) > latest.act.event;
+    const again = `When no answer comes, let ${client} send its command again, also if the ${latest.kind} is still the same: the command or its answer may be lost.`;
+    const ask = `When no answer comes, let ${client} ask ${decider} for the ${latest.kind} again, and take any that has a higher number.`;
     return {
       sentence: `${lineUp}, but ${traffic.toldSilence(client, first)}`,
       at: cluster.sent(({ node }) => node === client).at(-1),
-      advice: `When no answer comes, let ${client} ask ${decider} for the ${latest.kind} again, and take any that has a higher number. This command has to go to ${first}.`,
+      advice: `${hasTried && traffic.isRecent(question) ? again : ask} This command has to go to ${first}.`,
       isCertain: true,
     };
   }

@@ -67,3 +67,24 @@ export function unaskedState(cluster: Service, { kind }: Violation): Finding | u
   }
   return undefined;
 }
+
+/** Part C. Finds a server that took the state from a server that did not have it yet. */
+export function copyOfNoState(cluster: Service): Finding | undefined {
+  for (const copy of cluster.outputs('joined')) {
+    const [message] = cluster.delivered(({ event }) => event === copy.event);
+    if (message === undefined) continue;
+    const own = cluster
+      .outputs('joined')
+      .find(
+        ({ node, event, data }) =>
+          node === message.from && event > message.sentBy && data.chain <= copy.data.chain,
+      );
+    if (own === undefined) continue;
+    return {
+      sentence: `${copy.node} took the state at #${copy.event} from ${message.from}, which had sent it at #${message.sentBy}, and got the state for its own place only at #${own.event}`,
+      advice:
+        'A server gives the state to the next one only when it has the state for its present place itself. Until then, it leaves the request unanswered.',
+    };
+  }
+  return undefined;
+}

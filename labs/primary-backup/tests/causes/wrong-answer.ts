@@ -114,6 +114,12 @@ function adviceOnResult(wrong: Timed, history: readonly Timed[]): string | undef
     (one) => one.operation.node === node && one.end < wrong.end && resultOf(one) === result,
   );
   if (isEarlierAnswer && result !== '') return undefined;
+  const older = history.find(
+    (one) => one.operation.node === node && one.begin < wrong.begin && one.end > wrong.end,
+  )?.operation;
+  if (older?.request.kind === 'get' && result !== '') {
+    return `${node} gave that answer while its older request ${told(older.request)} (${older.id}) was still open. Check that it responds with the id of the very request whose command it has sent.`;
+  }
   if (result === '') {
     return `A server that answers a repeated write needs its result, not only its number: keep the result, and copy it with the state. Also check that ${node} takes only the answer to its present command.`;
   }

@@ -26,7 +26,7 @@ export async function expectSameValue(
   const lost = had.length > 1 ? had.find((word) => word !== '' && !has.includes(word)) : undefined;
   if (lost !== undefined) {
     const advice =
-      'The backup has missed a command. The primary sends each command until the backup confirms that very one, and the backup confirms only what it has performed.';
+      'The backup has missed a command. The primary sends each command until the backup confirms that very one, and the backup confirms only what it has performed. The primary then performs and answers the confirmed command, and no other one of its queue.';
     cluster.expect(false, `${wrong}: the append '${lost}' is missing`, asked, advice);
   }
   cluster.expect(

@@ -53,7 +53,7 @@ export const twoFailures = clusterExploration<PrimaryBackup>({
     'in every run in which a backup is dropped, returns and takes over, clients see one server',
   reading: { work: 'vanrenesse-schneider-2004', section: 'Primary/Backup Protocols' },
   guide:
-    'First make B15 and B16 pass. s1 may have performed the first write alone. When did s2 get it, and when did the view service learn of that?',
+    'First make B15, B16 and B19 pass. s1 may have performed the first write alone. When did s2 get it, and when did the view service learn of that? The report of a copy counts only for its own view.',
   violates: 'a backup takes over with every write that was answered',
   explore: {
     nodes: { ...SERVERS, c1: 'client', c2: 'client' },
