@@ -7,6 +7,7 @@ import { INTERVALS } from '../readings.ts';
 import { ask, cut, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { setRules } from '../set-replicas.ts';
 import { expectEmptySetToTravel } from '../several-parts/empty-sets.ts';
+import { expectLookalikesShown } from '../several-parts/lookalike-sets.ts';
 import { expectSecondAddToSurvive } from '../several-parts/saved-dots.ts';
 import { add, remove } from '../specifications.ts';
 
@@ -31,7 +32,8 @@ async function expectReceivedDotToSurvive(cluster: Replicas): Promise<void> {
 
 export const unseenDelta = labTest<Crdts>({
   id: 'C13',
-  title: 'a delta that changes only dots or the context is merged, saved and passed on',
+  title:
+    'a delta that changes only dots or the context is merged, saved and passed on, and a similar set is shown',
   reading: INTERVALS,
   guide:
     'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not.',
@@ -49,5 +51,6 @@ export const unseenDelta = labTest<Crdts>({
     await expectSecondAddToSurvive(replicas(subject, { delta: 2 }, setRules), 'd1', 'd2');
     await expectReceivedDotToSurvive(replicas(subject, { delta: 2 }, setRules));
     await expectEmptySetToTravel(replicas(subject, { delta: 3 }, setRules));
+    await expectLookalikesShown(replicas(subject, { delta: 2 }, setRules));
   },
 });

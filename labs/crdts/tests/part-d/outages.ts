@@ -10,6 +10,7 @@ import { ask, cut, expectShown, replicas, type Replicas, settle, shownBy } from 
 import { wrongCount } from '../rules.ts';
 import { storedBy } from '../sizes.ts';
 import { count } from '../specifications.ts';
+import { expectPhonesApart } from './similar-phones.ts';
 
 /** This leaves room for the slots and tokens of handoffs that are under way. */
 const MOST_GROWTH = 1000;
@@ -145,6 +146,7 @@ export const outagesOfHandoffs: readonly LabTest[] = [
         // A retired phone may stop its rounds. p2 is the last node, so all others are right.
         return retirement.answered && objection?.at?.node === 'p2' ? undefined : objection;
       });
+      await expectPhonesApart(subject);
     },
   }),
   labTest<Crdts>({

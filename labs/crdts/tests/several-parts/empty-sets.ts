@@ -1,26 +1,9 @@
 // Parts B and C: a state without elements is news, because its context has a remove.
 
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
-import { ask, fail, reboot, type Replicas, shownBy } from '../replicas.ts';
-import { add, remove, told } from '../specifications.ts';
-
-async function expectSoon(
-  cluster: Replicas,
-  node: string,
-  value: readonly string[],
-  story: string,
-  advice: string,
-): Promise<void> {
-  const shown = (): string => told(shownBy(cluster, node)?.data?.value);
-  const endMs = cluster.nowMs + SETTLE_MS;
-  while (shown() !== told(value) && cluster.nowMs < endMs) await cluster.runFor(GOSSIP_MS);
-  if (shown() === told(value)) return;
-  fail(cluster, {
-    sentence: `${node} shows ${shown()} instead of ${told(value)}: ${story}`,
-    at: shownBy(cluster, node),
-    advice,
-  });
-}
+import { ask, reboot, type Replicas } from '../replicas.ts';
+import { add, remove } from '../specifications.ts';
+import { expectSoon } from './shown-soon.ts';
 
 /** The second of three replicas never shows the element, and has to carry its remove to the third. */
 export async function expectEmptySetToTravel(cluster: Replicas): Promise<void> {

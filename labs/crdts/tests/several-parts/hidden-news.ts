@@ -10,6 +10,7 @@ import { updatesAreLocal } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
 import { add, count, remove, told } from '../specifications.ts';
 import { expectEmptySetToTravel } from './empty-sets.ts';
+import { expectLookalikesShown } from './lookalike-sets.ts';
 import { expectSecondAddToSurvive } from './saved-dots.ts';
 
 function expectCount(
@@ -82,7 +83,8 @@ export const stateAfterRestart = labTest<Crdts>({
 
 export const stateWithSameValue = labTest<Crdts>({
   id: 'B13',
-  title: 'a state that changes only dots or the context is merged, and such an add is saved',
+  title:
+    'a state that changes only dots or the context is merged, such an add is saved, and a similar set is shown',
   reading: SETS,
   guide:
     'Keep the result of every merge, even if the value stays the same. An element may get a second dot, which a later remove must cancel, too. If you compare digests first, they must cover the dots: a remove leaves the context as it was.',
@@ -101,5 +103,6 @@ export const stateWithSameValue = labTest<Crdts>({
     await expectSecondAddToSurvive(replicas(subject, { set: 2 }, setRules), 's1', 's2');
     await expectEmptySetToTravel(replicas(subject, { set: 3 }, setRules));
     await expectCrossedRemovesToMeet(subject);
+    await expectLookalikesShown(replicas(subject, { set: 2 }, setRules));
   },
 });
