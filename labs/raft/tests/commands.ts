@@ -18,15 +18,21 @@ export function get(key: string): Command {
   return { kind: 'get', key };
 }
 
+/** Quotes a text that would leave a gap in a sentence, or would look like a quoted text or a part of the notation. */
+function visible(text: string): string {
+  return /^$|^'| [←+] /.test(text) ? `'${text}'` : text;
+}
+
 /** Returns a command in the paper's notation: `x ← 3`. Equal commands have equal texts. */
 export function told(command: Command): string {
+  const key = visible(command.key);
   switch (command.kind) {
     case 'put':
-      return `${command.key} ← ${command.value}`;
+      return `${key} ← ${visible(command.value)}`;
     case 'append':
-      return `${command.key} ← ${command.key} + ${command.value}`;
+      return `${key} ← ${key} + ${visible(command.value)}`;
     case 'get':
-      return `get ${command.key}`;
+      return `get ${key}`;
   }
 }
 
