@@ -19,6 +19,7 @@ import { type Application, type RaftAct, serversOf } from './raft-cluster.ts';
 import { stateLosses } from './causes/evidence.ts';
 import { LateSyncs } from './late-sync.ts';
 import { howItWasLost, wrongTermInOutput } from './causes/lost-entry.ts';
+import { candidatesNameTheirLastTerm } from './vote-rules.ts';
 
 const LEADS_ITS_OWN_TERM =
   'A leader leads only in the term that it was elected in. When it learns of a later term, from any message, it becomes a follower and sends no more AppendEntries.';
@@ -438,6 +439,7 @@ export const safetyInvariants = [
   leadersHaveWhatIsCommitted,
   sameCommandAtAnIndex,
   appliedInOrder,
+  candidatesNameTheirLastTerm,
 ];
 
 function contentOf(entry: Entry): string {

@@ -11,6 +11,7 @@ import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-
 import { healWhenQuiet, stopClock, untilItStands } from '../stopped-clocks.ts';
 import { askTwice } from '../part-a/timer-scenes.ts';
 import { snapshotInvariants } from '../snapshot-rules.ts';
+import { standAfterAnInstallation, standWithLaterEntries } from './last-terms.ts';
 
 const theLostGiveWay = labTest<Raft>({
   id: 'D9',
@@ -53,6 +54,7 @@ const aSnapshotCountsInVotes = labTest<Raft>({
     await takeSnapshots(cluster, rest);
     await expectNotElected(cluster, old, { voter, gone: leader });
     await agreeOn(cluster, put('x', 3), { by: [old, voter] });
+    await standAfterAnInstallation(subject);
   },
 });
 
@@ -80,6 +82,7 @@ const aSnapshotHasAnOldTerm = labTest<Raft>({
     cluster.resume(old);
     await expectNotElected(cluster, old, { voter, gone: leader });
     await agreeOn(cluster, put('x', 3), { by: [old, voter] });
+    await standWithLaterEntries(subject);
   },
 });
 
