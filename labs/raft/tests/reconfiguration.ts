@@ -7,6 +7,7 @@ import { Chronicle } from './chronicle.ts';
 import { latestLeader } from './cluster-scenes.ts';
 import { runUntilSeen } from './entries.ts';
 import { type Asked, cutOff, type RaftCluster } from './raft-cluster.ts';
+import { EACH_TERM_COMMITS_ANEW } from './reigns.ts';
 
 /** Time limit for a change of the configuration. It leaves room for several elections. */
 const CHANGED_WITHIN_MS = 10_000;
@@ -89,6 +90,9 @@ function isDone(cluster: RaftCluster, { kind, server }: AddServer | RemoveServer
   return Chronicle.of(cluster).members.includes(server) === (kind === 'add-server');
 }
 
+const REFUSES_UNTIL_COMMITTED =
+  'Before a leader appends a configuration, two things are committed: its last configuration, and an entry of its own term. Until then it refuses the change.';
+
 /**
  * Dissertation §4.1, with the correction of 2015: before a leader appends a configuration, it must have committed the
  * previous configuration and an entry of its own term. The rule looks at the first AppendEntries with the new
@@ -96,7 +100,7 @@ function isDone(cluster: RaftCluster, { kind, server }: AddServer | RemoveServer
  */
 const changesFollowEachOther = invariant<Raft>(
   'a leader changes the configuration when the last change is committed, and an entry of its term',
-  (report) => {
+  (report, cluster) => {
     const reigns = new Map<string, { firstOfTerm: number; changes: Set<number> }>();
     return (act) => {
       if (act.kind !== 'sent' || act.message.kind !== 'AppendEntries') return;
@@ -116,17 +120,19 @@ const changesFollowEachOther = invariant<Raft>(
         if (before > leaderCommit) {
           report(`${what}, and its last change, at index ${before}, is not committed`);
         } else if (reign.firstOfTerm > leaderCommit) {
+          const hasLed = cluster
+            .outputs('elected')
+            .some(({ node, data }) => node === act.node && data.term < term);
           report(
             `${what}, and it has committed up to index ${leaderCommit}, nothing of its own term yet`,
+            undefined,
+            hasLed ? `${REFUSES_UNTIL_COMMITTED} ${EACH_TERM_COMMITS_ANEW}` : undefined,
           );
         }
       });
     };
   },
-  {
-    advice:
-      'Before a leader appends a configuration, two things are committed: its last configuration, and an entry of its own term. Until then it refuses the change.',
-  },
+  { advice: REFUSES_UNTIL_COMMITTED },
 );
 
 /**

@@ -4,8 +4,9 @@ import type { NodeId } from '@netsplit/simulator';
 import { ELECTION_TIMEOUT_MAX_MS } from '../given.ts';
 import { Chronicle } from './chronicle.ts';
 import { notCrowned } from './causes/election-causes.ts';
-import { LEADER_WITHIN_MS } from './cluster-scenes.ts';
-import { type RaftCluster, serversOf } from './raft-cluster.ts';
+import { agreeOn, LEADER_WITHIN_MS } from './cluster-scenes.ts';
+import { put } from './commands.ts';
+import { cutOff, except, type RaftCluster, serversOf } from './raft-cluster.ts';
 
 /** Cuts all links except those between `centre` and `others`. */
 export function connect(cluster: RaftCluster, centre: NodeId, others: readonly NodeId[]): void {
@@ -38,6 +39,19 @@ export async function crown(
     },
   );
 }
+
+/** Lets a leader commit, and another one replace it. Returns the first leader, which has not crashed and has kept its fields. */
+export async function formerLeader(cluster: RaftCluster): Promise<NodeId> {
+  const former = await agreeOn(cluster, put('y', 'of the first leader'));
+  cutOff(cluster, former);
+  await agreeOn(cluster, put('y', 'of the second leader'), { by: except(cluster, former) });
+  cluster.heal();
+  return former;
+}
+
+/** Advice for a server that leads again, and acts as if it had committed in its new term. */
+export const EACH_TERM_COMMITS_ANEW =
+  'A server that leads again has to commit an entry of its new term first. If a field says that it has, reset that field after each election.';
 
 /** Deposes a leader: it hears a later term from one follower, or notices that it has lost its majority. */
 export async function depose(cluster: RaftCluster, leader: NodeId, other: NodeId): Promise<void> {

@@ -9,6 +9,7 @@ import { put } from '../commands.ts';
 import { discardEntries } from '../discarded-entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { EACH_TERM_COMMITS_ANEW, formerLeader } from '../reigns.ts';
 
 const byIndex = { kind: 'read', key: 'x', by: 'index' } as const;
 const byLease = { ...byIndex, by: 'lease' } as const;
@@ -71,26 +72,30 @@ const aLeaseBeforeACommit = labTest<Raft>({
   guide:
     'A lease says that nobody else leads, and not that your store is up to date. A read by lease also waits for the first commit of your term.',
   run: async (subject) => {
-    const cluster = raftCluster(subject, { invariants: contractInvariants });
-    const old = await agreeOn(cluster, put('x', 1));
-    const [behind = ''] = except(cluster, old);
-    cutOff(cluster, behind);
-    await agreeOn(cluster, put('x', 2), { by: [old] });
-    cluster.heal();
-    cutOff(cluster, old);
-    // The next leader does not know that x ← 2 is committed. The first reply that it gets is a refusal.
-    const next = await leaderOf(cluster, { among: except(cluster, old) });
-    const reads = [1, 7, 17, 27].map((ms) =>
-      cluster.request(next, byLease, { atMs: cluster.nowMs + ms }),
-    );
-    await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
-    for (const read of reads) {
-      const { response } = read;
-      cluster.expect(
-        response?.kind !== 'applied' || response.result === '2',
-        `${old} has applied x ← 2. The next leader, ${next}, answered a read by lease with ${JSON.stringify(response)}`,
-        read,
+    for (const hasLed of [false, true]) {
+      const cluster = raftCluster(subject, { invariants: contractInvariants });
+      const former = hasLed ? await formerLeader(cluster) : '';
+      const old = await agreeOn(cluster, put('x', 1));
+      const [behind = ''] = except(cluster, old, former);
+      cutOff(cluster, behind);
+      await agreeOn(cluster, put('x', 2), { by: [old] });
+      cluster.heal();
+      cutOff(cluster, old);
+      // The next leader does not know that x ← 2 is committed. The first reply that it gets is a refusal.
+      const next = await leaderOf(cluster, { among: except(cluster, old) });
+      const reads = [1, 7, 17, 27].map((ms) =>
+        cluster.request(next, byLease, { atMs: cluster.nowMs + ms }),
       );
+      await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
+      for (const read of reads) {
+        const { response } = read;
+        cluster.expect(
+          response?.kind !== 'applied' || response.result === '2',
+          `${old} has applied x ← 2. The next leader, ${next}, answered a read by lease with ${JSON.stringify(response)}`,
+          read,
+          next === former ? EACH_TERM_COMMITS_ANEW : undefined,
+        );
+      }
     }
   },
 });

@@ -12,6 +12,7 @@ import { get, put } from '../commands.ts';
 import { msUntil } from '../held-requests.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { EACH_TERM_COMMITS_ANEW, formerLeader } from '../reigns.ts';
 
 /** Short, so that an election and a write fit into a lease. */
 const DELAY_MS = 1;
@@ -109,10 +110,13 @@ const aClientAsksANewLeader = labTest<Raft>({
   guide:
     'Every read waits until termAt(log, commitIndex) is currentTerm: a ClientRead too, and also when the snapshot has the entry at commitIndex.',
   run: async (subject) => {
-    for (const isCompacted of [false, true]) {
+    for (const past of ['none', 'a snapshot', 'a term as leader']) {
+      const isCompacted = past === 'a snapshot';
       const cluster = raftCluster(subject, { clients: 1, invariants: contractInvariants });
+      const former = past === 'a term as leader' ? await formerLeader(cluster) : '';
       const old = await agreeOn(cluster, put('x', 1));
-      const [behind = '', next = ''] = except(cluster, old);
+      const [behind = ''] = except(cluster, old, former);
+      const [next = ''] = except(cluster, old, behind);
       cutOff(cluster, behind);
       await agreeOn(cluster, put('x', 2), { by: [old] });
       // The next leader does not learn that x ← 2 is committed.
@@ -135,6 +139,7 @@ const aClientAsksANewLeader = labTest<Raft>({
         result === '2',
         `${old} applied x ← 2 and crashed. Then ${next} ${isCompacted ? 'took a snapshot and ' : ''}was elected, and c1 read '${result}'`,
         reply ?? asked,
+        next === former ? EACH_TERM_COMMITS_ANEW : undefined,
       );
     }
   },
