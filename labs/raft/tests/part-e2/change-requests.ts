@@ -51,6 +51,14 @@ const onlyTheNamedServer = labTest<Raft>({
       else wanted.delete(change.server);
       expectMembers(`${change.kind} ${change.server}`);
     }
+    const next = await agreeOn(cluster, put('x', 2), { by: [...wanted] });
+    const again = await ask(cluster, next, { kind: 'add-server', server: 's1' });
+    const { response } = again;
+    cluster.expect(
+      response?.kind === 'reconfigured' && response.members.includes('s1'),
+      `s10 is a member and s1 is not, and ${next} answers add-server s1 with ${JSON.stringify(response)}`,
+      again,
+    );
   },
 });
 

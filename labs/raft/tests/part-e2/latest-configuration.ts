@@ -11,6 +11,7 @@ import { runUntilSeen } from '../entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { changeMembers } from '../reconfiguration.ts';
+import { expectTwoVotesAreTooFew } from './two-of-four.ts';
 
 /** Cuts a follower off, and fails unless it asks `member` for a vote. `since` says what has happened to its log. */
 async function expectMember(
@@ -89,6 +90,7 @@ const deletedAtTheEnd = labTest<Raft>({
       );
       const since = `began to remove n1 and took a snapshot. The new leader's ${bySnapshot ? 'snapshot' : 'entries'} replaced the removal`;
       await expectMember(cluster, old, 'n1', since);
+      await expectTwoVotesAreTooFew(cluster, old, since);
       // Without a pre-vote, the old leader has raised its term, and an election follows.
       await cluster.runFor(2 * HEARTBEAT_MS);
       const next = await agreeOn(cluster, put('x', 4), { by: cluster.nodes });

@@ -31,6 +31,7 @@ import {
   reconfiguredTo,
 } from '../reconfiguration.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { expectTwoVotesAreTooFew } from './two-of-four.ts';
 
 const invariants = [...safetyInvariants, ...membershipInvariants];
 
@@ -136,14 +137,15 @@ const snapshotsHaveTheMembers = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: '§7' },
   guide:
     'The entry that changed the members may be discarded with the rest of the log: its configuration has to be in the snapshot, and in ' +
-    'the InstallSnapshot that is made of it.',
+    'the InstallSnapshot that is made of it. A new snapshot keeps the members of the old one only if it covers no configuration.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { newcomers: 1, invariants });
     await agreeOn(cluster, put('x', 1));
+    for (const server of serversOf(cluster)) await ask(cluster, server, { kind: 'take-snapshot' });
     await changeMembers(cluster, { kind: 'add-server', server: 'n1' });
     const all = [...serversOf(cluster), 'n1'];
-    // The second snapshot can take the configuration only from the first one, because the entry is no longer in the
-    // log.
+    // The second snapshot has other members than the first. The third can take them only from the second, because the
+    // entry is no longer in the log.
     for (const value of [2, 3]) {
       await agreeOn(cluster, put('x', value), { by: all });
       for (const server of all) await ask(cluster, server, { kind: 'take-snapshot' });
@@ -192,6 +194,7 @@ async function installAConfiguration(cluster: RaftCluster): Promise<void> {
     installation(),
     'Take the members of a snapshot when you install it, not only with the next entry or the next restart.',
   );
+  await expectTwoVotesAreTooFew(cluster, 's3', 'installed a snapshot from after n1 was added');
 }
 
 const onceMore = labTest<Raft>({
