@@ -31,6 +31,7 @@ import {
   aSnapshotWasInstalled,
 } from './needs.ts';
 import { eachTakesEffectOnce } from './once.ts';
+import { restartOften } from './part-f/many-lives.ts';
 import { cutOff, except, raftCluster, type RaftCluster, serversOf } from './raft-cluster.ts';
 
 const invariants = [...safetyInvariants, eachTakesEffectOnce];
@@ -338,6 +339,7 @@ const aClientRestarts = labTest<Raft>({
       cluster.operations.at(-1),
     );
     expectLinearizable(cluster);
+    await restartOften(subject);
   },
 });
 

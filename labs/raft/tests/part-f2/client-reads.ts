@@ -69,6 +69,15 @@ export const aClientReads = labTest<Raft>({
         reply,
       );
     }
+    await getDone(cluster, 'c1', append('', 'd'));
+    const asked = cluster.request('c1', { kind: 'read', key: '', by: 'index' });
+    const read = await doneWith(cluster, asked, get(''));
+    cluster.expect(
+      read === 'd',
+      `the empty key holds 'd', and c1 read '${read}'`,
+      asked,
+      'The empty text is a key like any other, but `if (key)` is false for it.',
+    );
     await lateReply(subject);
   },
 });

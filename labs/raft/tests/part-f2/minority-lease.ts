@@ -1,6 +1,6 @@
 // A scene of part F2 in which a replaced leader still gets replies (dissertation §6.4.1).
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
@@ -34,5 +34,32 @@ export const aLeaseOfAMinority: LabTest = labTest<Raft>({
       );
       cluster.heal();
     }
+    await loseOneAfterTheOther(subject);
   },
 });
+
+/** The last replies of the two followers are far apart: the later one has more digits, in its round and in its time. */
+async function loseOneAfterTheOther(subject: Subject<Raft>): Promise<void> {
+  const cluster = raftCluster(subject, { invariants: contractInvariants });
+  const old = await agreeOn(cluster, put('x', 'old'));
+  const [first = '', second = ''] = except(cluster, old);
+  await cluster.runFor(3 * HEARTBEAT_MS);
+  const earlyMs = Math.round(cluster.nowMs);
+  cutOff(cluster, first);
+  await cluster.runFor(16 * HEARTBEAT_MS);
+  const lateMs = Math.round(cluster.nowMs);
+  cluster.heal();
+  cutOff(cluster, old);
+  // A paused leader cannot notice the cut and step down.
+  cluster.inject({ kind: 'pause', atMs: cluster.nowMs, node: old });
+  const next = await agreeOn(cluster, put('x', 'new'), { by: [first, second] });
+  cluster.resume(old);
+  const read = cluster.request(old, { kind: 'read', key: 'x', by: 'lease' });
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    read.response?.kind !== 'applied',
+    `${next} has applied x ← new. The old leader ${old} lost ${first} at ${earlyMs} ms and ${second} at ${lateMs} ms, and then answered a read by lease with ${JSON.stringify(read.response)}`,
+    read,
+    'A lease counts from the start of the latest round that a majority has answered, and ends by the clock. If you sort rounds or times, sort them as numbers: sort() puts 1000 before 900.',
+  );
+}

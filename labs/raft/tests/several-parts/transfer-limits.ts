@@ -69,7 +69,7 @@ const clientsWaitToo = labTest<Raft>({
 
 const toANewcomer = labTest<Raft>({
   id: 'F2.25',
-  title: 'a leader hands over to a server that was added',
+  title: 'a leader hands over to a server that was added, and that server hands back',
   reading: { work: 'ongaro-2014', section: '§3.10' },
   guide: 'Look for the target among the members of the latest configuration, not of the first one.',
   run: async (subject) => {
@@ -82,6 +82,14 @@ const toANewcomer = labTest<Raft>({
       asked.response?.kind === 'transferred',
       `n1 is a member with the whole log, and ${leader} answers the transfer to n1 with ${JSON.stringify(asked.response)}`,
       asked,
+    );
+    await agreeOn(cluster, put('x', 3), { by: cluster.nodes });
+    const back = await ask(cluster, 'n1', { kind: 'transfer-leadership', to: leader });
+    cluster.expect(
+      back.response?.kind === 'transferred',
+      `n1 has taken over, and answers the transfer back to ${leader} with ${JSON.stringify(back.response)}`,
+      back,
+      'A server that was added leads like any other, whatever its name is. Obey its TimeoutNow, too.',
     );
   },
 });
