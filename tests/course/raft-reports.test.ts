@@ -10,6 +10,7 @@ import {
 import { readTrace } from '@netsplit/simulator';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { append, put, told } from '../../labs/raft/tests/commands.ts';
 import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake, and reads the report of the first example that fails.
@@ -1041,4 +1042,67 @@ test('B8 blames the search if a leader goes back one entry with each refusal', a
   const edit: Edit = ['leader.ts', 'Math.min(guess, prevLogIndex)', 'prevLogIndex'];
   const [failure] = await failuresWith('raft', [edit], 'B8');
   expect(failure?.advice).toMatch(/conflictIndex/);
+});
+
+const NO_SAVED_SESSIONS: Edit = ['machine.ts', 'sessions: [...sessions]', 'sessions: []'];
+const NO_RESTORED_SESSIONS: Edit = ['machine.ts', 'new Map(sessions)', 'new Map()'];
+
+test.each(['F.6', 'F.13', 'F.19', 'F.24'])(
+  '%s says that a snapshot lacks the sessions only if it does',
+  async (id) => {
+    const [unsaved] = await failuresWith('raft', [NO_SAVED_SESSIONS], id);
+    expect(unsaved?.violation.sentence).toContain('did not have the name of the session');
+    const [unrestored] = await failuresWith('raft', [NO_RESTORED_SESSIONS], id);
+    expect(unrestored?.violation.sentence).not.toContain('did not have the name of the session');
+  },
+);
+
+test.each<[mistake: string, id: string, edit: Edit, said: RegExp]>([
+  [
+    'a candidate that names its present term as that of its log',
+    'C18',
+    [
+      'election.ts',
+      'lastLogTerm: lastTerm(log)',
+      'lastLogTerm: state.currentTerm - (isPreVote ? 0 : 1)',
+    ],
+    /has sent or received that index only with term/,
+  ],
+  [
+    'a restart that loses the index of the configuration',
+    'E2.12',
+    ['records.ts', 'state.commitIndex =', 'state.membersIndex = 0; state.commitIndex ='],
+    /has asked for no votes since/,
+  ],
+  [
+    'a candidate that needs a majority of the first members',
+    'E2.12',
+    ['election.ts', 'majority(members.length)', 'majority(step.state.snapshot.members.length)'],
+    /says yes to it each time/,
+  ],
+  [
+    'a client that takes the empty key for none',
+    'F2.26',
+    ['client.ts', "request.kind === 'read'", "request.kind === 'read' && request.key"],
+    /get ''/,
+  ],
+  [
+    'a session that later commands change inside a snapshot',
+    'F.10',
+    [
+      'machine.ts',
+      '{ sequence: session.sequence, result }',
+      'Object.assign(machine.sessions.get(session.client) ?? {}, { sequence: session.sequence, result })',
+    ],
+    /Copy\s+each\s+of\s+them\s+into\s+the\s+snapshot/,
+  ],
+])('the report on %s in %s names the cause', async (_mistake, id, edit, said) => {
+  const [failure] = await failuresWith('raft', [edit], id);
+  expect(`${failure?.violation.sentence} ${failure?.advice}`).toMatch(said);
+});
+
+test('a report shows an empty value, and does not confuse it with two quotes', () => {
+  expect(told(put('x', ''))).toBe("x ← ''");
+  expect(told(put('x', "''"))).not.toBe(told(put('x', '')));
+  expect(told(put('x', 'x + a'))).not.toBe(told(append('x', 'a')));
 });

@@ -742,3 +742,11 @@ test.each(['D40', 'E2.34', 'F.15'])(
       expect(await verdictsWith(edits, id)).toEqual(PASSED);
   },
 );
+
+test.each(['D10', 'D12', 'E2.5', 'E2.11', 'E2.17', 'F2.20', 'F2.25', 'F2.27'])(
+  '%s accepts late syncs and slow entries, also after a snapshot and in a second term',
+  async (id) => {
+    for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS, NO_PRE_VOTE])
+      expect(await verdictsWith(edits, id, [1, 2])).toEqual(['passed', 'passed']);
+  },
+);

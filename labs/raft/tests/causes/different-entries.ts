@@ -4,9 +4,13 @@
 import { told } from '../commands.ts';
 import { type Explanation, indexesOf, stateLosses } from './evidence.ts';
 import type { Application, RaftCluster } from '../raft-cluster.ts';
+import { sentIn } from './steps.ts';
 
 const LOG_ON_THE_DISK =
   'Compare the log that the server read from its disk with the one that it had before the crash. Write every entry once, a no-op too. Also write a deletion, and an entry that replaces another one. Repeat the changes in the same order in onStart.';
+
+const SESSIONS_OF_A_SNAPSHOT =
+  'The same holds for the sessions. Copy each of them into the snapshot: if a later command changes it there, the follower skips that command.';
 
 /** Words to append to the report, and advice if the run allows a specific one. */
 export function whyTheyDiffer(
@@ -40,11 +44,11 @@ function storeOfASnapshot(
     .outputs('snapshot-installed')
     .filter((act) => act.node === node && act.event <= event);
   const last = installed.at(-1);
+  const sessions = sentIn(cluster, 'ClientCommand').length > 0 ? ` ${SESSIONS_OF_A_SNAPSHOT}` : '';
   if (last !== undefined && last.event > start) {
     return {
       words: `. Before #${event}, ${node} installed a snapshot up to index ${last.data.index} (#${last.event})`,
-      advice:
-        'The command is the same, and the store before it was not. Check that snapshot on both sides. The leader sends the store as it was at lastIncludedIndex: not the present one, and not with the index at which its log begins. The follower replaces its whole store with it, and goes on after that index. If both are right, look for an entry that a server has left out, or applied twice.',
+      advice: `The command is the same, and the store before it was not. Check that snapshot on both sides. The leader sends the store as it was at lastIncludedIndex: not the present one, and not with the index at which its log begins. The follower replaces its whole store with it, and goes on after that index.${sessions} If both are right, look for an entry that a server has left out, or applied twice.`,
     };
   }
   const snapshot = [...installed, ...cluster.outputs('snapshot-taken')]

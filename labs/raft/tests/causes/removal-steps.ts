@@ -2,6 +2,7 @@
 
 import { ELECTION_TIMEOUT_MAX_MS, majority } from '../../given.ts';
 import { Chronicle } from '../chronicle.ts';
+import { LEADER_WITHIN_MS } from '../cluster-scenes.ts';
 import { told } from '../commands.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { actsOf, gotIn, sentIn, type StepCheck, type WrongStep } from './steps.ts';
@@ -54,6 +55,33 @@ function abandonedRemoval(cluster: RaftCluster): Found {
     at,
     advice:
       'A leader that removes itself leads until that configuration is committed, and not only until it is in its log. If it loses the lead earlier, it still stands for election.',
+  };
+}
+
+/** A leader has restarted with its own removal in its log, and is not elected again. Only for a cluster of two. */
+export function unelectedLeaver(cluster: RaftCluster): Found {
+  const reign = Chronicle.of(cluster).latestReign;
+  if (reign?.isOver !== true || cluster.outputs('reconfigured').length > 0) return undefined;
+  const { leader } = reign;
+  const start = actsOf(cluster, leader).acts.findLast(({ kind }) => kind === 'started');
+  if (start === undefined || start.atMs > cluster.nowMs - LEADER_WITHIN_MS) return undefined;
+  const since = actsOf(cluster, leader, start.event);
+  if (sentIn(since, 'RequestVote').length === 0) {
+    return {
+      sentence: `${leader} restarted while its removal was not committed, and has asked for no votes since`,
+      at: start,
+      advice:
+        'A server that is not in its latest configuration still stands for election while the index of that configuration is above commitIndex. onStart restores that index with the members.',
+    };
+  }
+  const replies = gotIn(since, 'RequestVoteReply');
+  const [at] = replies;
+  if (at === undefined || !replies.every(({ message }) => message.voteGranted)) return undefined;
+  return {
+    sentence: `${leader} restarted (#${start.event}) with a configuration that has only ${at.from}. ${at.from} says yes to it each time, and ${leader} does not win`,
+    at,
+    advice:
+      'A candidate counts the votes of the members of its latest configuration, and one vote is a majority of one member. After a restart, take the members from the log, and the size of a majority from these members.',
   };
 }
 

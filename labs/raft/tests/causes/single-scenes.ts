@@ -8,13 +8,18 @@ import { put, carries, told } from '../commands.ts';
 import { twoCrashes } from '../part-c/two-crashes.ts';
 import { anUnsyncedLeader } from '../part-c/unsynced-leader.ts';
 import { aSnapshotHasAllKeys } from '../part-d/many-keys.ts';
+import { idleCommands } from '../part-f/idle-commands.ts';
+import { keptSessions } from '../part-f/kept-sessions.ts';
+import { lateRetries } from '../part-f/late-retries.ts';
 import { aClientReads } from '../part-f2/client-reads.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 import { explainedScenes } from './explained-scenes.ts';
 import { abandonedFollower, removedLeader } from './heartbeat-causes.ts';
 import { appliedBeforeSync, lifeWithoutSync } from './missing-syncs.ts';
+import { unelectedLeaver } from './removal-steps.ts';
 import { actsOf, gotIn, sentIn, type WrongStep } from './steps.ts';
 import { overdueSync, shortenedLog } from './unsaved-logs.ts';
+import { unsavedSession } from './unsaved-sessions.ts';
 
 type Found = WrongStep | undefined;
 
@@ -24,7 +29,12 @@ const only = (
   explain: (one: readonly LabTest[]) => readonly LabTest[],
 ): readonly LabTest[] => tests.flatMap((test) => (test.id === id ? explain([test]) : [test]));
 
-const partE2 = only('E2.12', explainedScenes.E2, (one) => explained(one, removedLeader));
+const partE2 = only('E2.12', explainedScenes.E2, (one) =>
+  explained(one, removedLeader, unelectedLeaver),
+);
+
+const withSessions = (one: readonly LabTest[]): readonly LabTest[] =>
+  explained(one, unsavedSession);
 
 export const singleScenes = {
   A: only('A4', explainedScenes.A, (one) => explained(one, abandonedFollower)),
@@ -38,6 +48,10 @@ export const singleScenes = {
   manyKeys: explained([aSnapshotHasAllKeys], changedSnapshotTerm),
   clientReads: explained([aClientReads], skippedAfterAGap),
   E2: only('E2.1', partE2, (one) => explainedStops(one, answerWithoutOutput)),
+  F: only('F.6', explainedScenes.F, withSessions),
+  lateRetries: only('F.13', lateRetries, withSessions),
+  keptSessions: only('F.19', keptSessions, withSessions),
+  idleCommands: only('F.24', idleCommands, withSessions),
   F2: only('F2.1', explainedScenes.F2, (one) => explainedStops(one, readAsCommand)),
 };
 

@@ -41,20 +41,6 @@ export async function succeed(cluster: RaftCluster, heir: NodeId): Promise<void>
   await leaderOf(cluster, { among: [heir] });
 }
 
-/** Whether a server's disk has the name that c1 gives its session. It changes a report, and never a verdict. */
-function hasSavedTheSession(cluster: RaftCluster, server: NodeId): boolean {
-  const disk = new Map<string, unknown>();
-  for (const act of cluster.acts) {
-    if (act.kind === 'wrote' && act.node === server) disk.set(act.key, act.value);
-  }
-  const text = JSON.stringify([...disk]);
-  return cluster
-    .sent()
-    .some(
-      ({ message }) => message.kind === 'ClientCommand' && text.includes(message.session.client),
-    );
-}
-
 const fromAnInstalledSnapshot = labTest<Raft>({
   id: 'F.13',
   title: 'a server that has installed a snapshot answers a retry with the first result',
@@ -72,23 +58,16 @@ const fromAnInstalledSnapshot = labTest<Raft>({
     const rest = except(cluster, behind);
     await agreeOn(cluster, append('x', 'c'), { by: rest });
     for (const server of rest) await ask(cluster, server, { kind: 'take-snapshot' });
-    const taken = cluster.outputs('snapshot-taken').at(-1);
-    const isSaved = rest.some((server) => hasSavedTheSession(cluster, server));
     cluster.heal();
     cutOff(cluster, 'c1');
     await succeed(cluster, behind);
     cluster.heal();
     const result = await doneWith(cluster, asked, command);
-    const wrongAnswer = `c1 appended b, which gave 'ab'. ${behind} got that command in a snapshot, was elected, and answered the retry with '${result}'`;
-    if (result !== 'ab' && !isSaved && taken !== undefined) {
-      cluster.expect(
-        false,
-        `${wrongAnswer}. After ${taken.node} took its snapshot (#${taken.event}), its disk did not have the name of the session`,
-        asked,
-        'Put the sessions into the snapshot when you take it, beside the store: for each client, the last sequence number and its result.',
-      );
-    }
-    cluster.expect(result === 'ab', wrongAnswer, asked);
+    cluster.expect(
+      result === 'ab',
+      `c1 appended b, which gave 'ab'. ${behind} got that command in a snapshot, was elected, and answered the retry with '${result}'`,
+      asked,
+    );
     const value = await getDone(cluster, 'c1', get('x'));
     cluster.expect(
       value === 'abc',
