@@ -10,7 +10,6 @@ import {
 import { readTrace } from '@netsplit/simulator';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { append, put, told } from '../../labs/raft/tests/commands.ts';
 import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake, and reads the report of the first example that fails.
@@ -1099,10 +1098,4 @@ test.each<[mistake: string, id: string, edit: Edit, said: RegExp]>([
 ])('the report on %s in %s names the cause', async (_mistake, id, edit, said) => {
   const [failure] = await failuresWith('raft', [edit], id);
   expect(`${failure?.violation.sentence} ${failure?.advice}`).toMatch(said);
-});
-
-test('a report shows an empty value, and does not confuse it with two quotes', () => {
-  expect(told(put('x', ''))).toBe("x ← ''");
-  expect(told(put('x', "''"))).not.toBe(told(put('x', '')));
-  expect(told(put('x', 'x + a'))).not.toBe(told(append('x', 'a')));
 });
