@@ -44,6 +44,13 @@ export const votesGoToTheUpToDate = invariant<Raft>(
   },
 );
 
+const NAMES_THE_LAST_ENTRY =
+  'RequestVote names lastIndex(log) and lastTerm(log). If a field holds one of them, set it after every change of the log. Each entry keeps its own index and its own term.';
+const AFTER_A_SNAPSHOT =
+  'A snapshot has the term of the last entry that it covers. That is the last term of the log only if no entry follows the snapshot.';
+const AFTER_A_RESTART =
+  'onStart puts each entry back once, at its index and with its term. The last term of the log may be earlier than currentTerm.';
+
 /**
  * Figure 2: lastLogTerm is the "term of candidate's last log entry". A server has an entry of another leader only if a
  * message has brought it: as one of its entries, or as the end of a snapshot. The rule judges only an index that the
@@ -94,14 +101,8 @@ export const candidatesNameTheirLastTerm = invariant<Raft>(
       );
     };
   },
+  { advice: NAMES_THE_LAST_ENTRY },
 );
-
-const NAMES_THE_LAST_ENTRY =
-  'RequestVote names lastIndex(log) and lastTerm(log). If a field holds one of them, set it after every change of the log. Each entry keeps its own index and its own term.';
-const AFTER_A_SNAPSHOT =
-  'A snapshot has the term of the last entry that it covers. That is the last term of the log only if no entry follows the snapshot.';
-const AFTER_A_RESTART =
-  'onStart puts each entry back once, at its index and with its term. The last term of the log may be earlier than currentTerm.';
 
 /** Returns true if the first log is less up-to-date than the second. */
 export function isBehind(one: LogEnd, other: LogEnd): boolean {
