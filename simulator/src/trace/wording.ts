@@ -217,7 +217,7 @@ function fields(
   if (depth === 0) return '…';
   const shown = parts.slice(0, MOST_PARTS).map(([name, part]) => {
     const words = (depth === 1 ? tinyRecord(part) : undefined) ?? say(part, depth - 1);
-    // The words of such a value begin with the field's name already.
+    // The words of such a value begin with the field's name already. Those of an instance begin with its class.
     return kindOf(part) === name && !(CLASS_KEY in Object(part))
       ? words
       : `${shorten(name)} ${words}`;
