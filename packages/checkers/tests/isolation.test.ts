@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   checkIsolation,
+  describeSteps,
   type IsolationLevel,
   type Step,
   type Transaction,
@@ -187,6 +188,40 @@ describe('isolation', () => {
     const { verdict, anomalies } = checkIsolation(lists(...lines), { level });
     expect(verdict).toBe('violated');
     expect(anomalies.map((one) => one.name)).toContain(name);
+  });
+
+  test.each(['', 'a b', 'a,b', 'a;b', '"a"'])('every sentence quotes the key <%s>', (key) => {
+    const histories = [
+      ['x+1', 'x+1'],
+      ['x:1', 'x:1'],
+      ['x+1 !', 'x=1'],
+      ['x:1 !', 'x~1'],
+      ['x+1 x+2', 'x=1'],
+      ['x+1 x='],
+      ['x:1 x~2'],
+      ['x=7'],
+      ['x~0', 'x~7'],
+      ['x=1 x+1'],
+      ['x+1', 'x+2', 'x=1', 'x=2'],
+      ['x= x+1', 'x= x+2'],
+      ['x~0 x:1', 'x~0 x:2'],
+      ['x+1 y=1', 'y+1 x=1'],
+      ['x= y+1', 'y= x+1'],
+      ['x+1 y+1', 'x+2 y+2', 'x=1,2 y=2,1'],
+    ];
+    const told = (lines: string[], name: string) => {
+      const history = lists(...lines).map((one) => ({
+        ...one,
+        steps: one.steps.map((step) => (step.key === 'x' ? { ...step, key: name } : step)),
+      }));
+      const { why, anomalies } = checkIsolation(history);
+      const reasons = anomalies.flatMap((one) => [one, ...one.links].map((part) => part.why));
+      return [why, ...reasons, ...history.map(describeSteps)].join('\n');
+    };
+    for (const lines of histories) {
+      const plain = told(lines, 'user:7/x');
+      expect(told(lines, key)).toBe(plain.replaceAll('user:7/x', JSON.stringify(key)));
+    }
   });
 
   test('a stale read of a register breaks the order in time', () => {

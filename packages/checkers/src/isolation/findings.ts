@@ -2,7 +2,7 @@ import type { Value } from '../value.ts';
 import { textOf } from '../value.ts';
 import type { DependencyGraph } from './graph.ts';
 import type { AnomalyName } from './level.ts';
-import type { Transaction } from './transaction.ts';
+import { keyText, type Transaction } from './transaction.ts';
 
 /** An anomaly that single reads show, without a cycle. */
 export interface Shown {
@@ -38,7 +38,7 @@ export class Findings {
   /** A transaction read a value that only a later step of its own wrote. */
   showEarlyRead(transaction: number, key: string, value: Value): void {
     const why = () =>
-      `${this.name(transaction)} read ${textOf(value)} in ${key} before it wrote that value itself`;
+      `${this.name(transaction)} read ${textOf(value)} in ${keyText(key)} before it wrote that value itself`;
     this.show('unwritten-read', [transaction], why);
   }
 

@@ -1,6 +1,7 @@
 import { isSame, textOf, type Value } from '../value.ts';
 import { type Findings, idOf, Writes } from './findings.ts';
 import { RW, UPDATE, WR, WW } from './graph.ts';
+import { keyText } from './transaction.ts';
 
 /** A transaction's read of a list. The length leaves out its own appends. */
 interface Found {
@@ -34,13 +35,13 @@ export function readLists(findings: Findings): string | undefined {
         lists.set(key, list);
       }
       if (kind === 'read' && value !== undefined && value !== null && !Array.isArray(value)) {
-        return `${findings.name(transaction)} read ${textOf(value)} in ${key}, and others append to it as to a list`;
+        return `${findings.name(transaction)} read ${textOf(value)} in ${keyText(key)}, and others append to it as to a list`;
       }
       if (kind === 'read' || value === undefined) continue;
       list.appenders.add(transaction);
       const same = list.writes.add(transaction, value);
       if (same !== undefined) {
-        return `${findings.name(same.transaction)} and ${findings.name(transaction)} both append ${textOf(value)} to ${key}, so that a read does not tell which it saw`;
+        return `${findings.name(same.transaction)} and ${findings.name(transaction)} both append ${textOf(value)} to ${keyText(key)}, so that a read does not tell which it saw`;
       }
     }
   }
@@ -93,7 +94,7 @@ function readOwn(transaction: number, lists: ReadonlyMap<string, List>, findings
             lastRead === undefined
               ? `… ${own.map(textOf).join(' ')}`
               : textOf([...lastRead, ...own]);
-          return `${findings.name(transaction)} read ${key} as ${textOf(read)}, but by its own earlier steps it should be ${wanted}`;
+          return `${findings.name(transaction)} read ${keyText(key)} as ${textOf(read)}, but by its own earlier steps it should be ${wanted}`;
         });
         // Weak levels allow such a read, but not with any value.
         expectWritten(list, read, transaction, key, findings);
@@ -122,7 +123,7 @@ function keep(
       'incompatible-order',
       [longestReader, reader],
       () =>
-        `${findings.name(longestReader)} read ${key} as ${textOf(longest)}, and ${findings.name(reader)} as ${textOf(read)}`,
+        `${findings.name(longestReader)} read ${keyText(key)} as ${textOf(longest)}, and ${findings.name(reader)} as ${textOf(read)}`,
     );
     // This read does not fit into the order of versions, so only its own values can be checked.
     list.found.pop();
@@ -147,13 +148,13 @@ function expectWritten(
   const seen = new Set<unknown>();
   for (const value of read) {
     const id = idOf(value);
-    const readText = () => `${findings.name(reader)} read ${key} as ${textOf(read)}`;
+    const readText = () => `${findings.name(reader)} read ${keyText(key)} as ${textOf(read)}`;
     const write = list.writes.of(value);
     if (write === undefined) {
       findings.show(
         'unwritten-read',
         [reader],
-        () => `${readText()}, and nobody appended ${textOf(value)} to ${key}`,
+        () => `${readText()}, and nobody appended ${textOf(value)} to ${keyText(key)}`,
       );
     } else if (findings.isAborted(write.transaction)) {
       showAborted(write.transaction, reader, key, value, findings);
@@ -188,7 +189,7 @@ function showAborted(
     'G1a',
     [writer, reader],
     () =>
-      `${findings.name(reader)} read ${textOf(value)} in ${key}, and ${findings.name(writer)}, which appended it, was aborted`,
+      `${findings.name(reader)} read ${textOf(value)} in ${keyText(key)}, and ${findings.name(writer)}, which appended it, was aborted`,
   );
 }
 
@@ -228,7 +229,7 @@ function order(list: List, key: number, findings: Findings): void {
           'G1b',
           [writer, transaction],
           () =>
-            `${findings.name(transaction)} read ${name} up to ${textOf(seen)}, and ${findings.name(writer)} appended more in the same transaction`,
+            `${findings.name(transaction)} read ${keyText(name)} up to ${textOf(seen)}, and ${findings.name(writer)} appended more in the same transaction`,
         );
       }
     }
@@ -247,7 +248,7 @@ function order(list: List, key: number, findings: Findings): void {
         'lost-update',
         [other, transaction],
         () =>
-          `${findings.name(other)} and ${findings.name(transaction)} both found ${name} as ${textOf(longest.slice(0, length))}, and both appended to it`,
+          `${findings.name(other)} and ${findings.name(transaction)} both found ${keyText(name)} as ${textOf(longest.slice(0, length))}, and both appended to it`,
       );
     }
   }

@@ -2,6 +2,7 @@ import { isSame, textOf, type Value } from '../value.ts';
 import { type Findings, idOf, type Write, Writes } from './findings.ts';
 import { RW, STALE, UPDATE, WR } from './graph.ts';
 import { nextInTime } from './realtime.ts';
+import { keyText } from './transaction.ts';
 
 /** A transaction's read of a register before its own first write. Null means that nobody had written. */
 interface Found {
@@ -43,7 +44,7 @@ export function readRegisters(findings: Findings): string | undefined {
           same === undefined
             ? 'which is what it holds at first'
             : `as ${findings.name(same.transaction)} does`;
-        return `${findings.name(transaction)} writes ${textOf(value)} to ${key}, ${other}, so that a read does not tell which it saw`;
+        return `${findings.name(transaction)} writes ${textOf(value)} to ${keyText(key)}, ${other}, so that a read does not tell which it saw`;
       }
     }
   }
@@ -85,7 +86,7 @@ function readOwn(
         'internal',
         [transaction],
         () =>
-          `${findings.name(transaction)} read ${textOf(value)} in ${key}, but by its own earlier steps it should be ${textOf(before)}`,
+          `${findings.name(transaction)} read ${textOf(value)} in ${keyText(key)}, but by its own earlier steps it should be ${textOf(before)}`,
       );
     }
   }
@@ -114,7 +115,8 @@ function order(
       findings.show(
         'unwritten-read',
         [transaction],
-        () => `${findings.name(transaction)} read ${textOf(value)} in ${name}, and nobody wrote it`,
+        () =>
+          `${findings.name(transaction)} read ${textOf(value)} in ${keyText(name)}, and nobody wrote it`,
       );
     }
     if (!writers.has(transaction)) continue;
@@ -127,7 +129,7 @@ function order(
       'lost-update',
       [first, transaction],
       () =>
-        `${findings.name(first)} and ${findings.name(transaction)} both found ${textOf(value)} in ${name}, and both replaced it`,
+        `${findings.name(first)} and ${findings.name(transaction)} both found ${textOf(value)} in ${keyText(name)}, and both replaced it`,
     );
   }
   for (const { transaction, value } of overwritten) {
@@ -175,7 +177,7 @@ function firstValueOf(writes: Writes, found: readonly Found[]): Value {
 function readFrom(write: Write, reader: number, key: number, findings: Findings): void {
   const { transaction: writer, value, isLast } = write;
   const readText = () =>
-    `${findings.name(reader)} read ${textOf(value)} in ${findings.keys[key] ?? ''}, and ${findings.name(writer)}, which wrote it,`;
+    `${findings.name(reader)} read ${textOf(value)} in ${keyText(findings.keys[key] ?? '')}, and ${findings.name(writer)}, which wrote it,`;
   if (findings.isAborted(writer)) {
     findings.show('G1a', [writer, reader], () => `${readText()} was aborted`);
     return;

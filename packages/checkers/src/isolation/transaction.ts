@@ -22,12 +22,18 @@ export interface Transaction {
   readonly returnedAt?: number;
 }
 
+/** A key in a sentence. It has quotes if it is empty, or could be taken for a part of the sentence. */
+export function keyText(key: string): string {
+  return /^[^\s,;"]+$/.test(key) ? key : JSON.stringify(key);
+}
+
 /** A transaction in a few words: `append x 1, read y → [2]`. */
 export function describeSteps({ steps }: Transaction): string {
   return steps
     .map((step) => {
-      if (step.kind !== 'read') return `${step.kind} ${step.key} ${JSON.stringify(step.value)}`;
-      return `read ${step.key} → ${step.value === undefined ? '?' : JSON.stringify(step.value)}`;
+      if (step.kind !== 'read')
+        return `${step.kind} ${keyText(step.key)} ${JSON.stringify(step.value)}`;
+      return `read ${keyText(step.key)} → ${step.value === undefined ? '?' : JSON.stringify(step.value)}`;
     })
     .join(', ');
 }

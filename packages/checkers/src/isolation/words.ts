@@ -1,6 +1,6 @@
 import { isSame, textOf, type Value } from '../value.ts';
 import { type Edge, RT, RW, STALE, UPDATE, WR } from './graph.ts';
-import type { Transaction } from './transaction.ts';
+import { keyText, type Transaction } from './transaction.ts';
 
 /** Why one transaction comes before another, in words that fit between the two. */
 export function wordsFor(
@@ -14,17 +14,17 @@ export function wordsFor(
     case WR: {
       const written = writesOf(from, name).findLast((value) => reads(to, name, value));
       const verb = from.steps.some((step) => step.kind === 'append') ? 'appended' : 'wrote';
-      return `${verb} ${written === undefined ? 'something' : textOf(written)} to ${name}, which was read by`;
+      return `${verb} ${written === undefined ? 'something' : textOf(written)} to ${keyText(name)}, which was read by`;
     }
     case RW:
     case UPDATE:
-      return `read ${name} without what was written by`;
+      return `read ${keyText(name)} without what was written by`;
     case STALE:
-      return `read a value of ${name} that is older in real time than the one written by`;
+      return `read a value of ${keyText(name)} that is older in real time than the one written by`;
     case RT:
       return 'was over before the beginning of';
     default:
-      return `made an earlier version of ${name} than`;
+      return `made an earlier version of ${keyText(name)} than`;
   }
 }
 
