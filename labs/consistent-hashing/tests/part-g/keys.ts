@@ -1,29 +1,72 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { allIn, expectKept, keepersOf, kept, stored, storeOf } from '../store.ts';
+import { KEEP_KEYS_WHOLE, PUNCTUATED_KEY } from '../punctuated-key.ts';
+import { allIn, eventually, expectKept, keepersOf, kept } from '../store.ts';
+import { type Store, stored, storeOf } from '../store.ts';
 
-/** The first has the characters with which programs join a keeper and a key. */
-const KEYS = ['cart:1 a/b|c,d;e#f@g-h_i.j', 'constructor', ''];
+/** Each key with the advice for code that loses it. */
+const KEYS = new Map([
+  [PUNCTUATED_KEY, KEEP_KEYS_WHOLE],
+  ['constructor', 'Every plain object inherits `constructor`. Use a Map, or Object.hasOwn.'],
+  ['', 'The empty text is a key, but it is false in a condition. Compare with undefined.'],
+]);
 
 export const aHintKeepsItsKey = labTest<ConsistentHashing>({
   id: 'G10',
   title: 'a hint reaches its keeper under its own key, whatever text the key is',
   reading: { work: 'decandia-2007', section: '4.6 Handling Failures: Hinted Handoff' },
-  guide:
-    'First make G1 and G6 pass. A key may be any text. If you join keeper and key into one text, do not split it to get them back: store both with the hint, or use a Map of Maps.',
-  run: async (subject) => {
-    const store = await storeOf(subject, { nodes: 2, copies: 1 });
-    store.partition(['n1'], ['n2']);
-    for (const key of KEYS) {
-      const standIn = keepersOf(store.nodes, 1, key)[0] === 'n1' ? 'n2' : 'n1';
-      await stored(store, standIn, key, 'one', { sloppy: true });
-      store.expect(
-        allIn(await kept(store, standIn, key)).includes('one'),
-        `${standIn} stood in for the keeper of ${JSON.stringify(key)} and said stored, but has no hint under that key`,
-        store.operations.at(-1),
-      );
-    }
-    store.heal();
-    await expectKept(store, store.nodes, 1, new Map(KEYS.map((key) => [key, ['one']])));
-  },
+  guide: `First make G1 and G6 pass. ${KEEP_KEYS_WHOLE}`,
+  run: deliverHints,
 });
+
+async function deliverHints(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 1 });
+  const keeperOf = (key: string): string => keepersOf(store.nodes, 1, key)[0] ?? '';
+  store.partition(['n1'], ['n2']);
+  for (const [key, advice] of KEYS) {
+    const standIn = keeperOf(key) === 'n1' ? 'n2' : 'n1';
+    await stored(store, standIn, key, 'one', { sloppy: true });
+    store.expect(
+      allIn(await kept(store, standIn, key)).includes('one'),
+      `${standIn} stood in for the keeper of "${key}" and said stored, but has no hint under that key`,
+      store.operations.at(-1),
+      advice,
+    );
+  }
+  // The cut has to drop the copies of the last write that are under way.
+  await store.runFor(500);
+  store.heal();
+  for (const [key, advice] of KEYS) {
+    await expectReached(store, keeperOf(key), key, `First make G1 and G6 pass. ${advice}`);
+    await expectKept(store, store.nodes, 1, new Map([[key, ['one']]]), advice);
+  }
+}
+
+/** Both members are keepers, so no hint helps n2. */
+export async function repairAnyKey(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  store.partition(['n1'], ['n2']);
+  for (const key of KEYS.keys()) await stored(store, 'n1', key, 'one');
+  await store.runFor(500);
+  store.heal();
+  for (const [key, advice] of KEYS) {
+    const compare = 'Only a comparison can bring this key, so first make G4 pass.';
+    await expectReached(store, 'n2', key, `${compare} ${advice}`);
+  }
+}
+
+async function expectReached(
+  store: Store,
+  keeper: string,
+  key: string,
+  advice: string,
+): Promise<void> {
+  await eventually(
+    store,
+    async () =>
+      (await kept(store, keeper, key)).values.includes('one')
+        ? undefined
+        : `the keeper ${keeper} was cut off when "one" was written under "${key}". It can be reached again, but still lacks the value`,
+    advice,
+  );
+}

@@ -4,6 +4,7 @@ import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { allIn, answered, eventually, expectKept, kept, put } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
+import { repairAnyKey } from './keys.ts';
 import { compareAfterLong } from './long-absence.ts';
 import { expectGapRepaired } from '../overtaken-writes.ts';
 import { keyWhoseWalk } from '../walks.ts';
@@ -29,6 +30,8 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await compareWithLateAnswers(subject);
     await expectGapRepaired(subject);
     await compareWhileHintsWait(subject);
+    for (const missed of [1, 2]) await missOneOfManyWrites(subject, missed);
+    await repairAnyKey(subject);
   },
 });
 
@@ -88,6 +91,33 @@ async function compareWhileHintsWait(subject: Subject<ConsistentHashing>): Promi
         ? undefined
         : `n3 is away, and n1 and n2 stood in for it. Then the keeper n2 missed the write of ${key}. It reaches the keeper n1 again, but still lacks the value`,
     'Go on comparing while a hint waits, and while another member does not answer: that member may stay away for long.',
+  );
+}
+
+/** n2 misses one write of a key, and gets all others. If n1 numbers its writes from 0 or 1, the name of a later one begins with the missed name. */
+async function missOneOfManyWrites(
+  subject: Subject<ConsistentHashing>,
+  missed: number,
+): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  const values = Array.from({ length: 12 }, (_, index) => `v${index + 1}`);
+  for (const value of values.slice(0, missed - 1)) await stored(store, 'n1', 'k1', value, { w: 2 });
+  store.partition(['n1'], ['n2']);
+  await stored(store, 'n1', 'k1', `v${missed}`);
+  await store.runFor(500);
+  store.heal();
+  // n2 cannot ask for the missed write before the later ones arrive.
+  store.cutOneWay('n2', 'n1');
+  await answered(store, ...values.slice(missed).map((value) => put(store, 'n1', 'k1', value)));
+  await store.runFor(20);
+  store.heal();
+  await eventually(
+    store,
+    async () =>
+      (await kept(store, 'n2', 'k1')).values.includes(`v${missed}`)
+        ? undefined
+        : `n1 took ${values.length} writes of k1 without a context, so all of them stand. n2 was cut off during the write of "v${missed}", and still lacks it`,
+    'Compare the whole name of each version. In a joined text, or with startsWith, n1:10 passes for n1:1.',
   );
 }
 

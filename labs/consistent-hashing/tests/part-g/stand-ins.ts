@@ -5,6 +5,7 @@ import { expectReaderRepaired } from '../part-f/stale-reader.ts';
 import { answered, expectKept, firstKeyOf, found, keepersOf, kept, listed } from '../store.ts';
 import { stored, storeOf, type Store } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
+import { readBesideALongerKey } from './longer-key.ts';
 
 const [AWAY = '', ASKED = '', , NEXT = ''] = keepersOf(FIVE, FIVE.length, 'k1');
 
@@ -45,6 +46,7 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
       { r: COPIES, sloppy: true },
       'A sloppy get repairs stale keepers as a strict one does. Leave out only the stand-ins.',
     );
+    await readBesideALongerKey(subject);
   },
 });
 
