@@ -11,6 +11,16 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['broadcaster.ts', 'neighboursOf(this.id, this.peers)', '[...this.peers]'],
   ],
   [
+    'a rumour that is cut at a colon',
+    'A9',
+    /spread "news", but no request or message.*do not split/,
+    [
+      'rumour-site.ts',
+      "kind: 'rumour',\n      rumour,",
+      "kind: 'rumour', rumour: rumour.split(':')[0] ?? '',",
+    ],
+  ],
+  [
     'a text that goes back',
     'C8',
     /and sent it back there in #\d+/,

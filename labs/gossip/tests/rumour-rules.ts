@@ -92,7 +92,13 @@ export const interestIsLostByTheRule = invariant<Gossip>(
       if (act.kind === 'sent' && act.message.kind === 'rumour') {
         const { rumour, cycle } = act.message;
         const interest = of(act.node, rumour);
-        if (interest === undefined) return report(`${act.node} spread "${rumour}" unheard`);
+        if (interest === undefined) {
+          return report(
+            `${act.node} spread "${rumour}", but no request or message has brought it that rumour`,
+            act,
+            'Send each rumour exactly as it came. A rumour may contain any character: if you put it into the name of a timer or another text, do not split that text at a separator.',
+          );
+        }
         if (interest.contactIn === cycle) {
           return report(`${act.node} spread "${rumour}" twice in cycle ${cycle}: once is the rule`);
         }

@@ -8,6 +8,7 @@ import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import { changes, lastChange, read, remove, replicas, resolveBy } from '../replicas.ts';
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
+import { PUNCTUATED } from '../several-parts/punctuated.ts';
 import { cycles, names } from '../sites.ts';
 import { awakenOddKeys, pullALargeCopy } from './unusual-keys.ts';
 import { loseMessages, overtakeAnItem } from './missed-items.ts';
@@ -22,7 +23,9 @@ const ITEMS = new Map([
   ['', 'of the empty key'],
   ['constructor', 'a builder'],
   ['__proto__', 'a model'],
+  ['milk tea', 'of a key that begins with the next'],
   ['milk', ''],
+  [PUNCTUATED, PUNCTUATED],
   ...numberedKeys(130).map((key) => [key, `value of ${key}`] as const),
 ]);
 
@@ -31,7 +34,7 @@ const everyItemSpreads = labTest<AntiEntropy>({
   title: 'every item spreads, however many there are and whatever their keys and values',
   reading: { work: 'demers-1987', section: 'Basic Techniques: Anti-entropy' },
   guide:
-    'A digest lists all entries. Any text may be a key or a value, the empty text too. Keep entries in a Map: a plain object already has keys such as "constructor".',
+    'A digest lists all entries. Any text may be a key or a value, the empty text too. Keep entries in a Map: a plain object already has keys such as "constructor". Look each entry up by its whole key, and do not join keys into one text.',
   run: async (subject, { seed }) => {
     for (const direction of ['push', 'pull'] as const) {
       const cluster = replicas(subject, 2, { seed, invariants: RULES_OF_REPLICAS });

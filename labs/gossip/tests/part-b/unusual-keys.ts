@@ -4,6 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
 import { ACTIVE_MS } from '../../given.ts';
 import { changes, lastChange, remove, replicas, resolveBy, write } from '../replicas.ts';
+import { PUNCTUATED } from '../several-parts/punctuated.ts';
 import { cycles } from '../sites.ts';
 
 /** More than the round limits of 1,000 and 1,024. */
@@ -39,7 +40,7 @@ export async function pullALargeCopy(subject: Subject<AntiEntropy>): Promise<voi
 }
 
 /** The first is plain. The others change if a site makes them part of a name and splits it again, or are known to a plain object. */
-const ODD = ['tea', 'user:1', 'a/b|c,d;e-f_g.h#i@j=k l', 'constructor', '__proto__', ''];
+const ODD = ['tea', 'user:1', PUNCTUATED, 'constructor', '__proto__', ''];
 
 export async function awakenOddKeys(subject: Subject<AntiEntropy>): Promise<void> {
   // No invariants: their reports would not name the key as the cause.
@@ -49,19 +50,37 @@ export async function awakenOddKeys(subject: Subject<AntiEntropy>): Promise<void
   await cluster.runFor(cycles(0.5));
   for (const key of ODD) cluster.request('s1', remove(key));
   await cluster.runFor(ACTIVE_MS + cycles(2));
+  const healedAtMs = cluster.nowMs;
   cluster.heal();
   await cluster.runFor(cycles(10));
   const awakened = cluster.outputs('awakened');
   for (const key of ODD) {
     const hasAwakened = awakened.some(({ data }) => data.key === key);
     const outcome = hasAwakened ? 's2 has not taken that certificate' : 's1 has not awakened it';
-    cluster.expect(
-      hasAwakened && lastChange(cluster, 's2', key)?.data.value === null,
-      `the certificate of "${key}" had to be dormant at s1 when the old item of s2 came back, and ${outcome}${key === 'tea' ? '' : '. With the key "tea" all went well'}`,
-      awakened[0] ?? changes(cluster).at(-1),
+    const plainWorked = key === 'tea' ? '' : '. With the key "tea" all went well';
+    const advice =
       key === 'tea'
         ? 'First make B6 pass.'
-        : 'Any text may be the key of a certificate. If you put it into the name of a timer, do not split that name at a separator. Keep dormant certificates in a Map: a plain object already has keys such as "constructor".',
+        : 'Any text may be the key of a certificate. If you put it into the name of a timer, do not split that name at a separator. Keep dormant certificates in a Map: a plain object already has keys such as "constructor".';
+    cluster.expect(
+      hasAwakened && lastChange(cluster, 's2', key)?.data.value === null,
+      `the certificate of "${key}" had to be dormant at s1 when the old item of s2 came back, and ${outcome}${plainWorked}`,
+      awakened[0] ?? changes(cluster).at(-1),
+      advice,
+    );
+    const [stale] = cluster.sent(
+      ({ atMs, message }) =>
+        atMs > healedAtMs &&
+        message.kind === 'digest' &&
+        message.versions.some(
+          (one) => one.key === key && (one.activatedMs ?? Infinity) < cycles(1),
+        ),
+    );
+    cluster.expect(
+      stale === undefined,
+      `the certificate of "${key}" had to be dormant at ${stale?.atMs} ms, and a digest of ${stale?.node} still lists it${plainWorked}`,
+      stale,
+      advice,
     );
   }
 }

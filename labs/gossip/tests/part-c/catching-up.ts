@@ -4,6 +4,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, delivered, nodes, reached, type Group } from '../broadcasts.ts';
 import { whyMissing } from '../causes/missing-text.ts';
+import { PUNCTUATED } from '../several-parts/punctuated.ts';
 
 const REPAIR = { work: 'leitao-2007', section: 'Fault Tolerance and Tree Repair' };
 
@@ -100,7 +101,8 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
       },
     });
     await loseEveryGraft(subject, seed);
-    await passOnAFetchedText(subject, seed);
+    for (const texts of [['tea'], ['tea', 'milk', 'bread']])
+      await passOnFetched(subject, seed, texts);
   },
 });
 
@@ -127,43 +129,61 @@ async function loseEveryGraft(subject: Subject<TreeBroadcast>, seed: number): Pr
 }
 
 /** No text comes along the tree in this run. So only b2's own word of a text that it has fetched can bring it to b3. */
-async function passOnAFetchedText(subject: Subject<TreeBroadcast>, seed: number): Promise<void> {
+async function passOnFetched(
+  subject: Subject<TreeBroadcast>,
+  seed: number,
+  texts: readonly string[],
+): Promise<void> {
   const cluster = nodes(subject, 3, { seed });
+  const missingAt = (node: string): string | undefined =>
+    texts.find((text) => !reached(cluster, text).includes(node));
+  const listed = texts.map((text) => `"${text}"`).join(', ');
   cluster.partition(['b1'], ['b2'], ['b3']);
-  broadcast(cluster, 'b1', 'tea');
+  for (const text of texts) broadcast(cluster, 'b1', text);
   await cluster.runFor(ALL_TURNS_MS);
   cluster.heal();
   cluster.partition(['b1', 'b2'], ['b3']);
-  await cluster.runUntil(() => reached(cluster, 'tea').includes('b2'), {
+  await cluster.runUntil(() => missingAt('b2') === undefined, {
     withinMs: CAUGHT_UP_MS,
-    what: 'b1 and b2 reach each other again, and b2 delivers "tea"',
-    cause: () => whyMissing(cluster, 'tea', { among: ['b1', 'b2'], withinMs: CAUGHT_UP_MS }),
+    what: `b1 and b2 reach each other again, and b2 delivers ${listed}`,
+    cause: () =>
+      whyMissing(cluster, missingAt('b2') ?? '', { among: ['b1', 'b2'], withinMs: CAUGHT_UP_MS }),
   });
-  const fetched = cluster.outputs('delivered').at(-1);
   cluster.crash('b1');
   await cluster.runFor(ALL_TURNS_MS);
   const healedAtMs = cluster.nowMs;
   cluster.heal();
-  await cluster.runUntil(() => reached(cluster, 'tea').includes('b3'), {
+  await cluster.runUntil(() => missingAt('b3') === undefined, {
     withinMs: CAUGHT_UP_MS,
-    what: 'b1 has crashed, and b3 gets "tea" from b2',
-    cause: () => ({
-      sentence: `b2 had missed that text, and got it by a repair at #${fetched?.event}, while b3 was cut off`,
-      at: cluster.delivered(({ node, atMs }) => node === 'b3' && atMs > healedAtMs)[0] ?? fetched,
-      advice:
-        'A text that a graft brings counts like any other: your digests must show it, and you must send it when a neighbour asks. If you keep a digest in a field, renew it for each new text, whichever message brings it.',
-    }),
+    what: `b1 has crashed, and b3 gets ${listed} from b2`,
+    cause: () => {
+      const text = missingAt('b3');
+      const fetched = cluster
+        .outputs('delivered')
+        .find(({ node, data }) => node === 'b2' && data.text === text);
+      return {
+        sentence: `b2 had missed "${text}", and got it by a repair at #${fetched?.event}, while b3 was cut off`,
+        at: cluster.delivered(({ node, atMs }) => node === 'b3' && atMs > healedAtMs)[0] ?? fetched,
+        advice:
+          'A text that a graft brings counts like any other: your digests must show it, and you must send it when a neighbour asks. If you keep a digest in a field, renew it for each new text, whichever message brings it.',
+      };
+    },
   });
 }
 
-const MANY = ['constructor', '', ...Array.from({ length: 1100 }, (_, index) => `text ${index}`)];
+const MANY = [
+  'constructor',
+  '',
+  PUNCTUATED,
+  ...Array.from({ length: 1100 }, (_, index) => `text ${index}`),
+];
 
 const everyTextIsKept = labTest<TreeBroadcast>({
   id: 'C13',
   title: 'a node that missed a thousand texts gets all of them, the empty text too',
   reading: REPAIR,
   guide:
-    'Keep every text: a neighbour may ask for it at any time. The empty text is a text like any other.',
+    'Keep every text: a neighbour may ask for it at any time. The empty text is a text like any other, and so is a text with punctuation.',
   run: async (subject, { seed }) => {
     const cluster = nodes(subject, 2, { seed });
     cluster.partition(['b1'], ['b2']);
