@@ -1,10 +1,18 @@
-// Parts D and E: many broadcasts that wait, and broadcasts whose texts are equal or empty.
+// Parts D and E: many broadcasts that wait, and broadcasts whose texts are equal, empty or punctuated.
 
-import { labTest, type Cluster, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explained,
+  labTest,
+  type Cluster,
+  type Finding,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { CausalBroadcast, TotalOrderBroadcast } from '../../contract.ts';
 import { textsDelivered, undeliveredBroadcasts, type Broadcasting } from '../broadcast.ts';
 import { whyHeldBack } from '../causes/not-delivered.ts';
 import { handedOver, transmitted } from '../causes/payloads.ts';
+import { numbered } from '../many-peers.ts';
 import { CAUSAL_BROADCAST, CAUSAL_THREE, causalOrder } from '../part-d.ts';
 import { everythingIsDelivered as everythingIsFreed } from '../part-d.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
@@ -15,6 +23,9 @@ const A_MINUTE_MS = 60_000;
 const ANY_TEXT =
   'Two broadcasts may have the same text, and a text may be empty. Never tell broadcasts apart by their texts, and ' +
   'do not ask `if (text)`. The links hand over each message once, so there are no copies to drop.';
+const PUNCTUATED = ' at 9:30, a-b|c/d_e#f;g.h ';
+/** Each case has a run of its own, so that a lost text is the last one and does not show as a wrong order. */
+const TEXTS = [['yes', 'yes'], [''], [PUNCTUATED]];
 
 const manyAnswersWait = labTest<CausalBroadcast>({
   id: 'D10',
@@ -26,6 +37,7 @@ const manyAnswersWait = labTest<CausalBroadcast>({
   run: async (subject) => {
     await everythingIsFreed(await answersOvertake(subject, 10, MANY), 2000);
     await expectAnAnswerOutlastsACut(subject);
+    await expectSimilarNamesApart(subject);
   },
 });
 
@@ -42,14 +54,36 @@ async function expectAnAnswerOutlastsACut(subject: Subject<CausalBroadcast>): Pr
   );
 }
 
+/** Broadcast 11 of p1 and broadcast 1 of p11 wait at p3. Without a separator, both are named p111. */
+async function expectSimilarNamesApart(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = subject.cluster({
+    nodes: numbered(11, 'causal'),
+    network: { delayMs: 5 },
+    invariants: [causalOrder],
+    faults: [{ kind: 'cut', atMs: 0, links: [['p2', 'p3']], forMs: 80 }],
+  });
+  cluster.request('p2', { kind: 'broadcast', text: 'question' });
+  await cluster.runFor(20);
+  for (const text of MANY.slice(0, 11)) cluster.request('p1', { kind: 'broadcast', text });
+  cluster.request('p11', { kind: 'broadcast', text: 'of p11' });
+  await cluster.runFor(2000);
+  if (undeliveredBroadcasts(cluster) === 0) return;
+  const cause = whyHeldBack(cluster);
+  cluster.expect(
+    false,
+    `${cause?.sentence ?? 'a broadcast is not delivered'}. Broadcasts of p1 and p11 waited together`,
+    cause?.at,
+    "Look at how you tell waiting broadcasts apart. 'p1' + 11 is the same text as 'p11' + 1: put a separator between the sender and the number, and compare whole names.",
+  );
+}
+
 const anyTextIsHeldBack = labTest<CausalBroadcast>({
   id: 'D11',
-  title: 'broadcasts with equal or empty texts wait, and are delivered like any other',
+  title: 'broadcasts with equal, empty or punctuated texts wait, and are delivered like any other',
   reading: CAUSAL_BROADCAST,
   guide: ANY_TEXT,
   run: async (subject) => {
-    // Each case has a run of its own, so that a lost text is the last one and does not show as a wrong order.
-    for (const answers of [['yes', 'yes'], ['']]) {
+    for (const answers of TEXTS) {
       await expectEveryText(await answersOvertake(subject, 1, answers));
     }
   },
@@ -119,12 +153,11 @@ async function expectOneWordSettlesMany(subject: Subject<TotalOrderBroadcast>): 
 
 const anyTextIsOrdered = labTest<TotalOrderBroadcast>({
   id: 'E8',
-  title: 'broadcasts with equal or empty texts are delivered like any other',
+  title: 'broadcasts with equal, empty or punctuated texts are delivered like any other',
   reading: TOTAL_ORDER,
   guide: `${ANY_TEXT} Only its kind tells a broadcast from an acknowledgement.`,
   run: async (subject) => {
-    for (const texts of [['yes', 'yes'], ['']])
-      await expectEveryText(broadcastsInACut(subject, texts));
+    for (const texts of TEXTS) await expectEveryText(broadcastsInACut(subject, texts));
   },
 });
 
@@ -154,5 +187,22 @@ async function expectEveryText<P extends Broadcasting>(cluster: Cluster<P>): Pro
   );
 }
 
-export const waitingForCauses: readonly LabTest[] = [manyAnswersWait, anyTextIsHeldBack];
-export const waitingForTheirTurn: readonly LabTest[] = [manyBroadcastsWait, anyTextIsOrdered];
+/** The runs with plain texts come first. So the text is the cause if its run fails. */
+function aboutPunctuation<P extends Broadcasting>({
+  operations,
+}: Cluster<P>): Finding<P> | undefined {
+  if (!operations.some(({ request }) => request.text === PUNCTUATED)) return undefined;
+  return {
+    advice:
+      'A text may have any characters. Send and keep it in a field of its own, and neither split nor trim it.',
+  };
+}
+
+export const waitingForCauses: readonly LabTest[] = [
+  manyAnswersWait,
+  ...explained<CausalBroadcast>([anyTextIsHeldBack], aboutPunctuation),
+];
+export const waitingForTheirTurn: readonly LabTest[] = [
+  manyBroadcastsWait,
+  ...explained<TotalOrderBroadcast>([anyTextIsOrdered], aboutPunctuation),
+];
