@@ -276,8 +276,12 @@ async function runOnce(
     const problems = await typeCheck?.problems;
     if (problems !== undefined) sayTypeProblems(problems, lab, desk, terminal);
     const diagnoses = options.diagnosis && isDiagnosisOn(context);
-    const slips = diagnoses && failed.length > 0 ? await saySlips(loaded, lab, context) : undefined;
     const experiment = { tests: all, seed: tested.seed, runs, faultSet: faults };
+    const { files = [] } = loaded;
+    const slips =
+      diagnoses && failed.length > 0
+        ? await saySlips(clearest, { ...experiment, source, files }, lab, context)
+        : undefined;
     // With --patience, each experiment would stop at the breakpoints again.
     const repair =
       diagnoses && options.patience === undefined
@@ -285,7 +289,6 @@ async function runOnce(
         : undefined;
     const diagnosis = diagnoses ? await diagnosisOf(lab, results) : undefined;
     if (diagnosis !== undefined) sayDiagnosis(diagnosis, context);
-    const { files = [] } = loaded;
     const located =
       options.locate === true && !isProgram(source)
         ? await sayLocated(

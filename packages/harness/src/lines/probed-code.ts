@@ -27,13 +27,19 @@ export async function loadProbed(
 
 /** Loads code whose own files are rewritten. They find `probes` under the name {@link PROBES}. */
 export async function loadRewritten(
-  options: ProbedCode,
+  options: ProbedCode & { readonly edited?: ReadonlyMap<string, string> },
   rewrite: (file: SourceFile) => string,
   probes: object,
 ): Promise<Subject> {
   const labDir = resolve(options.labDir);
   const contract = await contractOf(labDir);
-  const own = { labDir, source: options.source, contract, checks: new Map() };
+  const own = {
+    labDir,
+    source: options.source,
+    edited: options.edited,
+    contract,
+    checks: new Map(),
+  };
   const bundled = await bundleCode(own);
   const plain = await sourceOf(own);
   const files = new Map(plain.files);

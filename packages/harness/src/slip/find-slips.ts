@@ -1,11 +1,10 @@
 // A linter has some of these rules. But it knows neither timers nor the kinds of fields, and each student would have to install it.
 
 import type { SourceFile } from '../subject/check.ts';
-import { codeFrame, type Problem } from '../subject/problem.ts';
-import { parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import type { Problem } from '../subject/problem.ts';
 import { collectionSlips } from './collections.ts';
 import { expressionSlips } from './expressions.ts';
-import { nodesIn } from './slip.ts';
+import { parseAll, problemOf } from './slip.ts';
 import { timerNames, timerSlips } from './timer-names.ts';
 
 /**
@@ -24,28 +23,7 @@ export function findSlips(files: readonly SourceFile[]): readonly Problem[] {
         ...collectionSlips(node),
         ...(timers === undefined ? [] : timerSlips(node, timers)),
       ])
-      .map(({ at, what, cure }) => {
-        const [line, column] = [at.loc.start.line, at.loc.start.column + 1];
-        return {
-          file: file.name,
-          line,
-          column,
-          what,
-          cure,
-          excerpt: codeFrame(file.text, line, column, 0),
-        };
-      })
+      .map((slip) => problemOf(file, slip))
       .toSorted((one, other) => one.line - other.line),
   );
-}
-
-/** Empty if a file has syntax that the compiler knows and this parser does not. */
-function parseAll(
-  files: readonly SourceFile[],
-): readonly { file: SourceFile; nodes: readonly SyntaxNode[] }[] {
-  try {
-    return files.map((file) => ({ file, nodes: nodesIn(parse(file.text)) }));
-  } catch {
-    return [];
-  }
 }

@@ -1,4 +1,6 @@
-import { child, children, keyOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import type { SourceFile } from '../subject/check.ts';
+import { codeFrame, type Problem } from '../subject/problem.ts';
+import { child, children, keyOf, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { walk } from '../subject/syntax/walk.ts';
 
 /** Code that compiles, and probably does something else than its author means. */
@@ -6,6 +8,29 @@ export interface Slip {
   readonly at: SyntaxNode;
   readonly what: string;
   readonly cure: string;
+}
+
+/** An expression that is a slip only with certain values. */
+export interface Suspect {
+  readonly value: SyntaxNode;
+  slipOf(value: unknown): Slip | undefined;
+}
+
+export function problemOf(file: SourceFile, { at, what, cure }: Slip): Problem & { line: number } {
+  const [line, column] = [at.loc.start.line, at.loc.start.column + 1];
+  const excerpt = codeFrame(file.text, line, column, 0);
+  return { file: file.name, line, column, what, cure, excerpt };
+}
+
+/** Empty if a file has syntax that the compiler knows and this parser does not. */
+export function parseAll(
+  files: readonly SourceFile[],
+): readonly { file: SourceFile; nodes: readonly SyntaxNode[] }[] {
+  try {
+    return files.map((file) => ({ file, nodes: nodesIn(parse(file.text)) }));
+  } catch {
+    return [];
+  }
 }
 
 /** A node and all nodes inside it, without types. */

@@ -1,20 +1,30 @@
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
-import type { Problem } from '@netsplit/harness';
+import type { Problem, SlipSearch, TestResult } from '@netsplit/harness';
 import type { Context } from '../../command.ts';
 import { wrap } from '../../terminal/wrap.ts';
-import type { CodeUnderTest } from '../../workspace/code-under-test.ts';
+import { type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
 
 const MOST_SHOWN = 3;
 
+interface Tested extends Omit<SlipSearch, 'labDir' | 'source' | 'failure'> {
+  readonly source: CodeSource;
+}
+
 /** Prints the lines of TypeScript that probably do something else than the student means. Returns all of them. */
 export async function saySlips(
-  { files = [] }: CodeUnderTest,
+  shown: TestResult | undefined,
+  { source, ...how }: Tested,
   lab: Lab,
   { desk, terminal }: Context,
 ): Promise<readonly Problem[]> {
-  const { findSlips } = await import('@netsplit/harness');
-  const slips = findSlips(files);
+  const { findSlips, findSlipsInRun } = await import('@netsplit/harness');
+  const { failure, failedSeed: seed = how.seed } = shown ?? {};
+  const inRun =
+    failure === undefined || isProgram(source)
+      ? []
+      : await findSlipsInRun({ ...how, labDir: lab.dir, source, failure, seed });
+  const slips = [...inRun, ...findSlips(how.files)];
   if (slips.length === 0) return slips;
   const { bold, cyan, dim, yellow } = terminal.colours;
   terminal.say();

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+test('a failure is followed by the slips of its run and of the source', async () => {
+  const lab = new LoneLab();
+  const slips = 'this.send(`c${[9, 10].sort()[0]}${[from][-1]}`, word);';
+  lab.write(
+    'solution/index.ts',
+    lab.read('solution/index.ts').replace('this.send(from, word);', slips),
+  );
+  const { stdout } = await typed(lab, 'test', '--solution');
+  expect(stdout).toMatch(
+    /not do what you mean\s+\S*index\.ts:24:\d+\s+in A1, sort\(\) put 10 before 9/,
+  );
+  expect(await asked(lab, 'test', '--solution')).toMatchObject({
+    slips: [{ what: expect.stringContaining('sort()') }, { line: 24 }],
+  });
+  expect(await asked(lab, 'test', '--solution', '--no-diagnosis')).not.toHaveProperty('slips');
+});

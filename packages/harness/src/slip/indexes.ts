@@ -1,0 +1,59 @@
+// A computed index that is negative or a fraction. JavaScript throws no error for either.
+
+import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { methodCall, type Suspect } from './slip.ts';
+
+/** How many of a method's first arguments are indexes. `at` is left out, because its users expect it to count from the end. */
+const INDEXES = new Map([
+  ['slice', 2],
+  ['splice', 1],
+  ['toSpliced', 1],
+]);
+
+export function indexSuspects(node: SyntaxNode): readonly Suspect[] {
+  const property = child(node, 'property');
+  if (node['computed'] === true && property !== undefined && isQuotient(property))
+    return [fractionAt(property)];
+  const { method = '', args = [] } = methodCall(node) ?? {};
+  return args
+    .slice(0, INDEXES.get(method) ?? 0)
+    .filter((index) => !isMeantAsWritten(index))
+    .map((index) => negativeAt(index, method));
+}
+
+/** A constant, `-count` or `...range`. */
+function isMeantAsWritten({ type }: SyntaxNode): boolean {
+  return /Literal$|^UnaryExpression$|^SpreadElement$/.test(type);
+}
+
+/** `count / 2`, or a sum with such a term. */
+function isQuotient(node: SyntaxNode | undefined): boolean {
+  if (node?.type !== 'BinaryExpression') return false;
+  return (
+    node['operator'] === '/' || isQuotient(child(node, 'left')) || isQuotient(child(node, 'right'))
+  );
+}
+
+function negativeAt(at: SyntaxNode, method: string): Suspect {
+  const slipOf = (index: unknown) =>
+    typeof index === 'number' && index < 0
+      ? {
+          at,
+          what: `${method}() got the index ${index}, which counts from the end`,
+          cure: `handle ${index === -1 ? 'an index before the first item, or a search that found nothing,' : 'an index before the first item'} before this call`,
+        }
+      : undefined;
+  return { value: at, slipOf };
+}
+
+function fractionAt(at: SyntaxNode): Suspect {
+  const slipOf = (index: unknown) =>
+    Number.isFinite(index) && !Number.isInteger(index)
+      ? {
+          at,
+          what: `this index was ${String(index)}, and a list has no item there`,
+          cure: 'round it with Math.floor',
+        }
+      : undefined;
+  return { value: at, slipOf };
+}

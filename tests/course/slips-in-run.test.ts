@@ -1,0 +1,67 @@
+import { findSlipsInRun, runTests } from '@netsplit/harness';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { type Edit, editedReference, testsOf } from './edited-reference.ts';
+
+async function slipsIn(lab: string, id: string, edit: Edit) {
+  const subject = await editedReference(lab, [edit]);
+  const tests = (await testsOf(lab)).filter((one) => one.id === id);
+  const [{ failure } = {}] = await runTests({ tests, subject, twice: false });
+  if (failure === undefined) throw new Error('the edited code passes');
+  const labDir = join(import.meta.dirname, '../../labs', lab);
+  const { files } = subject.code;
+  return findSlipsInRun({ labDir, source: 'solution', files, tests, failure, seed: 1 });
+}
+
+/** The expression runs in the place of a send, so the test fails. */
+const slipsOf = (expression: string) =>
+  slipsIn('first-contact', 'A1', ['index.ts', 'this.send(', `${expression}; if (!this.id) $&`]);
+
+test('a majority that is found by a plain sort is named with its line', async () => {
+  const edit: Edit = ['reads.ts', 'sort((one, other) => other - one)', 'sort().reverse()'];
+  expect(await slipsIn('raft', 'F2.8', edit)).toMatchObject([
+    {
+      file: 'solution/reads.ts',
+      what: expect.stringMatching(/^in F2.8, sort\(\) put \d\d+ before \d/),
+      excerpt: expect.stringContaining('rounds.sort()'),
+    },
+  ]);
+});
+
+test.each([
+  ['[9, 10].toSorted()', 'toSorted((a, b) => a - b)'],
+  ['Object.keys({ 9: 0, 10: 0 }).sort()', 'sort((a, b) => Number(a) - Number(b))'],
+  ['[...new Map([[9, 0], [10, 0]])].sort()', 'sort((a, b) => a[0] - b[0])'],
+  ['[[9, 10]].map((list) => { return[...list].sort(); })', 'sort((a, b) => a - b)'],
+])('%s gets the cure %s', async (expression, cure) => {
+  expect(await slipsOf(expression)).toMatchObject([
+    { what: expect.stringContaining('put 10 before 9'), cure: `write ${cure}` },
+  ]);
+});
+
+test.each([
+  ['[1, 2].slice(this.peers.length - 9)', /slice\(\) got the index -\d, which counts from the end/],
+  ["'key'.slice(0, 'key'.indexOf(':'))", /index -1.*a search that found nothing/],
+  ['[1].splice([1].indexOf(2), 1)', /splice\(\) got the index -1/],
+  ['[1, 2, 3][3 / 2 + 1]', /index was 2.5.*Math.floor/],
+  ["['log/9', 'log/10', 'term'].sort()", /put 'log\/10' before 'log\/9'.*pad the numbers/],
+])('%s is a slip', async (expression, said) => {
+  const slips = await slipsOf(expression);
+  expect(slips.map(({ what, cure }) => `${what}: ${cure}`)).toEqual([expect.stringMatching(said)]);
+});
+
+test.each([
+  '[1, 2].slice(-this.peers.length), [1].slice(0, -1), [1].slice(this.peers.length)',
+  '[1].splice(0, 1, 1 - 2), [1].at(0 - 1), [1, 2, 3][(3 - 1) / 2]',
+  "['s9', 's10'].sort(), ['a/9', 'b/1'].sort()",
+  "['9', '10', 'x'].sort(), [2, 1].sort(), [].sort()",
+  '[9, 10].sort((a, b) => b - a), Float64Array.of(10, 9).sort()',
+  'if (!this.id) [9, 10].sort()',
+])('%s is no slip', async (expression) => {
+  expect(await slipsOf(expression)).toEqual([]);
+});
+
+test('a sort in an optional chain does not stop the search', async () => {
+  const skipped = 'new Map<number, number[]>().get(0)?.sort().reverse()';
+  expect(await slipsOf(`${skipped}; [9, 10].sort()`)).toHaveLength(1);
+});
