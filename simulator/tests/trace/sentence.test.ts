@@ -233,6 +233,11 @@ describe('a value in a few words', () => {
     expect(brief(value)).toBe(expected);
   });
 
+  it('keeps the name of a field whose value is an instance of the same kind', () => {
+    const state = { request: { '@class': 'Ask', kind: 'request' } };
+    expect(briefState(state)).toMatch(/^\{request Ask /);
+  });
+
   it.each([
     [{ $map: [['c1', { next: 2 }]] }, 'Map {c1: {next 2}}'],
     [{ $set: [1, 2] }, 'Set {1, 2}'],
