@@ -116,3 +116,22 @@ export const ignoredRefutation: Explainer<Swim> = (cluster, { event }) => {
     }
   );
 };
+
+/** A member raised its incarnation on a message that did not suspect it. */
+export const needlessRefutation: Explainer<Swim> = (cluster) => {
+  const raised = cluster
+    .outputs('believes')
+    .filter(({ node, data }) => data.member === node && data.incarnation > FIRST_INCARNATION);
+  for (const { node, event, data } of raised) {
+    const [heard] = cluster.delivered((act) => act.event === event);
+    const own = heard?.message.updates.filter(({ member }) => member === node) ?? [];
+    if (own.length === 0 || own.some(({ state }) => state !== 'alive')) continue;
+    return {
+      sentence: `At #${event} ${node} heard only that it is alive, and raised its incarnation to ${data.incarnation}`,
+      at: heard,
+      advice:
+        'Raise your incarnation only if an update says that you are suspected. Your own refutation comes back to you, and needs no answer.',
+    };
+  }
+  return undefined;
+};

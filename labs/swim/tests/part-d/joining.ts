@@ -1,7 +1,7 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
-import { identity, spreadRounds } from '../../given.ts';
+import { MOST_UPDATES, identity, spreadRounds } from '../../given.ts';
 import { untilLeft } from './departure.ts';
 import {
   beliefs,
@@ -66,6 +66,9 @@ const UNWELCOME_PERIODS = 10;
 const KEEP_THE_DEPARTED =
   'Record and output that a member left or failed, even if you never knew it. Otherwise a late update that it is alive would bring it back.';
 
+const READ_THE_WHOLE_WELCOME =
+  "m1 believes the first MOST_UPDATES updates of that 'welcome'. A 'welcome' may have more: read all of them.";
+
 async function askUntilWelcomed(
   subject: Subject<Swim>,
   how: Return,
@@ -90,11 +93,12 @@ async function askUntilWelcomed(
   );
   const others = names(members).slice(1);
   const from = others.find((node) => asked.has(node)) ?? 'm2';
-  const updates = [...others.map((node) => news(node, 'alive')), news(`m${members + 1}`, 'left')];
+  const updates = [news(`m${members + 1}`, 'left'), ...others.map((node) => news(node, 'alive'))];
   const welcome = await deliver(cluster, { kind: 'welcome', from, updates });
   for (const node of others) expectNoOldProbe(cluster, node);
-  for (const update of updates) {
-    const advice = update.state === 'left' ? KEEP_THE_DEPARTED : undefined;
+  for (const [index, update] of updates.entries()) {
+    const general = index < MOST_UPDATES ? undefined : READ_THE_WHOLE_WELCOME;
+    const advice = update.state === 'left' ? KEEP_THE_DEPARTED : general;
     expectBelief(cluster, update, `m1 ${how} and was welcomed`, welcome, advice);
   }
   await cluster.runFor(periods(2 * members));
