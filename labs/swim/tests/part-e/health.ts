@@ -72,6 +72,8 @@ interface Patient {
   readonly failed: Set<NodeId>;
   /** Node → its latest member name that this member knows. A node in its first life may be missing. */
   readonly names: Map<NodeId, MemberId>;
+  /** When the member took its present name. */
+  renamedMs?: number;
   /** The last event that was not a message. A ping sent in it is the member's own probe. */
   ownEvent: number;
   /** The last message, the member's name before it, and the target that the message still asks it to ping. */
@@ -97,7 +99,7 @@ export const paceFollowsHealth = invariant<Swim>(
       const patient = patients.get(node);
       if (patient === undefined) return;
       if (act.kind === 'timer') patient.ownEvent = event;
-      if (act.kind === 'output') hear(patient, node, act.data);
+      if (act.kind === 'output') hear(patient, node, act.data, act.atMs);
       if (act.kind === 'delivered') {
         answer(patient.probe, act);
         const errand = act.message.kind === 'ping-req' ? act.message.target : undefined;
@@ -110,8 +112,10 @@ export const paceFollowsHealth = invariant<Swim>(
         ask(patient, act, message.number, report);
       }
       if (message.kind !== 'ping' || patient.failed.has(act.to)) return;
-      if (event === patient.ownEvent) ping(patient, act, message.number, report);
-      else if (mayBeginAPeriod(patient, act)) patients.delete(node);
+      const isOwn = event === patient.ownEvent;
+      if (isOwn ? isTimedByTheName(patient, act) : mayBeginAPeriod(patient, act))
+        patients.delete(node);
+      else if (isOwn) ping(patient, act, message.number, report);
     };
   },
   { advice: `${COUNT_THE_HEALTH} Then set the timer to PERIOD_MS times (health + 1).` },
@@ -194,6 +198,13 @@ function mayBeginAPeriod({ heard }: Patient, { event, to, message }: SentAct<Swi
   return false;
 }
 
+/** A member that takes a new name may also begin its period by a timer: one without a delay, or one for a whole period. */
+function isTimedByTheName({ probe, renamedMs }: Patient, { atMs }: SentAct<Swim>): boolean {
+  if (renamedMs === undefined || probe?.renamed === 0) return false;
+  const afterMs = atMs - renamedMs;
+  return afterMs <= TOLERANCE_MS || healthShown(afterMs, PERIOD_MS) !== undefined;
+}
+
 /** The next probe may have the same target. It has a new number, and comes after a multiple of PERIOD_MS. */
 function isRepeat(probe: Probe, number: number, afterMs: number, { most }: Health): boolean {
   const endMs = PERIOD_MS * (probe.answered === 'yes' ? 1 : most + 1);
@@ -205,6 +216,7 @@ function hear(
   patient: Patient,
   node: NodeId,
   { member, state, incarnation }: Swim['outputs']['believes'],
+  atMs: number,
 ): void {
   const other = nodeOf(member);
   const isNewName = member !== (patient.names.get(other) ?? other);
@@ -216,6 +228,7 @@ function hear(
     const isRefutation = state === 'alive' && incarnation > FIRST_INCARNATION;
     if (isRefutation && patient.probe !== undefined) patient.probe.refuted += 1;
     if (isNewName && patient.probe !== undefined) patient.probe.renamed += 1;
+    if (isNewName) patient.renamedMs = atMs;
   } else if (state === 'confirmed') patient.failed.add(other);
   else patient.failed.delete(other);
 }
