@@ -7,7 +7,7 @@ import {
   type Subject,
 } from '@netsplit/harness';
 import type { Swim } from '../contract.ts';
-import { ACK_WITHIN_MS, PERIOD_MS, PROXIES } from '../given.ts';
+import { ACK_WITHIN_MS, nodeOf, PERIOD_MS, PROXIES } from '../given.ts';
 import { badWeather } from './bad-weather.ts';
 import { allCrashesAreKnown, group, isReport, names, periodAt, periods } from './group.ts';
 import { JUST_BEFORE_MS, probesOf, reportsOf, toldWithinMs, type Group } from './group.ts';
@@ -20,6 +20,7 @@ import { expectWholeRounds } from './rounds.ts';
 import { extraPings } from './causes/extra-pings.ts';
 import { misnamedOutput, unreportedCrash } from './causes/unreported-crash.ts';
 import { expectOneTarget } from './part-a/one-target.ts';
+import { amongSimilarNames, PUPPETS, WHOLE_NAMES } from './similar-names.ts';
 import { howOften } from './how-often.ts';
 
 // Part A: the probe.
@@ -318,9 +319,15 @@ async function expectErrandsForgotten(subject: Subject<Swim>, seed: number): Pro
     ({ node, to, message }) => node === 'm1' && to === 'm3' && message.kind === 'ping-req',
   );
   const late = cluster
-    .sent(({ node, to, message }) => node === 'm3' && to === 'm1' && message.kind === 'ack')
+    .sent(
+      ({ node, to, message }) =>
+        node === 'm3' && to === 'm1' && message.kind === 'ack' && nodeOf(message.member) === 'm2',
+    )
     .flatMap((ack) => {
-      const request = asked.find(({ message }) => numberOf(message) === numberOf(ack.message));
+      // With part D built, m1 may take a new name and count its pings anew.
+      const request = asked.findLast(
+        ({ event, message }) => event < ack.event && numberOf(message) === numberOf(ack.message),
+      );
       return request !== undefined && ack.atMs > request.atMs + periods(LONG_GONE_PERIODS)
         ? [{ ack, request }]
         : [];
@@ -367,6 +374,7 @@ const everyoneHasATurnInEachRound = labTest<Swim>({
       'Shuffle the others with this.random.shuffle at the end of each round. In TypeScript, keep its result: there it leaves the old list as it is.',
     );
     await expectTurnsAfterCrashes(subject);
+    await expectTurnsOfSimilarNames(subject);
   },
 });
 
@@ -389,6 +397,16 @@ async function expectTurnsAfterCrashes(subject: Subject<Swim>): Promise<void> {
         'Two mistakes do this. Removing a member from the list shifts the later ones, so your index skips one. Or you shuffle anew when a member fails, before the round is over. Leave the list as it is until the round ends, and skip failed members when their turn comes.',
     });
   }
+}
+
+async function expectTurnsOfSimilarNames(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongSimilarNames(subject);
+  await cluster.runFor(periods(8 * PUPPETS.length));
+  expectWholeRounds(cluster, probesOf(cluster, 'm1'), {
+    staying: PUPPETS,
+    story: `the other members are ${PUPPETS.join(', ')}`,
+    advice: `The rounds were whole with the names m1 to m9. ${WHOLE_NAMES}`,
+  });
 }
 
 const SIZE = 40;

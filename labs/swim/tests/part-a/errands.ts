@@ -57,6 +57,16 @@ const SCENES: readonly Scene[] = [
     advice: `${KEEP_EACH} Their number has no limit: forget an errand only when its ack has come or its time is over.`,
   },
   {
+    errands: [
+      { ...FIRST, number: 170 },
+      { ...FIRST, asker: 'm21' },
+    ],
+    size: 24,
+    delayMs: 50,
+    story: 'm2 asked under number 170, and m21 under number 70',
+    advice: `Do not join the asker and its number into one key: both errands would have the key 'm2170'. ${KEEP_EACH}`,
+  },
+  {
     errands: [FIRST],
     delayMs: 2 * ACK_WITHIN_MS,
     story: 'The period of the asker was not over',

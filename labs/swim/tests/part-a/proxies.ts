@@ -5,6 +5,7 @@ import { ACK_WITHIN_MS } from '../../given.ts';
 import { group, isReport, periodAt, periods, type Group, type GroupAct } from '../group.ts';
 import { amongPuppets, deliver, losePings, nextSent, numberOf, sentSince } from '../puppets.ts';
 import { withOtherAck } from './lost-errand.ts';
+import { forgetUnderLoad } from './old-errands.ts';
 
 export const proxies = labTest<Swim>({
   id: 'A9',
@@ -23,6 +24,7 @@ export const proxies = labTest<Swim>({
     await hearALateAck(subject);
     for (const pinged of ['as its own probe', 'for m3'] as const) await pingAnew(subject, pinged);
     await outliveTheOwnProbe(subject);
+    await forgetUnderLoad(subject);
   },
 });
 
@@ -47,6 +49,9 @@ function ask(cluster: Group, from: NodeId, number: number, target: NodeId): Prom
   return deliver(cluster, { kind: 'ping-req', from, number, target, updates: [] });
 }
 
+/** A member may look at its clock in steps, and so ask a little late. */
+const ROUNDING_MS = 50;
+
 /** The ack of m1's own probe is lost. With `hasErrand`, m1 pings a third member for the target meanwhile, and gets that ack. */
 async function askTheOnlyProxy(subject: Subject<Swim>, hasErrand: boolean): Promise<void> {
   const cluster = await amongPuppets(subject, 3);
@@ -59,13 +64,21 @@ async function askTheOnlyProxy(subject: Subject<Swim>, hasErrand: boolean): Prom
     ({ from, event, message }) => from === third && event > probe.event && message.kind === 'ack',
   );
   const lost = `m1 probed ${probe.to} (#${probe.event}), got no ack of it, and did not ask ${third} to ping it`;
+  const [request] = sentSince(cluster, probe, 'ping-req');
   cluster.expect(
-    sentSince(cluster, probe, 'ping-req').length > 0,
+    request !== undefined,
     asked === undefined ? lost : `${lost}. Meanwhile it ran an errand (#${asked.event})`,
     ack ?? asked ?? probe,
     asked === undefined
       ? 'If the group has fewer than PROXIES other members, ask all of them.'
       : 'An errand and its ack change nothing of your own probe: they neither answer it nor stop its timer.',
+  );
+  const waitedMs = Math.round((request?.atMs ?? probe.atMs) - probe.atMs);
+  cluster.expect(
+    waitedMs <= ACK_WITHIN_MS + ROUNDING_MS,
+    `m1 probed ${probe.to} (#${probe.event}), and asked ${third} to ping it only after ${waitedMs} ms instead of ${ACK_WITHIN_MS}`,
+    request,
+    'Set the timer for the ack to ACK_WITHIN_MS, with the ping. The way through a proxy takes four messages, and needs the rest of the period.',
   );
 }
 

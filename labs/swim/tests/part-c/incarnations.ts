@@ -13,6 +13,7 @@ export const incarnations = labTest<Swim>({
     'Compare incarnations as numbers. Whenever a suspicion overrides what you know, set the timer of that member anew.',
   run: async (subject) => {
     await gainADigit(subject);
+    await keepNameAndNumberApart(subject);
     await expectPlainWait(subject);
     await missTheRefutation(subject);
     await hearOutdatedNews(subject);
@@ -38,6 +39,21 @@ async function gainADigit(subject: Subject<Swim>): Promise<void> {
       );
     }
   }
+}
+
+/** Both updates give the same text if the incarnation follows the name. */
+async function keepNameAndNumberApart(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 31);
+  const second = news('m31', 'alive', 1);
+  const first = { ...second, member: 'm3', incarnation: Number(`1${second.incarnation}`) };
+  await tell(cluster, [first]);
+  expectBelief(
+    cluster,
+    second,
+    `m1 heard ${inWords(first)}, and then ${inWords(second)}`,
+    await tell(cluster, [second]),
+    `Keep what you know under the whole name of its member. If you join a name and an incarnation into one key, put a sign between them: both of these give 'm31${second.incarnation}'.`,
+  );
 }
 
 async function missTheRefutation(subject: Subject<Swim>): Promise<void> {

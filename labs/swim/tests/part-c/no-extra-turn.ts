@@ -1,11 +1,11 @@
 import { labTest } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { names, periods } from '../group.ts';
-import { amongPuppets, expectBelief, news, sentSince, tell } from '../puppets.ts';
+import { periods } from '../group.ts';
+import { amongPuppets, expectBelief, news, tell } from '../puppets.ts';
+import { expectRecentTurns, roundRobinBound } from '../turns.ts';
 
 const SIZE = 4;
-/** Round robin probes each member within so many periods. */
-const BOUND = 2 * SIZE - 1;
+const BOUND = roundRobinBound(SIZE);
 
 export const noExtraTurn = labTest<Swim>({
   id: 'C12',
@@ -22,16 +22,7 @@ export const noExtraTurn = labTest<Swim>({
       expectBelief(cluster, refutation, 'm1 heard that m3 has refuted a suspicion', heard);
       await cluster.runFor(periods(raised + 0.5) - cluster.nowMs);
       if (raised < BOUND) continue;
-      const pings = sentSince(cluster, { event: 0 }, 'ping').filter(
-        ({ atMs }) => atMs > cluster.nowMs - periods(BOUND),
-      );
-      const targets = pings.map(({ to }) => to);
-      const missed = names(SIZE).find((one) => one !== 'm1' && !targets.includes(one));
-      cluster.expect(
-        missed === undefined,
-        `m3 refuted a suspicion in each period, last at #${heard.event}. m1 has not probed ${missed} for ${BOUND} periods, in a group of ${SIZE}. Its pings went to ${targets.join(', ') || 'nobody'}`,
-        pings.at(-1) ?? heard,
-      );
+      expectRecentTurns(cluster, { heard, story: 'm3 refuted a suspicion in each period' });
     }
   },
 });

@@ -15,6 +15,7 @@ export const suspects = labTest<Swim>({
     await probeSuspects(subject);
     await askProxiesForASuspect(subject);
     await pingASuspectForAnother(subject);
+    await pingForASuspect(subject);
     await countSuspects(subject);
   },
 });
@@ -66,6 +67,20 @@ async function pingASuspectForAnother(subject: Subject<Swim>): Promise<void> {
     'm2 asked m1 to ping m3, which m1 suspects. m3 acks every ping, and m1 forwarded no ack',
     asked,
     'Ping a suspect for another member, too, and forward its ack. Otherwise the asker becomes a witness against a member that answers.',
+  );
+}
+
+async function pingForASuspect(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  await tell(cluster, [news('m3', 'suspect')]);
+  const request = { from: 'm3', number: 70, target: 'm2', updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  await cluster.runFor(50);
+  cluster.expect(
+    sentSince(cluster, asked, 'ack').some(({ to }) => to === 'm3'),
+    'm1 suspects m3, and m3 asked it to ping m2. m2 acks every ping, and m1 forwarded no ack',
+    asked,
+    'Answer the messages of a suspect as usual. It is still a member, and without your help it suspects a member that answers.',
   );
 }
 

@@ -14,6 +14,7 @@ import {
   tell,
 } from '../puppets.ts';
 import { answerALowerNumber } from '../part-a/lower-numbers.ts';
+import { expectAProbeInEachPeriod } from '../turns.ts';
 import { countEachNodeOnce } from './group-size.ts';
 import { welcomeAgain } from './second-hello.ts';
 
@@ -126,16 +127,12 @@ async function probeInEachPeriod(subject: Subject<Swim>): Promise<void> {
   cluster.crash('m3');
   const heard = await tell(cluster, [news('m3', 'confirmed')]);
   await cluster.runFor(periods(LONG));
-  const pings = sentSince(cluster, heard, 'ping');
-  for (let period = 1; period <= LONG; period++) {
-    const sent = pings.filter(({ atMs }) => atMs >= periods(period) && atMs < periods(period + 1));
-    cluster.expect(
-      sent.some(({ to }) => to === 'm2'),
-      `m1 heard that m3 failed (#${heard.event}). In the period that began at ${periods(period)} ms it did not probe m2, the only other member`,
-      sent[0] ?? heard,
+  expectAProbeInEachPeriod(cluster, ['m2'], {
+    heard,
+    story: 'm1 heard that m3 failed',
+    advice:
       'Probe one member in every period. If the next one in your round has failed meanwhile, skip it and take the one after it. A ping to a failed member comes in addition to that probe.',
-    );
-  }
+  });
 }
 
 /** A member that leaves need not answer a hello. */

@@ -29,6 +29,7 @@ export const hearsayOfLives = labTest<Swim>({
     await hearTheFailed(subject);
     await tellTheFailed(subject);
     for (const kind of ['ping', 'ping-req', 'ack', 'hello'] as const) await meet(subject, kind);
+    await meetAfterRefutations(subject);
     await hearANewcomer(subject);
     await countWithoutTheLeft(subject);
     await keepDisplacedNews(subject, 'confirmed');
@@ -124,6 +125,19 @@ async function meet(
     `the ${kind} of ${said.from} reached m1, without updates`,
     await deliver(cluster, messages.find((message) => message.kind === kind) as Message),
     'The `from` of every kind of message is news: a life that you did not know is alive. Read it before you look at the kind.',
+  );
+}
+
+async function meetAfterRefutations(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  const known = news('m3', 'alive', 2);
+  await tell(cluster, [known]);
+  expectBelief(
+    cluster,
+    news('m3#2', 'alive'),
+    `m1 knew ${inWords(known)}, and got a ping of m3#2 without updates`,
+    await tell(cluster, [], 'm3#2'),
+    'Each life counts its incarnations anew. A life that you know only from a `from` has the first incarnation. With that of the earlier life, you would ignore its suspicions and refutations.',
   );
 }
 

@@ -14,6 +14,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { hearARefutationWhileLeaving, leaveAgainAndAgain } from './slow-departure.ts';
 
 const SIZE = 6;
 const LEFT = news('m1', 'left');
@@ -35,6 +36,8 @@ export const leaving = labTest<Swim>({
     await untilLeft(pair);
     await leaveWithSuspicions(subject);
     await returnWithSuspicions(subject, ['m3', 'm4', 'm5']);
+    await hearARefutationWhileLeaving(subject);
+    await leaveAgainAndAgain(subject);
   },
 });
 
@@ -114,8 +117,14 @@ async function joinDuringAProbe(subject: Subject<Swim>, isLeaving: boolean): Pro
   const probe = await nextSent(cluster, 'ping');
   const leave = isLeaving ? cluster.request('m1', { kind: 'leave' }) : undefined;
   await cluster.runFor(1);
-  cluster.request('m1', { kind: 'join' });
+  const join = cluster.request('m1', { kind: 'join' });
   await cluster.runFor(periods(2));
+  cluster.expect(
+    join.answered,
+    `m1 was asked to join ${isLeaving ? 'during its departure' : 'without having left'} (${join.id}), and has not answered within 2 periods`,
+    join,
+    "Answer every 'join' at once, with your present name. A member that has not left may keep its name.",
+  );
   const wrong = cluster.outputs('believes').find(isReport);
   cluster.expect(
     wrong === undefined,

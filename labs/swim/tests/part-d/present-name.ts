@@ -14,12 +14,13 @@ import {
   tell,
 } from '../puppets.ts';
 import { spreadInALaterLife } from './later-counts.ts';
+import { askUnderANewName, suspectUnderANewName } from './new-name.ts';
 
 const NAME = 'm1#2';
 
 export const presentName = labTest<Swim>({
   id: 'D17',
-  title: 'a later life uses its present name in every message, and knows it in an update',
+  title: 'a later life uses its present name, knows it in an update, and finishes what is open',
   reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
   guide:
     "First make D8 pass. this.id names only your first life. Put your present name, identity(this.id, generation), into `from` of every message, and list yourself under it in a 'welcome'.",
@@ -61,5 +62,7 @@ export const presentName = labTest<Swim>({
       'Each life refutes its suspicions as in part C. Compare the `member` of an update with your present name: this.id names only your first life.',
     );
     await spreadInALaterLife(subject);
+    await suspectUnderANewName(subject);
+    await askUnderANewName(subject);
   },
 });

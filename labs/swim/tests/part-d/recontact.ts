@@ -35,6 +35,7 @@ export const recontact = labTest<Swim>({
       contacts.at(-1) ?? heard,
     );
     await keepTheRate(subject);
+    await contactOftenEnough(subject);
   },
 });
 
@@ -56,5 +57,23 @@ async function keepTheRate(subject: Subject<Swim>): Promise<void> {
     `m1 heard that ${failed.length} members failed (#${heard.event}), and contacted them ${howOften(contacts.length)} in ${LONG} periods: once in ${RECONTACT_PERIODS} periods is ${LONG / RECONTACT_PERIODS} times`,
     contacts[MOST_CONTACTS],
     'Draw the chance once in each period, and ping one of the failed. With a chance or a ping for each of them, your load grows with every failure.',
+  );
+}
+
+const VERY_LONG = 1000;
+/** 200 contacts are expected, with a standard deviation of 12.6. The bound is five of these away. */
+const LEAST_CONTACTS = 137;
+
+async function contactOftenEnough(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m3');
+  const heard = await tell(cluster, [news('m3', 'confirmed')]);
+  await cluster.runFor(periods(VERY_LONG));
+  const contacts = sentSince(cluster, heard).filter(({ to }) => to === 'm3');
+  cluster.expect(
+    contacts.length >= LEAST_CONTACTS,
+    `m1 heard that m3 failed (#${heard.event}), and contacted it only ${howOften(contacts.length)} in ${VERY_LONG} periods: once in ${RECONTACT_PERIODS} periods is ${VERY_LONG / RECONTACT_PERIODS} times`,
+    contacts.at(-1) ?? heard,
+    'In each period, draw with a chance of 1 / RECONTACT_PERIODS, however long ago the failure was. Then choose among the failed members alone. With fewer contacts, a partition heals later.',
   );
 }

@@ -3,6 +3,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
 import { identity, spreadRounds, type Update } from '../../given.ts';
 import { untilLeft } from './departure.ts';
+import { keepTurnsAmidWelcomes } from './late-welcomes.ts';
 import { periods, type Group, type GroupAct } from '../group.ts';
 import {
   amongPuppets,
@@ -34,6 +35,7 @@ export const welcomes = labTest<Swim>({
       await suspectBeforeAWelcome(subject, sender, []);
       await suspectBeforeAWelcome(subject, sender, ['m2']);
     }
+    await keepTurnsAmidWelcomes(subject);
   },
 });
 

@@ -26,6 +26,8 @@ export async function waitAmidChanges(subject: Subject<Swim>): Promise<void> {
 
 async function waitAfterFailures(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 9, 'lifeguard');
+  // The wait of this earlier suspicion is that for nine members.
+  await tell(cluster, [news('m8', 'suspect')]);
   await tell(cluster, [news('m8', 'confirmed'), news('m9', 'confirmed')]);
   const since = await tell(cluster, [news('m7', 'suspect')]);
   for (const by of ['m3', 'm4', 'm5']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
@@ -35,7 +37,7 @@ async function waitAfterFailures(subject: Subject<Swim>): Promise<void> {
     least: waitWith(3, 7),
     story: 'two of nine members had failed, and then m2, m3, m4 and m5 suspected m7',
     advice:
-      'The shortest wait is that of part C: spreadRounds(n) periods. The n does not count the members that failed.',
+      'The shortest wait is that of part C: spreadRounds(n) periods. The n does not count the members that failed, so compute it anew for each suspicion.',
   });
 }
 

@@ -23,6 +23,7 @@ export const witnesses = labTest<Swim>({
     await passAWitnessOn(subject);
     await expectRefutationRetired(await amongPuppets(subject, 4, 'lifeguard'));
     await shareTwoAtOnce(subject);
+    await shareWithSimilarNames(subject);
     await shareLate(subject);
     await shareInAShrunkenGroup(subject);
     await shareAnother(subject, news('m7', 'suspect', 1), 'incarnation');
@@ -125,6 +126,29 @@ async function shareTwoAtOnce(subject: Subject<Swim>): Promise<void> {
   // The group has lost m7 meanwhile.
   const [least, most] = [waitWith(1, 7), waitWith(1, 8)];
   await expectWait(cluster, { member: 'm8', since: second, least, most, ...told });
+}
+
+/** The name of one witness begins with that of the other. */
+async function shareWithSimilarNames(subject: Subject<Swim>): Promise<void> {
+  for (const further of [
+    ['m30', 'm3'],
+    ['m3', 'm30'],
+  ]) {
+    const cluster = await amongPuppets(subject, 30, 'lifeguard');
+    const since = await tell(cluster, [news('m7', 'suspect')]);
+    for (const by of further) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
+    await expectWait(cluster, {
+      member: 'm7',
+      since,
+      least: waitWith(2, 30),
+      story: `in a group of 30, m1 heard that m7 is suspected by m2, ${further.join(', ')}`,
+      mistake: {
+        lasts: waitWith(1, 30),
+        advice:
+          "That is the wait with one further witness, and there are two. Compare whole names: 'm30' begins with 'm3'.",
+      },
+    });
+  }
 }
 
 async function shareLate(subject: Subject<Swim>): Promise<void> {

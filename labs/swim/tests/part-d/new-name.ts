@@ -1,0 +1,47 @@
+// Scenes of D17: a member hears that it is confirmed, and goes on with its open work under the next name.
+
+import type { Subject } from '@netsplit/harness';
+import type { Swim } from '../../contract.ts';
+import { spreadRounds } from '../../given.ts';
+import { periods } from '../group.ts';
+import { amongPuppets, deliver, expectBelief, news, sentSince, tell } from '../puppets.ts';
+
+/** The wait may go on, or begin anew with the name or the welcome. */
+export async function suspectUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m3');
+  const suspicion = news('m3', 'suspect');
+  const suspected = await tell(cluster, [suspicion]);
+  const heard = await tell(cluster, [news('m1', 'confirmed')]);
+  await cluster.runFor(periods(1));
+  // A member may ask for the group under its new name.
+  await deliver(cluster, {
+    kind: 'welcome',
+    from: 'm2',
+    updates: [news('m2', 'alive'), suspicion],
+  });
+  await cluster.runFor(periods(2 * spreadRounds(3)));
+  expectBelief(
+    cluster,
+    news('m3', 'confirmed'),
+    `m1 suspected m3 (#${suspected.event}), which had crashed. Then m1 heard that it is confirmed itself (#${heard.event}), and ${2 * spreadRounds(3)} periods passed`,
+    heard,
+    'A suspicion that you keep under your new name needs its timer. Leave it running, or set it again: a suspicion that you know already is no news, and starts no timer.',
+  );
+}
+
+export async function askUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 3);
+  cluster.crash('m1');
+  await cluster.runFor(100);
+  cluster.restart('m1');
+  await cluster.runFor(100);
+  const heard = await tell(cluster, [news('m1#2', 'confirmed')]);
+  await cluster.runFor(periods(3));
+  cluster.expect(
+    sentSince(cluster, heard, 'hello').length > 0,
+    `m1 restarted, and heard that m1#2 is confirmed before it had a 'welcome' (#${heard.event}). In the next 3 periods it sent no 'hello'`,
+    heard,
+    "A new name does not tell you of the group. Go on asking in each period until a 'welcome' comes.",
+  );
+}
