@@ -388,6 +388,97 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       "if (errand !== undefined) this.say('m6', { kind: 'ping', number: this.nextNumber() }); $&",
     ],
   ],
+  [
+    'an ack of an errand that takes an answer back',
+    'A3',
+    /and another ack at #\d+.*stays answered/,
+    [
+      'prober.ts',
+      'if (probe?.number !== number ||',
+      'if (probe !== undefined) probe.isAnswered = false; $&',
+    ],
+  ],
+  [
+    'news of a failure that ends the probe of another member',
+    'B9',
+    /heard that m4 failed.*neither ends your probe/,
+    [
+      'prober.ts',
+      'private askOthers(',
+      "protected override spread(update: Update): void { super.spread(update); if (update.state === 'confirmed') this.probe = undefined; } $&",
+    ],
+  ],
+  [
+    'a refutation of its own refutation',
+    'C2',
+    /heard only that it is alive.*only if an update says that you are suspected/,
+    [
+      'believer.ts',
+      "state === 'suspect' && incarnation >=",
+      "state !== 'confirmed' && incarnation >=",
+    ],
+  ],
+  [
+    'one timer for all suspicions',
+    'C3',
+    /and never confirmed it.*replaces a running timer/,
+    ['believer.ts', 'this.setTimer(SUSPICION + node', 'this.suspendSuspicions(); $&'],
+  ],
+  [
+    'a suspicion on hearsay without a timer',
+    'C3',
+    /no timer of its own ended it.*that you hear of, too/,
+    [
+      'believer.ts',
+      "if (update.state === 'suspect')",
+      "if (update.state === 'suspect' && update.by === this.name())",
+    ],
+  ],
+  [
+    'a wait that is computed once',
+    'C3',
+    /the wait for all 15 members.*anew for each suspicion/,
+    [
+      'believer.ts',
+      'return spreadRounds(this.size())',
+      'return (this.rounds ??= spreadRounds(this.size()))',
+    ],
+  ],
+  [
+    'a second failed probe that confirms',
+    'C3',
+    /its own probe of m8 \(#\d+\) ended.*confirms nothing/,
+    ['prober.ts', "state: 'suspect'", "state: known.state === 'alive' ? 'suspect' : 'confirmed'"],
+  ],
+  [
+    'a suspicion that stops the timer of a probe',
+    'C4',
+    /asked no proxy\. Meanwhile it came to believe.*nor stops its timer/,
+    ['believer.ts', 'this.setTimer(SUSPICION + node', "this.cancelTimer('no ack'); $&"],
+  ],
+  [
+    'a member that reads only six updates of a welcome',
+    'D8',
+    /may have more: read all of them/,
+    ['believer.ts', 'of updates)', 'of updates.slice(0, 6))'],
+  ],
+  [
+    'no wait for an ack at the best health',
+    'E1',
+    /had asked only 0 ms after its ping.*At the best health of 0/,
+    [
+      'lifeguard.ts',
+      'super.ackWithinMs() * (this.health + 1)',
+      'super.ackWithinMs() * this.health',
+    ],
+  ],
+  [
+    'one timer for all nacks',
+    'E1',
+    /only that request got a nack.*a timer of its own/,
+    ['lifeguard.ts', '`${NACK}${this.lastNumber}`', 'NACK'],
+    ['lifeguard.ts', 'Number(timer.slice(NACK.length))', 'Math.max(...this.errands.keys())'],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

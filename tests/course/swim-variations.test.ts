@@ -110,6 +110,20 @@ const NEW_PERIOD = afterANewName(
 );
 
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
+  ...['0', 'this.periodMs()'].map((delay): (typeof ALLOWED)[number] => [
+    `a new name begins a period by a timer of ${delay}`,
+    'E2 E7',
+    [
+      afterANewName(
+        `this.probe = undefined; this.silentProxies = []; this.setTimer('period', ${delay});`,
+      ),
+    ],
+  ]),
+  [
+    'a new name counts its pings anew',
+    'A4',
+    [afterANewName('this.probe = undefined; this.errands.clear(); this.lastNumber = 0;')],
+  ],
   ['a failed probe costs a point for each silent proxy and no other', 'E2 E7', MEMBERLIST_HEALTH],
   [
     'a failed probe costs one point unless all proxies sent a nack',
