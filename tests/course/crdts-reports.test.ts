@@ -10,6 +10,83 @@ const SENDS_FIRST: Edit = [
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a merge without an output',
+    'B8',
+    /s2 sends the same message as s1, with milk.*only its output is missing/,
+    ['state-replica.ts', '!== before) this.show()', '=== "") this.show()'],
+  ],
+  [
+    'an output only for a larger set',
+    'B8',
+    /s1 sends the same message as s2, without tea.*only its output is missing/,
+    ['state-replica.ts', 'JSON.stringify(this.state);', 'this.type().value(this.state).length;'],
+    [
+      'state-replica.ts',
+      'JSON.stringify(this.state) !==',
+      'this.type().value(this.state).length >',
+    ],
+  ],
+  [
+    'a merge that keeps removed dots',
+    'B3',
+    /The merge has kept a dot that a remove had cancelled/,
+    [
+      'sets.ts',
+      'merge = join<string>;',
+      'merge = (one, other) => ({ ...join(one, other), entries: [...one.entries, ...other.entries] });',
+    ],
+  ],
+  [
+    'a repeated add without a new dot',
+    'B3',
+    /dropped an add of milk.*even if the set has its element/,
+    [
+      'sets.ts',
+      'return join(store, setDelta(',
+      "if (update.kind === 'add' && itemsOf(store).includes(update.element)) return store; $&",
+    ],
+  ],
+  [
+    'a remove that keeps its dots',
+    'B3',
+    /Mend update. A remove drops every dot/,
+    ['sets.ts', '(item) => item === element', '() => false'],
+  ],
+  [
+    'a register that hides the empty string',
+    'A6',
+    /even if that is empty/,
+    ['registers.ts', '({ value }) => value)', '$&.filter(Boolean)'],
+  ],
+  [
+    'a counter that does not show 0 after a merge',
+    'A24',
+    /show each new value, also 0/,
+    ['state-replica.ts', '!== before)', '!== before && this.type().value(this.state))'],
+  ],
+  [
+    'a request that is taken for a copy',
+    'A25',
+    /even one that equals the last/,
+    ['state-replica.ts', 'abstract type()', "last = ''; $&"],
+    [
+      'state-replica.ts',
+      'this.state = this.type().update(',
+      'const key = JSON.stringify([update, this.now()]); if (key !== this.last) $&',
+    ],
+    ['state-replica.ts', 'this.disk.write(', 'this.last = key; $&'],
+  ],
+  [
+    'a wait that only tentative writes end',
+    'F5',
+    /committed or tentative/,
+    [
+      'todo-device.ts',
+      'this.reorder();\n    this.serve();',
+      'this.reorder(); if (message.tentative.length > 0) this.serve();',
+    ],
+  ],
+  [
     'a remove of another replica that is not applied',
     'E1',
     /apply has to hide each character/,
@@ -358,7 +435,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'a wait that only a commit ends',
     'F5',
-    /t4 answers when it has the writes.*whenever a message brings writes, tentative ones too/s,
+    /t4 answers when it has the writes.*whenever a message brings writes, whether they are committed or tentative/s,
     [
       'todo-device.ts',
       'this.reorder();\n    this.serve();',

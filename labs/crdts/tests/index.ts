@@ -1,5 +1,6 @@
 import { explained, type LabTest } from '@netsplit/harness';
 import { forgetsWhileRunning, lateAnswer } from './causes/explained.ts';
+import { missingOutput } from './causes/missing-output.ts';
 import { sentBeforeSaved } from './causes/unsaved-write.ts';
 import {
   clocksOfCounters,
@@ -170,4 +171,10 @@ const plain: readonly LabTest[] = [
   restartsOfADevice,
 ];
 
-export const tests = explained(plain, lateAnswer, sentBeforeSaved, forgetsWhileRunning);
+export const tests = explained(
+  plain,
+  lateAnswer,
+  sentBeforeSaved,
+  forgetsWhileRunning,
+  missingOutput,
+);

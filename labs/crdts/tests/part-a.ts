@@ -216,7 +216,7 @@ export const partA: readonly LabTest[] = [
     title: 'counters reach the right sum after loss, copies, partitions and crashes',
     reading: CONVERGENCE,
     guide:
-      'Find the update that is missing or doubled. Check that it was on the disk before it was sent or answered, and that gossip goes on after a restart.',
+      'Find the update that is missing or doubled. Check that it was on the disk before it was sent or answered, and that gossip goes on after a restart. If the state has every update, only the output is missing: show each new value, also 0.',
     nodes: { counter: [2, 3] },
     to: 'counter',
     request: counts,

@@ -1,6 +1,8 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../contract.ts';
+import { expectRightHistory } from './advised-history.ts';
 import { leftoversIn } from './causes/growth.ts';
+import { adviceOnDots } from './causes/wrong-dots.ts';
 import { at, examplesOf, History, lawsOf, merges, type Step } from './history.ts';
 import { SETS } from './readings.ts';
 import { addWinsAcrossACut, setsConverge, setsInEveryRun } from './set-replicas.ts';
@@ -65,17 +67,17 @@ export const partB: readonly LabTest[] = [
     guide:
       'Merge is the union of the adds and the union of the tombstones. Check that no two adds can get the same tag.',
   }),
-  examplesOf(
-    ADD_WINS_SET,
-    {
-      id: 'B3',
-      title: 'with a causal context, a remove cancels only the adds that it has seen',
-      reading: SETS,
-      guide:
-        'Every add gets a new dot. Merge dot by dot: a dot stays if both sides have it, or if the context of the other side lacks it.',
+  labTest<Crdts>({
+    id: 'B3',
+    title: 'with a causal context, a remove cancels only the adds that it has seen',
+    reading: SETS,
+    guide:
+      'Every add gets a new dot. Merge dot by dot: a dot stays if both sides have it, or if the context of the other side lacks it.',
+    run: async (subject) => {
+      for (const steps of SET_EXAMPLES)
+        expectRightHistory(subject.functions(), ADD_WINS_SET, { steps, advice: adviceOnDots });
     },
-    SET_EXAMPLES,
-  ),
+  }),
   lawsOf(ADD_WINS_SET, {
     id: 'B4',
     title: 'the set with a causal context obeys the laws of merge',
@@ -175,7 +177,8 @@ export const partB: readonly LabTest[] = [
     id: 'B9',
     title: 'sets reach the right elements after loss, copies, partitions and crashes',
     reading: SETS,
-    guide: 'First make B4 and B8 pass. Then follow the dot of the named element through the run.',
+    guide:
+      'First make B4 and B8 pass. Then follow the dot of the named element through the run. If the state is right in the end, only the output is missing: a set can change and keep its size.',
   }),
   setsInEveryRun('set', {
     id: 'B10',

@@ -206,7 +206,7 @@ export const partC: readonly LabTest[] = [
     title: 'a small update sends small messages, and acknowledged deltas are dropped',
     reading: INTERVALS,
     guide:
-      'In every round, send each peer the deltas that it has not acknowledged. A peer that lacks nothing must not end the round for the others. Acknowledge every delta, with the number that came with it, but buffer it only if it changed your state.',
+      'In every round, send each peer the deltas that it has not acknowledged. A peer that lacks nothing must not end the round for the others. Acknowledge every delta to its sender alone, with the number that came with it, but buffer it only if it changed your state.',
     run: async (subject) => {
       const cluster = replicas(subject, { delta: 3 }, setRules);
       for (const element of LONG_ELEMENTS) await ask(cluster, 'd1', add(element));

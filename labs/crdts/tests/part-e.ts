@@ -123,7 +123,7 @@ export const partE: readonly LabTest[] = [
     title: 'three writers reach the same text after any order and repetition of changes',
     reading: FUGUE,
     guide:
-      'If a character is missing, first make E3, E4 and E14 pass: a change still waits or was skipped, or an id was used again after a restart. If the order is wrong, draw the tree of the session. The place of a character may depend only on that tree, never on the order in which changes arrived. A sibling comes before or after the whole subtree of another.',
+      'If a character is missing, first make E3, E4 and E14 pass: a change still waits or was skipped, or an id was used again after a restart. Apply all of a change, even if it removes a character that is gone already. If the order is wrong, draw the tree of the session. The place of a character may depend only on that tree, never on the order in which changes arrived. A sibling comes before or after the whole subtree of another.',
     violates:
       'a text has the characters that were inserted and not removed, and two characters never change their order',
     cases: sessions(26),

@@ -210,7 +210,7 @@ export const partF: readonly LabTest[] = [
     title: 'a request with a label waits for the writes of that label, and for nothing else',
     reading: LABELS,
     guide:
-      'Use the version vector of the whole log as the label. Keep a request until your own vector covers its label, and serve other requests meanwhile. Look at the waiting requests whenever a message brings writes, tentative ones too.',
+      'Use the version vector of the whole log as the label. Keep a request until your own vector covers its label, and serve other requests meanwhile. Look at the waiting requests whenever a message brings writes, whether they are committed or tentative.',
     run: async (subject) => {
       for (const request of [{ kind: 'read' } as const, finish('shop')]) {
         const cluster = replicas(subject, { todo: 4 }, todoRules);

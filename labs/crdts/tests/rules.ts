@@ -29,7 +29,7 @@ function updated(value: unknown, request: Request): unknown {
 }
 
 const WRONG_UPDATE =
-  'The replica showed a new value in time, but not the one that this update gives. Check how the update changes the state, and that the replica showed its present value before. If the part has tests without nodes, make them pass first.';
+  'The replica showed a new value in time, but not the one that this update gives. Check how the update changes the state, and that the replica showed its present value before: a merge may have changed it without an output. If the part has tests without nodes, make them pass first.';
 
 export const updatesAreLocal = invariant<Crdts>(
   'a replica performs an update at once, and shows the result before it answers',

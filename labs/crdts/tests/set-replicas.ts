@@ -62,7 +62,7 @@ export function addWinsAcrossACut(role: Role, description: TestDescription): Lab
         story: `${other} removed tea`,
         advice: (_node, shown) =>
           shown.includes('tea')
-            ? `A remove has no new dot, and is news all the same: send it, and merge it. The merge drops a dot that the other side has seen and no longer has (${typeTest}).${ifNotSent}`
+            ? `A remove has no new dot, and is news all the same: send it, and merge it. Output \`shows\` after that merge, too. The merge drops a dot that the other side has seen and no longer has (${typeTest}).${ifNotSent}`
             : `The remove of tea must cancel only the dot of tea. Check which dots the message of ${other} has in its context, and which of them it still has (${typeTest}).`,
       });
       cluster.partition([one], [other]);
@@ -77,7 +77,7 @@ export function addWinsAcrossACut(role: Role, description: TestDescription): Lab
         advice: (node) =>
           node === one
             ? `Every add gets a new dot, even if the element is there. A remove cancels only the dots that its replica has seen (${typeTest}).`
-            : `${one} has the right value. Check that its messages after the partition carry the new dot of milk, and that ${other} merges them.`,
+            : `${one} has the right value. Check that its messages after the partition carry the new dot of milk, and that ${other} merges them and shows the result.`,
       });
       cluster.partition([one], [other]);
       await ask(cluster, one, remove('milk'));

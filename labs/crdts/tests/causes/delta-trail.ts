@@ -74,11 +74,14 @@ function stepsOf(cluster: Replicas, objection: string): readonly Step[] {
   ].filter((step) => step !== undefined);
 }
 
-/** Only answered updates have to count. */
+/** An update has to count if its replica has answered it, or has shown it before a crash. */
 function updatesIn(cluster: Replicas): readonly Update[] {
   const answered = new Set(cluster.responses().map(({ id }) => id));
+  const shown = new Set(cluster.outputs('shows').map(({ event }) => event));
   return cluster.acts.flatMap((act) =>
-    act.kind === 'requested' && answered.has(act.id) && 'element' in act.request
+    act.kind === 'requested' &&
+    (answered.has(act.id) || shown.has(act.event)) &&
+    'element' in act.request
       ? [{ kind: act.request.kind, element: act.request.element, act }]
       : [],
   );
@@ -145,7 +148,7 @@ function wayTo(cluster: Replicas, update: Update, node: NodeId): Step | undefine
   const numbers =
     restart === undefined
       ? ''
-      : ' The numbers of deltas must go on after a restart, and the whole state stands in for the lost buffer (C5).';
+      : ' The numbers of deltas must go on after a restart, and the whole state stands in for the lost buffer (C5). Send an interval only if the buffer has the very first delta that the peer has not acknowledged.';
   if (arrival === undefined) {
     const heard = cluster.delivered((one) => one.node === act.node && one.from === node).slice(-2);
     const events = heard.map(({ event }) => `#${event}`).join(' and ');

@@ -31,6 +31,6 @@ export const lateReply: Explainer<Crdts> = (cluster, { kind }) => {
   return {
     sentence: `In #${reply.event}, ${node} got a reply of ${peer} to a message from before its restart in #${event}. Since then, it has sent ${peer} at most replies`,
     advice:
-      'An old acknowledgement must not stand for a new delta. Record the number that it carries, and save your own number after every delta, also a received one. If you number the starts instead, save a new number at every start, and ignore acknowledgements with another one. Repeat every message until it is acknowledged, also one with the whole state.',
+      'An old acknowledgement must not stand for a new delta. Record the number that it carries, and save your own number after every delta, also a received one or a remove: the context does not count removes. If you number the starts instead, save a new number at every start, and ignore acknowledgements with another one. Repeat every message until it is acknowledged, also one with the whole state.',
   };
 };

@@ -7,7 +7,7 @@ import { SETTLE_MS } from '../../given.ts';
 import { told } from '../specifications.ts';
 
 export const ACKNOWLEDGED_TOO_EARLY =
-  'Send a delta in every round, until its receiver has acknowledged it. An acknowledgement repeats the number of the message that arrived: each replica numbers its deltas in its own way.';
+  'Send a delta in every round, until its receiver has acknowledged it, however long that takes. An acknowledgement repeats the number of the message that arrived: each replica numbers its deltas in its own way.';
 
 /** The requests that changed the output of a running node. A design need not send other updates. */
 function visibleUpdates(cluster: Cluster<Crdts>): readonly Act<Crdts>[] {

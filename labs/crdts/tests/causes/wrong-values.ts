@@ -62,7 +62,7 @@ export function adviceOnSiblings(
   const names = itemsOf(value).map(nameOf);
   const right = itemsOf(expected).map(nameOf);
   if (last !== undefined)
-    return 'The method update returns a state with only the new write, and the method value returns a list with its string.';
+    return 'The method update returns a state with only the new write, and the method value returns a list with its string, even if that is empty.';
   const lost = right.find((name) => !names.includes(name));
   if (lost !== undefined)
     return `The merge has dropped a write of ${lost} that no other write had seen. Look at its version in the call. If another version covers it, mend update: each write raises the entry of its own replica, even if the register has its string. If none does, mend merge: a version covers another only if each entry is at least as great, and a missing entry is 0. Compare entries as numbers: as texts, 10 comes before 9.`;

@@ -6,7 +6,7 @@ import { expectSoon } from './shown-soon.ts';
 
 const SETS = [[''], ['jam', 'tea'], ['jam,tea'], ['jam', 'tea'], ['jamtea']];
 
-const ADVICE =
+export const ONE_TEXT_FOR_TWO_SETS =
   'If the state has the right elements, only the output is missing. Compare the old and the new value element by element, or with JSON.stringify: join() and String() give one text for [] and [""], and for ["jam", "tea"] and ["jam,tea"].';
 
 export async function expectLookalikesShown(cluster: Replicas): Promise<void> {
@@ -18,7 +18,7 @@ export async function expectLookalikesShown(cluster: Replicas): Promise<void> {
       await ask(cluster, writer, update);
     cluster.heal();
     const story = `${writer} changed its set from ${told(before)} during a short partition`;
-    await expectSoon(cluster, reader, elements, story, ADVICE);
+    await expectSoon(cluster, reader, elements, story, ONE_TEXT_FOR_TWO_SETS);
     before = elements;
   }
 }

@@ -53,7 +53,14 @@ function manyRestarts({ id, reading, after, roles, update }: Part): LabTest {
         let updates = 0;
         for (const [restarts, length] of lives.entries()) {
           for (let made = 0; made < length; made++) await ask(cluster, node, update(++updates));
-          expectUpdates(cluster, node, updates, restarts === 0 ? guide : `${guide} ${REBUILD}`);
+          expectUpdates(
+            cluster,
+            node,
+            updates,
+            restarts === 0
+              ? `${guide} Perform every request, even one that equals the last and comes at the same time.`
+              : `${guide} ${REBUILD}`,
+          );
           await reboot(cluster, node);
           expectUpdates(cluster, node, updates, `${guide} ${REBUILD}`);
         }
