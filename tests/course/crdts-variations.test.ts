@@ -12,14 +12,14 @@ const slowRounds = (file: string): Edit[] => {
 const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])[] = [
   [
     'rounds of half a second',
-    'A23 C23 C24 D23 D24 F19 F20',
+    'A23 C23 C24 C26 D9 D11 D23 D24 D25 F12 F19 F20 F22',
     ...['state-replica.ts', 'deltas.ts', 'handoff-counter.ts', 'todo-device.ts'].flatMap(
       slowRounds,
     ),
   ],
   [
     'news that is sent at once',
-    'A23 C23 C24 D23 D24 F19 F20',
+    'A23 C23 C24 C26 D9 D11 D23 D24 D25 F12 F19 F20 F22',
     ['state-replica.ts', "this.respond(id, { kind: 'done' });", '$& this.onTimer();'],
     ['deltas.ts', 'this.disk.sync();', '$& this.onTimer();'],
     ['handoff-counter.ts', 'this.disk.sync();', '$& this.onTimer();'],
@@ -31,12 +31,12 @@ const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])
   ],
   [
     'a buffer of one delta',
-    'C23 C24',
+    'C16 C23 C24 C26',
     ['deltas.ts', 'this.buffer.push(delta);', 'this.buffer = [delta];'],
   ],
   [
     'a phone that stays with one gateway until it is silent',
-    'D23 D24',
+    'D9 D11 D23 D24 D25',
     ['handoff-counter.ts', 'override onStart', 'gateway = 0; silence = 0; $&'],
     ['handoff-counter.ts', 'mergeInto(this.state, state);', '$& this.silence = 0;'],
     [

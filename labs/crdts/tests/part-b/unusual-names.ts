@@ -2,45 +2,19 @@
 
 import { type CalledFunctions, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
-import { at, History, merges, type Step, toldSteps } from '../history.ts';
+import { at, History, merges, toldSteps } from '../history.ts';
 import { SETS } from '../readings.ts';
-import {
-  add,
-  ADD_WINS_SET,
-  remove,
-  SET_MAP,
-  told,
-  TOMBSTONE_SET,
-  type Update,
-} from '../specifications.ts';
+import { addedAndRemoved, expectAnyElementToWork, SEPARATORS } from '../several-parts/any-text.ts';
+import { add, ADD_WINS_SET, remove, SET_MAP, told, TOMBSTONE_SET } from '../specifications.ts';
 
 const NAME = 'constructor';
 
-/** Each of the two sides of a merge lacks the name once: before the add, and after the remove. */
-function addedAndRemoved(addition: Update, removal: Update): readonly Step[] {
-  return [
-    at('b', removal),
-    at('a', addition),
-    merges('b'),
-    merges('a', 2),
-    at('b', removal),
-    merges('a'),
-    merges('b', 4),
-  ];
-}
-
-const IN_A_SET = addedAndRemoved(add(NAME), remove(NAME));
-
 const HISTORIES = [
-  [TOMBSTONE_SET, IN_A_SET],
-  [ADD_WINS_SET, IN_A_SET],
   [SET_MAP, addedAndRemoved({ ...add('milk'), key: NAME }, { kind: 'clear', key: NAME })],
   [SET_MAP, addedAndRemoved({ ...add(NAME), key: 'home' }, { ...remove(NAME), key: 'home' })],
 ] as const;
 
-/** With nothing or one of these between key and element, two different pairs give the same string. */
-const SEPARATORS = ['', ' ', ':', '/', '|', ',', '.', '-', '_', '#', '@', ';', '=', '::'];
-
+/** With a separator between key and element, two different pairs give the same string. */
 function expectPairsToStayApart(functions: CalledFunctions<Crdts>): void {
   const history = new History(functions, SET_MAP, []);
   for (const mark of SEPARATORS) {
@@ -97,6 +71,8 @@ export const unusualNames = labTest<Crdts>({
   guide:
     "First make B1, B3 and B5 pass. Every plain object inherits `constructor`, so object[name] and `name in object` find it. Ask with Object.hasOwn, or keep lists of pairs. Build the map's value with Object.fromEntries.",
   run: async (subject) => {
+    for (const type of [TOMBSTONE_SET, ADD_WINS_SET])
+      expectAnyElementToWork(subject.functions(), type);
     for (const [type, steps] of HISTORIES) {
       new History(subject.functions(), type, steps).expectValues(
         (step) => `in ${type.name}, ${toldSteps(steps.slice(0, step)).join('; ')}. Now `,

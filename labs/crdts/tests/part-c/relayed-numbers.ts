@@ -1,13 +1,22 @@
-// Part C: a replica numbers received deltas, and restarts before their acknowledgements arrive.
+// Part C: a replica numbers received deltas or removes, and restarts before their acknowledgements arrive.
 
 import { explainedTest, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { lateReply } from '../causes/late-reply.ts';
 import { INTERVALS } from '../readings.ts';
 import { ask, cut, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
-import { add } from '../specifications.ts';
+import { add, remove } from '../specifications.ts';
 
 const LATE_MS = 1500;
+
+/** The late acknowledgements of d2 arrive while d1 cannot send it anything. */
+async function restartAndAddJam(cluster: Replicas): Promise<void> {
+  cluster.cutOneWay('d1', 'd2');
+  await reboot(cluster, 'd1');
+  await ask(cluster, 'd1', add('jam'));
+  await cluster.runFor(LATE_MS);
+  cluster.heal();
+}
 
 async function restartBeforeAcknowledgements(cluster: Replicas): Promise<void> {
   cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'd2', to: 'd1', delayMs: LATE_MS });
@@ -15,11 +24,7 @@ async function restartBeforeAcknowledgements(cluster: Replicas): Promise<void> {
     await ask(cluster, 'd3', add(element));
     await cluster.runFor(LATE_MS / 3);
   }
-  cluster.cutOneWay('d1', 'd2');
-  await reboot(cluster, 'd1');
-  await ask(cluster, 'd1', add('jam'));
-  await cluster.runFor(LATE_MS);
-  cluster.heal();
+  await restartAndAddJam(cluster);
   cut(cluster, ['d2', 'd3']);
 }
 
@@ -36,9 +41,22 @@ async function expectRelayToGoOn(cluster: Replicas): Promise<void> {
   );
 }
 
+/** A remove has a number and no dot, so the context does not tell how many numbers d1 has used. */
+async function expectRemovesToCount(cluster: Replicas): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: 0, from: 'd2', to: 'd1', delayMs: LATE_MS });
+  for (const update of [add('milk'), add('tea'), remove('tea')]) await ask(cluster, 'd1', update);
+  await cluster.runFor(LATE_MS / 3);
+  await restartAndAddJam(cluster);
+  await expectSettled(
+    cluster,
+    ['milk', 'jam'],
+    'd1 added milk and tea, and removed tea. Then it restarted and added jam, while the link from d2 to d1 was slow',
+  );
+}
+
 const numbers = labTest<Crdts>({
   id: 'C24',
-  title: 'the number of a received delta is not used again after a restart',
+  title: 'the number of a received delta or of a remove is not used again after a restart',
   reading: INTERVALS,
   guide:
     'First make C5 pass. Save your number with the state after every delta, also after a received one. Otherwise a new delta gets an old number, and a late acknowledgement covers it.',
@@ -53,6 +71,7 @@ const numbers = labTest<Crdts>({
       'd1 added milk, and d3 added tea and salt. Then d1 restarted and added jam, while the link from d2 to d1 was slow',
     );
     await expectRelayToGoOn(replicas(subject, { delta: 3 }, []));
+    await expectRemovesToCount(replicas(subject, { delta: 2 }, []));
   },
 });
 

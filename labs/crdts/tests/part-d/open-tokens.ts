@@ -47,15 +47,50 @@ async function endOneOfTwoTokens(cluster: Replicas): Promise<void> {
   );
 }
 
+/** A late reply of g2 has a copy of the first token for g1, and arrives when the phone has made the second. */
+async function meetAnOldCopy(cluster: Replicas): Promise<void> {
+  cut(cluster, ['p1', 'g2']);
+  await ask(cluster, 'p1', count(1));
+  await runToMessage(cluster, 'p1', 2);
+  cluster.heal();
+  cluster.partition(['g1'], ['p1', 'g2']);
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: 'g2', to: 'p1', delayMs: LATE_MS });
+  await cluster.runFor(250);
+  cluster.heal();
+  cluster.cutOneWay('p1', 'g2');
+  await cluster.runFor(400);
+  await ask(cluster, 'p1', count(10));
+  await runToMessage(cluster, 'p1', 2);
+  await expectSafeAnswer(
+    cluster,
+    LATE_MS,
+    'p1 answered while its messages were lost. A late reply of g2 may have a copy of an earlier token for g1. If you retire on a cached copy, compare its clocks with those of your token.',
+  );
+}
+
+async function retireWithoutACount(cluster: Replicas): Promise<void> {
+  const retirement = cluster.request('p1', { kind: 'retire' });
+  await cluster.runFor(SETTLE_MS);
+  cluster.expect(
+    retirement.answered,
+    `p1 has never counted, and has not answered retire in ${SETTLE_MS} ms`,
+    retirement,
+    'A phone without a count makes no handoff, so do not wait for the end of one. Check in onRequest, too, whether the phone holds no count and no token.',
+  );
+}
+
 export const openTokens: readonly LabTest[] = [
   labTest<Crdts>({
     id: 'D23',
-    title: 'a phone waits for its last token before it retires, however long that takes',
+    title:
+      'a phone waits for its last token before it retires, however long that takes, and for nothing else',
     reading: HANDOFF,
     guide: 'First make D4 pass. Answer retire when the phone holds no count and no token.',
     run: async (subject) => {
       await stayOffline(replicas(subject, CHAIN, invariants));
       await endOneOfTwoTokens(replicas(subject, { ...CHAIN, gateway: 2 }, invariants));
+      await meetAnOldCopy(replicas(subject, { ...CHAIN, gateway: 2 }, invariants));
+      await retireWithoutACount(replicas(subject, CHAIN, invariants));
     },
   }),
   labTest<Crdts>({

@@ -10,6 +10,8 @@ import { ask, cut, expectShown, replicas, type Replicas, settle, shownBy } from 
 import { wrongCount } from '../rules.ts';
 import { storedBy } from '../sizes.ts';
 import { count } from '../specifications.ts';
+import { expectReplacedSlotToBeSaved } from './replaced-slot.ts';
+import { expectHandoffsApart } from './similar-handoffs.ts';
 import { expectPhonesApart } from './similar-phones.ts';
 
 /** This leaves room for the slots and tokens of handoffs that are under way. */
@@ -102,6 +104,7 @@ export const outagesOfHandoffs: readonly LabTest[] = [
     writer: 'p1',
     reader: 'g1',
     updates: [count(1), count(10)],
+    lastScene: expectReplacedSlotToBeSaved,
   }),
   labTest<Crdts>({
     id: 'D10',
@@ -147,6 +150,7 @@ export const outagesOfHandoffs: readonly LabTest[] = [
         return retirement.answered && objection?.at?.node === 'p2' ? undefined : objection;
       });
       await expectPhonesApart(subject);
+      await expectHandoffsApart(subject);
     },
   }),
   labTest<Crdts>({

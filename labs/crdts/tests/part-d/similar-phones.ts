@@ -5,9 +5,9 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { invariants, runToMessage } from '../handoff-rules.ts';
-import { ask, cut, settle, shownBy } from '../replicas.ts';
-import { wrongCount } from '../rules.ts';
+import { ask, cut, shownBy } from '../replicas.ts';
 import { count } from '../specifications.ts';
+import { expectExactSum } from './exact-sum.ts';
 
 const WHOLE_NAMES =
   "The same scene has passed with p1 and p2. Compare the whole name of the source of a slot or token: 'p10' begins with 'p1'.";
@@ -35,10 +35,7 @@ async function passAStuckPhone(
     advice,
   );
   cluster.heal();
-  await settle(cluster, () => {
-    const objection = wrongCount(cluster);
-    return objection && { ...objection, sentence: `${objection.sentence}: ${story}`, advice };
-  });
+  await expectExactSum(cluster, story, advice);
 }
 
 export async function expectPhonesApart(subject: Subject<Crdts>): Promise<void> {

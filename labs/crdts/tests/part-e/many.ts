@@ -51,6 +51,16 @@ export const longIds = labTest<Crdts>({
       { kind: 'sync', replica: 'e1' },
       { kind: 'sync', replica: 'e11' },
     ]);
+    // The next ids of the two writers have the same digits, and their characters become siblings.
+    const exchange = ['e1', 'e11'].map((replica) => ({ kind: 'sync', replica }) as const);
+    expectRightSession(subject.functions(), [
+      edits('e1', 0, TWELVE.slice(0, 11)),
+      edits('e11', 0, 'x'),
+      ...exchange,
+      edits('e1', 0, 'y'),
+      edits('e11', 0, 'z'),
+      ...exchange,
+    ]);
   },
 });
 

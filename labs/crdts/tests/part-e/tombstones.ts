@@ -8,7 +8,7 @@ import { expectRightSession, SYNC_ALL } from '../text-rules.ts';
 
 export const besideTombstones = labTest<Crdts>({
   id: 'E14',
-  title: 'an insert finds its place where a character has been removed',
+  title: 'an edit finds its place where a character has been removed',
   reading: FUGUE,
   guide:
     'First make E2 pass. A tombstone counts as a right child, and as the next character of the walk. Apply the inserts of a change even if its removes have been applied before.',
@@ -26,6 +26,20 @@ export const besideTombstones = labTest<Crdts>({
         const start = [edits(one, 0, 'c'), edits(one, 0, 'ab')];
         expectRightSession(subject.functions(), [...start, ...last, ...SYNC_ALL]);
       }
+    }
+    for (const at of [0, 1, 2]) {
+      expectRightSession(
+        subject.functions(),
+        [
+          edits('e1', 0, 'abc'),
+          ...SYNC_ALL,
+          edits('e1', at, '', 1),
+          edits('e2', 0, '', 3),
+          ...SYNC_ALL,
+        ],
+        [],
+        'Two writers may remove the same character. Go on with the other characters of a remove when one of them is a tombstone already.',
+      );
     }
   },
 });

@@ -5,8 +5,9 @@ import type { Crdts, TodoUpdate } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { labelOf } from '../labels.ts';
 import { LABELS } from '../readings.ts';
-import { ask, reboot, replicas, type Replicas } from '../replicas.ts';
-import { listedBy, plan, todoRules, toldWrite } from '../todo-rules.ts';
+import { ask, reboot, replicas, type Replicas, settle } from '../replicas.ts';
+import { listedBy, plan, todoRules, toldWrite, uncommitted } from '../todo-rules.ts';
+import { meet } from './meetings.ts';
 
 const UPDATES: readonly TodoUpdate[] = [
   plan('shop', 9),
@@ -75,20 +76,38 @@ async function expectReadToWaitForBoth(cluster: Replicas): Promise<void> {
   }
 }
 
-/** Connects only the devices of each group, until each of them has this many writes. */
-async function meet(
-  cluster: Replicas,
-  writes: number,
-  ...groups: readonly string[][]
-): Promise<void> {
-  const devices = groups.flat();
-  const others = cluster.nodes.filter((node) => !devices.includes(node));
-  cluster.heal();
-  cluster.partition(...groups, ...others.map((node) => [node]));
-  await cluster.runUntil(
-    () => devices.every((node) => listedBy(cluster, node)?.data.tentative.length === writes),
-    { withinMs: SETTLE_MS, what: 'connected devices list the same tentative writes' },
-  );
+/** All devices have written, and the label differs from the log of the witness in the write of only one. */
+async function expectReadToWaitForEach(cluster: Replicas): Promise<void> {
+  const { nodes } = cluster;
+  for (const node of nodes) await ask(cluster, node, plan('shop', 9));
+  for (const writer of nodes) {
+    // The label is from another device, because a device may name itself first.
+    const [reader = '', witness = ''] = nodes.filter((node) => node !== writer);
+    await settle(cluster, uncommitted);
+    cluster.partition(
+      [writer, reader],
+      nodes.filter((node) => node !== writer && node !== reader),
+    );
+    const { id } = await ask(cluster, writer, plan(`call ${writer}`, 9));
+    const hasWrite = (): boolean => {
+      const { committed = [], tentative = [] } = listedBy(cluster, reader)?.data ?? {};
+      return [...committed, ...tentative].includes(id);
+    };
+    await cluster.runUntil(hasWrite, {
+      withinMs: SETTLE_MS,
+      what: `${reader} lists the write of ${writer}: the two are connected`,
+    });
+    const after = await labelOf(cluster, reader, { kind: 'read' });
+    const read = cluster.request(witness, { kind: 'read', after });
+    await cluster.runFor(150);
+    cluster.expect(
+      !read.answered,
+      `${witness} answered a read without the last write of ${writer}, although its label is from a list of ${reader} with that write`,
+      read,
+      `All ${nodes.length} devices have written. A label stands for the writes of each, and a request compares all of its entries.`,
+    );
+    cluster.heal();
+  }
 }
 
 export const exactLabels = labTest<Crdts>({
@@ -125,5 +144,6 @@ export const exactLabels = labTest<Crdts>({
       );
     }
     await expectReadToWaitForBoth(replicas(subject, { todo: 5 }, todoRules));
+    await expectReadToWaitForEach(replicas(subject, { todo: 5 }, todoRules));
   },
 });

@@ -7,6 +7,8 @@ import { runWithAlternateLoss } from '../alternate-loss.ts';
 import { COMMITMENT, CONFLICTS } from '../readings.ts';
 import { ask, cut, replicas, type Replicas, settle } from '../replicas.ts';
 import { expectListed, isListing, listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
+import { expectEmptyFieldsToCount } from './empty-fields.ts';
+import { meet } from './meetings.ts';
 
 /** More than the usual limits of a message: 20, 50, 64 and 100. */
 const MANY_WRITES = 105;
@@ -80,6 +82,17 @@ async function expectNoGaps(cluster: Replicas): Promise<void> {
   await settle(cluster, uncommitted);
 }
 
+/** The write that reaches t4 last is not the latest one that t4 has. The rules of the cluster check the place of its own write. */
+async function writeAfterAnOldWrite(cluster: Replicas): Promise<void> {
+  cluster.partition(...cluster.nodes.map((node) => [node]));
+  await ask(cluster, 't3', plan('call', 8));
+  for (const title of ['shop', 'cook', 'swim']) await ask(cluster, 't2', plan(title, 9));
+  await meet(cluster, 3, ['t2', 't4']);
+  await meet(cluster, 4, ['t3', 't4']);
+  await ask(cluster, 't4', plan('walk', 9));
+  await meet(cluster, 5, ['t2', 't3', 't4']);
+}
+
 export const tentativeWrites: readonly LabTest[] = [
   labTest<Crdts>({
     id: 'F12',
@@ -100,6 +113,7 @@ export const tentativeWrites: readonly LabTest[] = [
       cut(cluster, ['t1', 't3']);
       await settle(cluster, uncommitted);
 
+      await writeAfterAnOldWrite(replicas(subject, { todo: 4 }, todoRules));
       await expectLongLogToArrive(replicas(subject, { todo: 3 }, todoRules));
       await expectNoGaps(replicas(subject, { todo: 4 }, [noCommitIsSkipped, ...todoRules]));
     },
@@ -120,6 +134,7 @@ export const tentativeWrites: readonly LabTest[] = [
       }
       await settle(cluster, uncommitted);
       expectListed(cluster, 't1', '[shop at 9]', 't2 has undone only writes without an effect');
+      await expectEmptyFieldsToCount(replicas(subject, { todo: 2 }, []));
     },
   }),
 ];

@@ -1,12 +1,13 @@
-// Parts A and D: a count does not fit into 32 bits.
+// Parts A and D: a count or a clock does not fit into 32 bits.
 
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
+import { expectRightHistory } from '../advised-history.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
 import { at, History, merges, toldSteps } from '../history.ts';
 import { COUNTERS, HANDOFF } from '../readings.ts';
 import { ask, expectSettled, replicas } from '../replicas.ts';
-import { count, G_COUNTER, PN_COUNTER } from '../specifications.ts';
+import { assign, count, G_COUNTER, LWW_REGISTER, PN_COUNTER } from '../specifications.ts';
 
 const LARGE = 5_000_000_001;
 const USE_ALL_BITS =
@@ -14,7 +15,7 @@ const USE_ALL_BITS =
 
 export const largeCounters = labTest<Crdts>({
   id: 'A17',
-  title: 'counters stay exact beyond 32 bits',
+  title: 'counters and timestamps stay exact beyond 32 bits',
   reading: COUNTERS,
   guide: `First make A1 and A2 pass. ${USE_ALL_BITS}`,
   run: async (subject) => {
@@ -27,6 +28,18 @@ export const largeCounters = labTest<Crdts>({
       new History(subject.functions(), type, steps).expectValues(
         (step) => `in ${type.name}, ${toldSteps(steps.slice(0, step)).join('; ')}. Now `,
       );
+    }
+    for (const nowMs of [2 ** 31, 2 ** 32]) {
+      expectRightHistory(subject.functions(), LWW_REGISTER, {
+        steps: [
+          at('a', assign('red'), 5),
+          merges('b'),
+          at('b', assign('blue'), nowMs),
+          merges('a'),
+        ],
+        advice:
+          'First make A3 pass. A clock may need more than 32 bits. Operators such as | and >>>, and integers of 32 bits, cut it off.',
+      });
     }
   },
 });

@@ -7,6 +7,7 @@ import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
 import { runWithAlternateLoss } from '../alternate-loss.ts';
 import { CHAIN, invariants, runToMessage } from '../handoff-rules.ts';
 import { labelOf } from '../labels.ts';
+import { expectLostDeltaToArrive } from '../part-c/broken-buffer.ts';
 import { CONVERGENCE, HANDOFF, INTERVALS, LABELS } from '../readings.ts';
 import { ask, expectSettled, fail, replicas, type Replicas, settle, shownBy } from '../replicas.ts';
 import { updatesAreLocal, wrongCount, wrongSet } from '../rules.ts';
@@ -14,8 +15,8 @@ import { setRules } from '../set-replicas.ts';
 import { add, count, told } from '../specifications.ts';
 import { plan, todoRules } from '../todo-rules.ts';
 
-/** A pause that doubles from GOSSIP_MS ends after 25 s, and the next one after 51 s. */
-const LONG_MS = 32_000;
+/** More than a minute. By then, even a pause that grows by GOSSIP_MS in each round is longer than SETTLE_MS. */
+const LONG_MS = 64_000;
 /** More than the usual limits of a buffer or a message: 64, 100 and 128. */
 const MANY_ADDS = 140;
 /** Adds of one element keep the state small, so they can also pass the limits 200 and 256. */
@@ -60,8 +61,7 @@ export const countersApart = labTest<Crdts>({
     const cluster = replicas(subject, { counter: 2 }, [updatesAreLocal]);
     cluster.partition(['c1'], ['c2']);
     await ask(cluster, 'c1', count(5));
-    // By then, even a pause that grows by GOSSIP_MS in each round is longer than SETTLE_MS.
-    await cluster.runFor(2 * LONG_MS);
+    await cluster.runFor(LONG_MS);
     await healAfterRound(cluster, 'c1');
     await settle(cluster, wrongCount);
     for (const peer of ['c2', 'c3', 'c4'])
@@ -103,6 +103,7 @@ export const deltasApart = labTest<Crdts>({
     await runWithAlternateLoss(cluster, 'd1', 'd2');
     await settle(cluster, wrongSet);
     await expectOldestDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
+    await expectLostDeltaToArrive(replicas(subject, { delta: 2 }, [updatesAreLocal]));
   },
 });
 

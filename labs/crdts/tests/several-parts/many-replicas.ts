@@ -3,6 +3,7 @@
 import { labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { at, History } from '../history.ts';
+import { expectWritersApart } from '../part-a/similar-writes.ts';
 import { CONVERGENCE, SETS } from '../readings.ts';
 import { ask, expectSettled, replicas } from '../replicas.ts';
 import { updatesAreLocal } from '../rules.ts';
@@ -37,6 +38,7 @@ export const manyWriters = labTest<Crdts>({
         `in ${type.name}, ${ALL} each make one update. The merge of their states`,
       );
     }
+    expectWritersApart(subject.functions(), NAMES);
   },
 });
 

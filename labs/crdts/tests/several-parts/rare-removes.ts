@@ -2,7 +2,7 @@
 
 import { type CalledFunctions, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
-import { at, History, merges, type Step } from '../history.ts';
+import { at, History, merges, type Step, type Version } from '../history.ts';
 import { DELTAS, SETS } from '../readings.ts';
 import {
   add,
@@ -22,12 +22,27 @@ interface Removal {
   readonly advice: string;
 }
 
+const NAME_AND_NUMBER =
+  'Keep the name and the number of a tag or dot apart: r1 with 11 is not r11 with 1. Compare whole names, and compare numbers as numbers: as text, 10 sorts before 9.';
+
 const REMOVALS: readonly Removal[] = [
   {
     steps: [at('a', add('milk')), merges('b'), at('a', add('tea')), at('b', remove('milk'))],
     story: 'a adds milk, and b merges that state. Then a adds tea, and b removes milk',
     advice:
       'A remove needs no new tag or dot. So a state that has seen fewer adds can still have a new remove: never skip its merge.',
+  },
+  {
+    steps: [
+      at('a', add('milk')),
+      at('a', add('tea')),
+      merges('b'),
+      at('a', remove('milk')),
+      at('b', remove('tea')),
+    ],
+    story: 'a adds milk and tea, and b merges that state. Then a removes milk, and b removes tea',
+    advice:
+      'Two states with the same adds may have different removes. Merge them tag by tag or dot by dot, even if their contexts and their sizes are equal.',
   },
   {
     steps: [
@@ -46,8 +61,7 @@ const REMOVALS: readonly Removal[] = [
       at('r11', remove('milk')),
     ],
     story: 'r11 adds milk, and r1 adds 11 items. Then r11 merges the state of r1, and removes milk',
-    advice:
-      'Keep the name and the number of a tag or dot apart: r1 with 11 is not r11 with 1. Compare whole names, and compare numbers as numbers: as text, 10 sorts before 9.',
+    advice: NAME_AND_NUMBER,
   },
 ];
 
@@ -56,27 +70,49 @@ function underAKey(step: Step): Step {
   return { ...step, update: { ...step.update, key: 'home' } };
 }
 
+/** Two replicas add milk, and each removes its own. */
+const RIVALS = [
+  {
+    names: ['a', 'b'],
+    adds: 1,
+    story: 'a and b each add milk (states 1 and 2)',
+    advice:
+      'Decide about each tag or each dot by itself. A merge drops a removed one even if its element stays because of another, whether one side has that element or both.',
+  },
+  {
+    names: ['r11', 'r1'],
+    adds: 11,
+    story: 'r11 adds milk once (state 1), and r1 adds it 11 times (state 2)',
+    advice: NAME_AND_NUMBER,
+  },
+] as const;
+
 /** A merge that keeps a removed dot beside a living one has the right value. Only the next merge shows the mistake. */
-function expectDotsToGoOneByOne(functions: CalledFunctions<Crdts>, type: Specification): void {
-  const steps = [add('milk'), remove('milk')].flatMap((update) => [
-    at('a', update),
-    at('b', update),
-  ]);
+function expectDotsToGoOneByOne(
+  functions: CalledFunctions<Crdts>,
+  type: Specification,
+  { names: [one, other], adds, story, advice }: (typeof RIVALS)[number],
+): void {
+  const steps = [
+    ...Array.from({ length: adds - 1 }, () => at(other, add('milk'))),
+    ...[add('milk'), remove('milk')].flatMap((update) => [at(one, update), at(other, update)]),
+  ];
   const history = new History(functions, type, type === SET_MAP ? steps.map(underAKey) : steps);
-  // The other side of the merge lacks the element, or has it with the dot of b.
+  const state = (number: number): Version => history.after(adds - 1 + number);
+  // The other side of the merge lacks the element, or has it with the dot of the other replica.
   for (const [base, late] of [
     [1, 3],
     [3, 1],
   ] as const) {
-    const sides = [history.merge(history.after(base), history.after(2)), history.after(late)];
+    const sides = [history.merge(state(base), state(2)), state(late)];
     for (const merged of [history.merge(...sides), history.merge(...sides.toReversed())]) {
-      const { value, seen, result } = history.merge(merged, history.after(4));
+      const { value, seen, result } = history.merge(merged, state(4));
       const expected = told(type.allowed([...seen])[0]);
       functions.expect(
         told(value) === expected,
-        `in ${type.name}, a and b each add milk (states 1 and 2), and each removes its own (states 3 and 4). Merged one by one, the states ${base}, 2, ${late} and 4 have the value ${told(value)} instead of ${expected}`,
+        `in ${type.name}, ${story}, and each removes its own (states 3 and 4). Merged one by one, the states ${base}, 2, ${late} and 4 have the value ${told(value)} instead of ${expected}`,
         [merged.result, result],
-        'Decide about each tag or each dot by itself. A merge drops a removed one even if its element stays because of another, whether one side has that element or both.',
+        advice,
       );
     }
   }
@@ -101,7 +137,7 @@ function expectExactRemoves(functions: CalledFunctions<Crdts>, type: Specificati
       );
     }
   }
-  expectDotsToGoOneByOne(functions, type);
+  for (const rivals of RIVALS) expectDotsToGoOneByOne(functions, type, rivals);
 }
 
 const title = 'a remove is exact at a replica that lags, after many adds, and with similar names';

@@ -17,6 +17,7 @@ import {
   told,
   TOMBSTONE_SET,
 } from '../specifications.ts';
+import { expectAnyElementToWork } from './any-text.ts';
 
 const TWELVE = Array.from({ length: 12 }, (_, index) => `item${index + 1}`);
 
@@ -103,7 +104,7 @@ export const unusualElements = labTest<Crdts>({
   title: 'sets and maps stay right with twelve adds, similar elements and the empty string',
   reading: SETS,
   guide:
-    'Compare the numbers of tags and dots as numbers: as text, 10 sorts before 9. Compare whole tags and elements: item1 is not item10. The empty string is an element, too.',
+    'Compare the numbers of tags and dots as numbers: as text, 10 sorts before 9. Compare whole tags and elements: item1 is neither item10 nor Item1, and 1 is not 01. The empty string is an element, too.',
   run: async (subject) => {
     for (const type of [TOMBSTONE_SET, ADD_WINS_SET, SET_MAP])
       expectRightSet(subject.functions(), type);
@@ -118,6 +119,7 @@ export const unusualDeltas = labTest<Crdts>({
     'First make B12 and C9 pass. Sort the dots after a gap as numbers: sort() without a function puts 10 before 2. The empty string is an element, too.',
   run: async (subject) => {
     expectRightSet(subject.functions(), DELTA_SET);
+    expectAnyElementToWork(subject.functions(), DELTA_SET);
     expectManyDotsToClose(subject.functions());
   },
 });
