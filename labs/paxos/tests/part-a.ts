@@ -17,6 +17,7 @@ import {
 } from './synod.ts';
 import { lateAndTorn } from './part-a/late-and-torn.ts';
 import { returningValue } from './part-a/returning-value.ts';
+import { sevenAcceptors } from './part-a/seven-acceptors.ts';
 import { synodLaws } from './synod-laws.ts';
 import { synodProperties } from './part-a/synod-properties.ts';
 
@@ -70,6 +71,7 @@ const aMajority = labTest<Synod>({
       !half.answered,
       'p1 could reach two of four acceptors, and answered that a value is chosen',
     );
+    await sevenAcceptors(subject);
   },
 });
 

@@ -1,4 +1,4 @@
-// Part A: a node answers at the right moment, and copies a field of the question into its answer.
+// Part A: a node answers at the right moment, and puts a wrong field into its answer.
 
 import type { Explainer } from '@netsplit/harness';
 import type { Synod } from '../../contract.ts';
@@ -22,6 +22,21 @@ export const answersItsWish: Explainer<Synod> = (cluster, { kind, event }) => {
     at: wrong,
     advice:
       'A chosen value stays. Answer each later request with it, whichever value that request brings.',
+  };
+};
+
+export const answersAnotherValue: Explainer<Synod> = (cluster, { kind, event }) => {
+  const at = cluster.responses().find((act) => act.event === event);
+  const [last] = cluster.delivered((act) => act.event === event);
+  if (kind !== 'invariant' || at === undefined || last?.message.kind !== 'Accepted')
+    return undefined;
+  const { ballot, value } = last.message;
+  if (value === at.response.value) return undefined;
+  return {
+    sentence: `${at.node} answered when Accepted for ballot ${ballot} arrived, and the value of that ballot is '${value}'`,
+    at,
+    advice:
+      'Answer with the value that you sent in Accept for this ballot. Once Accept is sent, neither a further promise nor a new request may change it.',
   };
 };
 

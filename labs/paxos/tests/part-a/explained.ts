@@ -1,6 +1,6 @@
 // The tests of part A, with the explanations of their failures.
 
-import { explained, type LabTest } from '@netsplit/harness';
+import { explained, explainedTest, type LabTest } from '@netsplit/harness';
 import { withGuide } from '../causes/guides.ts';
 import { sameValue } from '../several-parts/kept-ballots.ts';
 import { laterBallots } from './later-ballots.ts';
@@ -12,10 +12,18 @@ import { partA } from '../part-a.ts';
 import { firstMisstep, tooLow } from '../causes/synod-missteps.ts';
 import { proposerTwice } from '../several-parts/two-restarts.ts';
 import { startOfASynod } from '../several-parts/interrupted-starts.ts';
-import { answersItsWish, refusalHidesPromise } from '../causes/wrong-fields.ts';
+import {
+  answersAnotherValue,
+  answersItsWish,
+  refusalHidesPromise,
+} from '../causes/wrong-fields.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
-const causes = [firstMisstep, answersItsWish, refusalHidesPromise, tooLow];
+const causes = [firstMisstep, answersItsWish, answersAnotherValue, refusalHidesPromise, tooLow];
+
+/** In a random run, a missing message may be the work of a fault. A wrong message never is. */
+const misstepBeforeABrokenRule: typeof firstMisstep = (cluster, violation) =>
+  violation.kind === 'invariant' ? firstMisstep(cluster, violation) : undefined;
 
 const specialCases = [
   ...ownBallots,
@@ -28,7 +36,11 @@ const specialCases = [
 ];
 
 export const explainedA: readonly LabTest[] = [
-  ...explained(partA, ...causes),
+  ...explained(partA, ...causes).map((test) =>
+    test.kind === 'property'
+      ? explainedTest(test, misstepBeforeABrokenRule, answersItsWish, answersAnotherValue)
+      : test,
+  ),
   ...explained(specialCases, ...causes.map(withGuide)),
   busyProposer,
   ...explained([proposerTwice, persistentProposer], ...causes.map(withGuide)),

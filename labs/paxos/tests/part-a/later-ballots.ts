@@ -153,12 +153,12 @@ const ballotOfARetry = labTest<Synod>({
 
 const manyProposers = labTest<Synod>({
   id: 'A25',
-  title: 'seven proposers of three acceptors have different ballots',
+  title: 'eleven proposers of three acceptors have different ballots',
   reading,
   guide:
-    'Give each proposer numbers of its own. If a ballot is round × step + place, the step must be at least the number of proposers.',
+    'Give each proposer numbers of its own. If a ballot is round × step + place, the step must be at least the number of proposers. Do not build a ballot from the digits of a name: p11 ends like p1, and 1.10 is 1.1.',
   run: async (subject) => {
-    const cluster = synod(subject, { proposers: 7, invariants: synodLaws });
+    const cluster = synod(subject, { proposers: 11, invariants: synodLaws });
     const owners = new Map<Ballot, NodeId>();
     for (const acceptor of cluster.nodesOf('acceptor')) cluster.crash(acceptor);
     for (const proposer of cluster.nodesOf('proposer')) propose(cluster, proposer, proposer);
@@ -170,7 +170,7 @@ const manyProposers = labTest<Synod>({
       owners.set(ballot, owner);
       cluster.expect(owner === act.node, `${owner} and ${act.node} both use ballot ${ballot}`, act);
     }
-    cluster.expect(owners.size > 0, 'seven proposers were asked, and none has sent Prepare');
+    cluster.expect(owners.size > 0, 'eleven proposers were asked, and none has sent Prepare');
   },
 });
 
