@@ -1,7 +1,8 @@
 // The tests of part F, with the explanations of their failures.
 
-import { explained, type LabTest } from '@netsplit/harness';
+import { explained, explainedTest, type LabTest } from '@netsplit/harness';
 import { lateCrash } from './late-crash.ts';
+import { noLeader } from '../causes/no-leader.ts';
 import { partF } from '../part-f.ts';
 import { patientLimits } from './patient-limits.ts';
 import { lostGame, whyUndecided } from '../causes/patient-stalls.ts';
@@ -13,4 +14,4 @@ export const explainedF: readonly LabTest[] = explained(
   [...partF, lateCrash, ...suspicions, ...patientLimits, ...secondTurns, restartedLeader],
   lostGame,
   whyUndecided,
-);
+).map((test) => (test.kind === 'property' ? explainedTest(test, noLeader) : test));

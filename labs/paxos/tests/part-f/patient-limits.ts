@@ -72,9 +72,10 @@ const leaderReturns = labTest<DelayedSynod>({
   title: 'two proposers that hear each other again leave it to one of them',
   reading: accuracy,
   guide:
-    'Ask before each ballot whether you still lead, also when your last ballot has timed out. Look at all proposers for that, not only at p1 or at the one before you.',
+    'Ask before each ballot whether you still lead, also when your last ballot has timed out. You lead if you suspect every proposer before you. Looking at only one of them is not enough, nor is counting your suspects.',
   run: async (subject) => {
     await expectOneLeader(subject, 3, ['p1', 'p3']);
+    await expectOneLeader(subject, 3, ['p1', 'p2']);
     await expectOneLeader(subject, 4, ['p3', 'p4']);
   },
 });
