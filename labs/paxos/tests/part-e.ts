@@ -55,7 +55,7 @@ const everybodyServes = labTest<ReplicatedLog>({
 
 /** All replicas get the same command at once, so no slot has to be skipped. The second put changes nothing. */
 async function equalCommands(cluster: LogCluster): Promise<void> {
-  for (const command of [put('x', 'a'), put('x', 'a'), append('x', 'b')]) {
+  for (const command of [put('x', 'a'), put('x', 'a'), append('x', 'b'), append('x', 'b')]) {
     const asked = cluster.nodes.map((replica) => cluster.request(replica, command));
     for (const one of asked) await doneWith(cluster, one);
     const slots = (): number =>

@@ -1,7 +1,7 @@
 // Part E: empty texts, numbers with two digits, and long absences.
 
 import { labTest, type LabTest } from '@netsplit/harness';
-import type { ReplicatedLog } from '../../contract.ts';
+import type { Command, ReplicatedLog } from '../../contract.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -11,11 +11,13 @@ import {
   get,
   getDone,
   isolate,
+  type LogCluster,
   put,
   restart,
   told,
 } from '../log-cluster.ts';
-import { COORDINATED as reading, turnCluster } from '../turn-laws.ts';
+import { rivalRevokers } from '../several-parts/eleven-ballots.ts';
+import { COORDINATED as reading, DELAY_MS, turnCluster } from '../turn-laws.ts';
 
 const emptyText = labTest<ReplicatedLog>({
   id: 'E26',
@@ -33,32 +35,50 @@ const emptyText = labTest<ReplicatedLog>({
 
 const elevenReplicas = labTest<ReplicatedLog>({
   id: 'E27',
-  title: 'among eleven replicas, r10 owns the tenth slot',
+  title: 'among eleven replicas, r10 owns the tenth slot, and no two share a ballot',
   reading,
   guide: 'Give ownerOf the replicas as replicasOf returns them. sort() puts r10 before r2.',
   run: async (subject) => {
     const cluster = turnCluster(subject, 11);
     await expectResult(cluster, 'r10', put('x', 'a'), 'a');
+    rivalRevokers(subject);
   },
 });
+
+/** r1 has answered the command, and is cut off before the others hear that it is chosen. They restart. */
+async function expectVotersToFinish(cluster: LogCluster, last: Command): Promise<void> {
+  await getDone(cluster, 'r1', last);
+  isolate(cluster, 'r1');
+  await restart(cluster, 'r2', 'r3');
+  await cluster.runUntil(() => appliersOf(cluster, last).has('r2'), {
+    withinMs: ANSWER_WITHIN_MS,
+    what: `r2 applies ${told(last)}, which r1 has answered before it was cut off`,
+  });
+}
 
 const tenthSlot = labTest<ReplicatedLog>({
   id: 'E28',
   title: 'after a restart, the voters finish slot 10 behind slot 9',
   reading,
   guide:
-    'After a restart, finish every slot in which you have voted for a command. Compare slots as numbers: the names on the disk are texts, and 10 comes before 9 among them.',
+    'After a restart, finish every slot in which you have voted for a command. Compare slots as numbers: the names on the disk are texts, and 10 comes before 9 among them. Nor need the slot that you saved last be the highest.',
   run: async (subject) => {
     const cluster = turnCluster(subject);
-    const last = append('x', 'd');
     for (const value of ['a', 'b', 'c']) await getDone(cluster, 'r1', append('x', value));
-    await getDone(cluster, 'r1', last);
-    isolate(cluster, 'r1');
-    await restart(cluster, 'r2', 'r3');
-    await cluster.runUntil(() => appliersOf(cluster, last).has('r2'), {
-      withinMs: ANSWER_WITHIN_MS,
-      what: `r2 applies ${told(last)}, which r1 has answered before it was cut off`,
+    await expectVotersToFinish(cluster, append('x', 'd'));
+    // The second command of r1 overtakes the first, so the voters save the higher slot first.
+    const reversed = turnCluster(subject);
+    reversed.inject({
+      kind: 'rule',
+      atMs: 0,
+      from: 'r1',
+      verdict: 'delay',
+      byMs: DELAY_MS,
+      forMs: 2,
     });
+    reversed.request('r1', append('x', 'a'), { atMs: 1 });
+    await reversed.runFor(DELAY_MS / 2);
+    await expectVotersToFinish(reversed, append('x', 'b'));
   },
 });
 

@@ -9,22 +9,27 @@ import { COORDINATED as reading, turnCluster } from '../turn-laws.ts';
 
 const noMajority = labTest<ReplicatedLog>({
   id: 'E11',
-  title: 'two of four replicas answer nothing until they reach the others',
+  title: 'two of four replicas, or three of seven, answer nothing until they reach the others',
   reading,
   guide:
     'A command needs the votes of majority(replicas.length) different replicas. Count all replicas for that, also yourself and those that you suspect.',
   run: async (subject) => {
-    const cluster = turnCluster(subject, 4);
-    cutOff(cluster, 'r1', 'r2');
-    const asked = cluster.request('r2', append('x', 'a'));
-    await cluster.runFor(1500);
-    cluster.expect(
-      !asked.answered,
-      `r2 reaches only r1, and answered ${told(asked.request)}. Two of four replicas are no majority`,
-      asked,
-    );
-    cluster.heal();
-    await doneWith(cluster, asked);
+    for (const [size, reached] of [
+      [4, ['r1']],
+      [7, ['r1', 'r3']],
+    ] as const) {
+      const cluster = turnCluster(subject, size);
+      cutOff(cluster, 'r2', ...reached);
+      const asked = cluster.request('r2', append('x', 'a'));
+      await cluster.runFor(1500);
+      cluster.expect(
+        !asked.answered,
+        `r2 reaches only ${reached.join(' and ')}, and answered ${told(asked.request)}. ${reached.length + 1} of ${size} replicas are no majority`,
+        asked,
+      );
+      cluster.heal();
+      await doneWith(cluster, asked);
+    }
   },
 });
 

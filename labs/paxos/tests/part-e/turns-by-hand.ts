@@ -4,27 +4,33 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Command, ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
-import { append } from '../log-cluster.ts';
+import { append, type LogCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { COORDINATED, DELAY_MS, turnCluster, turnLaws } from '../turn-laws.ts';
+
+export function clusterByHand(
+  subject: Subject<ReplicatedLog>,
+  count: number,
+  advice: string,
+): LogCluster {
+  const roles = Array.from(
+    { length: count },
+    (_, at) => [`r${at + 1}`, 'rotating-replica'] as const,
+  );
+  return subject.cluster({
+    nodes: Object.fromEntries(roles),
+    network: { delayMs: DELAY_MS },
+    invariants: lawsWith(advice, turnLaws),
+    isByHand: true,
+  });
+}
 
 export function replicasByHand(
   subject: Subject<ReplicatedLog>,
   count: number,
   advice: string,
 ): ByHand {
-  const roles = Array.from(
-    { length: count },
-    (_, at) => [`r${at + 1}`, 'rotating-replica'] as const,
-  );
-  return new ByHand(
-    subject.cluster({
-      nodes: Object.fromEntries(roles),
-      network: { delayMs: DELAY_MS },
-      invariants: lawsWith(advice, turnLaws),
-      isByHand: true,
-    }),
-  );
+  return new ByHand(clusterByHand(subject, count, advice));
 }
 
 /** Only r1 has voted for its command in slot 1. r2 and r3 have chosen slot 2, and wait for slot 1. */
@@ -68,6 +74,21 @@ function promiseAfterAVote(subject: Subject<ReplicatedLog>): void {
   hand.roundTrip('r2', 'r3');
   hand.restart('r3');
   hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r2', 'r3');
+}
+
+function voteBeforeAPromise(subject: Subject<ReplicatedLog>): void {
+  const hand = turnsByHand(
+    subject,
+    'r3 voted for the command of r1, then promised a ballot of r2, and restarted. When you save a promise, keep the vote of that slot on the disk.',
+  );
+  hand.roundTrip('r1', 'r3');
+  hand.wake('r2');
+  hand.deliverFirst('r2', 'r3', Infinity);
+  hand.lose('r3', 'r2');
+  hand.restart('r3');
+  hand.wake('r2');
+  hand.roundTrip('r2', 'r3');
   hand.roundTrip('r2', 'r3');
 }
 
@@ -144,6 +165,7 @@ export const keptPromises: LabTest = labTest<ReplicatedLog>({
     await expectAnAnswer(turnCluster(subject));
     lateNoOp(subject);
     promiseAfterAVote(subject);
+    voteBeforeAPromise(subject);
     voteWithoutAPromise(subject);
     promiseWithAVote(subject);
     twoVotesForANoOp(subject, 'r1', 'r3');

@@ -1,6 +1,6 @@
 // Part E: a value is chosen, and no replica within reach knows that.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { LEADER_TIMEOUT_MAX_MS, ROUND_TRIP_MS } from '../../given.ts';
 import {
@@ -14,6 +14,7 @@ import {
 } from '../log-cluster.ts';
 import { ALONE_MS, connectOnly, finish, runAtMost } from '../steering.ts';
 import { COORDINATED as reading, DELAY_MS, turnCluster } from '../turn-laws.ts';
+import { replicasByHand } from './turns-by-hand.ts';
 
 const ownerIsGone = labTest<ReplicatedLog>({
   id: 'E13',
@@ -78,6 +79,28 @@ const latePromisesOfFive = labTest<ReplicatedLog>({
   },
 });
 
+function severalSkipsAtOnce(subject: Subject<ReplicatedLog>): void {
+  const hand = replicasByHand(
+    subject,
+    3,
+    'r1 skipped three slots at once, and restarted. Save your next unused slot after you have moved it past all slots that you skip.',
+  );
+  for (const value of ['a', 'b', 'c']) hand.ask('r2', append('x', value));
+  // r1 misses the requests to accept, and hears of the last command first. Only r2 hears its skips.
+  hand.lose('r2', 'r1');
+  hand.roundTrip('r2', 'r3');
+  hand.deliverInReverse('r2', 'r1');
+  hand.deliverFirst('r1', 'r2', Infinity);
+  hand.lose('r1', 'r3');
+  hand.restart('r1');
+  hand.ask('r1', append('x', 'd'));
+  hand.roundTrip('r1', 'r3');
+  // r1 revokes the open slots before its command.
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r3');
+  hand.roundTrip('r1', 'r3');
+}
+
 const skipWithoutAVote = labTest<ReplicatedLog>({
   id: 'E15',
   title: 'a skip survives a crash, also if the replica has voted for nothing',
@@ -100,6 +123,7 @@ const skipWithoutAVote = labTest<ReplicatedLog>({
       await getDone(cluster, 'r1', append('x', 'b'));
       await finish(cluster);
     }
+    severalSkipsAtOnce(subject);
   },
 });
 
