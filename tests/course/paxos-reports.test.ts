@@ -373,6 +373,63 @@ test.each([
   expect(failure?.advice).toMatch(advice);
 });
 
+test.each<[string, string, Edit[], RegExp]>([
+  [
+    'A13',
+    'the promises of an old ballot',
+    [['proposer.ts', 'this.promises.clear();', '']],
+    /It had promises for that ballot from/,
+  ],
+  [
+    'A12',
+    'a value that changes after Accept',
+    [['proposer.ts', 'this.asked.push(id);', '$& if (this.value !== null) this.value = value;']],
+    /the value of that ballot is/,
+  ],
+  [
+    'B3',
+    'an own vote that is taken for chosen',
+    [
+      [
+        'replica.ts',
+        'this.learn(message.slot, message.entry)',
+        'this.learn(message.slot, this.log.get(message.slot)?.entry ?? message.entry)',
+      ],
+    ],
+    /took its own vote of #\d+ for chosen/,
+  ],
+  [
+    'B84',
+    'a slot that is deleted too early',
+    [
+      [
+        'log-acceptor.ts',
+        'forget(this.disk, `slot/${slot}`);',
+        'for (const name of savedNames(this.disk, `slot/${slot}`)) forget(this.disk, name);',
+      ],
+    ],
+    /has never applied slot 10, and r\d took it off its disk/,
+  ],
+  [
+    'B77',
+    'the replicas that a client never asks',
+    [
+      ['client.ts', 'replicasOf(this.peers)', '$&.slice(0, 4)'],
+      ['client.ts', 'message.leader === null', 'true'],
+    ],
+    /c1 has asked none of r5, r6, r7/,
+  ],
+  [
+    'F6',
+    'proposers of which none leads',
+    [['patient-proposer.ts', 'if (!wasLeader) this.prepare();', '']],
+    /no proposer has begun a ballot/,
+  ],
+])('%s names %s', async (id, _, edits, cause) => {
+  const [failure] = await failuresWith('paxos', edits, id);
+  expect(failure?.violation.sentence).toMatch(cause);
+});
+
 test('E44 traces a flood of messages to a command that takes a slot after each time-out', async () => {
   const again = `$& const request = this.waiting.get(slot); this.waiting.delete(slot);
     if (request !== undefined) this.onRequest(request.id, request.command);`;

@@ -2,6 +2,8 @@
 
 import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
+import { deletedWhileLacking } from '../causes/lacking-replica.ts';
+import { ownVoteTaken } from '../causes/own-vote.ts';
 import { raisedVote } from '../causes/raised-vote.ts';
 import { namedSlotReused, unfilledHole } from '../causes/short-takeovers.ts';
 import { deletedUnheard } from '../causes/unheard-replica.ts';
@@ -9,8 +11,10 @@ import { withExplainedProperties } from './explained-properties.ts';
 import { missedNoOp } from './missed-no-op.ts';
 
 const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
-  B2: [deletedUnheard],
+  B2: [deletedUnheard, deletedWhileLacking],
+  B3: [ownVoteTaken],
   B15: [raisedVote, namedSlotReused],
+  B22: [deletedWhileLacking],
   B42: [raisedVote, namedSlotReused],
   B60: [raisedVote],
 };

@@ -19,6 +19,7 @@ import {
 } from '../log-cluster.ts';
 import { ALONE_MS, connectOnly, lawsWith, runAtMost } from '../steering.ts';
 import { DELETED_WITHIN_MS } from './catching-up.ts';
+import { voteAfterAHeartbeat } from './heard-ballot.ts';
 
 type Tested = Subject<ReplicatedLog>;
 
@@ -168,5 +169,6 @@ export const journals: LabTest = labTest<ReplicatedLog>({
     await voteAfterATornWrite(subject);
     await restartFromACheckpoint(subject, 'voter');
     await restartFromACheckpoint(subject, 'old');
+    voteAfterAHeartbeat(subject);
   },
 });

@@ -15,6 +15,7 @@ import {
   put,
   restart,
 } from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
 import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 
 /** More than the usual limits of a table: 64 and 100. */
@@ -46,6 +47,7 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     await doneWith(cluster, asked);
     await expectResult(cluster, 'c2', get('x'), 'a');
     await retryAnEmptyResult(subject);
+    await similarNames(subject);
   },
 });
 
@@ -54,12 +56,14 @@ const COLLECTED_MS = 2500;
 
 async function retryAnEmptyResult(subject: Subject<ReplicatedLog>): Promise<void> {
   const advice =
-    'Save the last number and result of every client with the store, also if the result is the empty text.';
-  const cluster = logCluster(subject, { clients: 2, invariants: lawsWith(advice) });
+    'Save the last number and result of every client with the store, however many clients there are, and also if the result is the empty text.';
+  const cluster = logCluster(subject, { clients: OTHERS + 1, invariants: lawsWith(advice) });
   const command = put('x', '');
   const asked = cluster.request('c1', command);
   await runAtMost(cluster, ANSWER_WITHIN_MS, () => appliersOf(cluster, command).size > 0);
   cutOff(cluster, 'c1');
+  for (const client of cluster.nodesOf('client').slice(2))
+    await getDone(cluster, client, put('y', client));
   await getDone(cluster, 'c2', put('x', 'later'));
   await cluster.runFor(COLLECTED_MS);
   await restart(cluster, ...cluster.nodesOf('replica'));
@@ -69,8 +73,23 @@ async function retryAnEmptyResult(subject: Subject<ReplicatedLog>): Promise<void
   const value = await getDone(cluster, 'c2', get('x'));
   cluster.expect(
     value === 'later',
-    `c1 wrote the empty text to x, and its answer was lost. c2 wrote 'later', and all replicas restarted. Then c1 asked again, and now x holds '${value}'`,
+    `c1 wrote the empty text to x, and its answer was lost. Other clients came, c2 wrote 'later', and all replicas restarted. Then c1 asked again, and now x holds '${value}'`,
     again,
     advice,
+  );
+}
+
+/** Without a separator, c1 with the number 10 or 11 reads like c11 with its first number, 0 or 1. */
+async function similarNames(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = logCluster(subject, { clients: 11, invariants: logLaws });
+  for (let count = 0; count < 11; count++) await getDone(cluster, 'c1', put('x', count));
+  const command = put('x', 'of c11');
+  const asked = cluster.request('c11', command);
+  await runAtMost(cluster, ANSWER_WITHIN_MS, () => asked.answered);
+  cluster.expect(
+    asked.answered && appliersOf(cluster, command).size > 0,
+    `c1 has got eleven commands done. The first command of c11 was ${asked.answered ? 'answered, and no replica has applied it' : `not answered within ${ANSWER_WITHIN_MS} ms`}`,
+    asked,
+    'Keep the name of a client and its number apart. Joined into one text, c1 with 11 and c11 with 1 are the same, and a new command is taken for a copy.',
   );
 }

@@ -1,12 +1,12 @@
 // Part B: a replica promises a higher ballot while it waits for the promises of its own.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, logCluster } from '../log-cluster.ts';
-import { lawsWith } from '../steering.ts';
+import { ALONE_MS, lawsWith } from '../steering.ts';
 import { hearOfAForeignChoice } from './foreign-choice.ts';
 
 const guide =
@@ -23,6 +23,23 @@ function proposeToR2(hand: ByHand, client: NodeId, leader: NodeId): void {
   // A leader may collect commands before it sends them.
   hand.wake(leader, ROUND_TRIP_MS);
   hand.roundTrip(leader, 'r2');
+}
+
+/** Unlike in B15, r2 does not know that its vote has chosen a command. So it cannot tell r1. */
+function promiseOfAnOldBallot(subject: Subject<ReplicatedLog>): void {
+  const invariants = lawsWith(
+    'r2 promised the first ballot of r1, and that promise arrived when r1 had begun another one. It does not name the vote that r2 has cast since. Count a promise only for the ballot that it names.',
+  );
+  const hand = new ByHand(logCluster(subject, { clients: 2, invariants, isByHand: true }));
+  hand.wakeUntilSent('r1');
+  hand.deliverFirst('r1', 'r2', Infinity);
+  hand.wake('r3', ALONE_MS);
+  hand.roundTrip('r3', 'r2');
+  proposeToR2(hand, 'c2', 'r3');
+  hand.wake('r1', 2 * ALONE_MS);
+  hand.lose('r1', 'r2');
+  hand.deliverFirst('r2', 'r1', 1);
+  proposeToR2(hand, 'c1', 'r1');
 }
 
 export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
@@ -44,5 +61,6 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
       proposeToR2(hand, 'c2', rival);
     }
     hearOfAForeignChoice(subject);
+    promiseOfAnOldBallot(subject);
   },
 });

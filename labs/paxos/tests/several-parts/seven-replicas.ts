@@ -1,9 +1,10 @@
 // Parts B and E: the last replicas of a large cluster matter as much as the first.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
-import { LEADER_TIMEOUT_MAX_MS, LEADER_TIMEOUT_MIN_MS } from '../../given.ts';
+import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
+import { deletedTooEarly } from '../causes/lost-slots.ts';
 import {
   ANSWER_WITHIN_MS,
   appliersOf,
@@ -15,10 +16,15 @@ import {
   put,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
+import { expectToCatchUp } from '../part-b/catching-up.ts';
 import { ALONE_MS } from '../steering.ts';
 import { COORDINATED, turnCluster } from '../turn-laws.ts';
+import { rivalLeaders } from './eleven-ballots.ts';
 
 const COMMAND = put('x', 'a');
+
+/** This leaves room for a heartbeat that is a little late. */
+const PERIOD_MS = 2 * HEARTBEAT_MS;
 
 /** No output names the leader, so any replica may be the one that reaches all others in each period. */
 async function expectHeartbeats(cluster: LogCluster): Promise<void> {
@@ -26,15 +32,17 @@ async function expectHeartbeats(cluster: LogCluster): Promise<void> {
   await cluster.runFor(ALONE_MS);
   for (let period = 0; period < 10; period++) {
     const fromMs = cluster.nowMs;
-    await cluster.runFor(LEADER_TIMEOUT_MIN_MS);
+    await cluster.runFor(PERIOD_MS);
     const sent = cluster.sent(({ atMs }) => atMs >= fromMs);
     const missedBy = (one: NodeId) =>
       except(cluster, one, ...sent.filter(({ node }) => node === one).map(({ to }) => to));
     const [best = ''] = except(cluster).toSorted((a, b) => missedBy(a).length - missedBy(b).length);
     cluster.expect(
       missedBy(best).length === 0,
-      `nothing has failed, but for ${LEADER_TIMEOUT_MIN_MS} ms no replica sent a message to all others. ${best} reached the most, and left out ${missedBy(best).join(', ')}`,
-      sent.findLast(({ node }) => node === best),
+      sent.length === 0
+        ? `nothing has failed, but for ${PERIOD_MS} ms no replica sent any message`
+        : `nothing has failed, but for ${PERIOD_MS} ms no replica sent a message to all others. ${best} reached the most, and left out ${missedBy(best).join(', ')}`,
+      sent.findLast(({ node }) => node === best) ?? cluster.sent().at(-1),
       'The leader lets every replica hear it every HEARTBEAT_MS, however many there are. One that hears nothing tries to replace it.',
     );
   }
@@ -49,9 +57,16 @@ async function expectLastFourToDo(cluster: LogCluster): Promise<void> {
     what: 'c1 answers, since it reaches four of seven replicas',
     cause: () => {
       const tries = cluster.sent(({ node }) => node === 'c1');
-      if (tries.some(({ to }) => !gone.includes(to))) return undefined;
+      const unasked = except(cluster, ...tries.map(({ to }) => to));
+      // A right client may pass over replicas while none leads, and it stays with one that does.
+      const recent = cluster.sent(({ atMs }) => atMs > cluster.nowMs - ALONE_MS);
+      const countOf = (one: NodeId): number => recent.filter(({ node }) => node === one).length;
+      const rest = except(cluster, ...gone);
+      const isLeader = (one: NodeId): boolean =>
+        rest.every((other) => other === one || countOf(one) > 2 * countOf(other));
+      if (!unasked.some(isLeader) && !rest.every((one) => unasked.includes(one))) return undefined;
       return {
-        sentence: `c1 has asked none of ${except(cluster, ...gone).join(', ')}`,
+        sentence: `c1 has asked none of ${unasked.join(', ')}`,
         at: tries.at(-1),
         advice:
           'A client that hears nothing tries all of replicasOf(this.peers), in turn or at once.',
@@ -60,17 +75,29 @@ async function expectLastFourToDo(cluster: LogCluster): Promise<void> {
   });
 }
 
-export const sevenWithALeader: LabTest = labTest<ReplicatedLog>({
+async function expectSlotsKeptForTheLast(cluster: LogCluster): Promise<void> {
+  await cluster.runFor(1);
+  cluster.crash('r7');
+  await getDone(cluster, 'c1', COMMAND);
+  await cluster.runFor(ALONE_MS);
+  cluster.restart('r7');
+  await expectToCatchUp(cluster, 'r7', 'c1');
+}
+
+const largeClusters = labTest<ReplicatedLog>({
   id: 'B77',
-  title: 'leaders and clients leave out none of seven replicas',
+  title: 'none of seven replicas is left out, and no two of eleven share a ballot',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
     'First make B1 to B4 pass. There may be any number of replicas, and any majority is enough.',
   run: async (subject) => {
-    for (const scene of [expectHeartbeats, expectLastFourToDo])
-      await scene(logCluster(subject, { replicas: 7, invariants: logLaws }));
+    for (const scene of [expectHeartbeats, expectLastFourToDo, expectSlotsKeptForTheLast])
+      await scene(logCluster(subject, { replicas: 7, invariants: logLaws, maxEvents: 1_000_000 }));
+    rivalLeaders(subject);
   },
 });
+
+export const sevenWithALeader: LabTest = explainedTest(largeClusters, deletedTooEarly);
 
 export const sevenOwners: LabTest = labTest<ReplicatedLog>({
   id: 'E46',
