@@ -174,7 +174,7 @@ function logBeforeCrash(cluster: Replicas, id: RequestId): readonly RequestId[] 
 
 const causalOrder = logRule(
   'a write comes after all writes that its device had when it accepted it',
-  'Give a write a timestamp above all that the device has, also above received ones, whatever its clock says. Compare timestamps as numbers: as text, 10 sorts before 9. Send a peer all writes that it lacks in one message, and commit them in the order of their timestamps.',
+  'Give a write a timestamp above all that the device has, also above received ones, whatever its clock says. Compare timestamps as numbers: as text, 10 sorts before 9. Compare whole ids: in a joined text, r10 passes for r1. Send a peer all writes that it lacks in one message, and commit them in the order of their timestamps.',
   (cluster) => {
     const causes = new Map<RequestId, readonly RequestId[]>();
     return (node, listing, before) => {

@@ -135,7 +135,7 @@ const oneRoundTrip = labTest<ReplicatedLog>({
         tookMs < 28,
         `c1 and c2 asked at the same time, and ${operation.node} was answered after ${Math.round(tookMs)} ms: it takes 20, also when another command is under way`,
         operation,
-        'Propose a new command without waiting for the slots before it: several slots, or batches, may be open at once. If you collect commands, send them within 7 ms. A client sends its command to the replica that answered last.',
+        'Propose a new command without waiting for the slots before it: several slots, or batches, may be open at once. If you collect commands, send them within 7 ms. Answer the client of each slot: if the leader remembers only one client, the other waits for its retry. A client sends its command to the replica that answered last.',
       );
     }
   },

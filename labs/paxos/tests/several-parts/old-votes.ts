@@ -23,7 +23,7 @@ const [A, B] = [append('x', 'a'), append('x', 'b')];
 
 const title = 'after a restart, an old vote still loses against a later one';
 const guide =
-  'A replica may promise higher ballots after it has voted. Save each vote with its own ballot, apart from the promise, and name that ballot after a restart.';
+  'A replica may promise higher ballots after it has voted. Save each vote with its own ballot, apart from the promise, and name that ballot after a restart. Each new ballot begins without promises: those for an earlier one do not count.';
 
 /** Two replicas that count votes at the same time both know the result. Then a round shows nothing. */
 const ROUNDS = 3;
