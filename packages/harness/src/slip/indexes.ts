@@ -40,7 +40,7 @@ function negativeAt(at: SyntaxNode, method: string): Suspect {
       ? {
           at,
           what: `${method}() got the index ${index}, which counts from the end`,
-          cure: `handle ${index === -1 ? 'an index before the first item, or a search that found nothing,' : 'an index before the first item'} before this call`,
+          cure: `check for a negative index first${index === -1 ? '. indexOf and findIndex return -1 if they find nothing' : ''}`,
         }
       : undefined;
   return { value: at, slipOf };
