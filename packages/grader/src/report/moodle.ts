@@ -5,6 +5,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { csvLine, isFormula } from './csv.ts';
 import { scoreSteps } from './score-steps.ts';
 import { whyNoScore } from './imported-score.ts';
+import { whyUnrun } from './unrun.ts';
 
 /** A column that Moodle can find a student by. */
 interface Key {
@@ -102,9 +103,13 @@ function feedbackOf(grade: StudentGrade): string {
   const steps = scoreSteps(grade)
     .split('\n')
     .map((line) => line.trim());
+  // The steps already say why a hand-in could not be read. An excerpt of code would lose its alignment in HTML.
+  const unloaded =
+    grade.attempt?.handIn.problem === undefined ? (whyUnrun(grade)?.split('\n', 1) ?? []) : [];
   return [
     `${pointsText(grade.points)} of ${pointsText(grade.worth)} points`,
     ...grade.comments.map(({ text }) => text.trim()),
+    ...unloaded,
     ...steps,
   ]
     .join('\n')

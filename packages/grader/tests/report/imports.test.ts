@@ -229,6 +229,17 @@ it.each(['refused', 'not-loaded'] as const)('follows up a student whose code was
   expect(followUps(all)).toMatchObject([{ why: 'It is Go. (0 points)' }]);
 });
 
+it('says once in Moodle’s feedback why the code did not run', () => {
+  const message = 'src/index.ts:1:1 does not compile: Unexpected "<<"\n> 1 | <<<<<<< HEAD';
+  const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], { why: 'not-loaded', message });
+  const handIns = [handIn('ada'), handIn('bob', { submission: '', problem: 'It is empty.' })];
+  const table = moodleCsv(book({ roster: [ada, bob], handIns, verdicts: failed }));
+  expect(table.match(/src\/index.*|It is empty/g)).toEqual([
+    'src/index.ts:1:1 does not compile: Unexpected ""&lt;&lt;""',
+    'It is empty',
+  ]);
+});
+
 it('does not take two files of one partner for two partners', () => {
   const all = book({
     roster: [ada, bob].map((student) => ({ ...student, group: 'Monday' })),
