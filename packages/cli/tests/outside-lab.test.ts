@@ -1,7 +1,9 @@
 // An author names a lab by its path, from another folder. The path has a space in it.
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
+import { makeLab } from '../src/commands/new/lab.ts';
 import { typed } from './in-process.ts';
 import { ended, LoneLab } from './lone-lab.ts';
 
@@ -53,6 +55,15 @@ test('new lab quotes the path in the next commands', async () => {
     'my labs/mine',
   );
   expect(stdout).toContain('npx netsplit verify "my labs/mine"');
+});
+
+test('a new lab of the course passes the check of its format', () => {
+  const dir = join(above(new LoneLab()).dir, 'labs/mine');
+  makeLab({ name: 'mine', dir, order: 1, isInCourse: true });
+  const cwd = fileURLToPath(new URL('../../..', import.meta.url));
+  const args = ['node_modules/oxfmt/bin/oxfmt', '--list-different', dir];
+  const { stdout, status } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' });
+  expect({ stdout, status }).toEqual({ stdout: '', status: 0 });
 });
 
 test

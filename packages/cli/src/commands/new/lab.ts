@@ -123,6 +123,7 @@ function outside(dir: string): object {
   };
 }
 
+/** A list of one text stays on one line, as the course's formatter writes it. */
 function json(value: unknown): string {
-  return `${JSON.stringify(value, undefined, 2)}\n`;
+  return `${JSON.stringify(value, undefined, 2).replaceAll(/\[\n +(".*")\n +\]/g, '[$1]')}\n`;
 }
