@@ -12,7 +12,7 @@ function labOfAHandout(): LoneLab {
 
 describe('in a handout', () => {
   it.each([
-    [['test', '.', '--solution'], 'the reference is not here: a handout has none'],
+    [['test', '.', '--solution'], 'solution is not in a handout: run your own code'],
     [['verify', '.'], 'The reference of echo is not in this handout.'],
     [
       ['simulate', '.', '--solution', '--seed', '3'],

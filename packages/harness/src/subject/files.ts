@@ -94,13 +94,13 @@ function missingIndex({ labDir, sourceDir }: SourceFolders, index: string): Prob
   if (basename(sourceDir) === 'solution' && !existsSync(sourceDir)) {
     return {
       file,
-      what: 'the reference is not here: a handout has none',
-      cure: 'run your own code, without --solution; scenarios have recorded runs of it',
+      what: 'is not in a handout',
+      cure: 'run your own code, without --solution. Only the scenarios have recorded runs of the reference',
     };
   }
   return {
     file,
-    what: existsSync(sourceDir) ? 'this file is missing' : 'there is no such folder',
+    what: 'is missing',
     cure: 'start from the starter: copy starter/ to src/, or run `netsplit reset`',
   };
 }

@@ -17,13 +17,13 @@ describe('a subject that is not there', () => {
   test('names the missing folder', async () => {
     const labDir = await labFolder({ 'contract.ts': '' });
     const { message } = await refusalOf(loadSubject({ labDir, source: 'src', contract }));
-    expect(message).toContain('src there is no such folder: start from the starter');
+    expect(message).toContain('src is missing: start from the starter');
   });
 
   test('names the missing file', async () => {
     const labDir = await labFolder({ 'src/server.ts': '' });
     const { message } = await refusalOf(loadSubject({ labDir, source: 'src', contract }));
-    expect(message).toContain('src/index.ts this file is missing');
+    expect(message).toContain('src/index.ts is missing');
   });
 });
 
