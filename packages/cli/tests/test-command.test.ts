@@ -63,6 +63,11 @@ describe('netsplit test', () => {
     [['B1'], ['B1']],
     [['echo', '--test', 'A1'], ['A1']],
     [['.'], ['A1', 'B1']],
+    [['A1,B1'], ['A1', 'B1']],
+    [
+      ['.', 'A,', 'B1'],
+      ['A1', 'B1'],
+    ],
     [[], ['A1', 'B1']],
   ])('%j runs %j and no other', async (words, ids) => {
     const { tests } = await asked(new LoneLab(), 'test', '--solution', ...words);

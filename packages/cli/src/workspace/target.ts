@@ -32,11 +32,15 @@ export function targetOf(desk: Desk, first?: string, second?: string): Target {
 }
 
 /**
- * Like {@link targetOf} for several parts or tests of one lab: `first-contact A B3`, or `A B3` in the current lab.
+ * Like {@link targetOf} for several parts or tests of one lab: `first-contact A B3`, or `A B3` in the current lab. Commas separate them, too.
  *
  * @throws {UsageError}
  */
-export function targetsOf(desk: Desk, words: readonly string[]): readonly [Target, ...Target[]] {
+export function targetsOf(desk: Desk, typed: readonly string[]): readonly [Target, ...Target[]] {
+  // The path of a lab may contain a comma.
+  const words = typed.flatMap((word, at) =>
+    at === 0 && desk.labNamed(word) !== undefined ? word : (word.match(/[^,]+/g) ?? word),
+  );
   const [first, second] = words;
   const isOfCurrentLab =
     first !== undefined && desk.labNamed(first) === undefined && isInCurrentLab(desk, first);
