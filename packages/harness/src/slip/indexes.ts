@@ -51,7 +51,7 @@ function fractionAt(at: SyntaxNode): Suspect {
     Number.isFinite(index) && !Number.isInteger(index)
       ? {
           at,
-          what: `this index was ${String(index)}, and a list has no item there`,
+          what: `this index was the fraction ${String(index)}`,
           cure: 'round it with Math.floor',
         }
       : undefined;
