@@ -1,12 +1,14 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../src/index.ts';
+import { FETCH_CLASSES } from './habits/fetch-classes.ts';
 import { PRELUDE } from './habits/habit.ts';
 import { HTTP } from './habits/http.ts';
+import { MODULES } from './habits/modules.ts';
 import { SOCKETS } from './habits/sockets.ts';
 import { WAITING } from './habits/waiting.ts';
 import { running, serviceOf } from './service-in.ts';
 
-const HABITS = [...HTTP, ...SOCKETS, ...WAITING];
+const HABITS = [...HTTP, ...FETCH_CLASSES, ...MODULES, ...SOCKETS, ...WAITING];
 
 /** One bundle serves all tests. */
 let service: Service | undefined;

@@ -124,7 +124,16 @@ describe('an async service', () => {
       `import dns from 'node:dns'; setTimeout(() => dns.lookup('x'), 5);`,
       'lookup of node:dns is not simulated',
     ],
-    ['watches garbage', `setTimeout(() => new WeakRef({}), 5);`, 'WeakRef is not simulated'],
+    [
+      'waits for new keys',
+      `import { generateKeyPair } from 'node:crypto'; setTimeout(() => generateKeyPair('ed25519', () => {}), 5);`,
+      'generateKeyPair of node:crypto is not simulated',
+    ],
+    [
+      'opens a WebSocket',
+      `setTimeout(() => new WebSocket('ws://x'), 5);`,
+      'WebSocket is not simulated',
+    ],
   ])('that %s ends the run, with the line', async (_, text, message) => {
     const service = await serviceOf(`const first = 1;\n${text}\n`);
     const { simulation } = running(service, { count: 1 });
@@ -148,6 +157,15 @@ describe('an async service', () => {
     simulation.runFor(20);
     simulation.close();
     expect(text.toString().match(/readFileSync of node:fs is not simulated/g)).toHaveLength(1);
+  });
+
+  test('that awaits a failing promise of Node.js does not end the test program', async () => {
+    const service = await serviceOf(
+      `import assert from 'node:assert'; await assert.rejects(() => {});`,
+    );
+    expect(() => running(service).simulation.runFor(1)).toThrow('a promise of Node.js itself');
+    // Vitest fails for a rejection that nobody has handled by then.
+    await new Promise(setImmediate);
   });
 
   test('cannot be forked, and says so', async () => {

@@ -9,6 +9,8 @@ import { Readable } from './readable.ts';
 export class IncomingMessage extends Readable {
   aborted = false;
   readonly httpVersion = '1.1';
+  readonly httpVersionMajor = 1;
+  readonly httpVersionMinor = 1;
   readonly complete = true;
   readonly headers: Readonly<Record<string, string>>;
   readonly method: string | undefined;
@@ -34,6 +36,11 @@ export class IncomingMessage extends Readable {
       this.statusCode = message.status;
       this.statusMessage = STATUS_CODES[message.status];
     }
+  }
+
+  /** The names are in lower case. */
+  get rawHeaders(): string[] {
+    return Object.entries(this.headers).flat();
   }
 
   get connection() {
@@ -76,7 +83,7 @@ export function methodOf({ method, body }: HttpRequest): string {
 }
 
 /** Reads headers in any form that Node.js accepts. Returns them by their names in lower case. */
-export function headersOf(given: unknown): Record<string, string> {
+function headersOf(given: unknown): Record<string, string> {
   return Object.fromEntries(
     headerPairs(given).map(([name, value]) => [String(name).toLowerCase(), String(value)]),
   );

@@ -13,20 +13,19 @@ type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
 
 /** The HTTP servers of one service, by their ports. */
 export class HttpServers {
-  readonly #connections: Connections;
+  /** `http.Server` */
+  readonly Server: new (...args: unknown[]) => HttpServer;
   readonly #servers = new Map<number, HttpServer>();
-  readonly #timers: Timers;
 
   constructor(connections: Connections, timers: Timers) {
-    this.#timers = timers;
-    this.#connections = connections;
-  }
-
-  create(...args: unknown[]): HttpServer {
-    const server = new HttpServer(this.#connections, this.#servers, this.#timers);
-    const handler = args.find((one) => typeof one === 'function');
-    if (handler !== undefined) server.on('request', handler as Handler);
-    return server;
+    const servers = this.#servers;
+    this.Server = class Server extends HttpServer {
+      constructor(...args: unknown[]) {
+        super(connections, servers, timers);
+        const handler = args.find((one) => typeof one === 'function');
+        if (handler !== undefined) this.on('request', handler as Handler);
+      }
+    };
   }
 
   /**

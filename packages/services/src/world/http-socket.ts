@@ -18,6 +18,10 @@ export class HttpSocket extends EventEmitter {
     this.#hangUp = hangUp;
   }
 
+  get readable(): boolean {
+    return !this.destroyed;
+  }
+
   get writable(): boolean {
     return !this.destroyed;
   }

@@ -1,11 +1,14 @@
-import util from 'node:util';
-import { NotSimulated, SimulatedPromise } from './promise.ts';
+import { AsyncResource } from './async-resource.ts';
+import { consumersMembers } from './consumers.ts';
+import { diagnosticsMembers } from './diagnostics.ts';
 import { eventsModule } from './events.ts';
-import { jobs } from './jobs.ts';
+import { osMembers } from './machine.ts';
+import { NotSimulated } from './promise.ts';
 import { createInterface } from './readline.ts';
-import { Steps } from './steps.ts';
+import { timerPromises } from './timer-promises.ts';
 import type { Timers } from './timers.ts';
-import { type Abortable, abortable } from './abortable.ts';
+import { typesModule, utilModule } from './util.ts';
+import { zlibMembers } from './zlib.ts';
 
 type Members = Readonly<Record<string, unknown>>;
 
@@ -35,12 +38,12 @@ const HARMLESS = new Set([
   'querystring',
   'string_decoder',
   'url',
-  'util/types',
 ]);
 
 const ADVICE: Readonly<Record<string, string>> = {
   fs: 'what a service keeps on a disk goes to disk of netsplit/services/here, and is lost or torn as a crash has it',
   stream: 'listen to the events of sockets, requests and responses',
+  zlib: 'use its functions for whole buffers, such as gzipSync',
   worker_threads: 'a service has one thread',
   child_process: 'a service starts no program',
   async_hooks: 'hand what belongs to a request from function to function',
@@ -59,58 +62,40 @@ export function moduleFor(name: string, world: Parts): unknown {
         clearTimeout,
         clearInterval: clearTimeout,
         clearImmediate: clearTimeout,
+        promises: timerPromises(timers),
       };
-    case 'timers/promises': {
-      const waiting =
-        (kind: 'timeout' | 'immediate') =>
-        (delayMs?: number, value?: unknown, options: Abortable = {}) =>
-          abortable(options, (resolve) => {
-            const timer = timers.set(kind, () => resolve(value), delayMs);
-            return () => timer.close();
-          });
-      const wait = waiting('timeout');
-      const waitImmediate = (value: unknown, options?: Abortable) =>
-        waiting('immediate')(0, value, options);
-      const every = (delayMs?: number, value?: unknown, options?: Abortable) => ({
-        [Symbol.asyncIterator]: () =>
-          new Steps((steps) => {
-            const timer = timers.set('interval', () => steps.add(value), delayMs);
-            return () => timer.close();
-          }, options),
-      });
-      return {
-        setTimeout: wait,
-        setImmediate: waitImmediate,
-        setInterval: every,
-        scheduler: {
-          wait: (delayMs?: number, options?: Abortable) => wait(delayMs, undefined, options),
-          yield: waitImmediate,
-        },
-      };
-    }
+    case 'timers/promises':
+      return timerPromises(timers);
     case 'events':
       return eventsModule;
-    case 'util':
-      return {
-        ...util,
-        callbackify,
-        promisify: Object.assign(promisifyWith(timers, setTimeout), {
-          custom: util.promisify.custom,
-        }),
-      };
+    case 'util': {
+      const promised = timerPromises(timers);
+      return utilModule(
+        new Map<unknown, unknown>([
+          [setTimeout, promised.setTimeout],
+          [setImmediate, promised.setImmediate],
+        ]),
+      );
+    }
+    case 'util/types':
+      return typesModule;
+    case 'async_hooks':
+      return Object.assign(absent(name), { AsyncResource });
+    case 'stream':
+      // The module is a class, and frameworks test bodies with `instanceof`.
+      return Object.setPrototypeOf(refusing('Stream', name), absent(name)) as unknown;
+    case 'zlib':
+      return Object.assign(absent(name), zlibMembers);
+    case 'stream/consumers':
+      return Object.assign(absent(name), consumersMembers);
+    case 'diagnostics_channel':
+      return Object.assign(absent(name), diagnosticsMembers);
     case 'readline':
       return Object.assign(absent(name), { createInterface });
     case 'tty':
       return Object.assign(absent(name), { isatty: () => false });
     case 'os':
-      return {
-        hostname: () => world.id,
-        EOL: '\n',
-        platform: () => 'linux',
-        cpus: () => [],
-        tmpdir: () => '/tmp',
-        networkInterfaces: () => ({}),
-      };
+      return osMembers(world.id);
     case 'process':
       return globals.process;
     case 'perf_hooks':
@@ -129,11 +114,6 @@ export function moduleFor(name: string, world: Parts): unknown {
 
 /** Returns a stub. Packages import much that they never use, and extend its classes, so only a use throws. */
 function absent(name: string): Members {
-  const [family = name] = name.split('/');
-  const refuse = (member: string) =>
-    function refused() {
-      throw new NotSimulated(`${member} of node:${name}`, ADVICE[family]);
-    };
   const members: object = new Proxy(
     {},
     {
@@ -141,37 +121,16 @@ function absent(name: string): Members {
       get: (_target, member) =>
         typeof member === 'symbol' || member === '__esModule' || member === 'then'
           ? undefined
-          : refuse(member),
+          : refusing(member, name),
     },
   );
   // A bundle copies a module's own members, of which there are none, and keeps its prototype.
   return Object.create(members) as Members;
 }
 
-function callbackify(call: (...args: unknown[]) => PromiseLike<unknown>) {
-  return function callingBack(this: unknown, ...args: unknown[]): void {
-    const tell = args.pop() as (error: unknown, value?: unknown) => void;
-    call.apply(this, args).then(
-      (value) => jobs.addTick(() => tell(null, value)),
-      (error: unknown) => jobs.addTick(() => tell(error)),
-    );
-  };
-}
-
-/** `promisify(setTimeout)` takes the delay first, as in Node.js. */
-function promisifyWith(timers: Timers, setTimeout: unknown) {
-  return (call: (...args: unknown[]) => unknown) =>
-    call === setTimeout
-      ? (delayMs: number, value?: unknown) =>
-          new SimulatedPromise((resolve) => timers.set('timeout', () => resolve(value), delayMs))
-      : ((Reflect.get(call, util.promisify.custom) as unknown) ?? promisify(call));
-}
-
-function promisify(call: (...args: unknown[]) => unknown) {
-  return function promised(this: unknown, ...args: unknown[]) {
-    return new SimulatedPromise((resolve, reject) => {
-      const done = (error: unknown, value: unknown) => (error ? reject(error) : resolve(value));
-      call.call(this, ...args, done);
-    });
+function refusing(member: string, name: string): () => never {
+  const [family = name] = name.split('/');
+  return function refused() {
+    throw new NotSimulated(`${member} of node:${name}`, ADVICE[family]);
   };
 }

@@ -37,6 +37,15 @@ export abstract class OutgoingMessage extends EventEmitter {
     return this;
   }
 
+  appendHeader(name: string, value: unknown): this {
+    const earlier = this.getHeader(name);
+    return this.setHeader(name, earlier === undefined ? value : `${earlier}, ${String(value)}`);
+  }
+
+  getHeaderNames(): string[] {
+    return Object.keys(this.#headers);
+  }
+
   getHeader(name: string): string | undefined {
     return this.#headers[name.toLowerCase()];
   }

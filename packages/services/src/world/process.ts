@@ -2,6 +2,7 @@ import { EventEmitter } from 'node:events';
 import type { NodeContext } from '@netsplit/simulator';
 import { stopwatchOn } from './clock.ts';
 import { jobs } from './jobs.ts';
+import { usageMembers } from './machine.ts';
 
 /** A service ended itself with `process.exit`. */
 export class ServiceExit extends Error {
@@ -36,7 +37,7 @@ export function processOf(context: NodeContext, { path, env }: Launch): object {
       return true;
     },
   };
-  return Object.assign(new EventEmitter(), {
+  return Object.assign(new EventEmitter(), usageMembers, {
     env: { ...env },
     argv: ['node', path],
     execArgv: [],

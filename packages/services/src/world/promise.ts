@@ -162,7 +162,11 @@ export class SimulatedPromise<T> implements Promise<T> {
     let then: unknown;
     try {
       then = isObject(value) ? value['then'] : undefined;
-      if (value instanceof Promise) throw new NotSimulated('a promise of Node.js itself');
+      if (value instanceof Promise) {
+        // Its rejection would end the whole test program.
+        value.catch(() => {});
+        throw new NotSimulated('a promise of Node.js itself');
+      }
     } catch (reason) {
       return this.#settle({ status: 'rejected', reason });
     }

@@ -1,10 +1,10 @@
 import crypto from 'node:crypto';
+import { withCallback, withOptionalCallback } from './callbacks.ts';
 import { NotSimulated } from './promise.ts';
-import { jobs } from './jobs.ts';
 
 /** `Math` with random numbers of a node's own. @param draw an integer from 0 to 2^32 - 1 */
 export function mathWith(draw: () => number): Math {
-  const random = () => ((draw() >>> 5) * 2 ** 26 + (draw() >>> 6)) / 2 ** 53;
+  const random = () => fractionOf(draw);
   return Object.defineProperties({} as Math, {
     ...Object.getOwnPropertyDescriptors(Math),
     random: { value: random },
@@ -18,6 +18,14 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = draw();
     return view;
   };
+  /** `offset` and `size` count the elements of the view. */
+  const fillPart = (view: NodeJS.ArrayBufferView | ArrayBuffer, offset = 0, size?: number) => {
+    const whole = ArrayBuffer.isView(view) ? view : new Uint8Array(view);
+    const width = 'BYTES_PER_ELEMENT' in whole ? whole.BYTES_PER_ELEMENT : 1;
+    const bytes = new Uint8Array(whole.buffer, whole.byteOffset, whole.byteLength);
+    fill(bytes.subarray(offset * width, size === undefined ? undefined : (offset + size) * width));
+    return view;
+  };
   const randomBytes = withOptionalCallback((size: number) => fill(Buffer.alloc(size)));
   const randomUUID = () => {
     const bytes = fill(Buffer.alloc(16));
@@ -29,7 +37,8 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     const [least, most] = to === undefined ? [0, from] : [from, to];
     // Only for its errors: Node.js refuses fractions and empty ranges.
     crypto.randomInt(least, most);
-    return least + Math.floor((draw() / 2 ** 32) * (most - least));
+    const fraction = most - least > 2 ** 32 ? fractionOf(draw) : draw() / 2 ** 32;
+    return least + Math.floor(fraction * (most - least));
   };
   const webcrypto = {
     getRandomValues: fill,
@@ -42,30 +51,32 @@ export function cryptoWith(draw: () => number): Record<string, unknown> {
     randomBytes,
     randomUUID,
     randomInt: withOptionalCallback(randomInt),
-    randomFillSync: fill,
+    randomFillSync: fillPart,
+    randomFill: withCallback(fillPart),
     webcrypto,
   };
-  return { ...crypto, ...DERIVATIONS, ...own, getRandomValues: fill };
+  return { ...crypto, ...COMPUTATIONS, ...GENERATORS, ...own, getRandomValues: fill };
 }
 
-/** Node.js would call back from its threads, after the run has ended. */
-const DERIVATIONS = {
+const COMPUTATIONS = {
   hkdf: withCallback(crypto.hkdfSync),
   pbkdf2: withCallback(crypto.pbkdf2Sync),
   scrypt: withCallback(crypto.scryptSync),
+  sign: withOptionalCallback(crypto.sign),
+  verify: withOptionalCallback(crypto.verify),
 };
 
-function withCallback(compute: (...args: never[]) => unknown) {
-  return (...args: unknown[]): void => {
-    const callback = args.pop() as (error: null, result: unknown) => void;
-    const result = compute(...(args as never[]));
-    jobs.add(() => callback(null, result));
-  };
-}
+/** These would call back after the run has ended, with numbers that no seed repeats. */
+const GENERATORS = Object.fromEntries(
+  ['generateKey', 'generateKeyPair', 'generatePrime'].map((name) => [
+    name,
+    () => {
+      throw new NotSimulated(`${name} of node:crypto`, 'give the service fixed keys in its env');
+    },
+  ]),
+);
 
-function withOptionalCallback(compute: (...args: never[]) => unknown) {
-  return (...args: unknown[]): unknown =>
-    typeof args.at(-1) === 'function'
-      ? withCallback(compute)(...args)
-      : compute(...(args as never[]));
+/** A number from 0 to below 1, with 53 random bits. */
+function fractionOf(draw: () => number): number {
+  return ((draw() >>> 5) * 2 ** 26 + (draw() >>> 6)) / 2 ** 53;
 }

@@ -10,7 +10,7 @@ interface Writable {
 }
 
 /** Node.js reads at most this many bytes at once. */
-const CHUNK_BYTES = 65_536;
+export const CHUNK_BYTES = 65_536;
 
 /** The reading side of a socket or of an HTTP message. As in Node.js, data waits until somebody reads it. */
 export abstract class Readable extends EventEmitter {
@@ -22,6 +22,8 @@ export abstract class Readable extends EventEmitter {
   #unread: Buffer[] = [];
   #hasAll = false;
   #decoder: StringDecoder | undefined;
+  /** Target of a pipe → the function that ends the pipe. */
+  readonly #pipes = new Map<Writable, () => void>();
   /** Continues a `for await` that waits for data. */
   #wake: (() => void) | undefined;
 
@@ -67,10 +69,24 @@ export abstract class Readable extends EventEmitter {
   }
 
   pipe<Target extends Writable>(target: Target, { end = true } = {}): Target {
-    this.on('data', (chunk) => target.write(chunk)).resume();
-    if (end && this.readableEnded) jobs.addTick(() => target.end());
-    else if (end) this.once('end', () => target.end());
+    const write = (chunk: unknown) => target.write(chunk);
+    const finish = () => target.end();
+    this.#pipes.set(target, () => this.off('data', write).off('end', finish));
+    this.on('data', write).resume();
+    if (end && this.readableEnded) jobs.addTick(finish);
+    else if (end) this.once('end', finish);
     return target;
+  }
+
+  /** Without a target, it ends all pipes. */
+  unpipe(target?: Writable): this {
+    for (const [piped, stop] of this.#pipes) {
+      if (target !== undefined && piped !== target) continue;
+      stop();
+      this.#pipes.delete(piped);
+      if (this.#pipes.size === 0) this.pause();
+    }
+    return this;
   }
 
   [Symbol.asyncIterator]() {

@@ -4,6 +4,9 @@ import { dateOn, performanceOn } from './clock.ts';
 import { Connections } from './connections.ts';
 import { consoleOf } from './console.ts';
 import { abortSignalOn, fetchOver } from './fetch.ts';
+import { Request } from './fetch-request.ts';
+import { Response } from './fetch-response.ts';
+import { FinalizationRegistry, WeakRef } from './garbage.ts';
 import { HereOf } from './here.ts';
 import { HttpClient, requestsOver } from './http-client.ts';
 import { IncomingMessage } from './http-message.ts';
@@ -43,7 +46,8 @@ export class World {
     this.crypto = cryptoWith(() => context.draw());
     this.http = {
       ...requestsOver(client, this.timers),
-      createServer: (...args: unknown[]) => this.#servers.create(...args),
+      Server: this.#servers.Server,
+      createServer: (...args: unknown[]) => new this.#servers.Server(...args),
       IncomingMessage,
       ServerResponse,
       METHODS,
@@ -103,6 +107,8 @@ function globalsOf(
     Math: mathWith(() => context.draw()),
     crypto: crypto['webcrypto'],
     fetch: fetchOver(client),
+    Request,
+    Response,
     AbortSignal: abortSignalOn(timers),
     process: processOf(context, launch),
     console: consoleOf(context),
@@ -114,8 +120,8 @@ function globalsOf(
     ReadableStream: refused('ReadableStream'),
     WritableStream: refused('WritableStream'),
     TransformStream: refused('TransformStream'),
-    WeakRef: refused('WeakRef'),
-    FinalizationRegistry: refused('FinalizationRegistry'),
+    WeakRef,
+    FinalizationRegistry,
     WebAssembly: undefined,
   };
   const globalObject = Object.create(globalThis, Object.getOwnPropertyDescriptors(own)) as object;
@@ -148,6 +154,8 @@ export const GLOBAL_NAMES = [
   'Math',
   'crypto',
   'fetch',
+  'Request',
+  'Response',
   'AbortSignal',
   'process',
   'console',

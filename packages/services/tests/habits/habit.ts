@@ -3,13 +3,19 @@ export type Habit = readonly [name: string, body: string, result: unknown];
 
 /** The names that a body can use. */
 export const PRELUDE = `
+  import { AsyncResource } from 'node:async_hooks';
   import events, { EventEmitter, once } from 'node:events';
   import crypto from 'node:crypto';
+  import channels from 'node:diagnostics_channel';
   import http from 'node:http';
   import net from 'node:net';
+  import os from 'node:os';
+  import Stream from 'node:stream';
+  import consumers from 'node:stream/consumers';
   import timers from 'node:timers';
   import { setImmediate as turn, setInterval as every, setTimeout as sleep } from 'node:timers/promises';
   import util from 'node:util';
+  import zlib from 'node:zlib';
   const host = '127.0.0.1';
   const listen = async (server) => (await once(server.listen(0, host), 'listening'), server.address().port);
   const serve = async (handler) => 'http://' + host + ':' + (await listen(http.createServer(handler)));

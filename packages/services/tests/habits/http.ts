@@ -305,6 +305,33 @@ export const HTTP: readonly Habit[] = [
     'AbortError',
   ],
   [
+    'a server is made with new',
+    `const s = new http.Server((q, r) => r.end('a'));
+     return [await text('http://' + host + ':' + await listen(s)), http.createServer() instanceof http.Server];`,
+    ['a', true],
+  ],
+  [
+    'a header is appended',
+    `const { headers } = await fetch(await serve((q, r) => r.appendHeader('a', '1').appendHeader('A', '2').setHeader('b', r.getHeaderNames()).end()));
+     return [headers.get('a'), headers.get('b')];`,
+    ['1, 2', 'a'],
+  ],
+  [
+    'a request has raw headers',
+    `return text(await serve((q, r) => r.end(q.rawHeaders[q.rawHeaders.indexOf('a') + 1] + q.httpVersionMajor)), { headers: { a: 'b' } });`,
+    'b1',
+  ],
+  [
+    'the socket of a request is readable',
+    `return text(await serve((q, r) => r.end(String(q.socket.readable))));`,
+    'true',
+  ],
+  [
+    'unpipe keeps the body for another reader',
+    `return text(await serve(async (q, r) => { q.pipe(r); q.unpipe(); await sleep(20); r.end('<' + await read(q)); }), { method: 'PUT', body: 'a' });`,
+    '<a',
+  ],
+  [
     'writeHead takes a flat list',
     `const { headers } = await fetch(await serve((q, r) => r.writeHead(200, ['x-a', '12']).end()));
      return headers.get('x-a');`,

@@ -1,0 +1,101 @@
+import { STATUS_CODES } from 'node:http';
+import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { bytesOf } from './body.ts';
+import { BodyStream, contentOf, WithBody } from './fetch-body.ts';
+import type { HttpResponse } from './http-data.ts';
+
+const WITHOUT_BODY = new Set([204, 205, 304]);
+
+/** All of a response but its body. */
+type Head = Pick<Response, 'status' | 'statusText' | 'headers' | 'url' | 'redirected' | 'type'>;
+
+/** `Response`: the result of `fetch`, or one that a service makes. */
+export class Response extends WithBody {
+  readonly status: number;
+  readonly statusText: string;
+  readonly headers: Headers;
+  readonly url: string;
+  readonly redirected: boolean;
+  readonly type: string;
+
+  /** @param head is given only by this file. Otherwise Node.js checks the options */
+  constructor(body?: unknown, options?: ResponseInit, head?: Head) {
+    const { source, type } = contentOf(body);
+    super(source);
+    const own = head ?? new globalThis.Response(null, options);
+    if (source !== undefined && WITHOUT_BODY.has(own.status))
+      throw new TypeError(`Response constructor: Invalid response status code ${own.status}`);
+    if (type !== undefined && !own.headers.has('content-type'))
+      own.headers.set('content-type', type);
+    this.status = own.status;
+    this.statusText = own.statusText;
+    this.headers = own.headers;
+    this.url = own.url;
+    this.redirected = own.redirected;
+    this.type = own.type;
+  }
+
+  static json(value: unknown, options?: ResponseInit): Response {
+    const head = new globalThis.Response(null, options);
+    if (!head.headers.has('content-type')) head.headers.set('content-type', 'application/json');
+    return new Response(JSON.stringify(value), undefined, head);
+  }
+
+  static redirect(...args: Parameters<typeof globalThis.Response.redirect>): Response {
+    return new Response(null, undefined, globalThis.Response.redirect(...args));
+  }
+
+  static error(): Response {
+    return new Response(null, undefined, globalThis.Response.error());
+  }
+
+  get ok(): boolean {
+    return this.status >= 200 && this.status < 300;
+  }
+
+  clone(): Response {
+    const { status, statusText, url, redirected, type } = this;
+    const head = { status, statusText, url, redirected, type, headers: new Headers(this.headers) };
+    return new Response(this.bodyOfClone(), undefined, head);
+  }
+}
+
+/** The request that a response answers. */
+interface Asked {
+  readonly url: string;
+  readonly method: string | undefined;
+  readonly redirected: boolean;
+  readonly signal: AbortSignal | null | undefined;
+}
+
+/** The result of `fetch` for a message. */
+export function fetched(
+  message: HttpResponse,
+  { url, method, redirected, signal }: Asked,
+): Response {
+  const { status } = message;
+  const bytes = bytesOf(message.body);
+  const length = bytes.length > 0 && { 'content-length': String(bytes.length) };
+  const headers = new Headers({ ...length, ...message.headers });
+  const source = (): Buffer => {
+    if (signal?.aborted === true)
+      throw new DOMException('The operation was aborted.', 'AbortError');
+    return unpacked(bytes, headers.get('content-encoding'));
+  };
+  const body = method === 'HEAD' || WITHOUT_BODY.has(status) ? null : new BodyStream(source);
+  const statusText = STATUS_CODES[status] ?? '';
+  return new Response(body, undefined, {
+    status,
+    statusText,
+    headers,
+    url,
+    redirected,
+    type: 'basic',
+  });
+}
+
+function unpacked(bytes: Buffer, encoding: string | null): Buffer {
+  if (bytes.length === 0) return bytes;
+  if (encoding === 'br') return brotliDecompressSync(bytes);
+  return encoding === 'gzip' || encoding === 'deflate' ? unzipSync(bytes) : bytes;
+}

@@ -1,0 +1,33 @@
+import { type Abortable, abortable } from './abortable.ts';
+import { Steps } from './steps.ts';
+import type { Timers } from './timers.ts';
+
+/** `node:timers/promises` on the timers of a service. */
+export function timerPromises(timers: Timers) {
+  const waiting =
+    (kind: 'timeout' | 'immediate') =>
+    (delayMs?: number, value?: unknown, options: Abortable = {}) =>
+      abortable(options, (resolve) => {
+        const timer = timers.set(kind, () => resolve(value), delayMs);
+        return () => timer.close();
+      });
+  const wait = waiting('timeout');
+  const waitImmediate = (value: unknown, options?: Abortable) =>
+    waiting('immediate')(0, value, options);
+  const every = (delayMs?: number, value?: unknown, options?: Abortable) => ({
+    [Symbol.asyncIterator]: () =>
+      new Steps((steps) => {
+        const timer = timers.set('interval', () => steps.add(value), delayMs);
+        return () => timer.close();
+      }, options),
+  });
+  return {
+    setTimeout: wait,
+    setImmediate: waitImmediate,
+    setInterval: every,
+    scheduler: {
+      wait: (delayMs?: number, options?: Abortable) => wait(delayMs, undefined, options),
+      yield: waitImmediate,
+    },
+  };
+}

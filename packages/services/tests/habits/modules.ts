@@ -1,0 +1,72 @@
+import type { Habit } from './habit.ts';
+
+export const MODULES: readonly Habit[] = [
+  [
+    'a large random integer may be odd',
+    `return Array.from({ length: 40 }, () => crypto.randomInt(2 ** 40)).some((n) => n % 2 === 1);`,
+    true,
+  ],
+  [
+    'crypto calls back',
+    `return (await util.promisify(crypto.randomFill)(Buffer.alloc(4))).length;`,
+    4,
+  ],
+  [
+    'randomFill leaves the other bytes alone',
+    `const bytes = crypto.randomFillSync(Buffer.alloc(40), 10, 20);
+     return [[0, 10], [10, 30], [30, 40]].map((range) => bytes.subarray(...range).some(Boolean));`,
+    [false, true, false],
+  ],
+  [
+    'zlib packs and unpacks',
+    `return String(zlib.gunzipSync(await util.promisify(zlib.gzip)('a')));`,
+    'a',
+  ],
+  [
+    'zlib calls back with an error',
+    `zlib.gunzip('no zip', (e) => seen.push(e.code)); await sleep(50);`,
+    ['Z_DATA_ERROR'],
+  ],
+  [
+    'a channel has no subscribers',
+    `const [one, two] = [channels.channel('a'), channels.tracingChannel('b')]; one.publish(1);
+     return [one.hasSubscribers, two.start.hasSubscribers, two.traceSync((n) => n + 1, {}, null, 1), await two.tracePromise(async () => 3, {})];`,
+    [false, false, 2, 3],
+  ],
+  [
+    'consumers read a body',
+    `const url = await serve((q, r) => r.end('[1]')); const get = () => answer(http.get(url));
+     return [await consumers.json(await get()), await consumers.text(await get()), (await consumers.buffer(await get())).length];`,
+    [[1], '[1]', 3],
+  ],
+  [
+    'a machine has processors and memory',
+    `return [os.cpus().length, os.availableParallelism(), os.totalmem(), os.freemem(), process.memoryUsage().heapUsed,
+       process.memoryUsage.rss(), os.loadavg().length, process.cpuUsage().user + 1].every((n) => n > 0);`,
+    true,
+  ],
+  [
+    'timers have promises',
+    `return [await util.promisify(setImmediate)(1), await timers.promises.setTimeout(1, 2)];`,
+    [1, 2],
+  ],
+  [
+    'a promisified timeout can be aborted',
+    `await util.promisify(setTimeout)(50, 1, { signal: AbortSignal.abort() });`,
+    'ABORT_ERR',
+  ],
+  [
+    'an async resource runs a function',
+    `const resource = new AsyncResource('a'); function add(n) { return this.n + n; }
+     return [resource.runInAsyncScope(add, { n: 1 }, 2), resource.bind(add, { n: 2 })(2), AsyncResource.bind(add).call({ n: 3 }, 2)];`,
+    [3, 4, 5],
+  ],
+  ['a record is no stream', `return ({}) instanceof Stream;`, false],
+  [
+    'a weak reference keeps a live object',
+    `const kept = {}; const registry = new FinalizationRegistry(see('gone')); registry.register(kept, 1, kept);
+     return [new WeakRef(kept).deref() === kept, registry.unregister(kept), registry.unregister(kept)];`,
+    [true, true, false],
+  ],
+  ['util knows a promise', `return util.types.isPromise((async () => {})());`, true],
+];
