@@ -3,5 +3,5 @@ export { loadService, type Service, type ServiceOptions } from './service.ts';
 export { ServiceError } from './bundle.ts';
 export { ServiceExit } from './world/process.ts';
 export { NotSimulated } from './world/promise.ts';
-export type { HttpRequest, HttpResponse } from './world/http-data.ts';
+export type { HttpRequest, HttpResponse } from './world/http/http-data.ts';
 export { type HttpProtocol, servicesAsSubject } from './subject.ts';

@@ -1,6 +1,6 @@
 import { createValueCodec, messageOf } from '@netsplit/simulator';
 import { NO_LAB, type Subject, subjectFor } from '@netsplit/harness';
-import type { HttpRequest, HttpResponse } from './world/http-data.ts';
+import type { HttpRequest, HttpResponse } from './world/http/http-data.ts';
 import type { Service } from './service.ts';
 
 /** Requests and responses of services over HTTP, as tests see them. */

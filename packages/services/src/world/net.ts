@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
-import { bodyOf, bytesOf } from './body.ts';
+import { bodyOf, bytesOf } from './http/body.ts';
 import { type Abortable, onAbort } from './abortable.ts';
 import { callbackIn, chunkIn, type Done, hasChunk } from './chunk.ts';
 import { codedError } from './coded-error.ts';
 import { type Connection, connectionError } from './connection.ts';
 import type { Connections } from './connections.ts';
-import type { Body } from './http-data.ts';
+import type { Body } from './http/http-data.ts';
 import { jobs } from './jobs.ts';
 import { Readable } from './readable.ts';
 import type { Timeout, Timers } from './timers.ts';

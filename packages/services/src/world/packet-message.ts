@@ -1,6 +1,6 @@
 import { END, isEnd, type Packet } from './connection.ts';
-import type { Body, HttpRequest, HttpResponse } from './http-data.ts';
-import { methodOf } from './http-message.ts';
+import type { Body, HttpRequest, HttpResponse } from './http/http-data.ts';
+import { methodOf } from './http/http-message.ts';
 
 /** The content of a part. JSON is parsed, so that a trace is readable. */
 interface Content {

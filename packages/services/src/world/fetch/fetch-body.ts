@@ -1,7 +1,7 @@
-import { headerPairs } from './http-message.ts';
-import { NotSimulated, SimulatedPromise } from './promise.ts';
-import { CHUNK_BYTES } from './readable.ts';
-import { Steps } from './steps.ts';
+import { headerPairs } from '../http/http-message.ts';
+import { NotSimulated, SimulatedPromise } from '../promise.ts';
+import { CHUNK_BYTES } from '../readable.ts';
+import { Steps } from '../steps.ts';
 
 /** Gives the bytes of a body when they are read, or throws the error of reading them. */
 export type Source = () => Buffer;

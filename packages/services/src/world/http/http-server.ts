@@ -1,13 +1,13 @@
 import { EventEmitter } from 'node:events';
-import { type Connection, connectionError } from './connection.ts';
-import type { Connections } from './connections.ts';
+import { type Connection, connectionError } from '../connection.ts';
+import type { Connections } from '../connections.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
-import { jobs } from './jobs.ts';
-import { targetOf } from './net.ts';
+import { jobs } from '../jobs.ts';
+import { targetOf } from '../net.ts';
 import { ServerResponse } from './server-response.ts';
-import type { Timers } from './timers.ts';
+import type { Timers } from '../timers.ts';
 
 type Handler = (request: IncomingMessage, response: ServerResponse) => unknown;
 

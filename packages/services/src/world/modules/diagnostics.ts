@@ -1,4 +1,4 @@
-import { NotSimulated } from './promise.ts';
+import { NotSimulated } from '../promise.ts';
 
 type Traced = (...args: unknown[]) => unknown;
 

@@ -2,8 +2,8 @@ import { STATUS_CODES } from 'node:http';
 import { bytesOf } from './body.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import type { HttpSocket } from './http-socket.ts';
-import { jobs } from './jobs.ts';
-import { Readable } from './readable.ts';
+import { jobs } from '../jobs.ts';
+import { Readable } from '../readable.ts';
 
 /** An incoming HTTP message: a request at a server, a response at a client. Its body arrives when the service reads it. */
 export class IncomingMessage extends Readable {

@@ -1,5 +1,5 @@
-import { chunkIn } from './chunk.ts';
-import { SimulatedPromise } from './promise.ts';
+import { chunkIn } from '../chunk.ts';
+import { SimulatedPromise } from '../promise.ts';
 
 type Chunks = AsyncIterable<unknown>;
 

@@ -1,5 +1,5 @@
-import { bodyOf } from './body.ts';
-import { codedError } from './coded-error.ts';
+import { bodyOf } from '../http/body.ts';
+import { codedError } from '../coded-error.ts';
 import { contentOf, joinedHeaders } from './fetch-body.ts';
 import {
   expectMethodWithBody,
@@ -9,10 +9,10 @@ import {
   type Target,
 } from './fetch-request.ts';
 import { fetched, type Response } from './fetch-response.ts';
-import type { HttpRequest, HttpResponse } from './http-data.ts';
-import type { HttpClient } from './http-client.ts';
-import { SimulatedPromise } from './promise.ts';
-import type { Timers } from './timers.ts';
+import type { HttpRequest, HttpResponse } from '../http/http-data.ts';
+import type { HttpClient } from '../http/http-client.ts';
+import { SimulatedPromise } from '../promise.ts';
+import type { Timers } from '../timers.ts';
 
 type Fetch = (target: Target, options?: FetchOptions) => SimulatedPromise<Response>;
 

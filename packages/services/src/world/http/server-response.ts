@@ -1,9 +1,9 @@
-import { connectionError } from './connection.ts';
-import { codedError } from './coded-error.ts';
+import { connectionError } from '../connection.ts';
+import { codedError } from '../coded-error.ts';
 import type { HttpResponse } from './http-data.ts';
 import { headerPairs, type IncomingMessage } from './http-message.ts';
 import type { HttpSocket } from './http-socket.ts';
-import { jobs } from './jobs.ts';
+import { jobs } from '../jobs.ts';
 import { OutgoingMessage } from './outgoing-message.ts';
 
 /** A server's response to one request. */

@@ -1,10 +1,10 @@
 import { EventEmitter } from 'node:events';
 import { validateHeaderName, validateHeaderValue } from 'node:http';
 import { bodyOf } from './body.ts';
-import { callbackIn, chunkIn, hasChunk } from './chunk.ts';
-import { codedError } from './coded-error.ts';
+import { callbackIn, chunkIn, hasChunk } from '../chunk.ts';
+import { codedError } from '../coded-error.ts';
 import type { Body } from './http-data.ts';
-import { jobs } from './jobs.ts';
+import { jobs } from '../jobs.ts';
 
 /** A client's request or a server's response. It is sent as a whole when the service ends it, and refuses what Node.js refuses. */
 export abstract class OutgoingMessage extends EventEmitter {

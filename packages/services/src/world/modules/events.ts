@@ -1,7 +1,7 @@
 import events, { type EventEmitter } from 'node:events';
-import { type Abortable, abortable } from './abortable.ts';
-import type { SimulatedPromise } from './promise.ts';
-import { Steps } from './steps.ts';
+import { type Abortable, abortable } from '../abortable.ts';
+import type { SimulatedPromise } from '../promise.ts';
+import { Steps } from '../steps.ts';
 
 type Source = EventEmitter | EventTarget;
 

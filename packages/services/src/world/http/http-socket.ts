@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
-import { jobs } from './jobs.ts';
-import type { Timeout, Timers } from './timers.ts';
+import { jobs } from '../jobs.ts';
+import type { Timeout, Timers } from '../timers.ts';
 
 /** The part of a connection that an HTTP message shows. */
 export class HttpSocket extends EventEmitter {

@@ -1,18 +1,18 @@
 import type { RequestOptions } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { urlToHttpOptions } from 'node:url';
-import { onAbort } from './abortable.ts';
-import { callbackIn } from './chunk.ts';
-import { codedError } from './coded-error.ts';
-import type { Connection } from './connection.ts';
-import type { Connections } from './connections.ts';
+import { onAbort } from '../abortable.ts';
+import { callbackIn } from '../chunk.ts';
+import { codedError } from '../coded-error.ts';
+import type { Connection } from '../connection.ts';
+import type { Connections } from '../connections.ts';
 import { Agent } from './http-agent.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { headerPairs, IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
-import { jobs } from './jobs.ts';
+import { jobs } from '../jobs.ts';
 import { OutgoingMessage } from './outgoing-message.ts';
-import type { Timers } from './timers.ts';
+import type { Timers } from '../timers.ts';
 
 interface Answer {
   opened?(): void;

@@ -2,11 +2,11 @@ import { AsyncResource } from './async-resource.ts';
 import { consumersMembers } from './consumers.ts';
 import { diagnosticsMembers } from './diagnostics.ts';
 import { eventsModule } from './events.ts';
-import { osMembers } from './machine.ts';
-import { NotSimulated } from './promise.ts';
+import { osMembers } from '../machine.ts';
+import { NotSimulated } from '../promise.ts';
 import { createInterface } from './readline.ts';
 import { timerPromises } from './timer-promises.ts';
-import type { Timers } from './timers.ts';
+import type { Timers } from '../timers.ts';
 import { typesModule, utilModule } from './util.ts';
 import { zlibMembers } from './zlib.ts';
 

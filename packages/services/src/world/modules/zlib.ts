@@ -1,5 +1,5 @@
 import zlib from 'node:zlib';
-import { withCallback } from './callbacks.ts';
+import { withCallback } from '../callbacks.ts';
 
 const FORMATS = [
   'brotliCompress',

@@ -1,6 +1,6 @@
-import { type Abortable, abortable } from './abortable.ts';
-import { Steps } from './steps.ts';
-import type { Timers } from './timers.ts';
+import { type Abortable, abortable } from '../abortable.ts';
+import { Steps } from '../steps.ts';
+import type { Timers } from '../timers.ts';
 
 /** `node:timers/promises` on the timers of a service. */
 export function timerPromises(timers: Timers) {

@@ -1,7 +1,7 @@
 import readline from 'node:readline';
-import { NotSimulated } from './promise.ts';
-import { Readable } from './readable.ts';
-import { Steps } from './steps.ts';
+import { NotSimulated } from '../promise.ts';
+import { Readable } from '../readable.ts';
+import { Steps } from '../steps.ts';
 
 /** `createInterface` of `node:readline`, for the lines of a socket or of an HTTP message. */
 export function createInterface(given: { readonly input?: unknown }): object {

@@ -1,8 +1,8 @@
 import { STATUS_CODES } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
-import { bytesOf } from './body.ts';
+import { bytesOf } from '../http/body.ts';
 import { BodyStream, contentOf, WithBody } from './fetch-body.ts';
-import type { HttpResponse } from './http-data.ts';
+import type { HttpResponse } from '../http/http-data.ts';
 
 const WITHOUT_BODY = new Set([204, 205, 304]);
 

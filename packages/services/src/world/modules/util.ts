@@ -1,6 +1,6 @@
 import util from 'node:util';
-import { jobs } from './jobs.ts';
-import { SimulatedPromise } from './promise.ts';
+import { jobs } from '../jobs.ts';
+import { SimulatedPromise } from '../promise.ts';
 
 type Call = (...args: unknown[]) => unknown;
 
