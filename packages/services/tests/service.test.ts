@@ -125,6 +125,11 @@ describe('an async service', () => {
       'lookup of node:dns is not simulated',
     ],
     [
+      'sends fewer bytes than it announces',
+      `import http from 'node:http'; setTimeout(() => http.request('http://n1', { method: 'PUT', headers: { 'content-length': 5 } }).end('a'), 5);`,
+      'a body shorter than its content-length (1 of 5 bytes) is not simulated: the receiver would wait for the rest',
+    ],
+    [
       'waits for new keys',
       `import { generateKeyPair } from 'node:crypto'; setTimeout(() => generateKeyPair('ed25519', () => {}), 5);`,
       'generateKeyPair of node:crypto is not simulated',

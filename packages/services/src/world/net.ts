@@ -62,6 +62,10 @@ export function netOf(connections: Connections, timers: Timers): object {
 
     connect(...args: unknown[]): this {
       const { host, port, listener } = targetOf(args);
+      if (!Number.isInteger(port) || port < 0 || port > 65_535) {
+        const message = `Port should be >= 0 and < 65536. Received ${port}`;
+        throw codedError('ERR_SOCKET_BAD_PORT', message, RangeError);
+      }
       if (listener !== undefined) this.once('connect', listener);
       this.reopen();
       this.writableEnded = false;

@@ -57,6 +57,10 @@ export abstract class Readable extends EventEmitter {
     return this;
   }
 
+  isPaused(): boolean {
+    return this.readableFlowing === false;
+  }
+
   pause(): this {
     this.readableFlowing = false;
     return this;

@@ -332,6 +332,12 @@ export const HTTP: readonly Habit[] = [
     '<a',
   ],
   [
+    'the answer to HEAD has a length and no body',
+    `const r = await fetch(await serve((q, r) => r.setHeader('content-length', 5).end()), { method: 'HEAD' });
+     return r.headers.get('content-length');`,
+    '5',
+  ],
+  [
     'writeHead takes a flat list',
     `const { headers } = await fetch(await serve((q, r) => r.writeHead(200, ['x-a', '12']).end()));
      return headers.get('x-a');`,

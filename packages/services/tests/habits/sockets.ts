@@ -2,6 +2,17 @@ import type { Habit } from './habit.ts';
 
 export const SOCKETS: readonly Habit[] = [
   [
+    'a port that is no number throws',
+    `net.connect({ host, port: Number(process.env.NONE) });`,
+    'ERR_SOCKET_BAD_PORT',
+  ],
+  ['a port that is too large throws', `net.connect(70000, host);`, 'ERR_SOCKET_BAD_PORT'],
+  [
+    'a socket knows that it is paused',
+    `const c = await dial(); return [c.isPaused(), c.pause().isPaused(), c.resume().isPaused()];`,
+    [false, true, false],
+  ],
+  [
     'a socket keeps data for a late reader',
     `const s = await dial((s) => s.end('a')); await sleep(50); return read(s);`,
     'a',

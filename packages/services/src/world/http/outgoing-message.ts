@@ -5,6 +5,7 @@ import { callbackIn, chunkIn, hasChunk } from '../chunk.ts';
 import { codedError } from '../coded-error.ts';
 import type { Body } from './http-data.ts';
 import { jobs } from '../jobs.ts';
+import { NotSimulated } from '../promise.ts';
 
 /** A client's request or a server's response. It is sent as a whole when the service ends it, and refuses what Node.js refuses. */
 export abstract class OutgoingMessage extends EventEmitter {
@@ -91,13 +92,26 @@ export abstract class OutgoingMessage extends EventEmitter {
     const callback = callbackIn(args);
     if (callback !== undefined) this.once('finish', callback);
     jobs.addTick(() => this.emit('finish'));
-    // The receiver reads no more bytes than the header announces.
-    const bytes = Buffer.concat(this.#chunks).subarray(
-      0,
-      Number(this.getHeader('content-length') ?? Infinity),
-    );
-    this.transmit(this.#chunks.length === 0 ? {} : { body: bodyOf(bytes) });
+    const bytes = this.#announcedBytes();
+    this.transmit(this.#chunks.length === 0 || !this.mayHaveBody ? {} : { body: bodyOf(bytes) });
     return this;
+  }
+
+  protected get mayHaveBody(): boolean {
+    return true;
+  }
+
+  /** The receiver reads no more bytes than the header announces. */
+  #announcedBytes(): Buffer {
+    const bytes = Buffer.concat(this.#chunks);
+    const length = Number(this.getHeader('content-length') ?? bytes.length);
+    if (this.mayHaveBody && bytes.length < length) {
+      throw new NotSimulated(
+        `a body shorter than its content-length (${bytes.length} of ${length} bytes)`,
+        'the receiver would wait for the rest',
+      );
+    }
+    return bytes.subarray(0, length);
   }
 
   protected expectNoHeadersSent(verb: string): void {

@@ -59,16 +59,19 @@ export class ServerResponse extends OutgoingMessage {
     return this;
   }
 
+  protected override get mayHaveBody(): boolean {
+    return this.req.method !== 'HEAD' && this.#sentStatus !== 204 && this.#sentStatus !== 304;
+  }
+
   protected transmit(content: Pick<HttpResponse, 'body'>): void {
     if (this.socket.destroyed) return;
     const status = this.#sentStatus;
     const headers = this.getHeaders();
-    const hasBody = this.req.method !== 'HEAD' && status !== 204 && status !== 304;
     this.socket.off('close', this.#abandon);
     this.#answer({
       status,
       ...(Object.keys(headers).length > 0 && { headers }),
-      ...(hasBody && content),
+      ...content,
     });
     jobs.addTick(() => {
       // Node.js drops a body that nobody reads.
