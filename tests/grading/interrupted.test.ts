@@ -78,6 +78,11 @@ describe('a class', () => {
     expect(readVerdicts(join(desk, 'undisturbed'))).toEqual(undisturbed);
   });
 
+  test('says why an unreadable hand-in cannot be regraded', async () => {
+    const { output } = await run(['grade', 'regrade', 'empty', '--out', 'undisturbed'], desk);
+    expect(output).toContain('The hand-in of empty could not be read, so it has no code to grade.');
+  });
+
   test('can regrade one student with identical verdicts', async () => {
     const again = await run(
       ['grade', 'regrade', 'zipped', '--out', 'undisturbed', '--tests', 'A2', '--json'],

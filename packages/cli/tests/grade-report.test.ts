@@ -149,7 +149,7 @@ describe.sequential('a class that is graded', () => {
       'grade',
       'override',
       'alice',
-      '12.5',
+      '12,5',
       '--test',
       'A2',
       ...OUT,
@@ -193,6 +193,26 @@ describe.sequential('a class that is graded', () => {
       'elsewhere',
     );
     expect(stdout).toContain('Decision 3 has no effect: the class has no student alice.');
+  });
+
+  test('warns that a due date has no effect on hand-ins without a time', async () => {
+    const warning = 'Hand-ins that count as in time, because their time is unknown: 1.';
+    const report = async (...more: string[]) =>
+      (await typed({ dir }, 'grade', 'report', ...OUT, '--to', 'elsewhere', ...more)).stdout;
+    expect(await report()).not.toContain('time is unknown');
+    writeFileSync(join(dir, 'due.json'), '{ "netsplitRubric": 1, "dueAt": "2026-10-05T00:00Z" }');
+    writeFileSync(join(dir, 'times.csv'), 'student,handed in\nbob,2026-10-04T00:00Z\n');
+    expect(await report('--rubric', 'due.json', '--times', 'times.csv')).toContain(warning);
+  });
+
+  test.each([
+    ['Liddell', 'Did you mean s1 (Alice Liddell)?'],
+    ['Bob Marsh', 'Did you mean s2 (Bob Marsh) or s3 (Bob Marsh)?'],
+  ])('offers students for the name %s', async (name, hint) => {
+    const roster = 'student,name\ns1,Alice Liddell\ns2,Bob Marsh\ns3,Bob Marsh\n';
+    writeFileSync(join(dir, 'names.csv'), roster);
+    const args = ['comment', name, 'Well done.', '--roster', 'names.csv'];
+    expect((await typed({ dir }, 'grade', ...args, ...OUT)).trouble?.hint).toBe(hint);
   });
 
   test('is reported without names, with a kept secret', async () => {

@@ -24,11 +24,12 @@ export function defineOverride(command: Command, context: Context, finish: Finis
         ['npx netsplit grade override bob 0 --out results/ --why "see the letter of May 3"', ''],
       ),
     )
-    .action(async (student: string, points: string, _options: unknown, own: Command) => {
+    .action(async (student: string, typed: string, _options: unknown, own: Command) => {
       const options = optionsOf<OverrideOptions>(own);
       const why = expectWhy(options.why);
+      const points = typed.replace(',', '.');
       if (!/^\d+(\.\d{1,2})?$/.test(points)) {
-        throw new UsageError(`Points are a number with at most two decimals, not "${points}".`);
+        throw new UsageError(`Points are a number with at most two decimals, not "${typed}".`);
       }
       finish(
         await decideOn(student, options, context, async (id, test, round) => {

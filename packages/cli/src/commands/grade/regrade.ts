@@ -1,7 +1,7 @@
 import { availableParallelism, userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
-import type { ClassStore, KeptRound, Verdict } from '@netsplit/grader';
+import type { ClassStore, HandIn, KeptRound, Student, Verdict } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -136,19 +136,11 @@ async function choose(
       throw new UsageError(`Round ${round.round.name} has no test ${id}.`);
     }
   }
-  const { attribute } = await import('@netsplit/grader');
   const handIns = await store.handIns(round);
   const roster = await rosterFor(options, context);
   const named =
     student === undefined ? undefined : await studentNamed(student, round, handIns, roster);
-  const theirs =
-    named === undefined
-      ? handIns
-      : attribute(handIns, roster)
-          .parties.filter(({ members }) => members.some(({ id }) => id === named.id))
-          .flatMap((party) =>
-            party.handIns.filter(({ submission }) => submission !== '').slice(-1),
-          );
+  const theirs = named === undefined ? handIns : await latestReadable(named, handIns, roster);
   const latest = new Map<string, string>();
   for (const handIn of theirs) {
     if (handIn.submission !== '') latest.set(handIn.student, handIn.submission);
@@ -165,6 +157,25 @@ async function choose(
     );
   }
   return [...new Set(own.map(([, submission]) => submission))];
+}
+
+/** @throws {InputError} if the student has only hand-ins that could not be read */
+async function latestReadable(
+  student: Student,
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+): Promise<readonly HandIn[]> {
+  const { attribute } = await import('@netsplit/grader');
+  const own = attribute(handIns, roster)
+    .parties.filter(({ members }) => members.some(({ id }) => id === student.id))
+    .flatMap((party) => party.handIns);
+  const readable = own.filter(({ submission }) => submission !== '').slice(-1);
+  const problem = own.at(-1)?.problem;
+  if (readable.length > 0 || problem === undefined) return readable;
+  throw new InputError(
+    `The hand-in of ${student.id} could not be read, so it has no code to grade. ${problem}`,
+    'Put a corrected hand-in with the others, and grade the class again. Or set the score with grade override.',
+  );
 }
 
 function compare(

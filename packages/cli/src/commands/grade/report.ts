@@ -13,6 +13,7 @@ import { sayFollowUps } from './follow-ups.ts';
 import { labOfRound } from './round-lab.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
+import { timeWarnings } from './time-warnings.ts';
 import { storeNamedStudents, sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
@@ -171,17 +172,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
-  const lacksZone = book.students.some(
-    ({ attempt }) =>
-      attempt?.handIn.localTime !== undefined && attempt.handIn.handedInAt === undefined,
-  );
-  if (lacksZone && book.rubric.dueAt !== undefined) {
-    terminal.say(
-      yellow(
-        'The times of the download name no zone, so its hand-ins count as in time. Add "timeZone" to rubric.json.',
-      ),
-    );
-  }
+  for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
   for (const { decision, student } of book.rulings.overrides) {
     if (ids.has(student.trim().toLowerCase())) continue;

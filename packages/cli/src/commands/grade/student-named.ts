@@ -2,6 +2,8 @@ import { nearest } from '@netsplit/course';
 import type { HandIn, KeptRound, Student } from '@netsplit/grader';
 import { InputError } from '../../errors.ts';
 
+const MOST_OFFERED = 5;
+
 /**
  * Finds a student by any name that the roster has: id, email, login, number or name.
  *
@@ -23,11 +25,15 @@ export async function studentNamed(
     );
   }
   const known = roster?.map(({ id }) => id) ?? handIns.map((one) => one.student);
-  const meant = nearest(name, known);
+  const namesakes = (roster ?? [])
+    .filter((one) => one.name.toLowerCase().includes(name.toLowerCase()))
+    .slice(0, MOST_OFFERED)
+    .map((one) => `${one.id} (${one.name})`);
+  const meant = namesakes.length > 0 ? namesakes.join(' or ') : nearest(name, known);
   throw new InputError(
     roster === undefined
       ? `Round ${round.name} has no hand-in of ${name}.`
-      : `The roster has no student ${name}, or several.`,
+      : `${name} does not identify one student of the roster.`,
     meant === undefined ? undefined : `Did you mean ${meant}?`,
   );
 }
