@@ -39,6 +39,14 @@ describe('netsplit explore', () => {
     expect(exitCode).toBe(0);
   });
 
+  test('warns if no action changes the initial state', async () => {
+    const warning = 'No action leads out of the initial states';
+    const said = async (next: string) =>
+      (await typed(written(counter('', next)), 'explore', 'model.ts')).stdout;
+    expect(await said('n')).toContain(warning);
+    expect(await said('1')).not.toContain(warning);
+  });
+
   test('answers with JSON', async () => {
     const document = await asked(new LoneLab(), 'explore', TWO_PHASE_COMMIT);
     expect(document).toMatchObject({

@@ -211,6 +211,8 @@ describe('an invalid model', () => {
     }
     const gives = (value: unknown) => refusal(() => explore(counter(() => value))).message;
     expect(gives(null)).toContain('is null');
+    expect(gives(false)).toContain('is false');
+    expect(gives([{ n: 1, list: [] }])).toContain('is a list');
     expect(gives({ f: () => 1 })).toContain('holds a function');
     expect(gives({ d: new Date(0) })).toContain('holds an instance of Date');
     const round: Record<string, unknown> = {};

@@ -9,6 +9,8 @@ import { hasSameOrder } from './key-order.ts';
 import { OrderCheck } from './order-check.ts';
 import { type Shape, Shapes, WHOLE } from './shape.ts';
 
+const STATE_HINT = 'Return a state, or undefined if the action is not possible.';
+
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
@@ -68,7 +70,9 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
       const next = this.#after(state, action);
       if (next === undefined) continue;
       if (!this.#encodeChange(next, row)) {
-        this.#encode(next, `the result of next() for ${this.label(action)}`);
+        const where = `the result of next() for ${this.label(action)}`;
+        if (isRecord(state)) refuseAsSuccessor(next, where);
+        this.#encode(next, where);
       }
       this.#report(found, number, next);
     }
@@ -259,9 +263,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
 
   #encode(state: unknown, where: string): void {
     if (state === null) {
-      throw new SpaceFailure(`${capital(where)} is null.`, {
-        hint: 'Return a state, or undefined if the action is not possible.',
-      });
+      throw new SpaceFailure(`${capital(where)} is null.`, { hint: STATE_HINT });
     }
     const next = this.#next;
     if (isRecord(state)) {
@@ -285,6 +287,16 @@ function isRecord(value: unknown): value is Fields {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
+}
+
+/** Any value may be a state. But after a record, these come from `possible && { … }` or from a list of successors. */
+function refuseAsSuccessor(next: unknown, where: string): void {
+  if (next === false) throw new SpaceFailure(`${capital(where)} is false.`, { hint: STATE_HINT });
+  if (Array.isArray(next) && next.every(isRecord)) {
+    throw new SpaceFailure(`${capital(where)} is a list, and the state before it is a record.`, {
+      hint: `${STATE_HINT} Each other successor needs an action of its own.`,
+    });
+  }
 }
 
 function guarded<Result>(what: string, call: () => Result): Result {

@@ -51,6 +51,9 @@ export function sayExploration(
     const rest = bound === 'depth' || bound === 'walks' ? 'there may be more' : 'there is more';
     terminal.say(yellow(`The search is not complete: ${BOUNDS[bound]}, and ${rest}.`));
   }
+  if (complete && depth === 1) {
+    terminal.say(yellow('No action leads out of the initial states, so only those were checked.'));
+  }
   terminal.say();
   for (const property of result.properties) sayProperty(property, terminal);
   if (result.properties.length === 0) terminal.say(dim('There are no properties to check.'));
