@@ -62,6 +62,10 @@ test.each<[string, object]>([
   ['returned a promise', { liveness: { goal: async () => false, withinMs: 1, what: 'an end' } }],
   ['true or false', { liveness: { goal: () => 'not yet', withinMs: 1, what: 'an end' } }],
   ['returned a promise', { needs: [{ mark: 'a crash', when: async () => false }] }],
+  ['an empty list', checking((cluster) => cluster.expect([] as never, 'stale'))],
+  ['an empty list', { liveness: { goal: () => [], withinMs: 1, what: 'an end' } }],
+  ['an empty list', { needs: [{ mark: 'a crash', when: () => [] }] }],
+  ['returned Error: stale', checking(() => new Error('stale'))],
 ])('the test fails: %s', async (words, more) => {
   const text = await failureOf(more);
   expect(text).toContain(words);

@@ -17,7 +17,7 @@ import type {
   RespondedAct,
   SentAct,
 } from '../contract/act.ts';
-import { atOnce, expectNoNearMiss, warnOnce } from '@netsplit/simulator/parts';
+import { expectNoNearMiss, warnOnce } from '@netsplit/simulator/parts';
 import { ActLog } from './act-log.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
@@ -35,7 +35,7 @@ import { type Operation, Operations } from '../contract/operation.ts';
 import type { RecordedViolation } from '../contract/recorded-violation.ts';
 import { Violated } from '../contract/violation.ts';
 import { unansweredBy, waitingLongest, describeWaiting } from './waiting.ts';
-import { expectCondition } from '../contract/condition.ts';
+import { asCondition, expectCondition } from '../contract/condition.ts';
 
 const OPTIONS = {
   nodes: true,
@@ -195,7 +195,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     options: Parameters<Cluster<P>['runUntil']>[1],
   ): Promise<void> {
     try {
-      if (await this.#run.until(() => atOnce('the goal', goal()), options.withinMs)) return;
+      if (await this.#run.until(() => asCondition('the goal', goal()), options.withinMs)) return;
     } catch (thrown) {
       if (!(thrown instanceof Violated) || thrown.violation.kind !== 'code') throw thrown;
       const doing = `was waiting for this: ${options.what}`;

@@ -1,3 +1,7 @@
+import { atOnce } from '@netsplit/simulator/parts';
+
+const EMPTY_LIST = 'an empty list, which counts as true: use some, every or length';
+
 /** @throws {RangeError} for arguments of `expect` with which it could never fail */
 export function expectCondition(condition: unknown, sentence: unknown): void {
   if (typeof condition === 'boolean') return;
@@ -7,10 +11,21 @@ export function expectCondition(condition: unknown, sentence: unknown): void {
     throw new RangeError('expect() got a promise as its condition: await it');
   if (typeof sentence === 'boolean')
     throw new RangeError('expect() takes the condition first, and then the sentence');
+  if (isEmptyList(condition)) throw new RangeError(`expect() got ${EMPTY_LIST}`);
   if ('verdict' in Object(condition))
     throw new RangeError(
       'expect() got the result of a checker as its condition: compare its verdict',
     );
+}
+
+/** Returns the result of a goal or a need. @throws {RangeError} for a result that would count as true by mistake */
+export function asCondition<Result>(what: string, result: Result): Result {
+  if (isEmptyList(result)) throw new RangeError(`${what} returned ${EMPTY_LIST}`);
+  return atOnce(what, result);
+}
+
+function isEmptyList(value: unknown): boolean {
+  return Array.isArray(value) && value.length === 0;
 }
 
 /** Whether an error is a finding of `node:assert` or of vitest's `expect`, and so no mistake of the test. */

@@ -51,6 +51,7 @@ const GOOD_VERDICTS = new Set(['holds', 'linearizable', 'sequential']);
 function expectNoComplaint<P extends Protocol>(cluster: Cluster<P>, returned: unknown): void {
   if (returned === false) cluster.expect(false, 'check returned false');
   if (typeof returned === 'string') cluster.expect(false, `check returned "${returned}"`);
+  if (returned instanceof Error) cluster.expect(false, `check returned ${String(returned)}`);
   const { verdict } = Object(returned) as { readonly verdict?: unknown };
   if (typeof verdict !== 'string') return;
   cluster.expect(GOOD_VERDICTS.has(verdict), `check returned the verdict ${verdict}`);

@@ -1,4 +1,4 @@
-import { atOnce } from '@netsplit/simulator/parts';
+import { asCondition } from '../contract/condition.ts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import { runCase } from './case-run.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
@@ -37,7 +37,8 @@ export async function checkCases<P extends Protocol>(
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
       for (const { mark, when } of spec.needs) {
-        if (atOnce('a need', when(cluster, scene))) marks.set(mark, (marks.get(mark) ?? 0) + 1);
+        if (asCondition('a need', when(cluster, scene)))
+          marks.set(mark, (marks.get(mark) ?? 0) + 1);
       }
     });
 
