@@ -117,6 +117,14 @@ describe('the report about a hand-in in the class’s time zone', () => {
     expect(page).toContain('The deadline was 2026-10-24 23:59 Berlin time.');
   });
 
+  it('has the seconds that make a hand-in late', () => {
+    const page = pageOf({
+      handIns: [handIn('ada', { handedInAt: '2026-10-24T21:59:30.000Z' })],
+      verdicts: verdicts('hash-of-ada'),
+    });
+    expect(page).toMatch(/Handed in\s+2026-10-24 23:59:30 Berlin time,\s+<strong>1 day late/);
+  });
+
   it('says once that code does not load, with its line and the next step', () => {
     const message = 'src/index.ts:3:9 Expected ";" but found "="';
     const page = pageOf({

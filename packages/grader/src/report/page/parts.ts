@@ -75,7 +75,8 @@ export function momentShort(
   const ms = at === undefined ? Number.NaN : Date.parse(at);
   if (Number.isNaN(ms)) return undefined;
   const shown = new Date(localTimeMs(ms, timeZone ?? 'UTC')).toISOString();
-  const text = `${shown.slice(0, 10)} ${shown.slice(11, 16)}`;
+  // Seconds can make a hand-in late in the minute of its deadline.
+  const text = `${shown.slice(0, 10)} ${shown.slice(11, 19).replace(/:00$/, '')}`;
   return html`<time datetime="${new Date(ms).toISOString()}">${text}</time>`;
 }
 
