@@ -24,6 +24,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
     const reasons = [
       reasonOf(grade, book),
       lackOfTime(grade),
+      unusedExtraTime(grade, book),
       disagreement(grade),
       loweredByHand(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
@@ -77,6 +78,17 @@ function loweredByHand({ lines, attempts, points }: StudentGrade): string | unde
   const last = lines.at(-1);
   if (attempts.length < 2 || last?.kind !== 'override' || last.points >= 0) return undefined;
   return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(points - last.points)}`;
+}
+
+function unusedExtraTime(
+  { student, partners, attempts }: StudentGrade,
+  { rubric }: Pick<Gradebook, 'rubric'>,
+): string | undefined {
+  const hasMore = [student, ...partners].some(({ timeMultiplier = 1 }) => timeMultiplier > 1);
+  const isLate = attempts.some(({ lateness }) => lateness.days > 0);
+  return hasMore && isLate && rubric.opensAt === undefined
+    ? 'counts as late, because a time multiplier needs "opensAt" in the rubric'
+    : undefined;
 }
 
 /** Right code may be slow, or the machine. */

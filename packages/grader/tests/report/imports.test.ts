@@ -229,6 +229,23 @@ it.each(['refused', 'not-loaded'] as const)('follows up a student whose code was
   expect(followUps(all)).toMatchObject([{ why: 'It is Go. (0 points)' }]);
 });
 
+it('follows up a late student whose extra time the rubric cannot apply', () => {
+  const reasonsWith = (rubric: Partial<RubricInput>, handedInAt: string) =>
+    followUps(
+      book({
+        roster: [{ ...ada, timeMultiplier: 1.5 }],
+        handIns: [handIn('ada', { handedInAt })],
+        verdicts: verdicts('hash-of-ada'),
+        rubric: { dueAt: '2026-10-20T00:00Z', ...rubric },
+      }),
+    ).map(({ why }) => why);
+  expect(reasonsWith({}, '2026-10-21T00:00Z')).toEqual([
+    'counts as late, because a time multiplier needs "opensAt" in the rubric',
+  ]);
+  expect(reasonsWith({}, '2026-10-19T00:00Z')).toEqual([]);
+  expect(reasonsWith({ opensAt: '2026-10-10T00:00Z' }, '2026-10-28T00:00Z')).toEqual([]);
+});
+
 it('says once in Moodle’s feedback why the code did not run', () => {
   const message = 'src/index.ts:1:1 does not compile: Unexpected "<<"\n> 1 | <<<<<<< HEAD';
   const failed = verdicts('hash-of-ada', [...VISIBLE, 'C1'], { why: 'not-loaded', message });
