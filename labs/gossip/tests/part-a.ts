@@ -73,6 +73,12 @@ const aRumourSpreads = labTest<Gossip>({
         twice[0],
         'Draw the partner from this.peers.',
       );
+      cluster.expect(
+        atMs === cycles(cycleAt(atMs)),
+        `cycle ${cycleAt(atMs)} began at ${cycles(cycleAt(atMs))} ms, and ${node} spread the rumour at ${atMs} ms`,
+        twice[0],
+        'A site may learn a rumour in the middle of a cycle. So set each timer to untilNextCycle(this.now()), not to CYCLE_MS, and send the rumour only when the timer fires.',
+      );
     }
   },
 });

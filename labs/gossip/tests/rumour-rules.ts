@@ -111,6 +111,13 @@ export const interestIsLostByTheRule = invariant<Gossip>(
           );
         }
         const { manner, counter, spread } = interest;
+        if (mannerText(act.message.manner) !== mannerText(manner)) {
+          report(
+            `${act.node} learned "${rumour}" with ${mannerText(manner)}, and spread it with ${mannerText(act.message.manner)}`,
+            act,
+            'Keep a manner for each rumour: the one with which you learned it. Send that manner with the rumour, and let no later request or message replace it.',
+          );
+        }
         if (
           spread !== undefined &&
           cycleAt(act.atMs) > spread.cycle + 1 &&
@@ -144,6 +151,13 @@ export const interestIsLostByTheRule = invariant<Gossip>(
       if (act.kind !== 'output' || act.output !== 'tired') return;
       const interest = of(act.node, act.data.rumour);
       if (interest === undefined) return report(`${act.node} is tired of what it never heard`);
+      if (interest.isOver) {
+        return report(
+          `${act.node} output a second time that it is tired of "${act.data.rumour}"`,
+          act,
+          'When you output tired, remember that the rumour is no longer hot. Later cycles neither judge it nor spread it.',
+        );
+      }
       judge(interest);
       interest.isOver = true;
       const { manner, counter } = interest;
@@ -159,7 +173,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
   {
     isTimed: true,
     advice:
-      'Judge each contact once, when the next cycle begins. With feedback, a useful contact sets the counter back to 0. A contact that was not answered in its cycle was of no use, and an answer to an earlier contact, or about another rumour, says nothing of this one. To hear the rumour from others changes nothing.',
+      'Judge each contact once, when the next cycle begins. A counter ends the interest as soon as it has reached k. With feedback, a useful contact sets the counter back to 0. A contact that was not answered in its cycle was of no use, and an answer to an earlier contact, or about another rumour, says nothing of this one. To hear the rumour from others changes nothing.',
   },
 );
 

@@ -8,6 +8,7 @@ import {
   heardFromSomebody,
   interestIsLostByTheRule,
 } from '../rumour-rules.ts';
+import { PUNCTUATED } from '../several-parts/punctuated.ts';
 import {
   cycles,
   isFeedback,
@@ -130,7 +131,7 @@ function expectAllAnswered(cluster: Sites, manner: Manner): void {
 }
 
 /** Texts that change if a site makes them part of a name and splits it again, or trims them, or ignores their case. */
-const ODD = ['news: rain', 'news: snow', 'a/b|c,d;e-f_g.h#i@j=k', ' tea ', 'Tea'];
+const ODD = ['news: rain', 'news: snow', PUNCTUATED, ' tea ', 'Tea'];
 
 const MANY = [
   'tea',
@@ -173,8 +174,29 @@ const manyRumours = labTest<Gossip>({
     // No rumour is hot any more. A site that has forgotten one learns it a second time.
     for (const [index, rumour] of ['the last', ...MANY].entries()) tell('s1', rumour, index);
     await cluster.runFor(CYCLE_MS);
+    expectFeedbackForEach(cluster);
+    const ignored = cluster.operations.find(({ answered }) => !answered);
+    cluster.expect(
+      ignored === undefined,
+      `${ignored?.node} was told "${ignored?.request.rumour}", and has not answered`,
+      ignored,
+      "Respond to every request with { kind: 'told' }, also if you know the rumour already: do not return before that.",
+    );
   },
 });
+
+function expectFeedbackForEach(cluster: Sites): void {
+  const answered = new Set(cluster.sent(isFeedback).map(({ event }) => event));
+  const [contact] = cluster.delivered(
+    ({ event, message }) => message.kind === 'rumour' && !answered.has(event),
+  );
+  cluster.expect(
+    contact === undefined,
+    `${contact?.node} got "${contact?.message.rumour}" from ${contact?.from}, and sent no feedback`,
+    contact,
+    'Answer every rumour message. One site may tell you several rumours in the same cycle, and each is a contact of its own.',
+  );
+}
 
 export const contacts: readonly LabTest[] = [
   eachRumourInEachCycle,
