@@ -6,7 +6,8 @@ import { whyNotSpread } from './causes/old-copy.ts';
 import { whyLacking } from './causes/stalled-contact.ts';
 import { cycles } from './sites.ts';
 import { breakATie, fillAnEmptySite } from './part-b/first-contacts.ts';
-import { forgetBesideAYoungerCertificate } from './part-b/own-ends.ts';
+import { endEachAtItsOwnTime } from './part-b/own-ends.ts';
+import { compareBetweenRequests } from './part-b/steady-requests.ts';
 import { writeBeforeAnAwakening, writeOverADormantCertificate } from './part-b/written-again.ts';
 import { allAgree, changes, lastChange, read, remove, replicas, resolveBy } from './replicas.ts';
 import { stampOf, text, write, type Replicas } from './replicas.ts';
@@ -67,6 +68,7 @@ const stampsGrow = labTest<AntiEntropy>({
       "Call output('changed', …) once for each write and each deletion.",
     );
     await changeOtherKeys(cluster);
+    await repeatChanges(cluster);
   },
 });
 
@@ -98,6 +100,22 @@ async function changeOtherKeys(cluster: Replicas): Promise<void> {
     deleted,
     'Another site may have the item. So a deletion always makes a death certificate.',
   );
+}
+
+/** The value stays the same, and the version does not. */
+async function repeatChanges(cluster: Replicas): Promise<void> {
+  for (const request of [write('milk', ''), remove('salt')]) {
+    const before = changes(cluster).length;
+    const again = cluster.request('s1', request);
+    await cluster.runFor(1);
+    const what = request.kind === 'write' ? 'write the same value for "milk"' : 'delete "salt"';
+    cluster.expect(
+      changes(cluster).length > before,
+      `s1 was asked to ${what} once more, and did not output a change`,
+      again,
+      "Each write and each deletion makes a new version with a greater stamp, also if the value stays the same. Call output('changed', …) whenever the stamp changes.",
+    );
+  }
 }
 
 const eachDirection = labTest<AntiEntropy>({
@@ -207,6 +225,15 @@ const checksumFirst = labTest<AntiEntropy>({
     cluster.request('s2', write('k7', 'new'));
     await cluster.runFor(cycles(3));
     const value = await read(cluster, 's1', 'k7');
+    const [digest] = cluster.delivered(
+      ({ atMs, message }) => atMs > fromMs && message.kind === 'digest',
+    );
+    cluster.expect(
+      value === 'new' || digest === undefined,
+      `s2 changed "k7" to "new", and three cycles later s1 finds ${text(value)}, although ${digest?.node} got a digest at #${digest?.event}`,
+      digest,
+      'Check how you compare two versions of a key, for a digest and for an update. compareStamps(a, b) > 0 means that a is newer: it returns any positive number, not only 1. A digest must show the present stamps.',
+    );
     cluster.expect(
       value === 'new',
       `s2 changed "k7" to "new", and three cycles later s1 finds ${text(value)}`,
@@ -223,6 +250,7 @@ const checksumFirst = labTest<AntiEntropy>({
       cluster.sent(({ message }) => message.kind === 'update').at(-1),
       'Send only entries that are newer than the version in the digest, or wanted.',
     );
+    await compareBetweenRequests(subject);
   },
 });
 
@@ -481,7 +509,7 @@ const forgottenInTheEnd = labTest<AntiEntropy>({
       awakened,
     );
     await meetLateCertificates(subject);
-    await forgetBesideAYoungerCertificate(subject);
+    await endEachAtItsOwnTime(subject);
   },
 });
 
@@ -522,7 +550,7 @@ async function meetLateCertificates(subject: Subject<AntiEntropy>): Promise<void
       taken === undefined || taken.atMs >= endMs,
       `${wasToEnd}. ${act.node} has had it since #${taken?.event}, and still told ${act.to} of it at ${act.atMs} ms`,
       act,
-      'Each certificate has an end of its own, ACTIVE_MS after its activation. Check the age of every certificate in each cycle. If you keep one timer or one deadline for all, a later certificate must not put it off.',
+      'Each certificate has an end of its own, ACTIVE_MS after its activation. Check the age of every certificate in each cycle. If you keep one timer or one deadline for all, a later certificate must not put it off. A dormant certificate is in no digest and no update.',
     );
     cluster.expect(
       false,

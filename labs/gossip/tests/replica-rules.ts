@@ -1,9 +1,9 @@
 import { invariant, type Act, type DeliveredAct, type OutputAct } from '@netsplit/harness';
 import { ACTIVE_MS, compareStamps, CYCLE_MS, DORMANT_MS } from '../given.ts';
-import type { Stamp, Update } from '../given.ts';
+import type { ReplicaMessage, Stamp, Update } from '../given.ts';
 import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy, ReplicaOutputs } from '../contract.ts';
-import { text } from './replicas.ts';
+import { stampText, text } from './replicas.ts';
 
 interface Deletion {
   readonly atMs: number;
@@ -31,6 +31,9 @@ class Deletions {
     return this.#answered.get(`${key} ${time} ${site}`);
   }
 }
+
+const OWN_VALUE =
+  "output('changed', …) gives the value and the stamp of the same entry. The value is null only for a death certificate: the empty text is a value like any other. Each write and each deletion makes an entry with a stamp of its own.";
 
 /** No site invents a version: each goes back to a request. */
 const writtenBySomebody = invariant<AntiEntropy>(
@@ -74,6 +77,7 @@ const writtenBySomebody = invariant<AntiEntropy>(
         report(
           `${node} has ${text(value)} for "${key}" with the stamp (${stamp.time}, ${stamp.site}): ${was}`,
           change,
+          its === undefined ? undefined : OWN_VALUE,
         );
       }
     };
@@ -264,7 +268,7 @@ const wantedIsSent = invariant<AntiEntropy>(
   },
   {
     advice:
-      'Answer an update that wants keys with an update that has these entries. Send it at once, in onMessage.',
+      'Answer an update that wants keys with an update that has these entries. Send it at once, in onMessage. If you have no entry for one of the keys, go on with the others.',
   },
 );
 
@@ -273,7 +277,9 @@ const awakensForWhatItCancels = invariant<AntiEntropy>(
   'a death certificate awakens when an older item comes to it, and for nothing else',
   (report) => {
     let arrived: DeliveredAct<AntiEntropy> | undefined;
+    const deletions = new Deletions();
     return (act) => {
+      deletions.add(act);
       if (act.kind === 'delivered') arrived = act;
       if (act.kind !== 'output' || act.output !== 'awakened') return;
       const { key, stamp } = act.data;
@@ -281,6 +287,13 @@ const awakensForWhatItCancels = invariant<AntiEntropy>(
       const came =
         cause?.kind === 'digest' ? cause.versions : cause?.kind === 'update' ? cause.entries : [];
       if (came.some((one) => one.key === key && compareStamps(one.stamp, stamp) < 0)) return;
+      if (deletions.of(key, stamp) === undefined) {
+        return report(
+          `${act.node} output that a certificate of "${key}" awakened with the stamp ${stampText(stamp)}: no deletion of that key got this stamp`,
+          act,
+          "output('awakened', …) gives the stamp of the certificate, not that of the old item.",
+        );
+      }
       report(
         `${act.node} awakened its death certificate of "${key}", and no item came to it that is older than ${stamp.time} ms`,
       );
@@ -292,10 +305,27 @@ const awakensForWhatItCancels = invariant<AntiEntropy>(
   },
 );
 
+function namesAsRetentionSite(
+  message: ReplicaMessage,
+  site: NodeId,
+  { key, stamp }: ReplicaOutputs['awakened'],
+): boolean {
+  return (
+    message.kind === 'update' &&
+    message.entries.some(
+      (entry) =>
+        entry.kind !== 'item' &&
+        entry.key === key &&
+        compareStamps(entry.stamp, stamp) === 0 &&
+        entry.retainedBy.includes(site),
+    )
+  );
+}
+
 /** All other sites forget a certificate when it is no longer active: that is what makes it cheap to keep for long. */
 const onlyItsSitesRetainIt = invariant<AntiEntropy>(
   'a dormant death certificate awakens at its retention sites only',
-  (report) => {
+  (report, cluster) => {
     const deletions = new Deletions();
     return (act) => {
       deletions.add(act);
@@ -310,8 +340,15 @@ const onlyItsSitesRetainIt = invariant<AntiEntropy>(
           'Only a dormant certificate awakens. An active one cancels an older item like any newer entry, and keeps its activation timestamp.',
         );
       }
+      const sentence = `${act.node} awakened the death certificate of "${key}", and only ${deletion.retainedBy.join(', ')} had to retain it`;
+      const [named] = cluster.delivered(
+        ({ node, message }) => node === act.node && namesAsRetentionSite(message, node, act.data),
+      );
+      if (named === undefined) return report(sentence);
       report(
-        `${act.node} awakened the death certificate of "${key}", and only ${deletion.retainedBy.join(', ')} had to retain it`,
+        `${sentence}, by the answer to the deletion. The certificate that came at #${named.event} names ${act.node} as a retention site`,
+        act,
+        'Draw retainedBy once, at the deletion. Put that list into the certificate and into the response, and keep it when the certificate spreads or awakens.',
       );
     };
   },

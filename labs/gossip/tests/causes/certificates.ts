@@ -75,7 +75,7 @@ export const shortAwakening: Explainer<AntiEntropy> = (cluster) => {
     at && {
       sentence: `${node} awakened the certificate at #${event}, and ${Math.round(at.atMs - atMs)} ms later it sent the checksum of an empty database`,
       at,
-      advice: `${advice} It is then an entry again for ACTIVE_MS. Count that time from its activatedMs, not from its stamp.`,
+      advice: `${advice} Take it out of your dormant certificates: it is an entry again for ACTIVE_MS. Count that time from its activatedMs, not from its stamp.`,
     }
   );
 };

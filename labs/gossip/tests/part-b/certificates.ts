@@ -72,10 +72,12 @@ const lateCertificateCancels = labTest<AntiEntropy>({
   },
 });
 
-/** s2 wants a certificate, and s1 hears that when it is dormant. The invariants check what s1 answers. */
+/** s2 wants a certificate between two items, and s1 hears that when the certificate is dormant. The invariants check what s1 answers. */
 async function wantADormantCertificate(cluster: Replicas): Promise<void> {
   delay(cluster, { message: 'update', from: 's2', forMs: cycles(1.5) }, ACTIVE_MS + cycles(2));
-  cluster.request('s1', remove('tea'), { atMs: cycles(0.5) });
+  for (const request of [write('milk', 'cold'), remove('tea'), write('wine', 'red')]) {
+    cluster.request('s1', request, { atMs: cycles(0.5) });
+  }
   await cluster.runFor(ACTIVE_MS + cycles(4));
 }
 

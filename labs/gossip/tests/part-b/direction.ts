@@ -1,11 +1,22 @@
 // Part B: the direction of a contact between two sites with different settings.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type SentAct } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy } from '../../contract.ts';
+import type { Direction } from '../../given.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
-import { dropContactsOf, read, replicas, text, write } from '../replicas.ts';
+import {
+  dropContactsOf,
+  read,
+  replicas,
+  resolveBy,
+  text,
+  write,
+  type Replicas,
+} from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { whyNoUpdate } from '../causes/stalled-contact.ts';
+import { pair } from './pairs.ts';
 
 export const theCallerDecides = labTest<AntiEntropy>({
   id: 'B14',
@@ -33,6 +44,39 @@ export const theCallerDecides = labTest<AntiEntropy>({
         stop?.at ?? cluster.delivered(({ message }) => message.kind === 'update').at(-1),
         stop?.advice,
       );
+      const { at, asked } = lastCompare(cluster, 's2');
+      cluster.expect(
+        asked === undefined || asked === other,
+        `s2 was told to resolve by ${other}. It answered the contacts of s1, which resolves by ${direction}, and then began a contact with the direction ${asked}`,
+        at,
+        "Only the request 'resolve' changes your direction. The direction of a compare counts for that contact alone: put it into the digest, and do not store it.",
+      );
     }
+    await changeTheDirection(pair(subject));
   },
 });
+
+async function changeTheDirection(cluster: Replicas): Promise<void> {
+  await cluster.runFor(cycles(0.5));
+  for (const told of [undefined, 'pull', 'push', 'push-pull'] as const) {
+    if (told !== undefined) resolveBy(cluster, told);
+    await cluster.runFor(cycles(1));
+    const { at, asked } = lastCompare(cluster, 's1');
+    cluster.expect(
+      asked === undefined || asked === (told ?? 'push-pull'),
+      `s1 was ${told === undefined ? 'told no direction' : `last told to resolve by ${told}`}, and began a contact with the direction ${asked}`,
+      at,
+      "A site begins with push-pull. Each request 'resolve' replaces its direction, and each compare carries the present one.",
+    );
+  }
+}
+
+function lastCompare(
+  cluster: Replicas,
+  site: NodeId,
+): { at?: SentAct<AntiEntropy>; asked?: Direction } {
+  const at = cluster
+    .sent(({ node, message }) => node === site && message.kind === 'compare')
+    .at(-1);
+  return at?.message.kind === 'compare' ? { at, asked: at.message.direction } : {};
+}

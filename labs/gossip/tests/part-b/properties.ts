@@ -178,7 +178,7 @@ const inEveryRun = clusterExploration<AntiEntropy>({
         kind: 'always',
         name: 'the stamps of what a site has only grow',
         advice:
-          'An update may arrive late or twice. When it arrives, compare each of its entries with what you have now, and take only a newer one.',
+          'An update may arrive late or twice. When it arrives, compare each of its entries with what you have now, and take only a newer one. If the last step is a request, check its stamp: its time is greater than that of the entry that it replaces, whichever site made that entry.',
         holds: ({ histories }) => {
           for (const [node, history] of Object.entries(histories)) {
             const had = changesOf(history);

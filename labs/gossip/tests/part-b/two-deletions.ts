@@ -2,8 +2,16 @@
 
 import type { Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
-import { ACTIVE_MS, compareStamps } from '../../given.ts';
-import { lastChange, remove, stampText, winners, type Replicas } from '../replicas.ts';
+import { ACTIVE_MS, compareStamps, DORMANT_MS } from '../../given.ts';
+import {
+  lastChange,
+  remove,
+  replicas,
+  stampText,
+  winners,
+  write,
+  type Replicas,
+} from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { delay, pair } from './pairs.ts';
 
@@ -11,6 +19,12 @@ export async function deleteTwice(subject: Subject<AntiEntropy>): Promise<void> 
   await atTheSameMoment(pair(subject));
   await atTheSameSite(pair(subject));
   await withALateCertificate(pair(subject));
+  for (const awayMs of [cycles(2), DORMANT_MS + cycles(2)]) {
+    for (const writtenMs of [0, cycles(1)]) {
+      await overADormantCertificate(pair(subject), { writtenMs, awayMs });
+    }
+  }
+  await hearOfALaterDeletion(subject);
 }
 
 async function atTheSameMoment(cluster: Replicas): Promise<void> {
@@ -44,6 +58,56 @@ async function withALateCertificate(cluster: Replicas): Promise<void> {
   cluster.request('s2', remove('tea'), { atMs: cycles(0.5) });
   cluster.request('s1', remove('tea'), { atMs: cycles(1.5) });
   await cluster.runFor(ACTIVE_MS + cycles(5));
+}
+
+/** s2 writes before the first deletion or after it. It comes back while the second certificate is active, or when only that one is left. */
+async function overADormantCertificate(
+  cluster: Replicas,
+  { writtenMs, awayMs }: { readonly writtenMs: number; readonly awayMs: number },
+): Promise<void> {
+  const againMs = ACTIVE_MS + cycles(2.5);
+  cluster.partition(['s1'], ['s2']);
+  cluster.request('s2', write('tea', 'old'), { atMs: writtenMs });
+  for (const atMs of [cycles(0.5), againMs]) cluster.request('s1', remove('tea'), { atMs });
+  await cluster.runFor(againMs + awayMs);
+  cluster.heal();
+  await cluster.runFor(cycles(3));
+  expectLastDeletion(
+    cluster,
+    `s1 deleted "tea" again when its first certificate was dormant, and ${awayMs} ms later it met the older item of s2`,
+    'A deletion replaces a dormant certificate of its key, too. Drop the old certificate, with any timer or deadline that it has. Otherwise it removes the new one when it awakens, or when you check its age.',
+  );
+}
+
+/** The certificate of s2 replaces the dormant one of s1. Only the later one cancels the item of s3. */
+async function hearOfALaterDeletion(subject: Subject<AntiEntropy>): Promise<void> {
+  // The invariants would object sooner, with advice that does not name the dormant certificate.
+  const cluster = replicas(subject, 3);
+  const againMs = ACTIVE_MS + cycles(2.5);
+  cluster.partition(['s1'], ['s2'], ['s3']);
+  cluster.request('s1', remove('tea'), { atMs: cycles(0.5) });
+  cluster.request('s3', write('tea', 'black'), { atMs: cycles(1.5) });
+  cluster.request('s2', remove('tea'), { atMs: againMs });
+  await cluster.runFor(againMs);
+  for (const [giver, taker, away] of [
+    ['s2', 's1', 's3'],
+    ['s1', 's3', 's2'],
+  ] as const) {
+    cluster.heal();
+    cluster.partition([giver, taker], [away]);
+    await cluster.runUntil(() => lastChange(cluster, taker, 'tea')?.data.stamp.site === 's2', {
+      withinMs: cycles(60),
+      what: `${taker} gets from ${giver} the deletion of "tea" that s2 made at ${againMs} ms`,
+      cause: () => ({
+        sentence: 's1 had a dormant certificate of an earlier deletion when it met s2',
+        at: cluster
+          .delivered(({ node, message }) => node === 's1' && message.kind === 'update')
+          .at(-1),
+        advice:
+          'A certificate with a greater stamp replaces a dormant one, like any newer entry. Take it, and drop the old certificate with any timer or deadline that it has. Otherwise the old one removes the new one when you check its age.',
+      }),
+    });
+  }
 }
 
 function expectLastDeletion(cluster: Replicas, what: string, advice: string): void {
