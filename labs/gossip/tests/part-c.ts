@@ -15,6 +15,7 @@ import type { Group } from './broadcasts.ts';
 import { deliversOnceWhatWasBroadcast, readsTellWhatWasDelivered } from './broadcasts.ts';
 import { whyLate, whyMissing } from './causes/missing-text.ts';
 import { FIRST_TEXT_AT_MS } from './part-c/first-text.ts';
+import { broadcastKnownWords } from './part-c/same-words.ts';
 
 // Part C: broadcast under a budget.
 
@@ -48,6 +49,17 @@ const aTextReachesAll = labTest<TreeBroadcast>({
             advice: "Call output('delivered', { text }) for each new text, also for your own.",
           };
         }
+        const [onlyCake] = reached(cluster, 'cake').filter(
+          (node) => node !== 'b25' && !reached(cluster, 'tea').includes(node),
+        );
+        if (onlyCake !== undefined && delivered(cluster) === NODES) {
+          return {
+            sentence: `The nodes made ${NODES} deliveries in all: ${onlyCake} delivered "cake", and never "tea"`,
+            at: cluster.outputs('delivered').at(-1),
+            advice:
+              'Each of these texts is the first of its node, and one passes for a copy of another. Tell texts apart by source and number, and put this.id into the source: all nodes start at the same moment.',
+          };
+        }
         if (reached(cluster, 'cake').length < NODES) return undefined;
         return {
           sentence: `"cake" has reached all, but "tea" was delivered ${reached(cluster, 'tea').length} times, not ${2 * NODES}`,
@@ -73,6 +85,7 @@ const aTextReachesAll = labTest<TreeBroadcast>({
       read,
       "Answer a read with { kind: 'texts', texts }.",
     );
+    await broadcastKnownWords(subject);
   },
 });
 
@@ -235,7 +248,9 @@ async function settled(
       sentence: `no node has crashed and no message was lost, and it has reached ${reached(cluster, 'the first').length} of them`,
       at: cluster.outputs('delivered').at(-1) ?? cluster.operations[0],
       advice:
-        'At first all links are of the tree: deliver a new text, and send it on to all neighbours but its sender. C1 tests this for Broadcaster.',
+        role === 'thrifty'
+          ? 'First make C1 pass. A batch must leave when its timer fires, also if it has only one text: set that timer with its first text. Then send to every neighbour for which texts wait.'
+          : 'At first all links are of the tree: deliver a new text, and send it on to all neighbours but its sender. C1 tests this for Broadcaster.',
     }),
   });
   await cluster.runFor(SETTLED_MS);

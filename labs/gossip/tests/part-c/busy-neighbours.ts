@@ -46,7 +46,7 @@ export const busyNeighbours = labTest<TreeBroadcast>({
           sentence: 'No message of b1 has reached b2, so b2 has not heard of "tea"',
           at: cluster.acts.find((act) => act.kind === 'timer' && act.node === 'b1'),
           advice:
-            'A thrifty node sends a digest to each neighbour in turn, too, and sets that timer again each time. ThriftyBroadcaster passes all timers but its own to super.onTimer.',
+            'A thrifty node sends a digest to each neighbour in turn, too, and sets that timer again each time it fires. A new text must not set it back. ThriftyBroadcaster passes all timers but its own to super.onTimer.',
         };
       },
     });

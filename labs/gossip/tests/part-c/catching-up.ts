@@ -1,8 +1,9 @@
 // Part C: a node gets what it missed, however long it was away and however much it missed.
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../../contract.ts';
-import { broadcast, delivered, nodes, reached, type Group } from '../broadcasts.ts';
+import { broadcast, delivered, names, nodes, NODES, reached, type Group } from '../broadcasts.ts';
 import { whyMissing } from '../causes/missing-text.ts';
 import { PUNCTUATED } from '../several-parts/punctuated.ts';
 
@@ -103,8 +104,40 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
     await loseEveryGraft(subject, seed);
     for (const texts of [['tea'], ['tea', 'milk', 'bread']])
       await passOnFetched(subject, seed, texts);
+    for (const away of ['b1', `b${NODES}`]) await comeBackToMany(subject, seed, away);
   },
 });
+
+/** The first node is the first neighbour of each of its neighbours, and the last node is the last. */
+async function comeBackToMany(
+  subject: Subject<TreeBroadcast>,
+  seed: number,
+  away: NodeId,
+): Promise<void> {
+  const cluster = nodes(subject, NODES, { seed });
+  cluster.partition(
+    [away],
+    names(NODES).filter((node) => node !== away),
+  );
+  broadcast(cluster, 'b13', 'tea');
+  await cluster.runFor(ALL_TURNS_MS);
+  const healedAtMs = cluster.nowMs;
+  cluster.heal();
+  await cluster.runUntil(() => reached(cluster, 'tea').includes(away), {
+    withinMs: CAUGHT_UP_MS,
+    what: `${away} was cut off from the ${NODES - 1} others, and gets the "tea" that it missed`,
+    cause: () =>
+      cluster.delivered(({ node, atMs }) => node === away && atMs > healedAtMs + ALL_TURNS_MS)
+        .length > 0
+        ? whyMissing(cluster, 'tea', { among: cluster.nodes, withinMs: CAUGHT_UP_MS })
+        : {
+            sentence: `No neighbour keeps sending messages to ${away}`,
+            at: cluster.sent().at(-1),
+            advice:
+              'Send your digest to every neighbour in turn, the first and the last too, however many you have. Count the turns up to the length of that list.',
+          },
+  });
+}
 
 async function loseEveryGraft(subject: Subject<TreeBroadcast>, seed: number): Promise<void> {
   const cluster = nodes(subject, 2, { seed });
@@ -201,9 +234,14 @@ const everyTextIsKept = labTest<TreeBroadcast>({
         if (missing.length === MANY.length) {
           return whyMissing(cluster, 'text 0', { among: cluster.nodes, withinMs: CAUGHT_UP_MS });
         }
+        const at = cluster.outputs('delivered').at(-1);
+        const sentence = `b2 lacks ${missing.length} of them, first "${missing[0]}"`;
+        if (at === undefined || at.atMs < cluster.nowMs - ALL_TURNS_MS) return { sentence, at };
         return {
-          sentence: `b2 lacks ${missing.length} of them, first "${missing[0]}"`,
-          at: cluster.outputs('delivered').at(-1),
+          sentence: `${sentence}. Texts still come, the last at ${at.atMs} ms`,
+          at,
+          advice:
+            'The repair works, but each graft brings too few texts. Answer a graft with all texts that the neighbour lacks: unknownTo(texts, digest).',
         };
       },
     });
@@ -213,7 +251,21 @@ const everyTextIsKept = labTest<TreeBroadcast>({
       `b2 delivered a text twice, and has not delivered "${missing}"`,
       cluster.outputs('delivered').at(-1),
     );
+    await readAll(cluster);
   },
 });
+
+async function readAll(cluster: Group): Promise<void> {
+  const read = cluster.request('b2', { kind: 'read' });
+  await cluster.runFor(1);
+  const told = new Set(read.response?.kind === 'texts' ? read.response.texts : []);
+  const missing = MANY.find((text) => !told.has(text));
+  cluster.expect(
+    missing === undefined,
+    `b2 has delivered ${MANY.length} texts, and its answer to a read lacks "${missing}"`,
+    read,
+    'Answer a read with all texts that you have delivered, however many they are, and with the empty text too.',
+  );
+}
 
 export const catchingUp: readonly LabTest[] = [theNextIsAsked, aLongCutIsMadeUp, everyTextIsKept];

@@ -1,4 +1,4 @@
-// Part C: a node restarts several times within a second, and broadcasts in each life.
+// Part C: a node restarts many times, several within a second, and broadcasts in each life.
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
@@ -6,7 +6,8 @@ import { broadcast, nodes, reached, type Group } from '../broadcasts.ts';
 import { whyLost } from '../causes/lost-text.ts';
 import { fetchAnEarlierText } from './earlier-text.ts';
 
-const LIVES = 4;
+/** Among so many lives, two are likely to draw the same of a thousand names. With 32 bits, that happens once in five million runs. */
+const LIVES = 40;
 /** The same time as in C6. */
 const CAUGHT_UP_MS = 60_000;
 
