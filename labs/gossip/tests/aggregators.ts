@@ -46,6 +46,16 @@ export function transfers(cluster: Aggregators): readonly TransferAct[] {
   return cluster.sent(({ message }) => message.kind === 'transfer') as readonly TransferAct[];
 }
 
+/** Each transfer as it was first sent, without its retries. */
+export function newTransfers(cluster: Aggregators): readonly TransferAct[] {
+  const first = new Map<string, TransferAct>();
+  for (const act of transfers(cluster)) {
+    const it = `${act.node} ${act.message.epoch} ${act.message.number}`;
+    if (!first.has(it)) first.set(it, act);
+  }
+  return [...first.values()];
+}
+
 /** Whether all nodes are in one epoch, and each estimate differs from the average by at most `within`. */
 export function allKnow(cluster: Aggregators, within: number): boolean {
   const average = trueAverage(cluster.nodes);

@@ -232,14 +232,14 @@ function ownMass(node: NodeId, epoch: number): { epoch: number; sum: number; wei
 function ruleFor({ mass, added }: Account, from: NodeId, message: AggregatorMessage): string {
   const epoch = mass?.epoch ?? message.epoch;
   if (message.epoch > epoch) {
-    return 'Any message of a later epoch makes a node join that epoch. It starts again with its measurement and a weight of 1, and forgets waiting transfers and the numbers that it has added. Then it handles the message. A receipt says that the transfer was added.';
+    return 'Any message of a later epoch makes a node join that epoch. It starts again with its measurement and a weight of 1, and forgets waiting transfers and the numbers that it has added. It outputs what it holds now, and then handles the message. A receipt says that the transfer was added.';
   }
   if (message.kind !== 'transfer') return 'Within an epoch, only transfers change the mass.';
   if (message.epoch < epoch)
     return 'Do not add a transfer of an earlier epoch. Answer it with outdated.';
   return added.has(`${from} ${message.number}`)
-    ? 'This transfer had arrived before. Remember the greatest number added from each sender. A transfer with that number or a smaller one is a copy: acknowledge it, and do not add it.'
-    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). Each sender counts for itself: the same number from another sender is no copy. If you added it, look at the round before: halve only when you send a new transfer, not for a retry.";
+    ? 'This transfer had arrived before. Remember the greatest number added from each sender. A transfer with that number or a smaller one is a copy: acknowledge it, and do not add it. Look each sender up by its whole name.'
+    : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). Each sender counts for itself: the same number from another sender is no copy. Compare numbers as numbers, and join a sender and a number only with a separator. If you added it, look at the round before: halve only when you send a new transfer, not for a retry.";
 }
 
 function arrive(node: NodeId, account: Account, from: NodeId, message: AggregatorMessage): void {
@@ -298,6 +298,21 @@ function leave(
   mass.sum -= sum;
   mass.weight -= weight;
   if (isClose(mass.sum, sum) && isClose(mass.weight, weight)) return;
+  const repeated = [...sent].find(
+    ([name, one]) =>
+      name !== it &&
+      name.startsWith(`${node} ${epoch} `) &&
+      one.to === to &&
+      one.confirmedAt === undefined &&
+      isSameMass(one.transfer, transfer),
+  )?.[1];
+  if (repeated !== undefined) {
+    return report(
+      `${node} has no receipt for transfer ${repeated.transfer.number}, and sent ${to} its mass again as transfer ${number}`,
+      undefined,
+      'A retry keeps the number of its transfer. With a new number, the receiver cannot tell that it is a copy, and adds the mass twice.',
+    );
+  }
   report(
     `${node} had a sum of ${mass.sum + sum} with a weight of ${mass.weight + weight}, and sent ${sum} with ${weight}: half of each is the rule`,
     undefined,

@@ -60,6 +60,15 @@ async function copyAfterSilence(subject: Subject<Aggregation>): Promise<void> {
   await cluster.runFor(cycles(10));
 }
 
+/** The name of n1 begins the names of n10 to n12. The invariants object if a node takes one sender for another. */
+async function copyAmongSimilarNames(subject: Subject<Aggregation>, seed: number): Promise<void> {
+  const cluster = aggregators(subject, 12, {
+    seed,
+    faults: [{ kind: 'rule', atMs: 0, message: 'transfer', verdict: 'duplicate' }],
+  });
+  await cluster.runFor(cycles(30.5));
+}
+
 const aVeryLateCopy = labTest<Aggregation>({
   id: 'D12',
   title:
@@ -83,6 +92,7 @@ const aVeryLateCopy = labTest<Aggregation>({
       what: 'a late copy has come to n2, and the two nodes hold all mass',
     });
     await copyAfterSilence(subject);
+    await copyAmongSimilarNames(subject, seed);
   },
 });
 

@@ -1,15 +1,35 @@
 // Part D: a node has very little mass left.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Aggregation } from '../../contract.ts';
 import { CYCLE_MS } from '../../given.ts';
-import { aggregators, estimate, held, transfers } from '../aggregators.ts';
-import { cycles } from '../sites.ts';
+import { aggregators, BOOKS, estimate, held, transfers } from '../aggregators.ts';
+import { cycles, IN_STEP } from '../sites.ts';
 
 /** After so many halvings the weight is about 1e-12. */
 const ROUNDS = 40;
 /** In these first rounds the mass is not small yet, so a missing transfer has another cause. */
 const EARLY_ROUNDS = 3;
+
+/** measurement() gives 0 for this name. */
+const MEASURES_ZERO = 'n91';
+
+async function giveASumOfZero(subject: Subject<Aggregation>): Promise<void> {
+  const cluster = subject.cluster({
+    nodes: { n1: 'aggregator', [MEASURES_ZERO]: 'aggregator' },
+    network: IN_STEP,
+    invariants: BOOKS,
+  });
+  await cluster.runFor(cycles(1.5));
+  cluster.expect(
+    transfers(cluster).some(({ node }) => node === MEASURES_ZERO),
+    `${MEASURES_ZERO} measures 0, and made no transfer in the first round`,
+    cluster.acts.find((act) => act.kind === 'timer' && act.node === MEASURES_ZERO),
+    'A sum of 0 is a measurement like any other. Its weight must spread, too: make a transfer whatever your sum is.',
+  );
+  // The invariants judge the answers.
+  for (const node of cluster.nodes) await estimate(cluster, node);
+}
 
 export const smallMasses: readonly LabTest[] = [
   labTest<Aggregation>({
@@ -47,6 +67,7 @@ export const smallMasses: readonly LabTest[] = [
       );
       // The invariants judge the answer.
       await estimate(cluster, 'n1');
+      await giveASumOfZero(subject);
     },
   }),
 ];

@@ -1,4 +1,4 @@
-// Parts A and B: a site draws its partners from all of its peers.
+// Parts A, B and D: a site draws its partners from all of its peers.
 
 import {
   type Cluster,
@@ -6,9 +6,11 @@ import {
   type LabTest,
   type Protocol,
   type SentAct,
+  type Subject,
 } from '@netsplit/harness';
-import type { AntiEntropy, Gossip } from '../../contract.ts';
+import type { Aggregation, AntiEntropy, Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
+import { aggregators, newTransfers } from '../aggregators.ts';
 import { replicas } from '../replicas.ts';
 import { cycles, isRumour, sites } from '../sites.ts';
 
@@ -36,6 +38,43 @@ function expectAllChosen<P extends Protocol>(
   }
 }
 
+/** Partners that are drawn anew repeat. Right code fails this check with a probability below 1e-9. */
+function expectRepeatedPartners<P extends Protocol>(
+  cluster: Cluster<P>,
+  contacts: readonly SentAct<P>[],
+): void {
+  const hasRow = cluster.nodes.some((node) =>
+    contacts
+      .filter((contact) => contact.node === node)
+      .some(({ to }, index, own) => to === own[index + 1]?.to && to === own[index + 2]?.to),
+  );
+  cluster.expect(
+    hasRow,
+    `${SITES} nodes chose ${contacts.length} partners, and none chose the same one three times in a row. With random draws from ${SITES - 1} peers, that happens about ${Math.round(contacts.length / (SITES - 1) ** 2)} times`,
+    contacts.at(-1),
+    'Draw each partner anew from all peers: sample(this.random, this.peers, 1). Do not go through them in turn, and do not leave out those that you chose before.',
+  );
+}
+
+const TIRELESS: Manner = { counts: 'blind', by: 'counter', k: CONTACTS };
+
+/** Only s1 is told the rumour, so each other site hears it from a peer. */
+async function tellItBack(subject: Subject<Gossip>, seed: number): Promise<void> {
+  const cluster = sites(subject, SITES, { seed });
+  cluster.request('s1', { kind: 'tell', rumour: 'tea', manner: TIRELESS });
+  await cluster.runFor(cycles(2 * CONTACTS));
+  for (const node of cluster.nodes.slice(1)) {
+    const [heard] = cluster.delivered((act) => act.node === node && act.message.kind === 'rumour');
+    const own = cluster.sent(isRumour).filter((contact) => contact.node === node);
+    cluster.expect(
+      heard === undefined || own.some(({ to }) => to === heard.from),
+      `${node} heard "tea" from ${heard?.from}. Then it began ${own.length} contacts, none of them with ${heard?.from}`,
+      own.at(-1) ?? heard,
+      'Draw each partner from all peers, also from those that know the rumour: sample(this.random, this.peers, 1). The tables of the paper count those contacts, too.',
+    );
+  }
+}
+
 export const partnersOfRumours: LabTest = labTest<Gossip>({
   id: 'A10',
   title: 'a site draws the partners for a rumour from all of its peers',
@@ -43,9 +82,8 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
   guide,
   run: async (subject, { seed }) => {
     const cluster = sites(subject, SITES, { seed });
-    const manner: Manner = { counts: 'blind', by: 'counter', k: CONTACTS };
     for (const site of cluster.nodes)
-      cluster.request(site, { kind: 'tell', rumour: 'tea', manner });
+      cluster.request(site, { kind: 'tell', rumour: 'tea', manner: TIRELESS });
     await cluster.runFor(cycles(CONTACTS) + 1);
     const contacts = cluster.sent(isRumour);
     const early = cluster.outputs('tired').find(({ atMs }) => atMs < cycles(CONTACTS - 1));
@@ -62,6 +100,8 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
       'First make A1 and A3 pass.',
     );
     expectAllChosen(cluster, contacts);
+    expectRepeatedPartners(cluster, contacts);
+    await tellItBack(subject, seed);
   },
 });
 
@@ -81,5 +121,26 @@ export const partnersOfReplicas: LabTest = labTest<AntiEntropy>({
       'Each site sends one compare in each cycle, also if its database is empty.',
     );
     expectAllChosen(cluster, contacts);
+    expectRepeatedPartners(cluster, contacts);
+  },
+});
+
+export const partnersOfAggregators: LabTest = labTest<Aggregation>({
+  id: 'D18',
+  title: 'a node draws the partners for its transfers from all of its peers',
+  reading: { work: 'kempe-2003', section: 'Protocol Push-Sum' },
+  guide,
+  run: async (subject, { seed }) => {
+    const cluster = aggregators(subject, SITES, { seed });
+    await cluster.runFor(cycles(CONTACTS) + 1);
+    const contacts = newTransfers(cluster);
+    cluster.expect(
+      contacts.length > cluster.nodes.length * (CONTACTS - 1),
+      `in ${CONTACTS} rounds without a loss, ${SITES} nodes made ${contacts.length} transfers in all`,
+      contacts.at(-1),
+      'First make D1 and D3 pass. A node that has all receipts makes a transfer in each round.',
+    );
+    expectAllChosen(cluster, contacts);
+    expectRepeatedPartners(cluster, contacts);
   },
 });
