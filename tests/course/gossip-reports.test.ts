@@ -526,6 +526,178 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /greatest number.*a smaller one is a copy/,
     ['aggregator.ts', 'number > (this.added', 'number !== (this.added'],
   ],
+  [
+    'a timer of a whole cycle',
+    'A1',
+    /cycle \d+ began at .*not to CYCLE_MS/,
+    [
+      'rumour-site.ts',
+      "{ rumour });\n    this.setTimer('cycle', untilNextCycle(this.now()))",
+      "{ rumour });\n    this.setTimer('cycle', 1000)",
+    ],
+  ],
+  [
+    'the manner of another rumour',
+    'A4',
+    /and spread it with .*a manner for each rumour/,
+    [
+      'rumour-site.ts',
+      'manner: state.manner,',
+      'manner: [...this.hot.values()].at(-1)?.manner ?? state.manner,',
+    ],
+  ],
+  [
+    'a rumour that stays hot after tired',
+    'A9',
+    /a second time that it is tired/,
+    ['rumour-site.ts', 'this.hot.delete(rumour);', ''],
+  ],
+  [
+    'a counter that must pass k',
+    'A3',
+    /as soon as it has reached k/,
+    ['rumour-site.ts', 'state.counter >= manner.k', 'state.counter > manner.k'],
+  ],
+  [
+    'an output only for another value',
+    'B1',
+    /once more, and did not output a change/,
+    [
+      'replica.ts',
+      'const before = this.versionOf(key)?.stamp;',
+      "const held = this.entries.get(key); const before = held?.kind === 'item' && entry.kind === 'item' && held.value === entry.value ? stamp : undefined;",
+    ],
+  ],
+  [
+    'null for the empty value',
+    'B1',
+    /null only for a death certificate/,
+    [
+      'replica.ts',
+      "entry.kind === 'item' ? entry.value : null, stamp",
+      "entry.kind === 'item' ? entry.value || null : null, stamp",
+    ],
+  ],
+  [
+    'a comparison with 1',
+    'B3',
+    /got a digest.*any positive number/,
+    ['version.ts', 'return order > 0;', 'return order === 1;'],
+  ],
+  [
+    'the stamp of the item in awakened',
+    'B6',
+    /no deletion of that key got this stamp/,
+    ['replica.ts', '{ key, stamp: certificate.stamp }', '{ key, stamp }'],
+  ],
+  [
+    'other retention sites in the response',
+    'B6',
+    /names s\d as a retention site.*Draw retainedBy once/,
+    [
+      'replica.ts',
+      'retainedBy: certificate.retainedBy }',
+      'retainedBy: [site, ...sample(random, peers, 2)] }',
+    ],
+  ],
+  [
+    'a dormant certificate in an update',
+    'B8',
+    /A dormant certificate is in no digest and no update/,
+    [
+      'replica.ts',
+      'const newer = [...this.entries.values()]',
+      'const newer = [...this.entries.values(), ...this.dormant.values()]',
+    ],
+  ],
+  [
+    'an awakened certificate that stays dormant, too',
+    'B12',
+    /Take it out of your dormant certificates/,
+    [
+      'replica.ts',
+      'this.keep(activate(certificate, this.now()));',
+      'this.entries.set(key, activate(certificate, this.now()));',
+    ],
+    [
+      'replica.ts',
+      '    this.retire();\n    const [partner]',
+      'for (const key of this.dormant.keys()) this.entries.delete(key); this.retire(); const [partner]',
+    ],
+  ],
+  [
+    'a stamp that ignores those of other sites',
+    'B11',
+    /whichever site made that entry/,
+    [
+      'version.ts',
+      '(held?.stamp.time ?? 0) + 1',
+      'held?.stamp.site === site ? held.stamp.time + 1 : 0',
+    ],
+  ],
+  [
+    'one source for all nodes',
+    'C1',
+    /put this\.id into the source/,
+    [
+      'broadcaster.ts',
+      '`${this.id}/${this.random.integer(0, 0xffff_ffff).toString(36)}`',
+      '`${this.now()}`',
+    ],
+  ],
+  [
+    'a batch that waits until it is full',
+    'C8',
+    /also if it has only one text/,
+    ['thrifty-broadcaster.ts', 'this.waiting.length === 0', 'this.waiting.length === 3'],
+  ],
+  [
+    'one text for each graft',
+    'C13',
+    /each graft brings too few texts/,
+    [
+      'broadcaster.ts',
+      'unknownTo(this.texts, message.digest);',
+      'unknownTo(this.texts, message.digest).slice(0, 1);',
+    ],
+  ],
+  [
+    'a digest that each text puts off',
+    'C15',
+    /A new text must not set it back/,
+    [
+      'broadcaster.ts',
+      'this.push(news, from);',
+      "this.push(news, from); this.setTimer('announce', ANNOUNCE_EVERY_MS);",
+    ],
+  ],
+  [
+    'a retry with a new number',
+    'D3',
+    /A retry keeps the number/,
+    [
+      'aggregator.ts',
+      'this.unacknowledged) this.send(to, transfer);',
+      'this.unacknowledged) this.send(to, { ...transfer, number: ++this.lastNumber });',
+    ],
+  ],
+  [
+    'a retry only in some rounds',
+    'D4',
+    /has no receipt for its transfer.*whichever partner you draw/,
+    [
+      'aggregator.ts',
+      'this.unacknowledged) this.send(to, transfer);',
+      'this.unacknowledged) if (this.now() % 9000 === 0) this.send(to, transfer);',
+    ],
+  ],
+  [
+    'an epoch that is joined without an output',
+    'D5',
+    /It outputs what it holds now/,
+    ['aggregator.ts', 'this.added.clear();\n    this.show();', 'this.added.clear();'],
+    ['aggregator.ts', "this.setTimer('round',", "this.show(); this.setTimer('round',"],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -32,6 +32,15 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edit: Edit])[] = [
     'D1',
     ['aggregator.ts', "this.setTimer('round', untilNextCycle(this.now()));", 'this.onTimer();'],
   ],
+  [
+    'a new transfer goes out once more with the retries of its round',
+    'D1 D3 D18',
+    [
+      'aggregator.ts',
+      'this.giveHalf();',
+      '$& for (const [to, transfer] of this.unacknowledged) if (transfer.number === this.lastNumber) this.send(to, transfer);',
+    ],
+  ],
   ['a batch waits for 40 ms', 'C8', ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 40']],
   [
     'a transfer of a later epoch is added only when it comes again',
