@@ -317,6 +317,75 @@ const CASES: readonly Case[] = [
     /c1 last changed x in #\d+/,
     /PATIENCE_MS/,
   ],
+  [
+    'a yes to a repeated request after a no',
+    'A2',
+    [
+      'two-phase.ts',
+      'private vote(transaction: string): void {',
+      "$& if (this.shares.has(transaction) && this.stateOf(transaction) !== 'working') return this.send(COORDINATOR, { kind: 'yes', transaction });",
+    ],
+    /p\d had aborted t1 in #\d+/,
+    /votes no, also on each copy/,
+  ],
+  [
+    'a coordinator of three phases that keeps only its newest voting',
+    'B3',
+    [
+      'three-phase.ts',
+      'missing.delete(from);',
+      '[...this.votings.values()].at(-1).missing.delete(from);',
+    ],
+    /although all participants had their work/,
+    /votes and timers of each transaction apart/,
+  ],
+  [
+    'a read that shows its own name after an append to another key',
+    'C7',
+    [
+      'snapshots.ts',
+      'this.finish(transaction, this.view(transaction, key));',
+      'const { writes } = this.begun(transaction); this.finish(transaction, [...this.view(transaction, key), ...(writes.size > 0 && !writes.has(key) ? [transaction] : [])]);',
+    ],
+    /before it wrote that value itself/,
+    /appended to this very key/,
+  ],
+  [
+    'a conflict of snapshots that is compared as texts',
+    'C15',
+    [
+      'snapshots.ts',
+      '(this.versions.get(key)?.at(-1)?.commit ?? 0) > start',
+      '(this.versions.get(key) ?? []).some(({ commit }) => String(commit) > String(start))',
+    ],
+    /runs alone and is aborted/,
+    /Compare timestamps as numbers/,
+  ],
+  [
+    'a coordinator that looks at isPossible',
+    'E2',
+    [
+      'saga.ts',
+      '{ steps }: Saga): void {',
+      "$& if (steps.some((step) => !step.isPossible)) return this.respond(saga, { kind: 'aborted' });",
+    ],
+    /c1 answered r1 without a message to any service/,
+    /Only the service looks at isPossible/,
+  ],
+  [
+    'a commit wait that gives setTimer a time',
+    'F1',
+    ['spanner.ts', 'leftMs + INSTANT_MS', 'this.now() + leftMs + INSTANT_MS'],
+    /began at 10000 ms/,
+    /setTimer takes a delay/,
+  ],
+  [
+    'a key with punctuation in a request without an answer',
+    'G45',
+    ['shard.ts', 'const holder =', "if (keys.some((key) => key.includes(','))) return []; $&"],
+    /r1 \(read "x:a b\/c\|d,e;[^"]*", append "x/,
+    /split\(\) cuts it apart/,
+  ],
 ];
 
 test.each(CASES)(
@@ -495,4 +564,22 @@ test('A8 reaches the deadline of a coordinator that reads its clock', async () =
   const edit = ['two-phase.ts', `${timeout}'aborted')`, `${timeout}'committed')`] as const;
   const [failure] = await failuresWith('transactions', [edit], 'A8');
   expect(failure?.violation.sentence).toMatch(/committed t1/);
+});
+
+test('E4 names a service that takes a refused step for performed', async () => {
+  const edits: Edit[] = [
+    [
+      'saga.ts',
+      '{ kind: after, saga }',
+      "{ kind: kind === 'perform' && before ? 'in-effect' : after, saga }",
+    ],
+    // This coordinator answers no request from before its crash, so no wrong answer shows the mistake.
+    ['saga.ts', '{ steps }: Saga): void {', '$& this.isAsked = true;'],
+    ['saga.ts', 'this.respond(', 'if (this.isAsked) $&'],
+  ];
+  const [failure] = await failuresWith('transactions', edits, 'E4');
+  expect(failure?.violation.sentence).toMatch(
+    /'closed' in #\d+, and 'in-effect' to the same command/,
+  );
+  expect(failure?.advice).toMatch(/refuses each copy/);
 });

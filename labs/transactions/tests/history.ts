@@ -12,6 +12,7 @@ import { invariant, type Invariant } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
 import { type Answer, effectOf, type List, type Step } from '../given.ts';
 import type { Run } from './run.ts';
+import { keyText } from './key-text.ts';
 
 /** A transaction as its caller sees it. Its times are event numbers; an exhaustive test has none. */
 export interface Observed {
@@ -171,12 +172,12 @@ function wrongRead(history: readonly Observed[]): Objection | undefined {
   for (const reader of history) {
     for (const [key, list] of readsOf(reader)) {
       const values = new Map(list.map((value) => [writerOf(value), value]));
-      const read = () => `${reader.id} read ${key} as ${JSON.stringify(list)}`;
+      const read = () => `${reader.id} read ${keyText(key)} as ${JSON.stringify(list)}`;
       for (const writer of history.filter((one) => hasAppended(one, key))) {
         const value = values.get(writer.id);
         if (value === undefined && (writer.returnedAt ?? Infinity) < (reader.invokedAt ?? 0)) {
           return {
-            sentence: `stale read: ${read()}, but ${writer.id} had committed an append to ${key} before ${reader.id} began`,
+            sentence: `stale read: ${read()}, but ${writer.id} had committed an append to ${keyText(key)} before ${reader.id} began`,
           };
         }
         if (value !== undefined && value !== valueOf(writer, key)) {

@@ -121,7 +121,13 @@ export const partB: readonly LabTest[] = [
     run: async (subject) => {
       const cluster = subject.cluster(threePhase);
       const [whole, partial] = [begin(cluster), begin(cluster, 't2', 'p2')];
-      await ends(cluster, whole, 'committed', 'all participants had their work');
+      await ends(
+        cluster,
+        whole,
+        'committed',
+        'all participants had their work',
+        'After the last yes, the coordinator announces that all have voted yes, and then commits: no timeout aborts any more. Here t2 is open too, and has to abort. Keep the votes and timers of each transaction apart.',
+      );
       await ends(cluster, partial, 'aborted', 'p2 had no work');
       await settle(cluster);
     },

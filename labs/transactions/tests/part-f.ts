@@ -10,7 +10,8 @@ import type { Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { skew, SPANNER, transact } from '../scenarios/clusters.ts';
 import { isolation } from './history.ts';
-import { answered, isolate, type Run } from './run.ts';
+import { answered, isolate, type Run, WITHIN_MS } from './run.ts';
+import { answeredIn } from './stalls.ts';
 import { externalConsistency } from './part-f/timestamp-rules.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
 import { audit, commits, contend, everyAnswer, oneByOne, sideBySide } from './workloads.ts';
@@ -41,6 +42,14 @@ export const partF: readonly LabTest[] = [
     run: async (subject) => {
       await oneByOne(subject.cluster({ nodes: SPANNER, invariants }));
       await sideBySide(subject.cluster({ nodes: SPANNER, invariants }));
+      const late = subject.cluster({ nodes: SPANNER, invariants });
+      await late.runFor(WITHIN_MS);
+      await answeredIn(
+        late,
+        late.request('c1', transact('append x')),
+        `It runs alone, and began at ${WITHIN_MS} ms. Such transactions were answered early in a run`,
+        'setTimer takes a delay, not a time. The commit wait lasts from earliest to the timestamp.',
+      );
     },
   }),
   labTest<Transactions>({

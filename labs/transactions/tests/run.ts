@@ -5,6 +5,7 @@ import type { FaultOf, NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../contract.ts';
 import { endlessCalls } from './causes/row-traffic.ts';
 import { stuckGroups } from './causes/stuck-groups.ts';
+import { keyText } from './key-text.ts';
 
 export type Run = Cluster<Transactions>;
 export type Asked = Operation<Transactions>;
@@ -17,7 +18,7 @@ export const CUT_MS = 12_000;
 /** A request with its steps: `r1 (read x, append y)`. */
 function named({ id, request }: Asked): string {
   if (request.kind !== 'transact') return id;
-  return `${id} (${request.steps.map(({ kind, key }) => `${kind} ${key}`).join(', ')})`;
+  return `${id} (${request.steps.map(({ kind, key }) => `${kind} ${keyText(key)}`).join(', ')})`;
 }
 
 /** Parts D and G have given nodes, whose messages can explain a stall. */

@@ -5,6 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { isReadOnly, keysOf, storeOf } from '../../given.ts';
 import { mentions } from './mentions.ts';
 import type { Asked, Run } from '../run.ts';
+import { keyText } from '../key-text.ts';
 
 interface LeftLock {
   readonly sentence: string;
@@ -49,15 +50,15 @@ function lockOf(cluster: Run, { id }: Asked, key: string): LeftLock | undefined 
     if (answer.response.kind === 'aborted' && last?.from === store && !isAboutOthers)
       return undefined;
     return {
-      sentence: `${id} ended in #${answer.event}, but ${store} got nothing about ${id} and ${key} except '${name}', last in #${at.event}`,
+      sentence: `${id} ended in #${answer.event}, but ${store} got nothing about ${id} and ${keyText(key)} except '${name}', last in #${at.event}`,
       at: answer.event > at.event ? answer : at,
-      advice: `${id} may still hold the lock on ${key}. A transaction that ends frees all its keys, also those without a reply. Repeat each release until that store has acknowledged it for that key.`,
+      advice: `${id} may still hold the lock on ${keyText(key)}. A transaction that ends frees all its keys, also those without a reply. Repeat each release until that store has acknowledged it for that key.`,
     };
   }
   return {
-    sentence: `${store} got '${name}' for ${id} and ${key} in #${at.event}, after '${nameOf(other.message)}' in #${other.event}`,
+    sentence: `${store} got '${name}' for ${id} and ${keyText(key)} in #${at.event}, after '${nameOf(other.message)}' in #${other.event}`,
     at,
-    advice: `This late message may have locked ${key} for ${id}, which has ended. A store remembers each transaction that has ended, also one that had no lock there, and ignores its late messages.`,
+    advice: `This late message may have locked ${keyText(key)} for ${id}, which has ended. A store remembers each transaction that has ended, also one that had no lock there, and ignores its late messages.`,
   };
 }
 

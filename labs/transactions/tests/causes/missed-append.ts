@@ -7,6 +7,7 @@ import { isWellFormed, type Observed, readsOf } from '../history.ts';
 import { mentions } from './mentions.ts';
 import { type Call, callsOf, shownRow } from './row-traffic.ts';
 import type { Run } from '../run.ts';
+import { keyText } from '../key-text.ts';
 
 interface Finding {
   readonly sentence: string;
@@ -88,7 +89,7 @@ function neverStored({ writer, key }: Miss, calls: readonly Call[]): Finding | u
   const failed = calls.findLast((one) => one.call.key === key && carries(one, writer.id));
   return (
     failed && {
-      sentence: `The prewrite of ${key} for ${writer.id} failed in #${failed.act.event}, because the row had another version. ${writer.id} went on without that lock`,
+      sentence: `The prewrite of ${keyText(key)} for ${writer.id} failed in #${failed.act.event}, because the row had another version. ${writer.id} went on without that lock`,
       at: failed.act,
       advice:
         'A write-row may fail, and the reply has a new version then too. Go on only if the row in the reply has your own lock.',
@@ -99,7 +100,7 @@ function neverStored({ writer, key }: Miss, calls: readonly Call[]): Finding | u
 function removed({ writer, key }: Miss, removal: Call, calls: readonly Call[]): Finding {
   const { id, steps } = writer;
   const { act, client } = removal;
-  const sentence = `${client} removed the append of ${id} from the row ${key} in #${act.event}`;
+  const sentence = `${client} removed the append of ${id} from the row ${keyText(key)} in #${act.event}`;
   const [kept] = steps
     .flatMap((step) => (step.kind === 'append' ? (lockOf(calls, step.key, id).end ?? []) : []))
     .filter((end) => carries(end, id))
@@ -111,7 +112,7 @@ function removed({ writer, key }: Miss, removal: Call, calls: readonly Call[]): 
       advice: `A prewrite aborts on another lock, and a write-row keeps the earlier writes. Remove a lock only if its transaction cannot commit. Once its primary lock is removed, ${id} must abort, and no read may show it.`,
     };
   }
-  const keeps = `${kept.client} kept it in the row ${kept.call.key} in #${kept.act.event}`;
+  const keeps = `${kept.client} kept it in the row ${keyText(kept.call.key)} in #${kept.act.event}`;
   if (kept.act.event < act.event) {
     return {
       sentence: `${sentence}, after ${keeps}`,
@@ -147,7 +148,7 @@ function overwritten(
   for (const id of [...list, reader.id]) {
     const later = lockOf(calls, key, id).prewrite;
     if (later === undefined || later.act.event < prewrite.act.event) continue;
-    const sentence = `${later.client} prewrote ${key} for ${id} in #${later.act.event}, without the append of ${writer.id}, which came into that row in #${prewrite.act.event}`;
+    const sentence = `${later.client} prewrote ${keyText(key)} for ${id} in #${later.act.event}, without the append of ${writer.id}, which came into that row in #${prewrite.act.event}`;
     const began = historyOf(cluster).find((one) => one.id === id)?.invokedAt ?? 0;
     if ((writer.returnedAt ?? Infinity) < began) {
       return {
@@ -185,7 +186,7 @@ function passed(miss: Miss, prewrite: Call, cluster: Run): Finding | undefined {
   const at = lastReply(miss, cluster);
   if (at === undefined) return undefined;
   const { row, version } = at.message as RowReply<unknown>;
-  const got = `${reader.client} got the row ${key} in #${at.event}`;
+  const got = `${reader.client} got the row ${keyText(key)} in #${at.event}`;
   if (!mentions(row, writer.id)) {
     if (!hasSeen(reader, writer)) return undefined;
     return {

@@ -3,6 +3,7 @@
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { FIRST_CONFIGURATION, shardOf } from '../../given.ts';
+import { keyText } from '../key-text.ts';
 
 export const movedKey: Explainer<Transactions> = ({ acts }, { sentence }) => {
   const key = /(?:read|both found) ([\w-]+) (?:without|as)/.exec(sentence)?.[1];
@@ -18,7 +19,7 @@ export const movedKey: Explainer<Transactions> = ({ acts }, { sentence }) => {
   }
   if (moves.length === 0) return undefined;
   return {
-    sentence: `The master moved the shard of ${key} ${moves.slice(-3).join(', and ')}`,
+    sentence: `The master moved the shard of ${keyText(key)} ${moves.slice(-3).join(', and ')}`,
     advice:
       'A group takes the configurations one by one, and the next only when it waits for no shard. It serves or hands over a shard only after that shard has arrived, with all its lists and locks. The old group stops serving it at the move. A late copy of a handover changes nothing.',
   };

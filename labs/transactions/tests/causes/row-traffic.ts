@@ -3,6 +3,7 @@
 import type { Act, Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { ORACLE, PATIENCE_MS, type RowCall } from '../../given.ts';
+import { keyText } from '../key-text.ts';
 
 export interface Call {
   readonly client: string;
@@ -28,7 +29,7 @@ export function callsOf({ acts, nodes }: Cluster<Transactions>): Call[] {
 export function changesBy(cluster: Cluster<Transactions>, client: string): string {
   const changes = callsOf(cluster)
     .filter((one) => one.client === client && one.changedRow)
-    .map(({ call, act }) => `the row ${call.key} in #${act.event}`);
+    .map(({ call, act }) => `the row ${keyText(call.key)} in #${act.event}`);
   return changes.length === 0 ? '' : `. ${client} changed ${changes.slice(0, 3).join(', and ')}`;
 }
 
@@ -38,7 +39,7 @@ export function shownRow(row: unknown): string {
 }
 
 function lastChange({ client, call, act }: Call): string {
-  return `${client} last changed ${call.key} in #${act.event}, to ${shownRow('row' in call ? call.row : null)}`;
+  return `${client} last changed ${keyText(call.key)} in #${act.event}, to ${shownRow('row' in call ? call.row : null)}`;
 }
 
 /** Explains a stall in which a client still calls the stores. The harness explains a client that is silent. */

@@ -15,6 +15,7 @@ import {
 } from '../../given.ts';
 import { crashedReceivers } from './crashed-receivers.ts';
 import { groupTraffic } from './group-traffic.ts';
+import { keyText } from '../key-text.ts';
 
 type Run = Cluster<Transactions>;
 type Asked = Operation<Transactions>;
@@ -97,7 +98,7 @@ function outdatedClient(cluster: Run, asked: Asked, all: Configurations): Cause 
   );
   if (key === undefined) return undefined;
   return {
-    sentence: `${node} still sends to ${groupOf(at.to)} in #${at.event}, but configuration ${number} has ${key} at ${ownerIn(number, key)}. ${node} never got it from ${MASTER}, and does not ask for it`,
+    sentence: `${node} still sends to ${groupOf(at.to)} in #${at.event}, but configuration ${number} has ${keyText(key)} at ${ownerIn(number, key)}. ${node} never got it from ${MASTER}, and does not ask for it`,
     at,
     advice: TO_ASK,
   };
@@ -168,7 +169,7 @@ function stuckMove(cluster: Run, asked: Asked, all: Configurations): Cause | und
   const moves = keysIn(asked).flatMap((key) => {
     const owners = all.map((shards) => shards[shardOf(key)]);
     const way = owners.filter((owner, number) => owner !== owners[number - 1]);
-    return way.length > 1 ? [`The shard of ${key} moves from ${way.join(' to ')}`] : [];
+    return way.length > 1 ? [`The shard of ${keyText(key)} moves from ${way.join(' to ')}`] : [];
   });
   if (moves.length === 0) return undefined;
   const { sentence, at = asked, advice } = groupTraffic(cluster, RECENT_MS);

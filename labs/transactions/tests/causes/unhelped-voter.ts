@@ -28,7 +28,7 @@ export function unhelpedVoter(cluster: Run): StallCause<Transactions> | undefine
       sentence: `${state}. In the last ${WITHIN_MS / 2} ms, ${decision.node} has got no message from ${node}${restart === undefined ? '' : `, which restarted in #${restart.event}`}`,
       at: restart !== undefined && restart.event > decision.event ? restart : decision,
       advice:
-        'A participant in doubt keeps asking all other participants, also if it has read its yes from the journal in onStart.',
+        'A participant in doubt keeps asking all other participants about each of its open transactions, also if it has read its yes from the journal in onStart.',
     };
   }
   return undefined;

@@ -4,6 +4,7 @@ import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { DATABASE, keysOf, type Statement } from '../../given.ts';
 import type { Asked, Run } from '../run.ts';
+import { keyText } from '../key-text.ts';
 
 const FALSE_CONFLICTS: Readonly<Record<string, string>> = {
   C1: 'Find the check that aborts it. A lock of its own never blocks a transaction, so it does not wait for itself. A transaction that has ended holds no locks.',
@@ -18,7 +19,16 @@ function ranOneByOne({ operations }: Run): boolean {
     .every((one, at) => (one.answeredAtMs ?? Infinity) < (operations[at + 1]?.invokedAtMs ?? 0));
 }
 
+function hasSnapshots({ spec }: Run): boolean {
+  return spec.nodes[DATABASE] === 'database-snapshots';
+}
+
 export const abortedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
+  if (hasSnapshots(cluster) && /runs alone and is aborted|uses its keys$/.test(violation.sentence))
+    return {
+      advice:
+        "Find the check that aborts it. Only a version after its snapshot is a conflict, and only of a key that it appends to. Compare timestamps as numbers: as texts, '10' is less than '2'.",
+    };
   if (violation.sentence.endsWith('no other transaction uses its keys'))
     return {
       advice:
@@ -61,8 +71,8 @@ export const waitsAlone: Explainer<Transactions> = (cluster, violation) => {
     if (statement === undefined || !('key' in statement)) continue;
     const { key } = statement;
     if (open.some((one) => one !== waiter && uses(one, key))) continue;
-    const sentence = `No other open transaction uses ${key}`;
-    if (cluster.spec.nodes[DATABASE] === 'database-snapshots') {
+    const sentence = `No other open transaction uses ${keyText(key)}`;
+    if (hasSnapshots(cluster)) {
       return { sentence, advice: 'So the statement can go on at once: end it with this.finish.' };
     }
     const [end] = cluster.operations

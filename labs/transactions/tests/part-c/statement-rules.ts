@@ -1,6 +1,7 @@
 import { type Act, invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { DATABASE, type Result, type Statement } from '../../given.ts';
+import { keyText } from '../key-text.ts';
 
 /** Twice as long as any test with this rule lets a statement wait for a lock. */
 const LONGEST_WAIT_MS = 8000;
@@ -19,7 +20,10 @@ export const statementsEnd = invariant<Transactions>(
       const { transaction, number, kind } = statement;
       const texts = seen.get(transaction) ?? [];
       if (number === texts.length) {
-        seen.set(transaction, [...texts, 'key' in statement ? `${kind} ${statement.key}` : kind]);
+        seen.set(transaction, [
+          ...texts,
+          'key' in statement ? `${kind} ${keyText(statement.key)}` : kind,
+        ]);
         open.set(transaction, act);
       }
       if (act.atMs - (open.get(transaction) ?? act).atMs <= LONGEST_WAIT_MS) return;

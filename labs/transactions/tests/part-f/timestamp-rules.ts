@@ -2,6 +2,7 @@ import { invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { type Answer, isReadOnly } from '../../given.ts';
 import { hasAppended, isWellFormed, type Observed, readsOf } from '../history.ts';
+import { keyText } from '../key-text.ts';
 
 interface Stamped extends Observed {
   readonly timestamp: number;
@@ -41,11 +42,11 @@ function outOfOrder(reader: Stamped, writer: Stamped): Wrong {
     if (!list.includes(writer.id)) {
       if (!isDue) continue;
       return [
-        `${named(reader)} read ${key} without the append of ${named(writer)}`,
+        `${named(reader)} read ${keyText(key)} without the append of ${named(writer)}`,
         'A read at t waits for prepared writers that may commit at or below t. After it, every writer of that key needs a timestamp above t. This holds for the reads of a writing transaction too. If the store has lost the append, check that only the holder of a lock can free it.',
       ];
     }
-    const saw = `${named(reader)} read the append of ${named(writer)} in ${key}`;
+    const saw = `${named(reader)} read the append of ${named(writer)} in ${keyText(key)}`;
     if (writer.timestamp > reader.timestamp)
       return [
         saw,
