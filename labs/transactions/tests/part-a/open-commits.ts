@@ -15,6 +15,7 @@ import {
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
 import { ends, isolate, type Run, WITHIN_MS } from '../run.ts';
+import { keepsOwnDeadlines } from './own-deadlines.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
 const OLD_DECISIONS = 24;
@@ -126,6 +127,7 @@ export const openCommits: readonly LabTest[] = [
       await missesTwoDecisions(subject.cluster(spec));
       await outlastsOtherRequests(subject);
       await isNeverAsked(subject.cluster(spec));
+      await keepsOwnDeadlines(subject.cluster(spec));
     },
   }),
   labTest<Transactions>({

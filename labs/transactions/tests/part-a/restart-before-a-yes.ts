@@ -1,4 +1,4 @@
-// Part A. A participant restarts before it has voted yes, and is then asked for its vote.
+// Part A. A participant restarts before a yes of its own has reached the coordinator, and is then asked for its vote.
 
 import { explainedTest, labTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
@@ -11,13 +11,13 @@ import {
   twoPhaseRules,
   work,
 } from '../commit-rules.ts';
-import { ends } from '../run.ts';
+import { answered, ends } from '../run.ts';
 import { splitText } from '../several-parts/punctuation.ts';
-import { keepsUnusualTexts, lostEmptyChange } from './unusual-texts.ts';
+import { keepsUnusualTexts, lostEmptyChange, nameTakenForAnother } from './unusual-texts.ts';
 
 const test = labTest<Transactions>({
   id: 'A18',
-  title: 'a restart undoes no abort whose no was lost, keeps no work for ever, and alters no text',
+  title: 'a restart changes no vote that was lost, keeps no work for ever, and alters no text',
   reading,
   guide: 'First make A2 to A6 pass.',
   run: async (subject) => {
@@ -36,6 +36,21 @@ const test = labTest<Transactions>({
     await lostNo.runFor(PATIENCE_MS);
     await settle(lostNo);
 
+    const lostYes = withRestart();
+    lostYes.inject({ kind: 'cut', atMs: 0, links: [['p3', 'c1']], forMs: 40 });
+    const asked = begin(lostYes);
+    await answered(lostYes, asked);
+    const yes = lostYes.outputs('prepared').find(({ node }) => node === 'p3');
+    // Code that votes on a timer may have lost its work in the crash.
+    if (yes !== undefined)
+      await ends(
+        lostYes,
+        asked,
+        'committed',
+        `all participants had their work. The yes of p3 in #${yes.event} was lost, and p3 restarted at once`,
+        'A yes is a promise, also after a restart. A participant that finds its yes in the journal votes yes again, although its fields have no work.',
+      );
+
     const oldWork = withRestart();
     work(oldWork, 'p3', 't1');
     await oldWork.runFor(4 * PATIENCE_MS);
@@ -51,4 +66,9 @@ const test = labTest<Transactions>({
   },
 });
 
-export const restartBeforeAYes = explainedTest<Transactions>(test, splitText, lostEmptyChange);
+export const restartBeforeAYes = explainedTest<Transactions>(
+  test,
+  splitText,
+  lostEmptyChange,
+  nameTakenForAnother,
+);

@@ -41,12 +41,30 @@ async function restart(
   await settle(cluster);
 }
 
+/** The first transaction commits, and the second one has to abort. p1 restarts between them. */
+async function oneAfterAnother(
+  subject: Subject<Transactions>,
+  first: string,
+  second: string,
+): Promise<void> {
+  const cluster = subject.cluster(spec);
+  begin(cluster, first);
+  await settle(cluster);
+  cluster.inject({ kind: 'crash', atMs: cluster.nowMs, node: 'p1', forMs: 1 });
+  await cluster.runFor(20);
+  begin(cluster, second, 'p2');
+  await settle(cluster);
+}
+
 export async function keepsUnusualTexts(subject: Subject<Transactions>): Promise<void> {
   for (const transaction of ['t1', PUNCTUATED_NAME]) {
     await timeOut(subject, transaction);
     await restart(subject, transaction, 'pay 5');
   }
   await restart(subject, 't1', '');
+  await oneAfterAnother(subject, 't2', 't1');
+  await oneAfterAnother(subject, 't10', 't1');
+  await oneAfterAnother(subject, 't1', 't10');
 }
 
 export const lostEmptyChange: Explainer<Transactions> = ({ operations }) =>
@@ -55,5 +73,14 @@ export const lostEmptyChange: Explainer<Transactions> = ({ operations }) =>
         sentence: 'Your code has passed the same scene with a change that is not empty',
         advice:
           "An empty change is work too, also when it goes to the journal or comes back from it. `if (change)` and `change || null` take '' for none.",
+      }
+    : undefined;
+
+export const nameTakenForAnother: Explainer<Transactions> = ({ operations }) =>
+  operations.some(({ request }) => request.kind === 'commit' && request.transaction === 't10')
+    ? {
+        sentence: 'Your code has passed such a scene with t2 in the place of t10',
+        advice:
+          "Compare the whole names of transactions, also in the keys of the journal: 't10' begins with 't1'.",
       }
     : undefined;

@@ -13,9 +13,10 @@ import {
   validity,
 } from '../commit-rules.ts';
 import { commitsAnEmptyChange } from '../empty-change.ts';
-import { crashPoints, WITHIN_MS } from '../run.ts';
+import { type Asked, ends, WITHIN_MS } from '../run.ts';
 import { PUNCTUATED_NAME, splitText } from '../several-parts/punctuation.ts';
 import { answeredIn } from '../stalls.ts';
+import { crashesInBroadcast, outlivesMany, takesOverTwice } from './crowded-take-overs.ts';
 
 /** Enough for five messages and a few timers. It bounds the cost for code with many effects. */
 const MOST_CRASHES = 12;
@@ -40,9 +41,27 @@ async function timeOut(subject: Subject<Transactions>, transaction: string): Pro
   }
 }
 
+/** Each transaction begins while those before it are in another phase. */
+async function overlap(subject: Subject<Transactions>): Promise<void> {
+  const cluster = subject.cluster(spec);
+  const asked: Asked[] = [];
+  for (let number = 1; number <= 12; number++) {
+    asked.push(begin(cluster, `t${number}`));
+    await cluster.runFor(7);
+  }
+  for (const one of asked)
+    await ends(
+      cluster,
+      one,
+      'committed',
+      'all participants had their work, and no node crashed. A new transaction began every 7 ms',
+      'Give each transaction its own timers. A timeout ends only the phase of its own transaction.',
+    );
+}
+
 const test = labTest<Transactions>({
   id: 'B11',
-  title: 'with three phases, five participants end two open transactions',
+  title: 'with three phases, up to nine participants end several open transactions',
   reading,
   guide,
   run: async (subject) => {
@@ -64,13 +83,7 @@ const test = labTest<Transactions>({
       await settle(cluster);
       return cluster;
     };
-    const calm = await runWith();
-    const votedAtMs = calm.outputs('prepared').at(-1)?.atMs ?? 0;
-    const [announcement] = calm.sent(({ node, atMs }) => node === 'c1' && atMs > votedAtMs);
-    const during = crashPoints(calm, ['c1']).filter(({ atMs }) => atMs === announcement?.atMs);
-    // Several handlers run at that time, so their crashes repeat.
-    const distinct = new Map(during.map((crash) => [crash.afterEffects, crash]));
-    for (const crash of [...distinct.values()].slice(0, MOST_CRASHES))
+    for (const crash of crashesInBroadcast(await runWith(), 0).slice(0, MOST_CRASHES))
       await runWith(
         crash,
         ...['p1', 'p2'].map((node): Fault => ({ kind: 'crash', node, atMs: crash.atMs + 15 })),
@@ -89,6 +102,9 @@ const test = labTest<Transactions>({
       );
     await settle(silent);
     for (const transaction of ['t1', PUNCTUATED_NAME]) await timeOut(subject, transaction);
+    await overlap(subject);
+    await takesOverTwice(subject);
+    await outlivesMany(subject);
   },
 });
 

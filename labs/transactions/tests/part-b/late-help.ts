@@ -13,6 +13,7 @@ import {
   work,
 } from '../commit-rules.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
+import { doubtsAgain, doubtsTwice } from './two-doubts.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
 
@@ -84,6 +85,9 @@ export const lateHelp = labTest<Transactions>({
     await hearsNothingForLong(subject.cluster(spec));
     await hasOneHelper(subject.cluster(spec), 'p1', 'p3');
     await hasOneHelper(subject.cluster(spec), 'p3', 'p1');
+    await doubtsTwice(subject.cluster(spec), 'p1', 'p3');
+    await doubtsTwice(subject.cluster(spec), 'p3', 'p1');
+    await doubtsAgain(subject.cluster(spec));
     // The first question comes after PATIENCE_MS, or up to twice as late.
     for (const workAtMs of [400, 800]) await asksBeforeTheVote(subject.cluster(spec), workAtMs);
   },
