@@ -93,6 +93,26 @@ async function aReaderClosesTheCycle(subject: Subject<Transactions>, atMs: numbe
     );
 }
 
+/** The writer waits for three readers. One of them waits for the writer, and the paths of the other two meet at r1. */
+async function aCycleBesideTwoPaths(subject: Subject<Transactions>, place: number): Promise<void> {
+  const cluster = subject.cluster({ ...specOf(LOCKS), invariants: [LOCKS.rule] });
+  const readers = ['read x, read z', 'read x, read z'].toSpliced(place, 0, 'read x, read y');
+  const asked = [
+    cluster.request('c1', transact('append z', { thinkMs: 600 })),
+    cluster.request('c1', transact('append y, append x', { thinkMs: 200 })),
+    ...readers.map((text, at) =>
+      cluster.request('c2', transact(text, { thinkMs: 50 }), { atMs: 10 + 10 * at }),
+    ),
+  ];
+  for (const one of asked)
+    await answeredIn(
+      cluster,
+      one,
+      `r3, r4 and r5 share the lock on x. r${place + 3} waits for the lock of r2 on y, and the other two wait for r1. Then r2 asks for x, which closes a cycle`,
+      'Follow every holder of a lock. If the search reaches a transaction a second time, skip that one and go on with the others.',
+    );
+}
+
 export const manyWaiters: readonly LabTest[] = [
   labTest<Transactions>({
     id: 'C16',
@@ -121,6 +141,7 @@ export const manyWaiters: readonly LabTest[] = [
       await twoPathsMeet(subject);
       for (const atMs of [10, 30]) await aReaderClosesTheCycle(subject, atMs);
       for (const atMs of [10, 40]) await onePathLeadsAway(subject, atMs);
+      for (const place of [0, 1, 2]) await aCycleBesideTwoPaths(subject, place);
     },
   }),
   labTest<Transactions>({

@@ -6,6 +6,7 @@ import { transact } from '../../scenarios/clusters.ts';
 import { answered, ends } from '../run.ts';
 import { punctuated, splitText } from '../several-parts/punctuation.ts';
 import { type Design, LOCKS, type Planned, play, SNAPSHOTS, specOf } from './schedules.ts';
+import { nameAsPrefix, similarNames } from './similar-names.ts';
 
 /** Two transactions that commit unless the database takes their keys `one` and `other` for the same. */
 type Pair = (one: string, other: string) => readonly Planned[];
@@ -51,15 +52,16 @@ async function rivalsForAKey(subject: Subject<Transactions>, design: Design): Pr
 function wholeKeysOf(id: string, design: Design, guide: string, pair: Pair): LabTest {
   const test = labTest<Transactions>({
     id,
-    title: `${design.name}: keys may begin alike, and may have punctuation`,
+    title: `${design.name}: keys and names may begin alike, and keys may have punctuation`,
     reading: design.reading,
     guide,
     run: async (subject) => {
       await similarKeys(subject, design, pair);
       await rivalsForAKey(subject, design);
+      await similarNames(subject, design);
     },
   });
-  return explainedTest<Transactions>(test, splitText);
+  return explainedTest<Transactions>(test, splitText, nameAsPrefix);
 }
 
 export const wholeKeys: readonly LabTest[] = [
