@@ -6,6 +6,7 @@ import { PATIENCE_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { answered, ends, isolate, type Run } from '../run.ts';
 import { audit, commits } from '../workloads.ts';
+import { meetsALockLate, meetsAShorterStart, meetsTwoWriters } from './left-locks.ts';
 import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
@@ -68,7 +69,11 @@ export const lateCleanUps: readonly LabTest[] = [
         reused.restart('c1');
         await reused.runFor(1);
         await audit(reused, 'c1');
+
+        await meetsTwoWriters(subject, other);
       }
+      await meetsAShorterStart(subject);
+      await meetsALockLate(subject);
     },
   }),
   labTest<Transactions>({

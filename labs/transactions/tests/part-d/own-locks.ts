@@ -3,6 +3,7 @@ import type { Transactions } from '../../contract.ts';
 import { storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { answered, ends } from '../run.ts';
+import { waitsAnew } from './fresh-patience.ts';
 import { scene, untilNextWrite } from './row-changes.ts';
 
 const advice =
@@ -10,7 +11,7 @@ const advice =
 
 export const ownLocks = labTest<Transactions>({
   id: 'D24',
-  title: 'a reader lets a running writer of its own client commit',
+  title: 'a reader lets a running writer commit, also late in a run or at its own client',
   reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
   guide: 'First make D2 pass.',
   run: async (subject) => {
@@ -34,5 +35,6 @@ export const ownLocks = labTest<Transactions>({
       );
       await answered(cluster, reader);
     }
+    await waitsAnew(subject);
   },
 });

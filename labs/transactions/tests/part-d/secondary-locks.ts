@@ -5,18 +5,23 @@ import type { Transactions } from '../../contract.ts';
 import { RETRY_MS, storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { scene, untilAct, untilLocked, untilNextWrite } from './row-changes.ts';
+import { keepsTwoCommits, keepsTwoPrimaries } from './two-writers.ts';
 import { answered, WITHIN_MS } from '../run.ts';
 import { audit } from '../workloads.ts';
 
 const reading = { work: 'peng-dabek-2010', section: '2.2 Transactions' };
 
 /** The first key and the last one are only read, so neither can be the primary. */
-async function leavesTwoSecondaries(subject: Subject<Transactions>, first: string): Promise<void> {
+async function leavesTwoSecondaries(
+  subject: Subject<Transactions>,
+  appends: string,
+  first: string,
+): Promise<void> {
   const cluster = scene(
     subject,
-    `c1 appended to three of its five keys and crashed after its commit. Then c2 read ${first}. All locks of a transaction name the same primary: a key that it appends to, and whose lock it replaces first.`,
+    `c1 appended to three of its five keys and crashed after its commit. Then c2 read ${first}. All locks of a transaction name the same primary: a key that it appends to, and whose lock it replaces first. keysOf sorts the keys, and the steps may have another order.`,
   );
-  const writer = cluster.request('c1', transact('read w, append x, append y, append z, read z2'));
+  const writer = cluster.request('c1', transact(`read w, ${appends}, read z2`));
   const unchanged = new Set(['x', 'y', 'z']);
   await untilAct(
     cluster,
@@ -75,7 +80,13 @@ export const secondaryLocks: readonly LabTest[] = [
         await answered(cluster, cluster.request('c3', transact(`read ${other}`)));
         await audit(cluster, 'c3');
       }
-      for (const first of ['z', 'x']) await leavesTwoSecondaries(subject, first);
+      for (const first of ['z', 'x'])
+        await leavesTwoSecondaries(subject, 'append x, append y, append z', first);
+      // The order of the steps is not that of keysOf.
+      for (const first of ['z', 'x'])
+        await leavesTwoSecondaries(subject, 'append y, append z, append x', first);
+      await keepsTwoPrimaries(subject);
+      for (const late of ['x', 'y']) await keepsTwoCommits(subject, late);
     },
   }),
 ];

@@ -6,6 +6,7 @@ import { PATIENCE_MS, RETRY_MS } from '../../given.ts';
 import { SAGA } from '../../scenarios/clusters.ts';
 import { isolate } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
+import { followsALongerName, givesUpLateInARun, outlivesARefusal } from './other-sagas.ts';
 import { sagaOrder } from './saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from './sagas.ts';
 
@@ -13,7 +14,8 @@ const SILENCE_MS = 3 * PATIENCE_MS;
 
 export const stuckSaga = labTest<Transactions>({
   id: 'E13',
-  title: 'a saga does not wait for an older one that is stuck',
+  title:
+    'a saga does not wait for an older one that is stuck, and has its own outcome and patience',
   reading: BACKWARD_RECOVERY,
   guide: 'First make E3 pass.',
   run: async (subject) => {
@@ -29,5 +31,8 @@ export const stuckSaga = labTest<Transactions>({
       `Only r1 needs the silent s3. ${newer.id} needs s2, which c1 could not reach for the first ${SILENCE_MS} ms`,
       'First make E3 pass. Open sagas do not take turns. Begin each one at its request, and repeat the messages of all of them, not only of the oldest.',
     );
+    await outlivesARefusal(subject);
+    await followsALongerName(subject);
+    await givesUpLateInARun(subject);
   },
 });

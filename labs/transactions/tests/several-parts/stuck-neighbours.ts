@@ -13,6 +13,9 @@ import { IN_D, IN_F, IN_G, type Part } from './designs.ts';
 const EACH_GOES_ON =
   'Open transactions do not take turns. Begin each one at its request, and repeat the messages of all of them, not only of the oldest.';
 
+const WHOLE_NAMES =
+  "The same transaction was answered under the name r9. Compare whole names when you look for the transaction of a reply: 'r10' begins with 'r1'.";
+
 /** The next messages to s2 need a retry. */
 function loseMessages(cluster: Run): void {
   for (const from of ['c1', 's1'])
@@ -47,6 +50,16 @@ function stuckTransactions(id: string, part: Part, first: string): LabTest {
         const asked = cluster.request('c1', transact(text));
         const situation = `r1 and r2 of c1 need the silent s3. ${asked.id} (${text}) shares no key with them, and needs a retry to reach s2`;
         await answeredIn(cluster, asked, situation, EACH_GOES_ON);
+      }
+      // The last name is r10.
+      while (cluster.operations.length < 10) {
+        const asked = cluster.request('c1', transact('read x'));
+        await answeredIn(
+          cluster,
+          asked,
+          `r1 and r2 of c1 need the silent s3, and ${asked.id} (read x) does not`,
+          asked.id === 'r10' ? WHOLE_NAMES : EACH_GOES_ON,
+        );
       }
       cluster.heal();
       await answered(cluster, ...stuck);
