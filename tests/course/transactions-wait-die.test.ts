@@ -81,8 +81,8 @@ const WAIT_DIE: Edit = [
   }`,
 ];
 
-test('G3 and G40 accept wait-die', async () => {
-  expect(sentencesOf(await failuresWith('transactions', [WAIT_DIE], 'G3 G40'))).toEqual([]);
+test('G3, G33, G40 and G43 accept wait-die', async () => {
+  expect(sentencesOf(await failuresWith('transactions', [WAIT_DIE], 'G3 G33 G40 G43'))).toEqual([]);
 });
 
 test.each([

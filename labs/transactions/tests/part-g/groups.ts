@@ -30,7 +30,7 @@ export const SWAP = 'read x, read y, append x y, append y x';
 export const MOVE_MS = 2000;
 
 /** The longest wait for one of the transactions of a busy cluster. */
-const FAIR_MS = 20_000;
+export const FAIR_MS = 20_000;
 
 /** The same, if no two clients share a key. */
 const OWN_KEYS_MS = 4000;

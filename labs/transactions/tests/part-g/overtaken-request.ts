@@ -7,13 +7,14 @@ import { groups, transact } from '../../scenarios/clusters.ts';
 import { IN_G } from '../several-parts/designs.ts';
 import { answeredIn } from '../stalls.ts';
 import { audit } from '../workloads.ts';
+import { starvesNobody } from './endless-rivals.ts';
 import { store } from './groups.ts';
 
 const guide = 'First make G1, G25 and G37 pass.';
 
 export const overtakenRequest = labTest<Transactions>({
   id: 'G43',
-  title: 'a transaction commits after a newer one of its client has overtaken it',
+  title: 'a transaction commits after a newer one has overtaken it, and while rivals keep coming',
   reading: IN_G.reading,
   guide,
   run: async (subject) => {
@@ -36,5 +37,6 @@ export const overtakenRequest = labTest<Transactions>({
         );
       await audit(cluster);
     }
+    await starvesNobody(subject);
   },
 });

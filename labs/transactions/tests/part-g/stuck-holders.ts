@@ -4,6 +4,7 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { groups, transact } from '../../scenarios/clusters.ts';
 import { store } from './groups.ts';
+import { losesSomeKeys } from './lossy-keys.ts';
 import { answered, type Asked, isolate, type Run } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 
@@ -50,7 +51,7 @@ export const stuckHolders: readonly LabTest[] = [
   }),
   labTest<Transactions>({
     id: 'G33',
-    title: 'the groups repeat a lost message after the client has crashed',
+    title: 'the groups repeat each lost message, also after the client has crashed',
     reading,
     guide: 'First make G4 pass.',
     run: async (subject) => {
@@ -67,6 +68,7 @@ export const stuckHolders: readonly LabTest[] = [
           'A repeated request of the client must not be the only cause of a retry. In onTick, the coordinating group repeats each message without a reply, also a request for a lock.',
         );
       }
+      await losesSomeKeys(subject);
     },
   }),
 ];
