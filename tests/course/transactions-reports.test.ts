@@ -583,3 +583,11 @@ test('E4 names a service that takes a refused step for performed', async () => {
   );
   expect(failure?.advice).toMatch(/refuses each copy/);
 });
+
+test('D21 names only the first and the last of many writers in a cycle', async () => {
+  const edit = ['percolator-row.ts', '[...writes, {', '[...writes.slice(-15), {'] as const;
+  const [failure] = await failuresWith('transactions', [edit], 'D21');
+  const sentence = failure?.violation.sentence ?? '';
+  expect(sentence).toMatch(/r1 made an earlier version of x than r\d+, with \d\d writers between/);
+  expect(sentence.match(/r\d+ is: /g)).toHaveLength(2);
+});

@@ -1,18 +1,17 @@
-// Hands the answers of clients to the isolation checker, and puts its verdict into words.
+// Hands the answers of clients to the isolation checker.
 
 import {
-  type Anomaly,
   type AnomalyName,
   checkIsolation,
-  describeSteps,
   type IsolationLevel,
+  keyText,
   type Transaction,
 } from '@netsplit/checkers';
 import { invariant, type Invariant } from '@netsplit/harness';
 import type { Transactions } from '../contract.ts';
 import { type Answer, effectOf, type List, type Step } from '../given.ts';
+import { anomalyText } from './anomaly-text.ts';
 import type { Run } from './run.ts';
-import { keyText } from './key-text.ts';
 
 /** A transaction as its caller sees it. Its times are event numbers; an exhaustive test has none. */
 export interface Observed {
@@ -91,7 +90,7 @@ export function objection(
     forbidden[0];
   if (anomaly === undefined) return { sentence: `the answers break the level ${level}` };
   const ranTwice = anomaly.name === 'unwritten-read' && anomaly.transactions.some(foundOwnAppend);
-  return { sentence: told(anomaly), advice: ranTwice ? RAN_TWICE : ADVICE[anomaly.name] };
+  return { sentence: anomalyText(anomaly), advice: ranTwice ? RAN_TWICE : ADVICE[anomaly.name] };
 }
 
 /** Whether a transaction read its own append before it made it. */
@@ -151,20 +150,6 @@ function forChecker(observed: Observed): Transaction {
         : { kind, key, value: reads.shift()?.[1].map(writerOf) },
     ),
   };
-}
-
-function told({ name, why, links, transactions }: Anomaly): string {
-  const edges = links.map((link) => `${link.from.id} ${link.why} ${link.to.id}`);
-  // Two reads prove a lost update, so the checker gives no edges for it.
-  if (name === 'lost-update' && edges.length === 0) {
-    const [one, other] = transactions.map(({ id }) => id);
-    edges.push(`${one} missed the append of ${other}`, `${other} missed the append of ${one}`);
-  }
-  const cycle = edges.join('; ');
-  const members = [...new Set(transactions)].map((one) => `${one.id} is: ${describeSteps(one)}`);
-  return [`${name}: ${why}`, ...(cycle === '' ? [] : [`The cycle: ${cycle}`]), ...members].join(
-    '. ',
-  );
 }
 
 /** Two mistakes that no dependency shows: a snapshot that is too old, and a value that does not follow from its writer's reads. */

@@ -1,11 +1,11 @@
 // Steps that the tests of all parts share.
 
+import { keyText } from '@netsplit/checkers';
 import type { Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { FaultOf, NodeId } from '@netsplit/simulator';
 import type { Transactions } from '../contract.ts';
 import { endlessCalls } from './causes/row-traffic.ts';
 import { stuckGroups } from './causes/stuck-groups.ts';
-import { keyText } from './key-text.ts';
 
 export type Run = Cluster<Transactions>;
 export type Asked = Operation<Transactions>;

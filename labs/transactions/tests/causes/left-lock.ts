@@ -1,11 +1,11 @@
 // Part F. A transaction without a rival is aborted. The cause lies with an earlier transaction, whose lock is still there.
 
+import { keyText } from '@netsplit/checkers';
 import { type Act, nameOf } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { isReadOnly, keysOf, storeOf } from '../../given.ts';
 import { mentions } from './mentions.ts';
 import type { Asked, Run } from '../run.ts';
-import { keyText } from '../key-text.ts';
 
 interface LeftLock {
   readonly sentence: string;

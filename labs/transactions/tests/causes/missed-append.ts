@@ -1,5 +1,6 @@
 // Part D. An anomaly shows in an answer, long after its cause. This follows the missed append through the rows, to the call that lost it.
 
+import { keyText } from '@netsplit/checkers';
 import { type Act, invariant, type Invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { type Answer, type List, ORACLE, type RowReply } from '../../given.ts';
@@ -7,7 +8,6 @@ import { isWellFormed, type Observed, readsOf } from '../history.ts';
 import { mentions } from './mentions.ts';
 import { type Call, callsOf, shownRow } from './row-traffic.ts';
 import type { Run } from '../run.ts';
-import { keyText } from '../key-text.ts';
 
 interface Finding {
   readonly sentence: string;

@@ -1,9 +1,9 @@
 // Part G. An append is missing after its shard has moved.
 
+import { keyText } from '@netsplit/checkers';
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { FIRST_CONFIGURATION, shardOf } from '../../given.ts';
-import { keyText } from '../key-text.ts';
 
 export const movedKey: Explainer<Transactions> = ({ acts }, { sentence }) => {
   const key = /(?:read|both found) ([\w-]+) (?:without|as)/.exec(sentence)?.[1];

@@ -1,9 +1,9 @@
 // The messages of part D are given, so a failure can name the row that holds a client up, and the write that left it so.
 
+import { keyText } from '@netsplit/checkers';
 import type { Act, Cluster, Operation, StallCause } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { ORACLE, PATIENCE_MS, type RowCall } from '../../given.ts';
-import { keyText } from '../key-text.ts';
 
 export interface Call {
   readonly client: string;

@@ -1,5 +1,6 @@
 // Part G. A server that waits for a shard or a lock is rightly silent. The master and the logs are given, so a failure can say how far each group came.
 
+import { keyText } from '@netsplit/checkers';
 import type { Cluster, DeliveredAct, Operation, StallCause } from '@netsplit/harness';
 import type { ToLog } from '@netsplit/simulator/node';
 import type { Transactions } from '../../contract.ts';
@@ -15,7 +16,6 @@ import {
 } from '../../given.ts';
 import { crashedReceivers } from './crashed-receivers.ts';
 import { groupTraffic } from './group-traffic.ts';
-import { keyText } from '../key-text.ts';
 
 type Run = Cluster<Transactions>;
 type Asked = Operation<Transactions>;

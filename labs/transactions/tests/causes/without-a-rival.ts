@@ -1,10 +1,10 @@
 // Parts C, D and F. A transaction is aborted, waits or misses an append, although it has no rival. Advice on conflicts would mislead.
 
+import { keyText } from '@netsplit/checkers';
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { DATABASE, keysOf, type Statement } from '../../given.ts';
 import type { Asked, Run } from '../run.ts';
-import { keyText } from '../key-text.ts';
 
 const FALSE_CONFLICTS: Readonly<Record<string, string>> = {
   C1: 'Find the check that aborts it. A lock of its own never blocks a transaction, so it does not wait for itself. A transaction that has ended holds no locks.',

@@ -1,7 +1,7 @@
+import { keyText } from '@netsplit/checkers';
 import { type Act, invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { DATABASE, type Result, type Statement } from '../../given.ts';
-import { keyText } from '../key-text.ts';
 
 /** Twice as long as any test with this rule lets a statement wait for a lock. */
 const LONGEST_WAIT_MS = 8000;

@@ -21,7 +21,7 @@ export const silentOracle = labTest<Transactions>({
       const cluster = longCluster(
         subject,
         IN_D,
-        `c2 began after c1, and read ${early} before c1 locked it. Then c1 did not reach the oracle for two minutes. Only a timestamp from the oracle is above the start of c2, so wait for one, or abort.`,
+        `c2 began after c1, and read ${early} before c1 locked it. Then c1 did not reach the oracle for two minutes. Only a timestamp from the oracle is above the start of c2, so wait for one, or abort. Meanwhile c2 did not reach the row ${late}. A reader that needs a primary row waits for it, and does not guess the outcome.`,
       );
       cluster.inject({ kind: 'cut', atMs: 0, links: [['c1', storeOf(early)]], forMs: 100 });
       const writer = cluster.request('c1', transact('append x, append y'));

@@ -1,8 +1,8 @@
+import { keyText } from '@netsplit/checkers';
 import { invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { type Answer, isReadOnly } from '../../given.ts';
 import { hasAppended, isWellFormed, type Observed, readsOf } from '../history.ts';
-import { keyText } from '../key-text.ts';
 
 interface Stamped extends Observed {
   readonly timestamp: number;
