@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { LOG, SHARDS } from '../../given.ts';
-import { mastersAgree } from '../rules.ts';
+import { mastersAgree, toldConfiguration } from '../rules.ts';
 import { ask, configurationFrom, join, leave, move, query, store } from '../store.ts';
 import { toldRequest } from '../told.ts';
 
@@ -34,6 +34,31 @@ async function expectChange(
   );
 }
 
+/** `needless` changes nothing after the `earlier` changes. A copy of it reaches the log after `later`, which it would undo. */
+async function expectIdleCopy(
+  subject: Subject<ShardedStore>,
+  earlier: readonly MasterRequest[],
+  needless: MasterRequest,
+  later: MasterRequest,
+): Promise<void> {
+  const cluster = store(subject, { invariants: [mastersAgree] });
+  for (const change of earlier) await ask(cluster, change);
+  cluster.inject({ kind: 'link', from: 'm1', to: LOG, delayMs: LATE_MS, atMs: cluster.nowMs });
+  const asked = cluster.request('m1', needless);
+  await cluster.runFor(120);
+  cluster.heal();
+  const first = await configurationFrom(cluster, asked);
+  const last = await ask(cluster, later);
+  await cluster.runFor(LATE_MS);
+  const latest = await ask(cluster, query());
+  cluster.expect(
+    latest.number === last.number,
+    `${toldRequest(needless)} changed nothing in configuration ${first.number}. A copy of it reached the log after ${toldRequest(later)}, and made configuration ${latest.number}`,
+    cluster.outputs('configuration').at(-1),
+    `Remember the id of a request even if it changes nothing.${first.number === 0 ? ' If you store the number of its answer with it, ask whether the id is there: 0 is falsy.' : ''}`,
+  );
+}
+
 const decidedInTheLog = labTest<ShardedStore>({
   id: 'A13',
   title: 'whether a request changes nothing is decided once, at its place in the log',
@@ -48,28 +73,14 @@ const decidedInTheLog = labTest<ShardedStore>({
       [move(0, 'g2'), move(0, 'g1')],
     ] as const)
       await expectChange(subject, missed, request);
-
-    const cluster = store(subject, { invariants: [mastersAgree] });
-    await ask(cluster, join('g1', 'g2'));
-    cluster.inject({ kind: 'link', from: 'm1', to: LOG, delayMs: LATE_MS, atMs: cluster.nowMs });
-    const needless = cluster.request('m1', join('g2'));
-    await cluster.runFor(120);
-    cluster.heal();
-    await configurationFrom(cluster, needless);
-    await ask(cluster, leave('g2'));
-    await cluster.runFor(LATE_MS);
-    cluster.expect(
-      !(await ask(cluster, query())).groups.includes('g2'),
-      'g2 has left, and is in the latest configuration. An earlier join g2 had changed nothing, and a copy of it reached the log after the leave',
-      cluster.outputs('configuration').at(-1),
-      'Remember the id of a request even if it changes nothing.',
-    );
+    await expectIdleCopy(subject, [join('g1', 'g2')], join('g2'), leave('g2'));
+    await expectIdleCopy(subject, [], leave('g2'), join('g1', 'g2'));
   },
 });
 
 const moveToEmptyGroup = labTest<ShardedStore>({
   id: 'A14',
-  title: 'a shard can move to a group that has none',
+  title: 'a group without shards has joined like any other',
   reading: { work: 'chang-2006', section: '5.2 Tablet Assignment' },
   guide:
     'A group has joined if it is in `groups` of the configuration. It need not be in `shards`.',
@@ -78,11 +89,25 @@ const moveToEmptyGroup = labTest<ShardedStore>({
     const groups = Array.from({ length: SHARDS + 1 }, (_, at) => `g${at + 1}`);
     const before = await ask(cluster, join(...groups));
     const empty = groups.find((group) => !before.shards.includes(group)) ?? 'g1';
+    const again = await ask(cluster, join(empty));
+    cluster.expect(
+      again.number === before.number,
+      `${empty} has joined and has no shard. A second join ${empty} made configuration ${again.number}, and should change nothing`,
+      cluster.operations.at(-1),
+    );
     const { shards } = await ask(cluster, move(0, empty));
     cluster.expect(
       shards[0] === empty,
       `${empty} has joined and has no shard. After move shard 0 to ${empty}, that shard is with ${shards[0] ?? 'nobody'}`,
       cluster.operations.at(-1),
+    );
+    const heir = groups.find((group) => !shards.includes(group)) ?? 'g1';
+    const alone = await ask(cluster, leave(...groups.filter((group) => group !== heir)));
+    cluster.expect(
+      alone.groups.join() === heir,
+      `${heir} has joined and has no shard. All other groups left in one request, so ${heir} should have all shards. The answer is ${toldConfiguration(alone)}`,
+      cluster.operations.at(-1),
+      'A leave is refused only if `groups` would be empty. A group without shards can take the data, too.',
     );
   },
 });

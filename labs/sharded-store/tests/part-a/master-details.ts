@@ -15,6 +15,7 @@ import {
   store,
 } from '../store.ts';
 import { toldRequest } from '../told.ts';
+import { movedShard } from './moved-shard.ts';
 
 const assignment = { work: 'chang-2006', section: '5.2 Tablet Assignment' };
 
@@ -26,20 +27,14 @@ const changeAfterMoves = labTest<ShardedStore>({
     'Call assign with the shards of the latest configuration, also if a move made it. A join or leave makes a new configuration even if no shard moves.',
   run: async (subject) => {
     const cluster = store(subject, { invariants: [mastersAgree] });
-    const { shards } = await ask(cluster, join('g1', 'g2', 'g3'));
+    let before = await ask(cluster, join('g1', 'g2', 'g3'));
+    const { shards } = before;
     // The moves give g1 and g2 five shards each, and take one away from g1.
     const ofFirst = [...shards.keys()].filter((shard) => shards[shard] === 'g1');
     const spare = [...shards.keys()].filter((shard) => shards[shard] === 'g3');
     const toFirst = [...ofFirst.slice(1), ...spare].slice(0, 5);
     for (const shard of shards.keys())
-      await ask(cluster, move(shard, toFirst.includes(shard) ? 'g1' : 'g2'));
-    const before = await ask(cluster, query());
-    cluster.expect(
-      before.groups.includes('g3'),
-      'moves took all shards from g3. It has not left, but it is not among the groups any more',
-      cluster.outputs('configuration').find(({ data }) => !data.groups.includes('g3')),
-      'A move changes one shard and nothing else. A group stays in `groups` until it leaves, also without shards.',
-    );
+      before = await movedShard(cluster, before, shard, toFirst.includes(shard) ? 'g1' : 'g2');
     const after = await ask(cluster, leave('g3'));
     const both = `Before: ${toldConfiguration(before)}. Afterwards: ${toldConfiguration(after)}`;
     cluster.expect(

@@ -3,7 +3,8 @@ import type { MasterRequest, ShardedStore } from '../../contract.ts';
 import { type Configuration, SHARDS } from '../../given.ts';
 import { expectGroups, fewestMoves } from '../part-a.ts';
 import { mastersAgree, toldConfiguration } from '../rules.ts';
-import { ask, join, leave, move, type Store, store } from '../store.ts';
+import { ask, join, leave, type Store, store } from '../store.ts';
+import { movedShard } from './moved-shard.ts';
 
 async function expectFewestMoves(
   cluster: Store,
@@ -13,6 +14,16 @@ async function expectFewestMoves(
 ): Promise<Configuration> {
   const { shards, number } = before;
   const after = await ask(cluster, request);
+  const hasLeft = (group: string): boolean =>
+    !before.groups.includes(group) &&
+    cluster.outputs('configuration').some(({ data }) => data.groups.includes(group));
+  const refused = groups.find((group) => hasLeft(group) && !after.groups.includes(group));
+  cluster.expect(
+    refused === undefined,
+    `${refused} has left and joins again. The answer is configuration ${after.number}, without ${refused}`,
+    cluster.operations.at(-1),
+    'A group may join and leave any number of times. Decide by the groups of the latest configuration whether it has joined.',
+  );
   expectGroups(cluster, after, number + 1, groups);
   const moved = after.shards.filter((owner, shard) => owner !== shards[shard]).length;
   const least = fewestMoves({ shards, groups });
@@ -44,7 +55,7 @@ export const mixedChanges = labTest<ShardedStore>({
     }
     // If the groups left one by one, g2 would give a shard away and then get another one.
     for (const shard of before.shards.keys())
-      before = await ask(cluster, move(shard, shard < SHARDS / 2 ? 'g2' : 'g5'));
+      before = await movedShard(cluster, before, shard, shard < SHARDS / 2 ? 'g2' : 'g5');
     before = await expectFewestMoves(cluster, before, leave('g4', 'g5'), ['g2', 'g3']);
     // An earlier configuration had the same groups, and divided the shards in another way.
     await expectFewestMoves(cluster, before, join('g1'), ['g1', 'g2', 'g3']);

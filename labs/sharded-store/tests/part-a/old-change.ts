@@ -1,31 +1,69 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
-import { LOG } from '../../given.ts';
+import { LOG, MASTERS } from '../../given.ts';
 import { mastersAgree } from '../rules.ts';
-import { ask, configurationFrom, join, move, query, store } from '../store.ts';
+import {
+  ask,
+  configurationFrom,
+  join,
+  move,
+  query,
+  start,
+  stop,
+  type Store,
+  store,
+} from '../store.ts';
 import { lastingStore, LONG_WAIT_MS, longWait } from '../several-parts/long-wait.ts';
 
 const LATE_MS = 2000;
 const CHANGES = 40;
 
-async function expectOnceAfterMinutes(subject: Subject<ShardedStore>): Promise<void> {
-  const cluster = lastingStore(subject);
-  await ask(cluster, join('g1', 'g2'));
-  await ask(cluster, move(0, 'g2'));
-  const delayMs = LONG_WAIT_MS + LATE_MS;
+/** Asks m1 to move shard 0 to g1, and delays its first entries by `delayMs`. A later entry makes the change. */
+async function moveWithLateCopy(cluster: Store, delayMs: number): Promise<void> {
   cluster.inject({ kind: 'link', from: 'm1', to: LOG, delayMs, atMs: cluster.nowMs });
   const old = cluster.request('m1', move(0, 'g1'));
   await cluster.runFor(120);
   cluster.heal();
   await configurationFrom(cluster, old);
-  await longWait(cluster);
-  await ask(cluster, move(0, 'g2'));
+}
+
+/** Waits for the late copy, and expects shard 0 at g2. */
+async function expectNoEffect(cluster: Store, story: string, advice?: string): Promise<void> {
   await cluster.runFor(LATE_MS);
   const { shards } = await ask(cluster, query());
   cluster.expect(
     shards[0] === 'g2',
-    `the last move gave shard 0 to g2, and now it is with ${shards[0] ?? 'nobody'}. A copy of an earlier move reached the log after more than six minutes`,
+    `the last move gave shard 0 to g2, and now it is with ${shards[0] ?? 'nobody'}. ${story}`,
     cluster.outputs('configuration').at(-1),
+    advice,
+  );
+}
+
+async function expectOnceAfterRestart(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = store(subject, { invariants: [mastersAgree] });
+  await ask(cluster, join('g1', 'g2'));
+  await moveWithLateCopy(cluster, LATE_MS);
+  await ask(cluster, move(0, 'g2'));
+  await cluster.runFor(LATE_MS / 2);
+  stop(cluster, MASTERS);
+  start(cluster, MASTERS);
+  await expectNoEffect(
+    cluster,
+    'Both masters restarted, and then a copy of an earlier move reached the log',
+    'A master needs the ids of all changes after a restart, too. Store them in onEntry, for every entry that it reads again.',
+  );
+}
+
+async function expectOnceAfterMinutes(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = lastingStore(subject);
+  await ask(cluster, join('g1', 'g2'));
+  await ask(cluster, move(0, 'g2'));
+  await moveWithLateCopy(cluster, LONG_WAIT_MS + LATE_MS);
+  await longWait(cluster);
+  await ask(cluster, move(0, 'g2'));
+  await expectNoEffect(
+    cluster,
+    'A copy of an earlier move reached the log after more than six minutes',
     'A copy may reach the log at any later time. So the id of a change never expires.',
   );
 }
@@ -39,20 +77,14 @@ export const oldChange = labTest<ShardedStore>({
   run: async (subject) => {
     const cluster = store(subject, { invariants: [mastersAgree] });
     await ask(cluster, join('g1', 'g2'));
-    cluster.inject({ kind: 'link', from: 'm1', to: LOG, delayMs: LATE_MS, atMs: cluster.nowMs });
-    const old = cluster.request('m1', move(0, 'g1'));
-    await cluster.runFor(120);
-    cluster.heal();
-    await configurationFrom(cluster, old);
+    await moveWithLateCopy(cluster, LATE_MS);
     for (let made = 0; made < CHANGES; made++)
       await ask(cluster, move(0, made % 2 === 0 ? 'g1' : 'g2'));
-    await cluster.runFor(LATE_MS);
-    const { shards } = await ask(cluster, query());
-    cluster.expect(
-      shards[0] === 'g2',
-      `the last move gave shard 0 to g2, and now it is with ${shards[0] ?? 'nobody'}. A copy of the first move reached the log after up to ${CHANGES} later ones`,
-      cluster.outputs('configuration').at(-1),
+    await expectNoEffect(
+      cluster,
+      `A copy of the first move reached the log after up to ${CHANGES} later ones`,
     );
+    await expectOnceAfterRestart(subject);
     await expectOnceAfterMinutes(subject);
   },
 });

@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
-import type { MasterRequest, ShardedStore } from '../../contract.ts';
+import type { Join, Leave, ShardedStore } from '../../contract.ts';
 import { serversOf, SHARDS } from '../../given.ts';
 import { BusyClients } from '../busy-clients.ts';
 import { commandsOf, expectLinearizable } from '../history.ts';
@@ -90,15 +90,23 @@ export const manyChanges = labTest<ShardedStore>({
     const cluster = store(subject, { invariants, network: { delayMs } });
     const staying = Array.from({ length: SHARDS }, (_, at) => `g${at + 1}`);
     const passing = (at: number): string => `g${SHARDS + at + 1}`;
+    const answered = new Map<number, string>();
     for (const changes of [
       staying.map((group, at) => join(group, passing(at))),
       staying.map((_, at) => leave(passing(at))),
     ]) {
       const asked = changes.map((change, at) => cluster.request(`m${(at % 2) + 1}`, change));
-      const answered = new Map<number, string>();
       for (const one of asked) {
-        const { number } = await configurationFrom(cluster, one);
-        const change = toldRequest(one.request as MasterRequest);
+        const { number, groups } = await configurationFrom(cluster, one);
+        const request = one.request as Join | Leave;
+        const change = toldRequest(request);
+        const isJoin = request.kind === 'join';
+        cluster.expect(
+          request.groups.some((group) => groups.includes(group) === isJoin),
+          `${one.node} answers ${change} (${one.id}) with configuration ${number}, in which that change is not made`,
+          one,
+          `Find the condition in onEntry that skips this request.${isJoin ? '' : ' A group without shards can leave, too.'} A request is a copy only if its very id was there before: ids come out of the log in any order, and r1 is a part of r10. Compare the whole names of groups, too.`,
+        );
         cluster.expect(
           !answered.has(number),
           `configuration ${number} is the answer to two changes: ${answered.get(number)}, and ${change}`,
@@ -109,6 +117,13 @@ export const manyChanges = labTest<ShardedStore>({
       }
     }
     const last = await ask(cluster, query());
+    const highest = Math.max(...answered.keys());
+    cluster.expect(
+      last.number >= highest,
+      `a master has answered a change with configuration ${highest}. Then m1 answers that configuration ${last.number} is the latest`,
+      cluster.operations.at(-1),
+      'The latest configuration is the one with the highest number. Compare numbers as numbers: sort() without a function puts 9 after 10.',
+    );
     const missing = staying.filter((group) => !last.groups.includes(group));
     cluster.expect(
       last.groups.length === SHARDS && staying.every((group) => last.shards.includes(group)),
