@@ -6,6 +6,7 @@ import { LOG, shardOf } from '../given.ts';
 import { commandsOf, expectLinearizable } from './history.ts';
 import { theLeaderFailed } from './part-a/properties.ts';
 import { invariants } from './rules.ts';
+import { stoppedWithoutGroup } from './causes/no-group-yet.ts';
 import { firstUnanswered } from './causes/stall.ts';
 import {
   answerTo,
@@ -210,7 +211,7 @@ const alwaysLinearizable = clusterProperty<ShardedStore>({
     goal: ({ operations }) => operations.every(({ answered }) => answered),
     withinMs: LOSSY_WITHIN_MS,
     what: 'every client has its answers',
-    cause: firstUnanswered,
+    cause: (cluster) => firstUnanswered(cluster) ?? stoppedWithoutGroup(cluster),
   },
   check: expectLinearizable,
   needs: [theLeaderFailed, aServerCrashed],

@@ -1,7 +1,7 @@
 // Part C: shards move from one group to another while clients write.
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
-import type { ShardedStore } from '../contract.ts';
+import type { Done, ShardedStore } from '../contract.ts';
 import { LOG, shardOf } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
 import { expectLinearizable } from './history.ts';
@@ -13,6 +13,7 @@ import {
   answerTo,
   append,
   ask,
+  configurationFrom,
   done,
   expectFilled,
   expectValue,
@@ -196,7 +197,7 @@ const theOldGroupIsSilent = labTest<ShardedStore>({
   title: 'a group that has given a shard away serves it no more',
   reading: linear,
   guide:
-    'The client knows only the old configuration. So its command comes to a group that does not have the shard any more, or loses it before the command comes out of the log.',
+    'The client knows only the old configuration. So its command comes to a group that does not have the shard any more, or loses it before the command comes out of the log. Check in onEntry that the group serves the shard. If it does not, perform nothing and store nothing.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 2, clients: 2, invariants });
     await ask(cluster, join('g1', 'g2'));
@@ -207,15 +208,18 @@ const theOldGroupIsSilent = labTest<ShardedStore>({
       cluster.cutOneWay(node, 'c1');
     }
     const change = cluster.request('m1', move(SHARD, 'g2'));
-    const asked = [cluster.request('c1', get(KEY))];
+    cluster.request('c1', get(KEY));
     await cluster.runFor(300);
     await done(cluster, put(KEY, 'new'), { client: 'c2', after: ', which g2 serves now' });
-    asked.push(cluster.request('c1', get(KEY)));
+    const asked = cluster.request('c1', get(KEY));
     await cluster.runFor(1000);
+    await configurationFrom(cluster, change);
+    // g1 may pass the command on to g2.
+    const result = (asked.response as Done | undefined)?.result;
     cluster.expect(
-      change.answered && asked[1]?.answered === false,
-      `shard ${SHARD} has moved to g2, where c2 wrote new. c1 reaches only g1, and had an answer to get ${KEY}`,
-      asked[1],
+      !asked.answered || result === 'new',
+      `shard ${SHARD} has moved to g2, where c2 wrote new. c1 reaches only g1, and answers '${result}' to get ${KEY}`,
+      asked,
     );
     cluster.heal();
     await expectValue(cluster, KEY, 'new', 'c2 has written it');

@@ -20,7 +20,8 @@ export function blamedMove(cluster: Store, { kind, sentence }: Violation): Move 
   return move && firstOfChain(cluster, move, open);
 }
 
-function configurationsIn(message: unknown): readonly number[] {
+/** The numbers of the configurations in a message. */
+export function configurationsIn(message: unknown): readonly number[] {
   return valuesIn(message).flatMap((value) =>
     typeof value === 'object' && value !== null && 'shards' in value && 'number' in value
       ? [Number(value.number)]

@@ -42,5 +42,9 @@ export async function expectServedAfterRefusal(subject: Subject<ShardedStore>): 
       ...whyUnanswered(cluster, asked),
     }),
   });
-  await expectValue(cluster, KEY, '12', why);
+  await expectValue(cluster, KEY, '12', why, 'c1', (result) =>
+    result.startsWith('122')
+      ? 'The append was performed more than once. A client keeps the number of its command after a refusal or a new configuration, and onEntry performs each number once.'
+      : undefined,
+  );
 }

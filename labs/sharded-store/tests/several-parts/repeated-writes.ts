@@ -1,11 +1,12 @@
 // Scenes in which a write arrives again after a later write to its key.
 
-import { labTest, type Operation } from '@netsplit/harness';
+import { labTest, type Operation, type Subject } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { type Append, type Put, serversOf, TICK_MS } from '../../given.ts';
+import { whyUnanswered } from '../causes/stall.ts';
 import { doneWithLateCopy } from './late-copy.ts';
 import { KEY, moveTo, NEIGHBOUR, storeWithShard } from '../one-shard.ts';
-import { answerTo, done, expectValue, get, put, type Store } from '../store.ts';
+import { ANSWER_WITHIN_MS, answerTo, done, expectValue, get, put, type Store } from '../store.ts';
 import {
   expectOnceAfterManyMoves,
   expectOnceAfterManyWrites,
@@ -74,6 +75,38 @@ export const repeatedPut = labTest<ShardedStore>({
 
 const CLIENTS = 20;
 
+/** Enough for a number with two digits, whether a client counts from 0 or from 1. */
+const EARLIER_COMMANDS = 12;
+
+const WHOLE_NAMES =
+  "Keep the answers of each client under its whole name. 'c11' begins with 'c1', and without a separator, command 11 of c1 and command 1 of c11 are both 'c111'.";
+
+/** The name of c11 begins with that of c1, and so may the key under which a group stores its answer. */
+async function expectClientsToldApart(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1'], 11);
+  for (let count = 0; count < EARLIER_COMMANDS; count++) await done(cluster, put(KEY, '1'));
+  const write = { kind: 'append', key: KEY, value: '2' } as const;
+  const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c11', other: 'c1' });
+  cluster.heal();
+  const story = `c1 had more than ${EARLIER_COMMANDS} commands performed. Then c11 sent its first one, an append of 2, and heard nothing for a while`;
+  await cluster.runUntil(() => asked.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: `c11 has an answer: ${story}`,
+    cause: () => {
+      const found = whyUnanswered(cluster, asked);
+      const advice = `${WHOLE_NAMES} ${found?.advice ?? ''}`.trim();
+      return { sentence: `c11 has not answered ${asked.id}`, at: asked, ...found, advice };
+    },
+  });
+  const result = await answerTo(cluster, asked);
+  cluster.expect(
+    result === '12' || (!hasHappened && result === 'later2'),
+    `${story}. Meanwhile c1 read ${hasHappened ? '12' : '1'} and put later. c11 answers '${result}'`,
+    asked,
+    `${WHOLE_NAMES} Answer a retry with the stored result.`,
+  );
+}
+
 export const retryAmongMany = labTest<ShardedStore>({
   id: 'B15',
   title: 'a group recognizes a retry after many other commands, and after minutes',
@@ -81,6 +114,7 @@ export const retryAmongMany = labTest<ShardedStore>({
   guide:
     'Keep the last answer of every client, under its whole name. A client may repeat its command at any later time.',
   run: async (subject) => {
+    await expectClientsToldApart(subject);
     const cluster = await storeWithShard(subject, ['g1'], CLIENTS + 1);
     const write = { kind: 'append', key: KEY, value: '2' } as const;
     const { asked, hasHappened } = await overwritten(cluster, write, { client: 'c1', other: 'c2' });
