@@ -6,6 +6,7 @@ import { type Edit, failuresWith, testsOf } from './edited-reference.ts';
 // Each case makes one mistake in the reference, and reads the report of one test.
 
 const inServer = (was: string, now: string): Edit => ['shard-server.ts', was, now];
+const inMaster = (was: string, now: string): Edit => ['shard-master.ts', was, now];
 const before = (place: string, code: string): Edit => inServer(place, `${code} ${place}`);
 
 /** One table of clients for all shards. It takes `merged` when a shard brings a later answer. */
@@ -89,6 +90,53 @@ const MISTAKES = {
       const next = changed(`,
     ],
   ],
+  'an id that is a part of another': [
+    inMaster('this.done.has(id)', 'false'),
+    inMaster(
+      'this.done.add(id);',
+      'const isCopy = [...this.done].join().includes(id); this.done.add(id);',
+    ),
+    inMaster('this.change(request);', 'isCopy ? this.latest() : this.change(request);'),
+  ],
+  'numbers that are sorted as texts': [
+    inMaster('number ?? Infinity', 'number ?? [...this.configurations.keys()].sort().at(-1)'),
+  ],
+  'a group that can join only once': [
+    inMaster(
+      'const next = changed(',
+      `if (request.kind === 'join' && this.configurations.some((one) => request.groups.every((group) => one.groups.includes(group)))) return this.latest();
+      const next = changed(`,
+    ),
+  ],
+  'a move that skips the last shard': [inMaster('shards[shard] === group', '$& || shard === 9')],
+  'a client that takes configuration 0 for the last word': [
+    ['client.ts', 'attempts = 0;', '$& isEmpty = false;'],
+    [
+      'client.ts',
+      'this.attempts += 1;',
+      "if (this.isEmpty) return this.setTimer('retry', 100); $&",
+    ],
+    [
+      'client.ts',
+      "if (message.kind === 'configuration') {",
+      '$& this.isEmpty = message.configuration.number === 0;',
+    ],
+  ],
+  'an output before the data': [
+    inServer(
+      'else this.awaited.set(shard, last);',
+      "else { this.awaited.set(shard, last); this.output('serves', { shard, number: next.number }); }",
+    ),
+  ],
+  'an error on a shard that has not come': [
+    inServer(' || this.awaited.size > 0', ''),
+    inServer('if (this.awaited.size === 0) ', ''),
+    inServer('this.shards.get(shard) ?? {}', 'this.shards.get(shard)'),
+  ],
+  'shard 0 without a confirmation': [inServer('of this.leaving) {', '$& if (!shard) continue;')],
+  'a copy for members only': [
+    inServer('data !== undefined', '$& && this.configuration.groups.includes(groupOf(from))'),
+  ],
 } satisfies Record<string, Edit[]>;
 
 type Mistake = keyof typeof MISTAKES;
@@ -123,6 +171,16 @@ test.each<[string, Mistake, RegExp, RegExp]>([
   ],
   ['C14', 'a number without its result', /Then the shard moved/, /number and its result together/],
   ['D5', 'the deletion of a live shard', /reached the log of g2/, /only the old copy/],
+  ['A10', 'an id that is a part of another', /that change is not made/, /r1 is a part of r10/],
+  ['A10', 'numbers that are sorted as texts', /configuration 9 is the latest/, /as numbers/],
+  ['A11', 'a group that can join only once', /g1 has left and joins again/, /any number of times/],
+  ['A18', 'a move that skips the last shard', /After move shard 9/, /refuses this move/],
+  ['B1', 'a refusal that the client takes for a result', /did not serve/, /^A refusal is no/],
+  ['B6', 'a client that takes configuration 0 for the last word', /no group yet/, /masters again/],
+  ['C1', 'an output before the data', /before any later message/, /^Output 'serves' only when/],
+  ['C5', 'an error on a shard that has not come', /TypeError/, /still waits for that shard/],
+  ['D3', 'shard 0 without a confirmation', /'leaving' .* value of shard 0,/, /Each shard/],
+  ['D19', 'a copy for members only', /given back to g1\. (?!When)/, /A group that has left/],
 ])('%s names %s', async (id, mistake, sentence, advice) => {
   const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
   expect(failure?.violation.sentence).toMatch(sentence);
@@ -151,6 +209,7 @@ test.each([
   ['C3', 'asks-the-first-owner-again', /still sends to g3 .* had the shard earlier/s],
   ['C5', 'gives-nothing-while-it-waits', /also while it waits for another one/],
   ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
+  ['C6', 'a-new-number-for-the-next-group', /keeps\s+the\s+number\s+of\s+its\s+command/],
   ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],
   ['C9', 'a-late-get-lowers-the-number', /at (#\d+), came a different entry.*\n +\1 /s],
   ['C9', 'checks-the-shard-on-arrival-only', /\n +(#\d+) .*stopped serving the shard at \1\./s],
@@ -161,6 +220,9 @@ test.each([
   ['C27', 'gives-nothing-while-it-waits', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got give/s],
   ['D10', 'confirms-no-past-move', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got have-you/s],
   ['D11', 'deletes-in-order-only', /At (#\d+), an entry .*\n +\1 [^\n]*delete/s],
+  ['D19', 'asks-an-earlier-owner-to-confirm', /no field of g1 had the value.*confirmed\s+nothing/s],
+  ['D19', 'does-not-wait-for-its-shards', /give away only data that it has/],
+  ['D19', 'skips-configurations', /never got that configuration/],
 ])('%s leads to the mistake of %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/sharded-store');
   const [result] = await runTests({

@@ -30,7 +30,29 @@ const AS_AN_OBJECT: readonly Edit[] = [
   [SERVER, 'new Map(store)', 'new Map(Object.entries(store))'],
 ];
 
+/** A server passes a command for another group on, and relays the answer. */
+const FORWARDS: readonly Edit[] = [
+  [
+    SERVER,
+    'return this.take(from, message);',
+    `{
+      const owner = this.configuration.shards[shardOf(message.command.key)];
+      if (message.client) return this.append({ ...message, via: from });
+      if (owner && owner !== groupOf(this.id)) this.sendTo(owner, { ...message, client: from });
+      $&
+    }
+    case 'answer': return this.send(message.client, message);`,
+  ],
+  [SERVER, 'perform({ client,', 'perform({ via, client,'],
+  [
+    SERVER,
+    'if (this.asked.get(client) !==',
+    "if (via) this.send(via, { kind: 'answer', client, number, result }); $&",
+  ],
+];
+
 test.each([
+  ['C6', 'the old group passes a command on to the new one', FORWARDS],
   ['C1 C29', 'a shard travels as an object, as a dict of Python does', AS_AN_OBJECT],
   [
     'C4 C37 C38',
@@ -263,7 +285,7 @@ const MISTAKES: readonly Mistake[] = [
     mistake: 'a group deletes no copy',
     id: 'D3',
     edits: [[SERVER, '!isSame(one, entry)', 'one !== undefined']],
-    sentence: /largest field is 'leaving'/,
+    sentence: /field 'leaving' of s\d .* does not serve any more/,
     advice: /No other field may keep the data/,
   },
 ];

@@ -8,6 +8,8 @@ import { commandsOf } from './history.ts';
 import { sizeOf } from './memory.ts';
 import { invariants } from './rules.ts';
 import { expectServedWhileBehind } from './part-d/client-ahead.ts';
+import { expectDeletedByFirstOwner } from './part-d/first-owner.ts';
+import { toldLeftovers } from './part-d/kept-values.ts';
 import {
   ask,
   done,
@@ -40,7 +42,7 @@ const othersGoOn = labTest<ShardedStore>({
   title: 'a group serves the shards that it has while others wait to come or go',
   reading: moving,
   guide:
-    'A shard is served, or it is awaited. That is a state of each shard, and not of the whole group.',
+    'A shard is served, or it is awaited. That is a state of each shard, and not of the whole group. Ask for every awaited shard, each at the group that had it: that of another shard may be down.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 3, clients: 1, invariants });
     const before = await ask(cluster, join('g1', 'g2'));
@@ -135,34 +137,22 @@ function kept(cluster: Store, groups: readonly string[]): number {
   return sizeOf(measured(cluster, groups).map((server) => cluster.inspect(server)));
 }
 
-function largestField(
-  cluster: Store,
-  servers: readonly string[],
-): { server: string; name: string; size: number } {
-  return servers
-    .flatMap((server) =>
-      Object.entries(cluster.inspect(server) ?? {}).map(([name, value]) => ({
-        server,
-        name,
-        size: sizeOf(value),
-      })),
-    )
-    .reduce((one, other) => (other.size > one.size ? other : one));
-}
+const VALUE_SIZE = 2000;
 
-const VALUE = 'v'.repeat(2000);
+/** Key → its value. The values differ, so that a report can say which of them a server still has. */
+const VALUES = new Map(KEYS.map((key) => [key, key.repeat(VALUE_SIZE)]));
 
 const movedIsDeleted = labTest<ShardedStore>({
   id: 'D3',
   title: 'data that have moved are deleted where they were',
   reading: moving,
   guide:
-    'Look at what that field holds. If it has only shards that its group serves, look at the other fields and groups. All servers of the old group delete a shard when they know that the new group has it. No other field may keep the data, such as a list of old messages or entries.',
+    'All servers of the old group delete a shard when they know that the new group has it. Each shard of each move needs its confirmation, also if a group has left. If the field is the one for such copies, follow the confirmation of one of them. No other field may keep the data, such as a list of old messages or entries.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 3, clients: 1, invariants });
     const groups = ['g1', 'g2', 'g3'];
     await settled(cluster, await ask(cluster, join('g1')));
-    for (const key of KEYS) await done(cluster, put(key, VALUE));
+    for (const [key, value] of VALUES) await done(cluster, put(key, value));
     const before = kept(cluster, groups);
     for (let round = 0; round < 3; round++) {
       await settled(cluster, await ask(cluster, join('g2', 'g3')));
@@ -174,14 +164,16 @@ const movedIsDeleted = labTest<ShardedStore>({
     await cluster.runFor(1000);
     const after = kept(cluster, groups);
     if (after > 1.3 * before) {
-      const { server, name, size } = largestField(cluster, measured(cluster, groups));
+      const { server, sentence } = toldLeftovers(cluster, measured(cluster, groups), VALUES);
       cluster.expect(
         false,
-        `the store has ${KEYS.length} values of ${VALUE.length} characters. One server of each group kept ${before} characters in all before the shards moved, and ${after} afterwards. The largest field is '${name}' of ${server}, with ${size}`,
+        `the store has ${KEYS.length} values of ${VALUE_SIZE} characters. One server of each group kept ${before} characters in all before the shards moved, and ${after} afterwards. ${sentence}`,
         cluster.outputs('stops').findLast(({ node }) => node === server),
       );
     }
-    for (const key of KEYS) await expectValue(cluster, key, VALUE, 'nobody has written since');
+    for (const [key, value] of VALUES)
+      await expectValue(cluster, key, value, 'nobody has written since');
+    await expectDeletedByFirstOwner(subject);
   },
 });
 

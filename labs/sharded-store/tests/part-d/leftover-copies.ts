@@ -21,6 +21,7 @@ import { group, keepsToOne } from '../causes/traffic.ts';
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
 
 const SIZE = 50_000;
+const LATER_MOVES = 11;
 
 /** Makes the groups, of which g1 has `SHARD` with a value of `SIZE` characters. */
 export async function storeWithLongValue(
@@ -28,10 +29,15 @@ export async function storeWithLongValue(
   groups = ['g1', 'g2'],
 ): Promise<Store> {
   const cluster = await storeWithShard(subject, groups);
+  await putLongValue(cluster);
+  return cluster;
+}
+
+/** Writes `SIZE` characters to `KEY`. */
+export async function putLongValue(cluster: Store): Promise<void> {
   await done(cluster, put(KEY, 'v'.repeat(SIZE)));
   // A group may keep the last answer of each client, so that answer has to be short.
   await done(cluster, put(NEIGHBOUR, '1'));
-  return cluster;
 }
 
 interface Deletion {
@@ -70,12 +76,15 @@ async function expectDeletedAfterLaterMoves(subject: Subject<ShardedStore>): Pro
   const other = (await moveTo(cluster, 'g2')).shards.indexOf('g1');
   cutGroups(cluster, 'g1', 'g2');
   cutGroups(cluster, 'g2', 'g1');
-  for (const to of ['g3', 'g1', 'g3']) await ask(cluster, move(other, to));
   // These moves need not end: g1 may put off the next configuration until g2 has confirmed.
+  for (let count = 0; count < LATER_MOVES; count++) {
+    await ask(cluster, move(other, count % 2 === 0 ? 'g3' : 'g1'));
+    await cluster.runFor(100);
+  }
   await cluster.runFor(800);
   cluster.heal();
   await expectDeleted(cluster, ['s1', 's2'], {
-    story: `shard ${SHARD} moved from g1 to g2. While the groups were cut apart, three later configurations moved shard ${other} between g1 and g3. Then the network healed`,
+    story: `shard ${SHARD} moved from g1 to g2. While the groups were cut apart, ${LATER_MOVES} later configurations moved shard ${other} between g1 and g3. Then the network healed`,
     withinMs: 2 * MOVED_WITHIN_MS,
   });
 }
