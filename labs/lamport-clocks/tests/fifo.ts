@@ -20,6 +20,8 @@ const ITS_OWN_TEXT =
   'Deliver each text in one place of your code. If a loop delivers the texts that came early, output the one that is kept under the number that is due, not that of the message that has just arrived.';
 export const AN_EMPTY_TEXT =
   'An empty text is a text, but `if (text)` takes it for none. Ask whether a number is there: with has(), or with `!== undefined`.';
+const TWO_RECEIVERS =
+  'Keep the waiting texts of each receiver apart, and send each text again only to its own receiver. Give each link a new list: one default object or array that all links share mixes their texts.';
 const TWO_SENDERS =
   'Deliver a text with the name of its sender. Each sender has its own row of numbers: if you keep texts that came too early, keep them by sender and number.';
 
@@ -60,8 +62,12 @@ export const fifoOrder = invariant<FifoLinks>(
       const said = `${to} delivered '${text}' of ${from}`;
       if (!sent.includes(text)) {
         const other = cluster.nodes.find((node) => asked(cluster, node, to).includes(text));
-        if (other === undefined) report(`${said}, who was never asked to send that`);
-        else report(`${said}, and it was ${other} that sent this text`, act, TWO_SENDERS);
+        const receiver = cluster.nodes.find((node) => asked(cluster, from, node).includes(text));
+        if (other !== undefined)
+          report(`${said}, and it was ${other} that sent this text`, act, TWO_SENDERS);
+        else if (receiver !== undefined)
+          report(`${said}, who was asked to send that to ${receiver}`, act, TWO_RECEIVERS);
+        else report(`${said}, who was never asked to send that`);
       } else if (isRepeated) {
         report(
           `${said} twice in one event; ${due === undefined ? 'no text' : `'${due}'`} was due`,

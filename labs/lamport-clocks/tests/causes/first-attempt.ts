@@ -11,7 +11,7 @@ const SAME_NUMBER =
 const PASSED_OVER =
   'Compare the number in that message with the one that the receiver waited for. Both ends have to begin with the same number. The sender counts for each receiver. The receiver counts for each sender, apart from the texts that it sends itself.';
 const EARLY_AND_FORGOTTEN =
-  'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
+  'If the receiver keeps texts that come early: after each delivery, look for the next number among them, in a loop, and keep those behind the next gap. As texts, 10 sorts before 2. If it throws them away, it must not confirm them, and the sender has to keep each text until its own number is confirmed.';
 const NEVER_CONFIRMED =
   'Nothing has confirmed this text, so the sender has to send it again. Keep each text, and set a timer for its receiver. When that fires, send what is not confirmed, and set it again.';
 const RETRY_IGNORED =

@@ -6,8 +6,10 @@ import type { FifoLinks } from '../../contract.ts';
 /** Fewer retries may be those of a sender that has not come to the text yet. */
 const MANY_RETRIES = 10;
 /** Far longer than any round trip of the tests. */
-const LONG_PAUSE_MS = 10_000;
+const LONG_PAUSE_MS = 2000;
 
+export const PAUSE_TOO_LONG =
+  'The pause is too long: the network may be whole again long before the next attempt. A pause begins at a few round trips, and may at most double from one attempt for a text to the next. A fixed pause is simplest. setTimer takes the length of the pause, so do not add this.now() to it.';
 const LEFT_OUT =
   'Look for this text in the fields of the sender. If it is there, onTimer leaves it out: the oldest text that waits has to be sent again. If it is gone, a new text has replaced it, or an acknowledgement has taken it out. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.';
 const IGNORED =
@@ -64,7 +66,7 @@ export function whatRetriesCarry(
   return { sentence, at: retries[0], advice: LEFT_OUT };
 }
 
-/** Finds that no attempt with a text has arrived, and that the sender set a long timer with its last one. */
+/** Finds that no attempt with a text has arrived, and that the sender has set only long timers since its last one. */
 export function pausesTooLong(
   cluster: Cluster<FifoLinks>,
   { node: from, request: { to, text } }: RequestedAct<FifoLinks>,
@@ -76,15 +78,18 @@ export function pausesTooLong(
     .sent((act) => act.node === from && act.to === to)
     .findLast(({ message }) => hasText(message));
   if (last === undefined || arrived.some(({ message }) => hasText(message))) return undefined;
-  const timer = cluster
+  const [timer] = cluster
     .pending()
-    .find(({ kind, cause }) => kind === 'timer' && cause === last.event);
-  const pauseMs = Math.round((timer?.atMs ?? 0) - last.atMs);
+    .filter(({ kind, node, cause }) => kind === 'timer' && node === from && cause >= last.event)
+    .toSorted((a, b) => a.atMs - b.atMs);
+  const setAt = cluster.acts.find(({ event }) => event === timer?.cause);
+  if (timer === undefined || setAt === undefined) return undefined;
+  const pauseMs = Math.round(timer.atMs - setAt.atMs);
   if (pauseMs < LONG_PAUSE_MS) return undefined;
+  const since = setAt.event === last.event ? '' : `since #${setAt.event} `;
   return {
-    sentence: `No attempt has arrived. ${from} made its last at #${last.event}, and its timer '${timer?.name}' is set for ${pauseMs} ms`,
-    at: last,
-    advice:
-      'The pause is too long: the network may be whole again long before the next attempt. A pause may at most double from one attempt for a text to the next. A fixed pause is simplest. setTimer takes the length of the pause, so do not add this.now() to it.',
+    sentence: `No attempt has arrived. ${from} made its last at #${last.event}, and ${since}its timer '${timer.name}' is set for ${pauseMs} ms`,
+    at: setAt,
+    advice: PAUSE_TOO_LONG,
   };
 }

@@ -8,7 +8,9 @@ import {
   type LabTest,
   type Subject,
 } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../../contract.ts';
+import { PAUSE_TOO_LONG } from '../causes/retries.ts';
 import {
   AN_EMPTY_TEXT,
   deliveredTexts,
@@ -134,8 +136,32 @@ const sendersAreKeptApart = labTest<FifoLinks>({
     for (const from of senders) transmit(cluster, from, 'p3', `second of ${from}`);
     await expectAllDelivered(cluster);
     await expectALinkToEveryPeer(subject);
+    await expectARetryBesideACut(subject, 'p2', 'p3');
+    await expectARetryBesideACut(subject, 'p3', 'p2');
   },
 });
+
+/** The text for one peer waits for ever. A later text, for the other peer, is lost once. */
+async function expectARetryBesideACut(
+  subject: Subject<FifoLinks>,
+  cutOff: NodeId,
+  to: NodeId,
+): Promise<void> {
+  const cluster = endpoints(subject, {
+    network: CALM,
+    faults: [{ kind: 'link', atMs: 0, from: 'p1', to, lossProbability: 1, forMs: 1 }],
+  });
+  cluster.cutOneWay('p1', cutOff);
+  transmit(cluster, 'p1', cutOff, 'never arrives');
+  const [lost] = transmit(cluster, 'p1', to, 'lost once');
+  await cluster.runFor(PATIENCE_MS);
+  cluster.expect(
+    deliveredTexts(cluster, 'p1', to).length > 0,
+    `the text of p1 to ${to} was lost once, and ${to} has not delivered it in ${PATIENCE_MS} ms. Meanwhile an earlier text waits for ${cutOff}, which is cut off`,
+    lost,
+    'First make B2 pass. A link that is cut must not hold up another. Give each receiver a timer of its own. If all share one timer, go through every link when it fires: do not stop at the first that has a text.',
+  );
+}
 
 /** p1 exchanges two texts with each of eleven peers. The first attempts for the first texts are lost. */
 async function expectALinkToEveryPeer(subject: Subject<FifoLinks>): Promise<void> {
@@ -264,7 +290,8 @@ export async function expectAllDelivered(
     cause?.sentence ??
       `${undelivered(cluster)} texts are not delivered, and their sender sent nothing`,
     cause?.at,
-    advice,
+    // A retry that is still to come explains the failure, whatever the scene is about.
+    cause?.advice === PAUSE_TOO_LONG ? PAUSE_TOO_LONG : advice,
   );
 }
 

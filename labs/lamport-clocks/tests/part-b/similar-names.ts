@@ -18,6 +18,7 @@ const TEXTS = {
   p1: Array.from({ length: 12 }, (_, index) => `text ${index + 1}`),
   p11: ['a', 'b'],
 };
+type Peer = keyof typeof TEXTS;
 /** Long enough for many attempts. */
 const PATIENCE_MS = 3000;
 const WHOLE_NAMES =
@@ -30,23 +31,33 @@ const linksAreKeptApart = labTest<FifoLinks>({
   reading: IN_ORDER,
   guide: WHOLE_NAMES,
   run: async (subject) => {
-    await expectLostTextsKeptApart(subject);
+    await expectLostTextsKeptApart(subject, 'p11', 'p1');
+    await expectLostTextsKeptApart(subject, 'p1', 'p11');
     await expectEarlyTextsKeptApart(subject);
   },
 });
 
-/** All first attempts of p2 are lost, so it keeps texts for both peers at once. The link to p11 works again first. */
-async function expectLostTextsKeptApart(subject: Subject<FifoLinks>): Promise<void> {
+/** All first attempts of p2 are lost, so it keeps texts for both peers at once. The link to one works again first. */
+async function expectLostTextsKeptApart(
+  subject: Subject<FifoLinks>,
+  first: Peer,
+  second: Peer,
+): Promise<void> {
   const cluster = subject.cluster({ nodes: NODES, network: CALM, invariants: [fifoOrder] });
   cluster.partition(['p2'], ['p1', 'p11']);
   for (const [to, texts] of Object.entries(TEXTS)) transmit(cluster, 'p2', to, ...texts);
   await cluster.runFor(2 * CALM.delayMs);
   cluster.heal();
-  cluster.partition(['p2', 'p11'], ['p1']);
-  await cluster.runUntil(() => deliveredTexts(cluster, 'p2', 'p11').length === TEXTS.p11.length, {
-    withinMs: PATIENCE_MS,
-    what: 'p11 delivers the texts of p2, while only p1 is still cut off',
-  });
+  cluster.partition(['p2', first], [second]);
+  await cluster.runUntil(
+    () => deliveredTexts(cluster, 'p2', first).length === TEXTS[first].length,
+    {
+      withinMs: TEXTS[first].length * PATIENCE_MS,
+      what: `${first} delivers the texts of p2, while only ${second} is still cut off`,
+    },
+  );
+  // p2 gets the last acknowledgement while the texts for the other peer still wait.
+  await cluster.runFor(2 * CALM.delayMs);
   cluster.heal();
   await expectAllDelivered(cluster);
 }

@@ -1,0 +1,90 @@
+// Part B: how long a sender pauses before a retry, late in a run and during a cut.
+
+import { labTest, type Cluster, type Subject } from '@netsplit/harness';
+import type { FifoLinks } from '../../contract.ts';
+import { ROUND_TRIP_MS } from '../../given.ts';
+import { deliveredTexts, whyUndelivered } from '../fifo.ts';
+import { ACKNOWLEDGEMENTS, CALM, endpoints, transmit } from '../part-b.ts';
+import { expectAllDelivered } from './link-bookkeeping.ts';
+
+/** So late that a timer which is set for this.now() plus a pause fires long after the test has given up. */
+const LATE_MS = 10_000;
+const CUT_MS = 3000;
+/** Room for a sender that looks at its clock at intervals, or adds a random part to each pause. */
+const LEEWAY = 2;
+/** A timer with a fixed period may fire soon after the first attempt. So a pause up to this one passes, whatever came before. */
+const SHORT_MS = 20 * ROUND_TRIP_MS;
+const AT_MOST_DOUBLE =
+  'A pause may at most double from one attempt for a text to the next. If your pauses grow, keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
+
+export const pausesStayShort = labTest<FifoLinks>({
+  id: 'B16',
+  title: 'the pause before a retry begins short, also late in a run, and at most doubles',
+  reading: ACKNOWLEDGEMENTS,
+  guide:
+    'First make B2 and B5 pass. Then check each call of setTimer, also the one after an acknowledgement: it takes ' +
+    'the length of the pause, so do not add this.now() to it.',
+  run: async (subject) => {
+    await expectRetriesLateInARun(subject);
+    await expectPausesAtMostDouble(subject);
+  },
+});
+
+/** Only the second text is lost, so an acknowledgement sets the timer. In the next run, several attempts for both are lost. */
+async function expectRetriesLateInARun(subject: Subject<FifoLinks>): Promise<void> {
+  for (const loss of [
+    { atMs: LATE_MS + 1, forMs: 2 },
+    { atMs: LATE_MS - 1, forMs: 5 * ROUND_TRIP_MS },
+  ]) {
+    const cluster = endpoints(subject, {
+      network: CALM,
+      faults: [{ kind: 'link', from: 'p1', to: 'p2', lossProbability: 1, ...loss }],
+    });
+    await cluster.runFor(LATE_MS);
+    transmit(cluster, 'p1', 'p2', 'a');
+    await cluster.runFor(2);
+    transmit(cluster, 'p1', 'p2', 'b');
+    await expectAllDelivered(cluster);
+  }
+}
+
+/** p1 is cut off twice. In the second cut, pauses may have grown before: on the link to p2, and on that to p3. */
+async function expectPausesAtMostDouble(subject: Subject<FifoLinks>): Promise<void> {
+  const cluster = endpoints(subject, { network: CALM });
+  await expectPausesInACut(cluster, 'in the first cut');
+  transmit(cluster, 'p1', 'p3', 'never arrives');
+  cluster.partition(['p1', 'p2'], ['p3']);
+  await cluster.runUntil(() => deliveredTexts(cluster, 'p1', 'p2').length > 0, {
+    withinMs: 20 * CUT_MS,
+    what: 'p2 delivers the text, once the cut is over',
+    cause: () => whyUndelivered(cluster),
+  });
+  await cluster.runFor(CUT_MS);
+  await expectPausesInACut(cluster, 'in the second cut');
+}
+
+/** Cuts p1 off while it has one text for p2. So each message to p2 is an attempt for that text. */
+async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Promise<void> {
+  const beganMs = cluster.nowMs;
+  cluster.partition(['p1'], ['p2', 'p3']);
+  transmit(cluster, 'p1', 'p2', text);
+  await cluster.runFor(CUT_MS);
+  const attempts = cluster.sent(({ to, atMs }) => to === 'p2' && atMs >= beganMs);
+  const timesMs = [...new Set(attempts.map(({ atMs }) => atMs)), cluster.nowMs];
+  const pausesMs = timesMs.slice(1).map((atMs, at) => Math.round(atMs - (timesMs[at] ?? 0)));
+  const firstMs = Math.max(pausesMs[0] ?? 0, 2 * ROUND_TRIP_MS);
+  const long = pausesMs.findIndex(
+    (pauseMs, at) => pauseMs > Math.max(SHORT_MS, LEEWAY * firstMs * 2 ** at),
+  );
+  const isLast = long === pausesMs.length - 1;
+  cluster.expect(
+    long === -1,
+    `p1 was cut off, and between its attempts for '${text}' it paused for ${pausesMs.slice(0, long).join(', ')} ` +
+      `and then ${isLast ? 'at least ' : ''}${pausesMs[long]} ms: its pauses more than double`,
+    attempts.find(({ atMs }) => atMs === timesMs[long]),
+    isLast
+      ? `${AT_MOST_DOUBLE} If yours is fixed, set the timer again each time it fires.`
+      : AT_MOST_DOUBLE,
+  );
+  cluster.heal();
+}
