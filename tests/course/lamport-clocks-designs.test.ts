@@ -33,6 +33,17 @@ const DELAYED = [
     `onAlarm(name) { if (name === 'word') { for (const from of this.owed.splice(0)) ${ACKNOWLEDGE} return; }`,
   ),
 ];
+const DOUBLING: Edit = [
+  'endpoint.ts',
+  'private waitingFor',
+  `pauses = {};
+  setTimer(to, ms) {
+    const oldest = this.waitingFor(to)[0].number;
+    const last = this.pauses[to];
+    this.pauses[to] = { oldest, ms: last?.oldest === oldest ? 2 * last.ms : ms };
+    super.setTimer(to, this.pauses[to].ms);
+  } private waitingFor`,
+];
 const sendsEntries = (condition: string): Edit => [
   'causal-process.ts',
   'this.transmitToAll({ vector, text });',
@@ -43,6 +54,8 @@ const sendsEntries = (condition: string): Edit => [
 type Row = readonly [id: string, text: string, edits: readonly Edit[]];
 
 test.each<Row>([
+  ['B16', 'pauses that double', [DOUBLING]],
+  ['C12', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'delayed acknowledgements', DELAYED],
   ['D12', 'vectors of changed entries', [sendsEntries('count !== this.last?.[process]')]],

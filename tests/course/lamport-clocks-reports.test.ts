@@ -1,7 +1,7 @@
 import { loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { failuresWith, testsOf } from './edited-reference.ts';
+import { failuresWith, testsOf, type Edit } from './edited-reference.ts';
 
 async function reportOf(id: string, file: string, was: string, now: string): Promise<string> {
   const [failure] = await failuresWith('lamport-clocks', [[`${file}.ts`, was, now]], id);
@@ -245,6 +245,97 @@ test('D4 shows which entries a vector leaves out', async () => {
   expect(report).toContain('⟨p1 1, p2 0⟩ to ⟨p1 1⟩');
 });
 
+const endpoint = (was: string, now: string): Edit => ['endpoint.ts', was, now];
+const ACKNOWLEDGE = "this.send(from, { kind: 'ack', below: (isDue ? number : delivered) + 1 });";
+
+test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
+  [
+    'A6',
+    'do not key them by time',
+    [
+      [
+        'process.ts',
+        '[...request.stamps]',
+        '[...new Map(request.stamps.map((one) => [one.time, one])).values()]',
+      ],
+    ],
+  ],
+  [
+    'B1',
+    'who was asked to send that to p2',
+    [endpoint('this.send(to, data);', 'this.broadcast(data);')],
+  ],
+  [
+    'B5',
+    'because no answer had come',
+    [
+      endpoint(ACKNOWLEDGE, "this.setTimer('answer', 10);"),
+      endpoint(
+        'onTimer(to: TimerName): void {',
+        "onTimer(to) { if (to === 'answer') return this.send('p1', { kind: 'ack', below: this.deliveredFrom.get('p1') + 1 });",
+      ),
+    ],
+  ],
+  ['B5', 'counts a text before it says', [endpoint('(isDue ? number : delivered)', 'delivered')]],
+  [
+    'B9',
+    'do not add this.now()',
+    [endpoint('1) this.setTimer(to, ', '1) this.setTimer(to, this.now() + ')],
+  ],
+  [
+    'C4',
+    'compares times as numbers',
+    [
+      [
+        'contender.ts',
+        '(this.heard.get(peer) ?? 0) <= first.time',
+        'String(this.heard.get(peer) ?? 0) <= String(first.time)',
+      ],
+    ],
+  ],
+  [
+    'E2',
+    'if that is not settled, stop',
+    [
+      [
+        'total-process.ts',
+        'const [first] = this.waiting;',
+        'const first = this.waiting.find((one) => this.isSettled(one));',
+      ],
+      [
+        'total-process.ts',
+        'this.waiting.shift();',
+        'this.waiting.splice(this.waiting.indexOf(first), 1);',
+      ],
+    ],
+  ],
+  [
+    'E10',
+    "startsWith('p1') also finds p10",
+    [
+      [
+        'total-process.ts',
+        'this.delivered.get(process)',
+        'this.delivered.get(process.slice(0, 2))',
+      ],
+    ],
+  ],
+  [
+    'F2',
+    'the event before stored its c',
+    [
+      [
+        'hybrid-process.ts',
+        'this.clock = { l, c };',
+        "this.clock = { l, c: event === 'receive' ? before.c : c };",
+      ],
+    ],
+  ],
+])('%s says: %s', async (id, says, edits) => {
+  const [failure] = await failuresWith('lamport-clocks', edits, id);
+  expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);
+});
+
 test('C6 says how long a request had waited when a process passed it over', async () => {
   const heard = 'this.heard.set(from, time);';
   const expire =
@@ -259,6 +350,13 @@ test.each([
   ['B1', 'one-count-for-all-links', /text no\. 1 on the link from p1/],
   ['G4', 'waits-for-all-markers', /p1 recorded itself at #\d+, and p2 at #/],
   ['G5', 'stops-at-a-closed-channel', /received 10 on that channel at #/],
+  ['B4', 'forgets-texts-behind-a-second-gap', /keep those behind the next gap/],
+  ['B10', 'resends-on-the-first-link', /A link that is cut must not hold up another/],
+  ['B16', 'deadline-after-an-acknowledgement', /since #\d+ its timer 'p2' is set for 100\d\d ms/],
+  ['B16', 'one-pause-for-all-links', /more than double.*keep one for each receiver/],
+  ['C12', 'release-by-part-of-a-name', /one process is p1 and another p11/],
+  ['D10', 'sender-by-part-of-a-name', /one process is p1 and another p11/],
+  ['E10', 'needs-no-word-of-a-similar-name', /one process is p1 and another p11/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
   const subject = await loadSubject({ labDir, source: { mutant } });

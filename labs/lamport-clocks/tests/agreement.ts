@@ -40,6 +40,8 @@ export async function agreedOrder(
     cluster.expect(
       sortedText(orderIn(answer)) === asked,
       `${node} was asked for the order of ${stamps.length} events, and answered with other ones: ${order}`,
+      answer,
+      'Respond with exactly the stamps of this request, each once. Several may have the same time, so do not key them by time. Keep none for the next request.',
     );
     const firstOrder = orderIn(answers.find((one) => one.node === node));
     const ownFirst = listed(firstOrder);

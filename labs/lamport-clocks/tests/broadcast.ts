@@ -33,7 +33,7 @@ const NUMBERING =
   "In output('delivered', { from, number, text }), `from` is the process that made the broadcast: keep it with each broadcast that waits. `number` counts the broadcasts of that process alone: 1 for its first, 2 for its second. It counts no other events, and is not the time of a clock.";
 
 const OUT_OF_TURN =
-  'Look at the order in which you deliver: the broadcasts of one sender come in the order in which it made them, and none is left out. Compare times as numbers: as texts, 10 comes before 2.';
+  'Look at the order in which you deliver: the broadcasts of one sender come in the order in which it made them, and none is left out. The links keep that order, but an earlier broadcast may still wait here: with vectors, the entry of the sender has to be exactly 1 more than yours. Compare times as numbers: as texts, 10 comes before 2.';
 
 const NOT_ITS_TEXT =
   'That process never broadcast this text. Keep the sender and the text with each broadcast that waits, and output those: not the sender or the text of the message that has just arrived.';

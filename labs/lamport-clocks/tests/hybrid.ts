@@ -137,5 +137,5 @@ function ruleOfL({ data }: HybridStamped): string {
 function ruleOfC({ data }: HybridStamped): string {
   return data.event === 'receive'
     ? 'Compare the new l with l of the event before and l of the message: so save the old l before you overwrite it. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.'
-    : 'If l stays as it was, c grows by 1, also if the wall shows exactly l. Only if the wall makes l greater is c 0.';
+    : 'If l stays as it was, c grows by 1, also if the wall shows exactly l. Only if the wall makes l greater is c 0. If your code does that, check that the event before stored its c in the clock, also if it was a receipt.';
 }

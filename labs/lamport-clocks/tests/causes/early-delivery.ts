@@ -14,7 +14,7 @@ const WAIT_FOR_ALL =
 const SORT_THE_QUEUE =
   'Queue each broadcast, your own too, under the time in its message. Sort the queue by time, as numbers, and deliver only its first.';
 const BREAK_TIES =
-  'Where times are equal, let the name of the sender decide, alike at every process. If your code does that, check the times in the queue: each broadcast, your own too, needs exactly the time in its message.';
+  'Where times are equal, let the name of the sender decide, alike at every process. Deliver only the first of the queue: if that is not settled, stop, even if a later one is. If your code does that, check the times in the queue: each broadcast, your own too, needs exactly the time in its message.';
 
 /** Finds a delivery for which a word was missing, or that passed over a smaller time. If there is none, a tie is the cause. */
 export function deliveredBeforeItsTurn(cluster: Processes): Cause {

@@ -134,7 +134,7 @@ export function whyHeldBack(
       sentence: `${sentence}. The broadcast came too early, and is due since #${lastCause.event}`,
       at: lastCause,
       advice:
-        'Keep a broadcast that comes too early: several of one sender may wait. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. Keep the sender with each, and use that sender in the rule, not the sender of the latest message.',
+        'Keep a broadcast that comes too early: several of one sender may wait. Take out only the one that you deliver: two senders may use the same number. Each delivery may free any broadcast that waits, also one that you have just passed over. Go through all of them again and again, until a whole pass delivers nothing. Keep the sender with each, and use that sender in the rule, not the sender of the latest message.',
     };
   }
   const before = acts.filter(({ event }) => event < act.event);
@@ -210,7 +210,7 @@ export function whyNotSettled(
     sentence: settled,
     at,
     advice:
-      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself.",
+      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.",
   };
 }
 

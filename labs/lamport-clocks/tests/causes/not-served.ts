@@ -125,7 +125,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
     at,
     advice:
-      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside.',
+      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside, and whether rule 5 (ii) compares times as numbers.',
   };
 }
 

@@ -24,7 +24,7 @@ export const messagesDoNotProlongAStay = labTest<Mutex>({
     for (const atMs of [80, 160, 240]) cluster.request('p2', { kind: 'use', forMs: 1 }, { atMs });
     await cluster.runFor(250);
     await everyoneIsServed(cluster, 2000);
-    const stayedMs = firstStayMs(cluster);
+    const stayedMs = stayMs(cluster);
     // A process may look at its clock at intervals, and so leave a little late.
     cluster.expect(
       stayedMs <= 2 * STAY_MS,
@@ -32,6 +32,7 @@ export const messagesDoNotProlongAStay = labTest<Mutex>({
       cluster.outputs('left')[0],
     );
     await expectNoDefaultStay(subject);
+    await expectAShorterSecondStay(subject);
     await expectAnotherWaits(subject, [A_MINUTE_MS]);
     await expectAnotherWaits(
       subject,
@@ -53,13 +54,26 @@ async function expectAnotherWaits(
 
 /** Compares two runs, so that a process which always leaves a little late passes. */
 async function expectNoDefaultStay(subject: Subject<Mutex>): Promise<void> {
-  const oneMs = firstStayMs(await usedOnce(subject, 1));
+  const oneMs = stayMs(await usedOnce(subject, 1));
   const cluster = await usedOnce(subject, 0);
   cluster.expect(
-    firstStayMs(cluster) <= oneMs,
-    `p1 stayed inside for ${firstStayMs(cluster)} ms, and its user asked for 0. For a user that asks for 1 ms, it stays ${oneMs} ms`,
+    stayMs(cluster) <= oneMs,
+    `p1 stayed inside for ${stayMs(cluster)} ms, and its user asked for 0. For a user that asks for 1 ms, it stays ${oneMs} ms`,
     cluster.outputs('left')[0],
     'A stay of 0 ms is a stay, but `forMs || …` and `if (forMs)` take it for none. Give forMs to setTimer as it is.',
+  );
+}
+
+/** Fails a process that keeps the stay of its first user for the second. */
+async function expectAShorterSecondStay(subject: Subject<Mutex>): Promise<void> {
+  const cluster = await usedOnce(subject, 3 * STAY_MS);
+  cluster.request('p1', { kind: 'use', forMs: STAY_MS });
+  await everyoneIsServed(cluster, 2000);
+  cluster.expect(
+    stayMs(cluster, 1) <= 2 * STAY_MS,
+    `p1 stayed inside for ${stayMs(cluster, 1)} ms, and its user asked for ${STAY_MS}. The user before had asked for ${3 * STAY_MS}`,
+    cluster.outputs('left')[1],
+    'Keep forMs with each request, and set the timer for the forMs of the request that is granted. Nothing of an earlier stay may count for it. setTimer takes the length of the stay, so do not add this.now() to it.',
   );
 }
 
@@ -70,8 +84,8 @@ async function usedOnce(subject: Subject<Mutex>, forMs: number): Promise<Cluster
   return cluster;
 }
 
-function firstStayMs(cluster: Cluster<Mutex>): number {
-  const [entry] = cluster.outputs('entered');
-  const [left] = cluster.outputs('left');
+function stayMs(cluster: Cluster<Mutex>, index = 0): number {
+  const entry = cluster.outputs('entered')[index];
+  const left = cluster.outputs('left')[index];
   return Math.round((left?.atMs ?? 0) - (entry?.atMs ?? 0));
 }

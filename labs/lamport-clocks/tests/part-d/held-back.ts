@@ -23,6 +23,7 @@ export const nothingDueIsHeldBack = labTest<CausalBroadcast>({
     await expectADialogueIsFreed(subject);
     await expectAHeldAnswerHidesNoCause(subject);
     await expectAnOldAnswerHidesNoCause(subject);
+    await expectASendersOrderKept(subject);
   },
 });
 
@@ -84,6 +85,18 @@ async function expectAnOldAnswerHidesNoCause(subject: Subject<CausalBroadcast>):
   cluster.request('p2', { kind: 'broadcast', text: 'answer' }, { atMs: 22 });
   cluster.request('p3', { kind: 'broadcast', text: 'second answer' }, { atMs: 40 });
   await cluster.runFor(40);
+  cluster.heal();
+  await everythingIsDelivered(cluster, 2000);
+}
+
+/** p4 holds two remarks of p2, and between them the answer that both wait for. A pass that frees it reaches the second remark first. */
+async function expectASendersOrderKept(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = withAQuestion(subject, ['p4']);
+  cluster.inject({ kind: 'cut', atMs: 0, links: [['p3', 'p4']], forMs: 30 });
+  cluster.request('p3', { kind: 'broadcast', text: 'answer' }, { atMs: 10 });
+  cluster.request('p2', { kind: 'broadcast', text: 'first remark' }, { atMs: 20 });
+  cluster.request('p2', { kind: 'broadcast', text: 'second remark' }, { atMs: 60 });
+  await cluster.runFor(70);
   cluster.heal();
   await everythingIsDelivered(cluster, 2000);
 }

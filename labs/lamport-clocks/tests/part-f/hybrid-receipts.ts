@@ -20,6 +20,7 @@ const MEETINGS: readonly Meeting[] = [
   { own: 0, sent: [0, 4], aheadMs: 1, due: 5 },
   { own: 3, sent: [0], aheadMs: 1, due: 1 },
   { own: 0, sent: [3], aheadMs: -1, due: 1 },
+  { own: 0, sent: [3], aheadMs: 0, due: 4 },
   { own: 9, sent: [10], aheadMs: 0, due: 11 },
   { own: 10, sent: [9], aheadMs: 0, due: 11 },
   { own: 1100, sent: [300], aheadMs: 1, due: 301 },

@@ -11,15 +11,17 @@ export const businessGoesOn = labTest<Bank>({
   reading: OUTLINE,
   guide:
     'A snapshot only watches. Pay a transfer at once, and add money to the balance as soon as it comes in, also ' +
-    'while you wait for markers. First make G1 and G2 pass.',
+    'while you wait for markers. Money that you record for a channel can be spent at once, too. First make G1 and G2 pass.',
   run: async (subject) => {
     const cluster = bank(subject, {});
-    // The snapshot cannot be complete while p3 is cut off. p2 pays before the marker of p1 arrives, and p1 after its own.
+    // The snapshot cannot be complete while p3 is cut off. p2 pays before the marker of p1 arrives.
+    // p1 spends that money before the marker of p2 closes its channel, and pays again after it.
     cluster.partition(['p1', 'p2'], ['p3']);
     cluster.request('p1', snapshot('slow'));
     const transfers = [
       cluster.request('p2', transfer('p1', 30), { atMs: 1 }),
-      cluster.request('p1', transfer('p2', 120), { atMs: 50 }),
+      cluster.request('p1', transfer('p2', 120), { atMs: 8 }),
+      cluster.request('p1', transfer('p2', 10), { atMs: 50 }),
     ];
     await cluster.runFor(200);
     const [paid, received] = [cluster.outputs('paid'), cluster.outputs('received')];

@@ -8,12 +8,19 @@ import {
   type LabTest,
   type Protocol,
 } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
 import { deliveredOnAGuess } from '../causes/early-delivery.ts';
 import { blameEntryInACut } from '../causes/entry-in-a-cut.ts';
 import { numbered } from '../many-peers.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
 import { everythingIsDelivered, processes } from '../part-e.ts';
+import {
+  aboutSimilarNames,
+  expectReleasesKeptApart,
+  SIMILAR_PAIRS,
+  similarlyNamed,
+} from './similar-names.ts';
 
 const ORDERING = { work: 'lamport-1978', section: 'Ordering the Events Totally' };
 /** Some of these names agree in their first digit and some in their last. As texts, they sort otherwise than as numbers. */
@@ -26,7 +33,8 @@ const SILENT = 'p9';
 function wholeNames(simplerTest: string): string {
   return (
     `If ${simplerTest} passes, look at the names: here p1, p2, p10 and p11 have equal times. Break a tie by the whole ` +
-    'name, not by one digit of it, and use the same comparison everywhere: that of part A. Do not pack a time and a name into one number.'
+    'name, not by one digit of it, and use the same comparison everywhere: that of part A. Do not pack a time and a name into one number. ' +
+    "Wherever you look for a process, compare with ===: startsWith('p1') also finds p10 and p11."
   );
 }
 
@@ -40,13 +48,28 @@ const elevenContenders = labTest<Mutex>({
     const cluster = contenders(subject, { nodes: numbered(11, 'contender') });
     for (const node of ASKED) cluster.request(node, { kind: 'use', forMs: 20 });
     await everyoneIsServed(cluster, 2000);
-    const cut = contenders(subject, { nodes: numbered(11, 'contender') });
-    cut.cutOneWay(SILENT, 'p1');
-    cut.request('p1', { kind: 'use', forMs: 20 });
-    await cut.runFor(100);
-    blameEntryInACut(cut, cut.outputs('entered')[0], SILENT);
+    await expectNoEntry(contenders(subject, { nodes: numbered(11, 'contender') }), 'p1', SILENT);
+    for (const [asker, silent] of SIMILAR_PAIRS) {
+      await expectNoEntry(
+        contenders(subject, { nodes: similarlyNamed('contender') }),
+        asker,
+        silent,
+      );
+    }
+    await expectReleasesKeptApart(subject);
   },
 });
+
+async function expectNoEntry(
+  cluster: Cluster<Mutex>,
+  asker: NodeId,
+  silent: NodeId,
+): Promise<void> {
+  cluster.cutOneWay(silent, asker);
+  cluster.request(asker, { kind: 'use', forMs: 20 });
+  await cluster.runFor(100);
+  blameEntryInACut(cluster, cluster.outputs('entered')[0], silent);
+}
 
 const elevenBroadcasters = labTest<TotalOrderBroadcast>({
   id: 'E10',
@@ -58,15 +81,25 @@ const elevenBroadcasters = labTest<TotalOrderBroadcast>({
     const cluster = processes(subject, { nodes: numbered(11, 'total') });
     for (const node of ASKED) cluster.request(node, { kind: 'broadcast', text: `of ${node}` });
     await everythingIsDelivered(cluster, 2000);
-    const cut = processes(subject, { nodes: numbered(11, 'total') });
-    cut.cutOneWay(SILENT, 'p1');
-    // No broadcast can have a smaller time than the first, so only the second has to wait.
-    for (const text of ['first', 'second']) cut.request('p1', { kind: 'broadcast', text });
-    await cut.runFor(100);
-    const early = deliveredOnAGuess(cut);
-    if (early !== undefined) cut.expect(false, early.sentence, early.at, early.advice);
+    await expectNoGuess(processes(subject, { nodes: numbered(11, 'total') }), 'p1', SILENT);
+    for (const [sender, silent] of SIMILAR_PAIRS) {
+      await expectNoGuess(processes(subject, { nodes: similarlyNamed('total') }), sender, silent);
+    }
   },
 });
+
+async function expectNoGuess(
+  cluster: Cluster<TotalOrderBroadcast>,
+  sender: NodeId,
+  silent: NodeId,
+): Promise<void> {
+  cluster.cutOneWay(silent, sender);
+  // No broadcast can have a smaller time than the first, so only the second has to wait.
+  for (const text of ['first', 'second']) cluster.request(sender, { kind: 'broadcast', text });
+  await cluster.runFor(100);
+  const early = deliveredOnAGuess(cluster);
+  if (early !== undefined) cluster.expect(false, early.sentence, early.at, early.advice);
+}
 
 /** Gives the advice about names only in a run with ties. */
 function aboutTies<P extends Protocol>(
@@ -76,9 +109,11 @@ function aboutTies<P extends Protocol>(
   return operations.length === ASKED.length ? { advice: wholeNames(simplerTest) } : undefined;
 }
 
-export const tiesOfRequests: readonly LabTest[] = explained([elevenContenders], (cluster) =>
-  aboutTies(cluster, 'C2'),
+export const tiesOfRequests: readonly LabTest[] = explained(
+  [elevenContenders],
+  (cluster) => aboutTies(cluster, 'C2') ?? aboutSimilarNames(cluster, 'C7'),
 );
-export const tiesOfBroadcasts: readonly LabTest[] = explained([elevenBroadcasters], (cluster) =>
-  aboutTies(cluster, 'E2'),
+export const tiesOfBroadcasts: readonly LabTest[] = explained(
+  [elevenBroadcasters],
+  (cluster) => aboutTies(cluster, 'E2') ?? aboutSimilarNames(cluster, 'E5'),
 );

@@ -16,6 +16,7 @@ import { numbered } from '../many-peers.ts';
 import { CAUSAL_BROADCAST, CAUSAL_THREE, causalOrder } from '../part-d.ts';
 import { everythingIsDelivered as everythingIsFreed } from '../part-d.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
+import { aboutSimilarNames, expectEntriesKeptApart } from './similar-names.ts';
 
 /** More than a buffer of 64 holds. */
 const MANY = Array.from({ length: 70 }, (_, index) => `no. ${index + 1}`);
@@ -38,6 +39,7 @@ const manyAnswersWait = labTest<CausalBroadcast>({
     await everythingIsFreed(await answersOvertake(subject, 10, MANY), 2000);
     await expectAnAnswerOutlastsACut(subject);
     await expectSimilarNamesApart(subject);
+    await expectEntriesKeptApart(subject);
   },
 });
 
@@ -199,7 +201,7 @@ function aboutPunctuation<P extends Broadcasting>({
 }
 
 export const waitingForCauses: readonly LabTest[] = [
-  manyAnswersWait,
+  ...explained<CausalBroadcast>([manyAnswersWait], (cluster) => aboutSimilarNames(cluster, 'D8')),
   ...explained<CausalBroadcast>([anyTextIsHeldBack], aboutPunctuation),
 ];
 export const waitingForTheirTurn: readonly LabTest[] = [
