@@ -27,6 +27,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
   /** The state whose row is being reported, so that it need not be rebuilt. */
   #reported: State | undefined;
   #expansions = 0;
+  #beginsWithRecords = false;
 
   /**
    * @param model must be deterministic: equal states have equal actions and successors
@@ -55,6 +56,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
       throw new SpaceFailure('initialStates() returns no list.', { hint: 'Return [state].' });
     }
     if (states.length === 0) throw new SpaceFailure('initialStates() returns an empty list.');
+    this.#beginsWithRecords = states.every(isRecord);
     for (const state of states) {
       this.#encode(state, 'an initial state');
       this.#report(found, NO_ACTION, state);
@@ -71,7 +73,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
       if (next === undefined) continue;
       if (!this.#encodeChange(next, row)) {
         const where = `the result of next() for ${this.label(action)}`;
-        if (isRecord(state)) refuseAsSuccessor(next, where);
+        if (this.#beginsWithRecords && isRecord(state)) refuseAsSuccessor(next, where);
         this.#encode(next, where);
       }
       this.#report(found, number, next);
@@ -289,7 +291,7 @@ function isRecord(value: unknown): value is Fields {
   return prototype === Object.prototype || prototype === null;
 }
 
-/** Any value may be a state. But after a record, these come from `possible && { … }` or from a list of successors. */
+/** Any value may be a state. But in a model of records, these come from `possible && { … }` or from a list of successors. */
 function refuseAsSuccessor(next: unknown, where: string): void {
   if (next === false) throw new SpaceFailure(`${capital(where)} is false.`, { hint: STATE_HINT });
   if (Array.isArray(next) && next.every(isRecord)) {
