@@ -1,15 +1,8 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { KEEP_KEYS_WHOLE, PUNCTUATED_KEY } from '../punctuated-key.ts';
-import { allIn, eventually, expectKept, keepersOf, kept } from '../store.ts';
-import { type Store, stored, storeOf } from '../store.ts';
-
-/** Each key with the advice for code that loses it. */
-const KEYS = new Map([
-  [PUNCTUATED_KEY, KEEP_KEYS_WHOLE],
-  ['constructor', 'Every plain object inherits `constructor`. Use a Map, or Object.hasOwn.'],
-  ['', 'The empty text is a key, but it is false in a condition. Compare with undefined.'],
-]);
+import { KEEP_KEYS_WHOLE } from '../punctuated-key.ts';
+import { allIn, expectKept, keepersOf, kept, stored, storeOf } from '../store.ts';
+import { expectReached, KEYS } from './unusual-keys.ts';
 
 export const aHintKeepsItsKey = labTest<ConsistentHashing>({
   id: 'G10',
@@ -40,33 +33,4 @@ async function deliverHints(subject: Subject<ConsistentHashing>): Promise<void> 
     await expectReached(store, keeperOf(key), key, `First make G1 and G6 pass. ${advice}`);
     await expectKept(store, store.nodes, 1, new Map([[key, ['one']]]), advice);
   }
-}
-
-/** Both members are keepers, so no hint helps n2. */
-export async function repairAnyKey(subject: Subject<ConsistentHashing>): Promise<void> {
-  const store = await storeOf(subject, { nodes: 2, copies: 2 });
-  store.partition(['n1'], ['n2']);
-  for (const key of KEYS.keys()) await stored(store, 'n1', key, 'one');
-  await store.runFor(500);
-  store.heal();
-  for (const [key, advice] of KEYS) {
-    const compare = 'Only a comparison can bring this key, so first make G4 pass.';
-    await expectReached(store, 'n2', key, `${compare} ${advice}`);
-  }
-}
-
-async function expectReached(
-  store: Store,
-  keeper: string,
-  key: string,
-  advice: string,
-): Promise<void> {
-  await eventually(
-    store,
-    async () =>
-      (await kept(store, keeper, key)).values.includes('one')
-        ? undefined
-        : `the keeper ${keeper} was cut off when "one" was written under "${key}". It can be reached again, but still lacks the value`,
-    advice,
-  );
 }

@@ -4,7 +4,7 @@ import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { allIn, answered, eventually, expectKept, kept, put } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
-import { repairAnyKey } from './keys.ts';
+import { repairAnyKey } from './compared-keys.ts';
 import { compareAfterLong } from './long-absence.ts';
 import { expectGapRepaired } from '../overtaken-writes.ts';
 import { keyWhoseWalk } from '../walks.ts';
