@@ -193,6 +193,18 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['member.ts', 'request, standIn, keeper);', 'request, standIn, keepers[0]);'],
   ],
   [
+    'a handover whose timer gets a point in time',
+    'E10',
+    /setTimer a delay/,
+    ['member.ts', 'SETTLE, SETTLE_EVERY_MS', 'SETTLE, this.now() + SETTLE_EVERY_MS'],
+  ],
+  [
+    'a handover that an old member puts off',
+    'E13',
+    /minutes old.*not a point in time/,
+    ['member.ts', 'SETTLE, SETTLE_EVERY_MS', 'SETTLE, this.now() + SETTLE_EVERY_MS'],
+  ],
+  [
     'lists on a ring whose ties go by the list of members',
     'B2',
     /are both at place \d+/,
@@ -257,6 +269,8 @@ it.each([
   ['G8', 'a-hint-replaces-the-copy', /no node has "direct" any more.*keeps "hinted"/],
   ['B3', 'zone-is-the-name', /meets b \(zone a\), a, c/],
   ['C3', 'truncates-too-early', /only then drop the fraction/],
+  ['E11', 'retries-at-a-point-in-time', /minutes old.*not a point in time/],
+  ['G7', 'a-hint-without-its-past', /has arrived, but has replaced nothing/],
   ['F12', 'context-of-the-own-copy', /now finds \["three"\]/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/consistent-hashing');

@@ -6,6 +6,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { handOverUnderLoss } from '../alternate-loss.ts';
 import { keyWithWalk, manyKeysOf, oneUnderEach } from '../backlog.ts';
+import { handOverAtAnyAge } from '../old-cluster.ts';
 import { eventually, expectKept, firstKeyOf, keepersOf } from '../store.ts';
 import { kept, put, stored, storeOf } from '../store.ts';
 
@@ -24,6 +25,7 @@ export const aBusyMemberHandsOver = labTest<ConsistentHashing>({
     await handOverWhileBusy(subject);
     await handOverUnderLoss(subject);
     await handOverPastAnAbsentOwner(subject);
+    await handOverAtAnyAge(subject);
   },
 });
 

@@ -101,7 +101,7 @@ async function writeToWhoLeftLongAgo(subject: Subject<ConsistentHashing>): Promi
     ['n1'],
     1,
     oneUnderEach([key]),
-    'n2 left minutes before this write, but n1 had not heard of that. A node that has left still hands over each key that reaches it: keep its timer running, or set it again.',
+    'n2 left minutes before this write, but n1 had not heard of that. A node that has left still hands over each key that reaches it: keep its timer running, or set it again. Give setTimer a delay, and not this.now() plus a delay.',
   );
 }
 

@@ -3,6 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { answered, eventually, foundBy, get, keepersOf, kept } from '../store.ts';
 import { EVENTUALLY_MS, expectKept, listed, put, stored, storeOf } from '../store.ts';
+import { askAgainAtAnyAge } from '../old-cluster.ts';
 import { expectOvertakenWriteKept } from '../overtaken-writes.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
@@ -41,6 +42,7 @@ export const aBusyMemberAsksAgain = labTest<ConsistentHashing>({
       'setTimer replaces a pending timer of the same name, so a timer that every request sets never fires at a busy member. Give each request a timer of its own, or set the common timer only when it is not pending.',
     );
     await expectOvertakenWriteKept(subject);
+    await askAgainAtAnyAge(subject);
   },
 });
 

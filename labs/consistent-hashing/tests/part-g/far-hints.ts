@@ -18,6 +18,8 @@ import {
   standInDuringAHandover,
 } from './confirmations.ts';
 import { reachAStandInAfterLong } from './long-absence.ts';
+import { walkOnBesideAnotherWrite } from './open-requests.ts';
+import { inheritSeveralHints } from './several-keys.ts';
 import { askSilentStandInsAgain } from './silent-stand-ins.ts';
 import { completeAQuorumLate } from './two-silent-keepers.ts';
 
@@ -42,6 +44,8 @@ export const anyMemberStandsIn = labTest<ConsistentHashing>({
     await standInDuringAHandover(subject);
     await handAHintToAllKeepers(subject);
     await completeAQuorumLate(subject);
+    await walkOnBesideAnotherWrite(subject);
+    await inheritSeveralHints(subject);
   },
 });
 

@@ -1,7 +1,8 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { deed } from '../causes/unanswered.ts';
-import { answered, get, keepersOf, put, storeOf } from '../store.ts';
+import { answered, get, keepersOf, kept, listed, put, type Store, storeOf } from '../store.ts';
+import { countStandInsForEachWrite } from './open-requests.ts';
 
 const COPIES = 3;
 /** Long enough for retries to ask the same stand-in for several keepers. */
@@ -38,7 +39,32 @@ export const aLateStandInCountsOnce = labTest<ConsistentHashing>({
         operation,
       );
     }
+    await confirmForOneKeeper(store, standIn, walk.slice(1, COPIES));
     store.heal();
     await answered(store, ...operations);
+    await countStandInsForEachWrite(subject);
   },
 });
+
+/** The stand-in may hold the same write for both silent keepers. Only one of them comes back. */
+async function confirmForOneKeeper(
+  store: Store,
+  standIn: string,
+  [back = '', away = '']: readonly string[],
+): Promise<void> {
+  if ((await kept(store, standIn, 'k1')).hints[away]?.includes('one') !== true) return;
+  const side = [standIn, back];
+  store.heal();
+  store.partition(
+    side,
+    store.nodes.filter((node) => !side.includes(node)),
+  );
+  await store.runFor(500);
+  const held = (await kept(store, standIn, 'k1')).hints[away] ?? [];
+  store.expect(
+    held.includes('one'),
+    `${standIn} held "one" under k1 as a hint for ${away}. Since then it has reached only the keeper ${back}, and now it has ${listed(held)} for ${away}`,
+    store.operations.at(-1),
+    'One write may be a hint for several keepers. A confirmation deletes only the hint for the keeper that sent it.',
+  );
+}

@@ -4,6 +4,8 @@ import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { allIn, answered, eventually, expectKept, kept, put } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
+import { compareAtAnyAge } from '../old-cluster.ts';
+import { compareWhileBusy } from './busy-keepers.ts';
 import { repairAnyKey } from './compared-keys.ts';
 import { compareAfterLong } from './long-absence.ts';
 import { expectGapRepaired } from '../overtaken-writes.ts';
@@ -25,6 +27,7 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     // With one copy, n1 stands in for n2. With two, n1 is a keeper, and only comparing repairs n2.
     await missManyKeys(subject, 1);
     await missManyKeys(subject, 2);
+    await compareAtAnyAge(subject);
     await compareAfterLong(subject);
     await handOffUnderLoss(subject);
     await compareWithLateAnswers(subject);
@@ -32,6 +35,7 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await compareWhileHintsWait(subject);
     for (const missed of [1, 2]) await missOneOfManyWrites(subject, missed);
     await repairAnyKey(subject);
+    await compareWhileBusy(subject);
   },
 });
 

@@ -5,7 +5,10 @@ import { expectReaderRepaired } from '../part-f/stale-reader.ts';
 import { answered, expectKept, firstKeyOf, found, keepersOf, kept, listed } from '../store.ts';
 import { stored, storeOf, type Store } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
+import { replaceACopyByAHint } from './hinted-versions.ts';
 import { readBesideALongerKey } from './longer-key.ts';
+import { readHintsOfSeveralKeys } from './several-keys.ts';
+import { repairTwoKeepersByARead } from './stale-keepers.ts';
 
 const [AWAY = '', ASKED = '', , NEXT = ''] = keepersOf(FIVE, FIVE.length, 'k1');
 
@@ -47,6 +50,9 @@ export const aStandInHoldsOnlyHints = labTest<ConsistentHashing>({
       'A sloppy get repairs stale keepers as a strict one does. Leave out only the stand-ins.',
     );
     await readBesideALongerKey(subject);
+    await readHintsOfSeveralKeys(subject);
+    await replaceACopyByAHint(subject);
+    await repairTwoKeepersByARead(subject);
   },
 });
 
