@@ -43,7 +43,7 @@ test.each([
   ['[1, 2].slice(this.peers.length - 9)', /slice\(\) got the index -\d, which counts from the end/],
   ["'key'.slice(0, 'key'.indexOf(':'))", /index -1.*if they find nothing/],
   ['[1].splice([1].indexOf(2), 1)', /splice\(\) got the index -1/],
-  ['[1, 2, 3][3 / 2 + 1]', /index was 2.5.*Math.floor/],
+  ['[1, 2, 3][3 / 2 + 1]', /index was the fraction 2.5.*Math.floor/],
   ["['log/9', 'log/10', 'term'].sort()", /put 'log\/10' before 'log\/9'.*pad the numbers/],
 ])('%s is a slip', async (expression, said) => {
   const slips = await slipsOf(expression);
