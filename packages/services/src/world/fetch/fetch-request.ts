@@ -40,7 +40,8 @@ export class Request extends WithBody {
     // The signal of a Request of Node.js follows another one only until the garbage collector takes the Request.
     const inheritedSignal = target instanceof Request ? target.signal : null;
     this.signal = (init.signal === undefined ? inheritedSignal : init.signal) ?? this.#head.signal;
-    for (const name of SETTINGS) Object.defineProperty(this, name, { value: this.#head[name] });
+    for (const name of SETTINGS)
+      Object.defineProperty(this, name, { value: Reflect.get(this.#head, name) as unknown });
     if (source !== undefined) expectMethodWithBody(this.method);
     if (type !== undefined && !this.headers.has('content-type'))
       this.headers.set('content-type', type);

@@ -13,10 +13,10 @@ type Head = Pick<Response, 'status' | 'statusText' | 'headers' | 'url' | 'redire
 export class Response extends WithBody {
   readonly status: number;
   readonly statusText: string;
-  readonly headers: Headers;
   readonly url: string;
   readonly redirected: boolean;
   readonly type: string;
+  readonly #head: Head;
 
   /** @param head is given only by this file. Otherwise Node.js checks the options */
   constructor(body?: unknown, options?: ResponseInit, head?: Head) {
@@ -29,10 +29,10 @@ export class Response extends WithBody {
       own.headers.set('content-type', type);
     this.status = own.status;
     this.statusText = own.statusText;
-    this.headers = own.headers;
     this.url = own.url;
     this.redirected = own.redirected;
     this.type = own.type;
+    this.#head = own;
   }
 
   static json(value: unknown, options?: ResponseInit): Response {
@@ -47,6 +47,10 @@ export class Response extends WithBody {
 
   static error(): Response {
     return new Response(null, undefined, globalThis.Response.error());
+  }
+
+  get headers(): Headers {
+    return this.#head.headers;
   }
 
   get ok(): boolean {
@@ -76,25 +80,28 @@ export function fetched(
   const { status } = message;
   const bytes = bytesOf(message.body);
   const length = bytes.length > 0 && { 'content-length': String(bytes.length) };
-  const headers = new Headers({ ...length, ...message.headers });
+  let headers: Headers | undefined;
   const source = (): Buffer => {
     if (signal?.aborted === true)
       throw new DOMException('The operation was aborted.', 'AbortError');
-    return unpacked(bytes, headers.get('content-encoding'));
+    return unpacked(bytes, message.headers?.['content-encoding']);
   };
   const body = method === 'HEAD' || WITHOUT_BODY.has(status) ? null : new BodyStream(source);
   const statusText = STATUS_CODES[status] ?? '';
   return new Response(body, undefined, {
     status,
     statusText,
-    headers,
+    // They are slow to make, and most callers do not read them.
+    get headers() {
+      return (headers ??= new Headers({ ...length, ...message.headers }));
+    },
     url,
     redirected,
     type: 'basic',
   });
 }
 
-function unpacked(bytes: Buffer, encoding: string | null): Buffer {
+function unpacked(bytes: Buffer, encoding: string | undefined): Buffer {
   if (bytes.length === 0) return bytes;
   if (encoding === 'br') return brotliDecompressSync(bytes);
   return encoding === 'gzip' || encoding === 'deflate' ? unzipSync(bytes) : bytes;

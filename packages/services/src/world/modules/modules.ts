@@ -81,9 +81,11 @@ export function moduleFor(name: string, world: Parts): unknown {
       return typesModule;
     case 'async_hooks':
       return Object.assign(absent(name), { AsyncResource });
-    case 'stream':
-      // The module is a class, and frameworks test bodies with `instanceof`.
-      return Object.setPrototypeOf(refusing('Stream', name), absent(name)) as unknown;
+    case 'stream': {
+      // The module is a class. Frameworks test bodies with `instanceof`, and old subclasses begin with `Stream.call(this)`.
+      const Stream = refusing('Stream', name);
+      return Object.assign(Object.setPrototypeOf(Stream, absent(name)) as object, { call: Stream });
+    }
     case 'zlib':
       return Object.assign(absent(name), zlibMembers);
     case 'stream/consumers':
