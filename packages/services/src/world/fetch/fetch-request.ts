@@ -41,7 +41,7 @@ export class Request extends WithBody {
     const inheritedSignal = target instanceof Request ? target.signal : null;
     this.signal = (init.signal === undefined ? inheritedSignal : init.signal) ?? this.#head.signal;
     for (const name of SETTINGS)
-      Object.defineProperty(this, name, { value: Reflect.get(this.#head, name) as unknown });
+      Object.defineProperty(this, name, { value: Reflect.get(this.#head, name) });
     if (source !== undefined) expectMethodWithBody(this.method);
     if (type !== undefined && !this.headers.has('content-type'))
       this.headers.set('content-type', type);
