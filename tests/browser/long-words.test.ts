@@ -29,7 +29,9 @@ const lines = [
     cause: [0, at],
     effects: [{ do: 'respond', id: `r${at + 1}`, response: 123_456 }],
   })),
-  { violation: { n: REQUESTS, rule: LONG, message: LONG } },
+  {
+    violation: { n: REQUESTS, rule: LONG, message: `read ${JSON.stringify(Array(60).fill('r1'))}` },
+  },
 ];
 
 let viewer: Viewer;
@@ -73,6 +75,11 @@ it('shows the subject and the number of the violating event beside a long title'
     ];
   })()`);
   expect(hiddenPixels).toEqual([0, 0]);
+});
+
+it('wraps a long list inside the box of the violation', async () => {
+  const box = page.locator('.violated');
+  expect(await box.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
 });
 
 it('keeps room for the states in a low window', async () => {
