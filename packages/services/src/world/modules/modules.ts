@@ -7,7 +7,7 @@ import { NotSimulated } from '../promise.ts';
 import { createInterface } from './readline.ts';
 import { timerPromises } from './timer-promises.ts';
 import type { Timers } from '../timers.ts';
-import { typesModule, utilModule } from './util.ts';
+import { typesModule, utilModule } from './promisify.ts';
 import { zlibMembers } from './zlib.ts';
 
 type Members = Readonly<Record<string, unknown>>;
