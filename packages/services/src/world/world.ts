@@ -12,12 +12,13 @@ import { HttpClient, requestsOver } from './http/http-client.ts';
 import { IncomingMessage } from './http/http-message.ts';
 import { HttpServers } from './http/http-server.ts';
 import { jobs } from './jobs.ts';
+import { cryptoWith } from './modules/crypto.ts';
 import { moduleFor } from './modules/modules.ts';
 import { netOf } from './net.ts';
 import { isPacket } from './packet-message.ts';
 import { type Launch, processOf } from './process.ts';
 import { NotSimulated, SimulatedPromise } from './promise.ts';
-import { cryptoWith, mathWith } from './random.ts';
+import { mathWith } from './random.ts';
 import { ServerResponse } from './http/server-response.ts';
 import { Timers } from './timers.ts';
 

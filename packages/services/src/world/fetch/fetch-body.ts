@@ -1,73 +1,7 @@
-import { headerPairs } from '../http/http-message.ts';
 import { NotSimulated, SimulatedPromise } from '../promise.ts';
-import { CHUNK_BYTES } from '../readable.ts';
-import { Steps } from '../steps.ts';
-
-/** Gives the bytes of a body when they are read, or throws the error of reading them. */
-export type Source = () => Buffer;
+import { BodyStream, type Source } from './body-stream.ts';
 
 const utf8 = new TextDecoder();
-
-function refuseStream(): never {
-  throw new NotSimulated('piping a body', 'use for await, getReader(), text() or json()');
-}
-
-/** The property `body`. It can be read once. */
-export class BodyStream {
-  isUsed = false;
-  readonly source: Source;
-  readonly pipeThrough = refuseStream;
-  readonly pipeTo = refuseStream;
-  readonly tee = refuseStream;
-
-  constructor(source: Source) {
-    this.source = source;
-  }
-
-  take(): Buffer {
-    if (this.isUsed) throw new TypeError('Body is unusable: Body has already been read');
-    this.isUsed = true;
-    return this.source();
-  }
-
-  cancel(): SimulatedPromise<void> {
-    this.isUsed = true;
-    return SimulatedPromise.resolve();
-  }
-
-  getReader() {
-    const chunks = this.values();
-    const { promise: closed, resolve } = SimulatedPromise.withResolvers<void>();
-    const noting = (step: IteratorResult<unknown>) => {
-      if (step.done === true) resolve();
-      return step;
-    };
-    return {
-      closed,
-      read: () => chunks.next().then(noting),
-      cancel: () => chunks.return().then(noting),
-      releaseLock: () => {},
-    };
-  }
-
-  values(): Steps {
-    return new Steps((steps) => {
-      try {
-        const bytes = this.take();
-        for (let at = 0; at < bytes.length; at += CHUNK_BYTES)
-          steps.add(new Uint8Array(bytes.subarray(at, at + CHUNK_BYTES)));
-        steps.end();
-      } catch (error) {
-        steps.fail(error);
-      }
-      return () => {};
-    });
-  }
-
-  [Symbol.asyncIterator](): Steps {
-    return this.values();
-  }
-}
 
 /** The common part of `Request` and `Response`. Those of Node.js would return its own promises. */
 export abstract class WithBody {
@@ -138,14 +72,4 @@ export function contentOf(body: unknown): { readonly source?: Source; readonly t
 
 function refuseBody(): never {
   throw new NotSimulated('a body that is a stream or a form', 'give a text or bytes');
-}
-
-/** Headers by their names in lower case. As in `fetch`, the values of a repeated name are joined. */
-export function joinedHeaders(given: unknown): Record<string, string> {
-  const joined = new Map<string, string>();
-  for (const [spelling, value] of headerPairs(given)) {
-    const name = String(spelling).toLowerCase();
-    joined.set(name, joined.has(name) ? `${joined.get(name)}, ${String(value)}` : String(value));
-  }
-  return Object.fromEntries(joined);
 }

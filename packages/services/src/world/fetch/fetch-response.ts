@@ -1,7 +1,8 @@
 import { STATUS_CODES } from 'node:http';
 import { brotliDecompressSync, unzipSync } from 'node:zlib';
 import { bytesOf } from '../http/body.ts';
-import { BodyStream, contentOf, WithBody } from './fetch-body.ts';
+import { BodyStream } from './body-stream.ts';
+import { contentOf, WithBody } from './fetch-body.ts';
 import type { HttpResponse } from '../http/http-data.ts';
 
 const WITHOUT_BODY = new Set([204, 205, 304]);

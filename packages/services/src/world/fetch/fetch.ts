@@ -1,6 +1,6 @@
 import { bodyOf } from '../http/body.ts';
 import { codedError } from '../coded-error.ts';
-import { contentOf, joinedHeaders } from './fetch-body.ts';
+import { contentOf } from './fetch-body.ts';
 import {
   expectMethodWithBody,
   type FetchOptions,
@@ -11,6 +11,7 @@ import {
 import { fetched, type Response } from './fetch-response.ts';
 import type { HttpRequest, HttpResponse } from '../http/http-data.ts';
 import type { HttpClient } from '../http/http-client.ts';
+import { headerPairs } from '../http/http-message.ts';
 import { SimulatedPromise } from '../promise.ts';
 import type { Timers } from '../timers.ts';
 
@@ -91,6 +92,16 @@ function requestOf({ method: given = 'GET', headers, body }: FetchOptions): Cont
   }
   const implied = type !== undefined && { 'content-type': type };
   return { method, headers: { ...implied, ...own }, body: bodyOf(bytes) };
+}
+
+/** Headers by their names in lower case. As in `fetch`, the values of a repeated name are joined. */
+function joinedHeaders(given: unknown): Record<string, string> {
+  const joined = new Map<string, string>();
+  for (const [spelling, value] of headerPairs(given)) {
+    const name = String(spelling).toLowerCase();
+    joined.set(name, joined.has(name) ? `${joined.get(name)}, ${String(value)}` : String(value));
+  }
+  return Object.fromEntries(joined);
 }
 
 /** Some redirects turn a request into a GET, and credentials stay with their origin. */
