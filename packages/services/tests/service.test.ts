@@ -130,6 +130,11 @@ describe('an async service', () => {
       'a body shorter than its content-length (1 of 5 bytes) is not simulated: the receiver would wait for the rest',
     ],
     [
+      'fetches a data URL',
+      `setTimeout(() => fetch('data:,a'), 5);`,
+      'a data: URL is not simulated',
+    ],
+    [
       'waits for new keys',
       `import { generateKeyPair } from 'node:crypto'; setTimeout(() => generateKeyPair('ed25519', () => {}), 5);`,
       'generateKeyPair of node:crypto is not simulated',

@@ -31,6 +31,18 @@ export const FETCH_CLASSES: readonly Habit[] = [
   ],
   ['a made response rejects bad JSON', `await new Response('x').json();`, 'SyntaxError'],
   ['a made response checks its status', `new Response('a', { status: 42 });`, 'RangeError'],
+  ['undefined is no JSON', `Response.json(undefined);`, 'TypeError'],
+  [
+    'a released reader leaves the body unread',
+    `const r = new Response('a'); r.body.getReader().releaseLock(); return r.text();`,
+    'a',
+  ],
+  [
+    'fetch unpacks raw deflate and any spelling, and rejects a broken body',
+    `for (const [name, bytes] of [['GZIP', zlib.gzipSync('a')], ['deflate', zlib.deflateRawSync('a')], ['gzip', 'no zip']])
+       seen.push(await text(await serve((q, r) => r.setHeader('content-encoding', name).end(bytes))).catch((e) => e.name));`,
+    ['a', 'a', 'TypeError'],
+  ],
   ['a made 204 has no body', `new Response('a', { status: 204 });`, 'TypeError'],
   [
     'a body passes from one response to another',

@@ -33,7 +33,9 @@ export class BodyStream {
   }
 
   getReader() {
-    const chunks = this.values();
+    // The body counts as used only from the first read on.
+    let begun: Steps | undefined;
+    const chunks = () => (begun ??= this.values());
     const { promise: closed, resolve } = SimulatedPromise.withResolvers<void>();
     const noting = (step: IteratorResult<unknown>) => {
       if (step.done === true) resolve();
@@ -41,8 +43,8 @@ export class BodyStream {
     };
     return {
       closed,
-      read: () => chunks.next().then(noting),
-      cancel: () => chunks.return().then(noting),
+      read: () => chunks().next().then(noting),
+      cancel: () => chunks().return().then(noting),
       releaseLock: () => {},
     };
   }

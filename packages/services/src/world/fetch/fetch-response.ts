@@ -1,5 +1,5 @@
 import { STATUS_CODES } from 'node:http';
-import { brotliDecompressSync, unzipSync } from 'node:zlib';
+import { brotliDecompressSync, inflateRawSync, unzipSync } from 'node:zlib';
 import { bytesOf } from '../http/body.ts';
 import { BodyStream } from './body-stream.ts';
 import { contentOf, WithBody } from './fetch-body.ts';
@@ -37,9 +37,11 @@ export class Response extends WithBody {
   }
 
   static json(value: unknown, options?: ResponseInit): Response {
+    const text = JSON.stringify(value) as string | undefined;
+    if (text === undefined) throw new TypeError('Value is not JSON serializable');
     const head = new globalThis.Response(null, options);
     if (!head.headers.has('content-type')) head.headers.set('content-type', 'application/json');
-    return new Response(JSON.stringify(value), undefined, head);
+    return new Response(text, undefined, head);
   }
 
   static redirect(...args: Parameters<typeof globalThis.Response.redirect>): Response {
@@ -85,7 +87,11 @@ export function fetched(
   const source = (): Buffer => {
     if (signal?.aborted === true)
       throw new DOMException('The operation was aborted.', 'AbortError');
-    return unpacked(bytes, message.headers?.['content-encoding']);
+    try {
+      return unpacked(bytes, message.headers?.['content-encoding']?.toLowerCase());
+    } catch (cause) {
+      throw new TypeError('terminated', { cause });
+    }
   };
   const body = method === 'HEAD' || WITHOUT_BODY.has(status) ? null : new BodyStream(source);
   const statusText = STATUS_CODES[status] ?? '';
@@ -105,5 +111,7 @@ export function fetched(
 function unpacked(bytes: Buffer, encoding: string | undefined): Buffer {
   if (bytes.length === 0) return bytes;
   if (encoding === 'br') return brotliDecompressSync(bytes);
+  // Some servers leave out the header of zlib, whose first byte ends in 8.
+  if (encoding === 'deflate' && bytes.readUInt8(0) % 16 !== 8) return inflateRawSync(bytes);
   return encoding === 'gzip' || encoding === 'deflate' ? unzipSync(bytes) : bytes;
 }

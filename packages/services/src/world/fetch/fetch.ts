@@ -12,7 +12,7 @@ import { fetched, type Response } from './fetch-response.ts';
 import type { HttpRequest, HttpResponse } from '../http/http-data.ts';
 import type { HttpClient } from '../http/http-client.ts';
 import { headerPairs } from '../http/http-message.ts';
-import { SimulatedPromise } from '../promise.ts';
+import { NotSimulated, SimulatedPromise } from '../promise.ts';
 import type { Timers } from '../timers.ts';
 
 type Fetch = (target: Target, options?: FetchOptions) => SimulatedPromise<Response>;
@@ -62,6 +62,8 @@ export function fetchOver(client: HttpClient): Fetch {
             );
           }
         };
+        if (redirects === 0 && url.protocol === 'data:')
+          throw new NotSimulated('fetching a data: URL', 'decode it with Buffer.from');
         if (!/^https?:$/.test(url.protocol)) return fail(new Error('unknown scheme'));
         const request = { ...content, path: `${url.pathname}${url.search}` };
         const closed = () => fail(codedError('UND_ERR_SOCKET', 'other side closed'));
