@@ -310,16 +310,20 @@ pub trait Json: Sized {
 /// data! {
 ///     // Fixed fields stand in brackets. `= "name"` names a field in JSON, and `?` leaves out a `None`.
 ///     struct Ask ["kind" = "ask"] { number: i64, pre_vote: Option<bool> = "preVote?" }
-///     // Decoding takes the first variant that fits.
-///     enum Message { Ask(Ask), Reply(Reply) }
+///     // A variant has named fields, one value, or nothing. It is sent with its name as "kind".
+///     // One value is sent alone, unless it would arrive as another variant.
+///     enum Message { Ask(Ask), Reply { number: i64 }, Tick }
 ///     #[derive(Default)]
 ///     enum Role { #[default] Follower, Leader }
+///     // The lab's unions always send the value alone. Decoding takes the first variant that fits.
+///     enum Response [untagged] { Echoed(Echoed), Count(Count) }
 /// }
 /// ```
 macro_rules! data {
     () => {};
-    ($(#[$meta:meta])* struct $name:ident $([$($key:literal = $fixed:literal),*])? {
-        $($(#[$field_meta:meta])* $field:ident: $type:ty $(= $json:literal)?),* $(,)?
+    (@first $first:tt $second:ty) => { $first };
+    ($(#[$meta:meta])* $_vis:vis struct $name:ident $([$($key:literal = $fixed:literal),*])? {
+        $($(#[$field_meta:meta])* $_field_vis:vis $field:ident: $type:ty $(= $json:literal)?),* $(,)?
     } $($rest:tt)*) => {
         #[derive(Clone, Debug, PartialEq)]
         $(#[$meta])*
@@ -343,7 +347,9 @@ macro_rules! data {
         }
         data! { $($rest)* }
     };
-    ($(#[$meta:meta])* enum $name:ident { $($(#[$variant_meta:meta])* $variant:ident($type:ty)),+ $(,)? } $($rest:tt)*) => {
+    ($(#[$meta:meta])* $_vis:vis enum $name:ident [untagged] {
+        $($(#[$variant_meta:meta])* $variant:ident($type:ty)),+ $(,)?
+    } $($rest:tt)*) => {
         #[derive(Clone, Debug, PartialEq)]
         $(#[$meta])*
         pub enum $name { $($(#[$variant_meta])* $variant($type)),+ }
@@ -357,7 +363,7 @@ macro_rules! data {
         }
         data! { $($rest)* }
     };
-    ($(#[$meta:meta])* enum $name:ident { $($(#[$variant_meta:meta])* $variant:ident),+ $(,)? } $($rest:tt)*) => {
+    ($(#[$meta:meta])* $_vis:vis enum $name:ident { $($(#[$variant_meta:meta])* $variant:ident),+ $(,)? } $($rest:tt)*) => {
         #[derive(Clone, Copy, Debug, PartialEq)]
         $(#[$meta])*
         pub enum $name { $($(#[$variant_meta])* $variant),+ }
@@ -367,6 +373,41 @@ macro_rules! data {
             }
             fn decode(value: &$crate::netsplit::Value) -> Option<Self> {
                 [$(Self::$variant),+].into_iter().find(|variant| $crate::netsplit::Json::encode(variant) == *value)
+            }
+        }
+        data! { $($rest)* }
+    };
+    ($(#[$meta:meta])* $_vis:vis enum $name:ident {
+        $($(#[$variant_meta:meta])* $variant:ident
+            $({ $($(#[$field_meta:meta])* $field:ident: $type:ty),* $(,)? })? $(($inner:ty))?),+ $(,)?
+    } $($rest:tt)*) => {
+        #[derive(Clone, Debug, PartialEq)]
+        $(#[$meta])*
+        pub enum $name { $($(#[$variant_meta])* $variant $({ $($(#[$field_meta])* $field: $type),* })? $(($inner))?),+ }
+        #[allow(unreachable_code)]
+        impl $crate::netsplit::Json for $name {
+            fn encode(&self) -> $crate::netsplit::Value {
+                use $crate::netsplit::{variant_value, Json};
+                match self {$(
+                    Self::$variant { $($($field),*)? $(0: data!(@first inner $inner))? } => {
+                        $(return variant_value(stringify!($variant), match <$inner>::encode(inner) {
+                            alone if Self::decode(&alone).as_ref() == Some(self) => return alone,
+                            value => vec![("value", value)],
+                        });)?
+                        variant_value(stringify!($variant), vec![$($((stringify!($field), Json::encode($field))),*)?])
+                    }
+                ),+}
+            }
+            fn decode(value: &$crate::netsplit::Value) -> Option<Self> {
+                use $crate::netsplit::Json;
+                let by_kind = || match value.kind() {
+                    $(stringify!($variant) => Some(Self::$variant {
+                        $($($field: Json::decode(value.get(stringify!($field)))?),*)?
+                        $(0: <$inner>::decode(value.get("value"))?)?
+                    }),)+
+                    _ => None,
+                };
+                by_kind()$($(.or_else(|| <$inner>::decode(value).map(Self::$variant)))?)+
             }
         }
         data! { $($rest)* }
@@ -515,6 +556,13 @@ fn write_line(value: &Value) {
 pub fn struct_value(mut fields: Vec<(&str, Value)>) -> Value {
     fields.retain(|(name, value)| !(name.ends_with('?') && *value == Value::Null));
     Value::Object(fields.into_iter().map(|(name, value)| (name.trim_end_matches('?').into(), value)).collect())
+}
+
+#[doc(hidden)]
+pub fn variant_value(name: &str, mut fields: Vec<(&str, Value)>) -> Value {
+    assert!(fields.iter().all(|field| field.0 != "kind"), "rename the field kind of {}: JSON has the variant's name there", name);
+    fields.insert(0, ("kind", name.into()));
+    struct_value(fields)
 }
 
 impl Json for Value {

@@ -1,11 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { findRepair, runTests } from '@netsplit/harness';
 import { contract } from '../../../labs/first-contact/contract.ts';
 import { tests as all } from '../../../labs/first-contact/tests/index.ts';
 import { openProgram } from '../src/index.ts';
-import { isInstalled, starterOf } from './programs.ts';
+import { isInstalled, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 /** The result of the experiments on A7, for the solution with some replaced texts. */
 async function repairOf(...edits: [was: string, now: string][]) {

@@ -5,7 +5,9 @@ import { scenarios } from '../../../labs/first-contact/scenarios/index.ts';
 import { tests } from '../../../labs/first-contact/tests/index.ts';
 import { checkConformance, openProgram, type ProgramSubject } from '../src/index.ts';
 import { LANGUAGE_NAMES } from '../src/language.ts';
-import { isInstalled, starterOf } from './programs.ts';
+import { isInstalled, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const examples = tests.filter(({ kind }) => kind === 'example').slice(0, 4);
 const fingerprintsOf = (subject: Subject): Promise<string[]> =>

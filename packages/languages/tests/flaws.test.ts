@@ -1,9 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { defineContract, labTest, runTests, type Subject } from '@netsplit/harness';
 import { openProgram } from '../src/index.ts';
-import { isInstalled, LABS, starterOf } from './programs.ts';
+import { isInstalled, LABS, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const contract = defineContract({ lab: 'raft', roles: { server: 'Server' } });
 

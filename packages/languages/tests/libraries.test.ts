@@ -1,11 +1,15 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { defineContract } from '@netsplit/harness';
 import { digestOf } from '@netsplit/simulator/node';
 import { runnable } from '../src/build.ts';
 import { openProgram, Program, type ProgramSubject } from '../src/index.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../src/language.ts';
 import { startProcess } from '../src/local-process.ts';
-import { isInstalled, starterOf } from './programs.ts';
+import { isInstalled, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const contract = defineContract({ lab: 'probe', roles: { probe: 'Probe' } });
 const nodes = { n1: 'probe' };
@@ -151,5 +155,39 @@ describe.skipIf(!isInstalled('go'))('only the library for Go', () => {
     expect(program.ask('call', { type: 'call', name: 'both', args: [record.Value] })).toEqual({
       result: [record, record],
     });
+  });
+});
+
+describe.skipIf(!isInstalled('rust'))('only the library for Rust', () => {
+  function call(cwd: string, name: string, ...args: unknown[]): unknown {
+    const place = { command: '.', cwd };
+    const program = new Program(startProcess({ ...place, ...runnable(place) }), contract);
+    onTestFinished(() => void program.close());
+    return program.ask('call', { type: 'call', name, args });
+  }
+
+  test('delivers each variant of an enum as itself', async () => {
+    const sent = [
+      { kind: 'Tick' },
+      { kind: 'Ask', number: 1, last: null },
+      { number: 1 },
+      { kind: 'Pong', value: { number: 1 } },
+      1,
+      { kind: 'High', value: 1 },
+    ];
+    expect(call(await starterOf('rust', 'raft', 'probe'), 'variants')).toEqual({
+      result: sent.map((json) => [true, json]),
+    });
+  });
+
+  test('keeps all fields of a lab’s response whose kind another response shares', async () => {
+    const cwd = await starterOf('rust', 'transactions');
+    writeFileSync(
+      join(cwd, 'node.rs'),
+      `#[macro_use] mod netsplit; mod contract; use netsplit::Json;
+      fn main() { netsplit::run(&[], &[("same", |args| args[0].to::<Vec<contract::TransactionsResponse>>().encode())]) }`,
+    );
+    const result = [{ kind: 'committed', reads: [] }, { kind: 'committed' }, { kind: 'aborted' }];
+    expect(call(cwd, 'same', result)).toEqual({ result });
   });
 });

@@ -4,7 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { defineContract, labTest, runTests, type Protocol, type Subject } from '@netsplit/harness';
 import { openProgram, type ProgramSubject } from '../src/index.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../src/language.ts';
-import { isInstalled, starterOf } from './programs.ts';
+import { isInstalled, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const contract = defineContract({ lab: 'probe', roles: { probe: 'Probe' }, functions: ['say'] });
 

@@ -10,6 +10,17 @@ data! {
     enum Role { #[default] Follower, Leader }
     #[derive(Default)]
     struct Probe { starts: i64, role: Role }
+
+    pub struct Number { pub number: i64 }
+    pub enum Sent { Tick, Ask { number: i64, last: Option<i64> }, Ping(Number), Pong(Number), Low(i64), High(i64) }
+}
+
+/// Whether each variant arrives as itself, and its JSON.
+fn variants() -> Vec<(bool, Value)> {
+    let one = || Number { number: 1 };
+    [Sent::Tick, Sent::Ask { number: 1, last: None }, Sent::Ping(one()), Sent::Pong(one()), Sent::Low(1), Sent::High(1)]
+        .map(|sent| (sent.encode().to::<Sent>() == sent, sent.encode()))
+        .to_vec()
 }
 
 impl Handlers for Probe {
@@ -40,6 +51,7 @@ fn main() {
         &[netsplit::role::<Probe>("probe")],
         &[
             ("same", |args| args[0].to::<contract::AppendEntries>().encode()),
+            ("variants", |_| variants().encode()),
             ("digest", |args| netsplit::digest_of(&args[0]).encode()),
             ("first", |args| args[0].to::<Vec<String>>()[0].encode()),
         ],

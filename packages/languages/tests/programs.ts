@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
-import { afterAll } from 'vitest';
 import { writeStarter } from '../src/index.ts';
 import { type Language, LANGUAGES } from '../src/language.ts';
 
@@ -17,7 +16,11 @@ export function isInstalled(language: Language): boolean {
 }
 
 const folders: string[] = [];
-afterAll(() => folders.forEach((folder) => rmSync(folder, { recursive: true })));
+
+/** Each test file calls this in its `afterAll`: files share a process, so a hook of this module would run only once. */
+export function removeStarters(): void {
+  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
+}
 
 /** Makes a lab's starter in a temporary folder. `program` names a file beside this one that replaces its main file. */
 export async function starterOf(

@@ -1,11 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { defineContract } from '@netsplit/harness';
 import { signAs } from '@netsplit/simulator';
 import { openProgram } from '../src/index.ts';
 import { LANGUAGE_NAMES, LANGUAGES } from '../src/language.ts';
-import { isInstalled, starterOf } from './programs.ts';
+import { isInstalled, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const contract = defineContract({ lab: 'probe', roles: { probe: 'Probe' } });
 

@@ -8,13 +8,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { runTests } from '@netsplit/harness';
 import { contract } from '../../../labs/first-contact/contract.ts';
 import { tests } from '../../../labs/first-contact/tests/index.ts';
 import { adviceIn, openProgram, writeStarter } from '../src/index.ts';
 import { type Language, LANGUAGES } from '../src/language.ts';
-import { isInstalled, LABS, starterOf } from './programs.ts';
+import { isInstalled, LABS, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
 
 const labs = readdirSync(LABS).filter((lab) => existsSync(join(LABS, lab, 'contract.ts')));
 

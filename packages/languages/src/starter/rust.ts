@@ -48,7 +48,7 @@ path = "node.rs"
 use crate::netsplit::Value;
 use std::collections::BTreeMap;
 
-${[...constants, ...outline.definitions.map(declared)].join('\n')}`,
+${[...constants, ...outline.definitions.map((one) => declared(one, outline))].join('\n')}`,
   };
 }
 
@@ -71,16 +71,21 @@ function typeOf(shape: Shape): string {
   }
 }
 
-function declared(definition: Definition): string {
+function declared(definition: Definition, { definitions }: LabOutline): string {
   const { name, doc } = definition;
   if (definition.kind === 'alias')
     return `${comment('///', doc, definition.shape)}pub type ${name} = ${typeOf(definition.shape)};\n`;
   const data = (head: string, lines: readonly string[]): string =>
     `data! {\n${comment('    ///', doc)}    ${head} {\n${lines.join('')}    }\n}\n`;
   if (definition.kind === 'union') {
+    // A member without a fixed field may fit the value of another member, and drop its fields. So it is tried last.
+    const isLoose = (member: string): number =>
+      Number(!definitions.some((one) => one.name === member && hasFixedField(one)));
     return data(
-      `enum ${name}`,
-      definition.members.map((member) => `        ${member}(${member}),\n`),
+      `enum ${name} [untagged]`,
+      definition.members
+        .toSorted((one, other) => isLoose(one) - isLoose(other))
+        .map((member) => `        ${member}(${member}),\n`),
     );
   }
   const fixed = definition.fields.filter((field) => fixedValue(field) !== undefined);
@@ -94,6 +99,9 @@ function declared(definition: Definition): string {
     });
   return data(`struct ${name}${values.length === 0 ? '' : ` [${values.join(', ')}]`}`, fields);
 }
+
+const hasFixedField = (definition: Definition): boolean =>
+  'fields' in definition && definition.fields.some((field) => fixedValue(field) !== undefined);
 
 function program(outline: LabOutline): string {
   const { lab, roles, functions } = outline;
