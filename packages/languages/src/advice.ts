@@ -48,6 +48,26 @@ const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
     /^fatal error: all goroutines are asleep/m,
     'A handler cannot wait for a channel or a lock: the next event comes only after it has returned. Keep the open work in a field, and go on in OnMessage or OnTimer. A node needs no locks.',
   ],
+  [
+    /^created by (main|time)\./m,
+    'A goroutine has ended the program, perhaps long after the handler that started it. A node starts none: use SetTimer for later work.',
+  ],
+  [
+    /^error.*`(std::collections::)?Hash(Map|Set)<.*: (netsplit::)?Json` is not satisfied/m,
+    'A HashMap or HashSet has another order in each run. Use a BTreeMap or BTreeSet.',
+  ],
+  [
+    /^error.*: (netsplit::)?Json` is not satisfied/m,
+    'Declare your own types inside data! { … }. Their fields may be bool, String, i64, f64 and most other numbers, pairs, Option, Vec, VecDeque, BTreeMap, BTreeSet, Value, and other types of data!.',
+  ],
+  [
+    /^error.*conflicting implementations of trait `[\w:]*(Clone|Debug|PartialEq)`[^]*netsplit\.rs/m,
+    'data! derives Clone, Debug and PartialEq itself. Remove them from your #[derive].',
+  ],
+  [
+    /^error: no rules expected[^]*macro_rules! data/m,
+    'data! takes structs with named fields, and enums whose variants have named fields, one value, or nothing. Put functions, impl blocks and constants outside of it.',
+  ],
 ];
 
 /** Adds advice to an error of a program, if it is a known one. */

@@ -10,6 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { withErrorAdvice } from './advice.ts';
 import { isSourceOf, type Language, languageOf, LANGUAGES } from './language.ts';
 import type { ProcessOptions } from './local-process.ts';
 import { ProgramFailed } from './program-failed.ts';
@@ -73,7 +74,8 @@ export function runnable(
       throw new ProgramFailed(
         `${tool} could not be started. Install ${title}, and put ${tool} on the PATH.`,
       );
-    if (status !== 0) throw new ProgramFailed(`${command} does not compile:\n${stderr.trimEnd()}`);
+    if (status !== 0)
+      throw new ProgramFailed(`${command} does not compile:\n${withErrorAdvice(stderr.trimEnd())}`);
     renameSync(unfinished, executable);
     for (const name of readdirSync(builds)) {
       if (name.startsWith('node-') && !executable.endsWith(name))

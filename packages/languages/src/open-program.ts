@@ -2,8 +2,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Contract, Hosting, Subject } from '@netsplit/harness';
+import { adviceIn } from './advice.ts';
 import { runnable } from './build.ts';
 import { LifeRecord } from './flaws/life-record.ts';
+import { machineTime } from './flaws/machine-time.ts';
 import { misfitMessage } from './flaws/misfit-message.ts';
 import { outsideState } from './flaws/outside-state.ts';
 import { isLanguage, type Language } from './language.ts';
@@ -57,8 +59,8 @@ export function openProgram(
   } = options;
   const { command, codeHash = codeHashOf(command, cwd) } = runnable(options, isOneProcess);
   // The nodes of a folder are apart, as in grading. Any other command may take seconds to start.
-  const slots =
-    command === options.command || isOneProcess ? undefined : new ProcessSlots(MOST_NODES_APART);
+  const isFolder = command !== options.command;
+  const slots = isFolder && !isOneProcess ? new ProcessSlots(MOST_NODES_APART) : undefined;
   const processes = new Map<number, ProgramNodes>();
   let record: LifeRecord | undefined;
   const start = (onAnswer?: (exchange: Exchange) => void): Program =>
@@ -90,6 +92,8 @@ export function openProgram(
       const { lives } = record;
       return async () => {
         record = undefined;
+        const waiting = isFolder ? machineTime(resolve(cwd, options.command), lives) : undefined;
+        if (waiting !== undefined) return adviceIn(language, waiting);
         const types = labDir === undefined ? [] : (await outlineOf(labDir)).definitions;
         return (
           misfitMessage(lives, types) ??
