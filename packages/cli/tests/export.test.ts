@@ -39,6 +39,20 @@ describe('netsplit export', () => {
     expect(lab.read('new folder/out')).toMatch(expected);
   });
 
+  test('draws a picture into a file that is named as one', async () => {
+    const { lab, trace } = await recorded();
+    await typed(lab, 'export', trace, '-o', `${lab.dir}/run.SVG`);
+    expect(lab.read('run.SVG')).toMatch(/^<svg /);
+  });
+
+  test('does not write over the trace', async () => {
+    const { lab, trace } = await recorded();
+    const before = lab.read('run.trace');
+    const { trouble } = await typed(lab, 'export', trace, '-o', `${lab.dir}/./run.trace`);
+    expect(trouble?.message).toMatch(/is the trace itself/);
+    expect(lab.read('run.trace')).toBe(before);
+  });
+
   test('takes a part of the run, and says so when that holds nothing', async () => {
     const { lab, trace } = await recorded();
     const part = await asked(lab, 'export', trace, '--from-event', '2', '--to-event', '4');

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import {
   mermaidDiagram,
@@ -14,13 +14,13 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import { statisticsTable } from './export/statistics-table.ts';
-import { InputError } from '../errors.ts';
+import { InputError, UsageError } from '../errors.ts';
 
 const FORMATS = ['svg', 'shiviz', 'mermaid', 'stats', 'plot'] as const;
 type Format = (typeof FORMATS)[number];
 
 interface ExportOptions extends TraceWindow {
-  readonly format: Format;
+  readonly format?: Format;
   readonly out?: string;
 }
 
@@ -28,7 +28,10 @@ export function define(command: Command, context: Context, finish: Finish): void
   command
     .argument('<trace>', 'the trace that a failure names, or one that simulate kept')
     .addOption(
-      new Option('-f, --format <format>', 'output format').choices(FORMATS).default('stats'),
+      new Option(
+        '-f, --format <format>',
+        'output format; without it stats, or svg for --out *.svg',
+      ).choices(FORMATS),
     )
     .option('--from-event <n>', 'only from this event on', wholeNumber('--from-event', 1))
     .option('--to-event <n>', 'only up to this event', wholeNumber('--to-event', 1))
@@ -64,7 +67,8 @@ async function exportTrace(
   options: ExportOptions,
   { terminal }: Context,
 ): Promise<ExitCode> {
-  const { format, out, fromEvent, toEvent, fromMs, toMs } = options;
+  const { out, fromEvent, toEvent, fromMs, toMs } = options;
+  const format = options.format ?? (/\.svg$/i.test(out ?? '') ? 'svg' : 'stats');
   const { trace, problems } = readAnyLines(traceLines(file));
   if (trace === undefined) {
     const [{ line, message } = { line: 1, message: 'this is no trace' }] = problems;
@@ -72,6 +76,9 @@ async function exportTrace(
       `${file}, line ${line}: ${message}.`,
       'A failing test writes its trace and prints the path.',
     );
+  }
+  if (out !== undefined && existsSync(out) && realpathSync(out) === realpathSync(file)) {
+    throw new UsageError(`${out} is the trace itself.`, 'Give --out another file.');
   }
   // Lines that cannot be read are reported, and the rest is exported.
   for (const { line, message } of problems) terminal.aside(`${file}, line ${line}: ${message}`);
