@@ -23,7 +23,7 @@ async function open(limits: Partial<Limits> = {}, secret?: string) {
     { limits },
   );
   const url = await openGateway(cluster, { secret });
-  const http = async (route: string, body = '', headers = {}): Promise<string> => {
+  const http = async (route: string, body: string | Buffer = '', headers = {}): Promise<string> => {
     const [method, path] = route.split(' ');
     const sent = request(url, { method, path, headers, agent: false }).end(body);
     const [response] = (await once(sent, 'response')) as [IncomingMessage];
@@ -89,10 +89,15 @@ it('refuses web pages and bad input, and goes on serving', async () => {
     ],
     ['PUT /keys/a%20b', 'é', /^200 ok$/],
     ['GET /keys/a%20b', '', /^200 é$/],
+    ['PUT /keys/a%20b', Buffer.from('é', 'latin1'), /^400 .*not UTF-8/],
+    ['POST /commands', 'PUT Sky light  blue\n', /^200 ok$/],
+    ['GET /keys/Sky', '', /^200 light {2}blue$/],
+    ['POST /commands', 'help', /^200 Commands: put/],
+    ['POST /commands', 'cut n1 n1', /^400 .*two different nodes/],
     ['POST /faults', JSON.stringify([crash]), /^200/],
     ['PUT /keys/a', '1', /^504/],
   ] as const) {
-    expect(await http(route, body), `${route} ${body}`).toMatch(answer);
+    expect(await http(route, body), `${route} ${String(body)}`).toMatch(answer);
   }
 });
 

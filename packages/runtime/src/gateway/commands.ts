@@ -13,11 +13,19 @@ interface Command {
 
 /** Follows a typed line such as `kill s1`, and returns the answer. @throws {RunRefused} */
 export async function followCommand(cluster: RealCluster, line: string): Promise<string> {
-  const [name, ...words] = line.trim().split(/\s+/);
-  const command = commandsOf(cluster).find(({ usage }) => usage.split(' ')[0] === name);
+  const [typed = '', ...rest] = line.trim().split(/\s+/);
+  const name = typed.toLowerCase();
+  const list = `Commands: ${commandList(cluster)}.`;
+  const command = commandsOf(cluster).find(
+    ({ usage }) => usage.toLowerCase().split(' ')[0] === name,
+  );
   if (command === undefined) {
-    throw new RunRefused(`There is no command "${name}".`, `Commands: ${commandList(cluster)}.`);
+    if (name === 'help') return list;
+    throw new RunRefused(`There is no command "${typed}".`, list);
   }
+  // A value is the rest of the line, with its spaces.
+  const hasValue = command.usage.endsWith('<value>') && rest.length > 1;
+  const words = hasValue ? [rest[0], line.trim().replace(/^\S+\s+\S+\s+/, '')] : rest;
   const hint = `Type: ${command.usage}`;
   if (words.length !== command.usage.split(' ').length - 1) {
     throw new RunRefused(`${name} has the wrong number of words.`, hint);
@@ -57,6 +65,10 @@ function commandsOf(cluster: RealCluster): readonly Command[] {
     cluster.inject([fault]);
     return 'ok';
   };
+  const cut = (from: string, to: string): string => {
+    if (from === to) throw new RangeError('A link has two different nodes.');
+    return inject({ kind: 'cut', links: [[from, to]], ...now });
+  };
   const stop = (): string => {
     void cluster.stop();
     return 'ok';
@@ -73,7 +85,7 @@ function commandsOf(cluster: RealCluster): readonly Command[] {
       run: (node: string) => inject({ kind, node, ...now }),
     })),
     { usage: 'isolate <node>', run: (node) => inject(isolate(cluster.nodes, node, now)) },
-    { usage: 'cut <from> <to>', run: (...link) => inject({ kind: 'cut', links: [link], ...now }) },
+    { usage: 'cut <from> <to>', run: cut },
     { usage: 'heal', run: () => inject({ kind: 'heal', ...now }) },
     { usage: 'status', run: () => `${cluster.status}\n${processList(cluster)}` },
     { usage: 'stop', run: stop },

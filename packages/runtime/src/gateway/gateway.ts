@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { messageOf } from '@netsplit/simulator';
 import { hasToken, Listener, LOOPBACK } from '../listener.ts';
@@ -33,12 +34,13 @@ export async function openGateway(
     if (refusal !== undefined) return refuse(refusal);
     const body = await bodyOf(request, limits.bodyBytes);
     if (body === undefined) return refuse([413, `its body is over ${limits.bodyBytes} bytes`]);
+    if (!isUtf8(body)) return refuse([400, 'its body is not UTF-8']);
     if (open >= limits.openRequests) return refuse([429, 'too many requests are open']);
     const { socket, method, url } = request;
     listener.admit(socket);
     open += 1;
     try {
-      return await answer(cluster, `${method} ${url}`, body);
+      return await answer(cluster, `${method} ${url}`, body.toString());
     } finally {
       open -= 1;
       listener.awaitRequest(socket);
@@ -70,7 +72,7 @@ function refusalOf(request: IncomingMessage, secret: string | undefined): Answer
 }
 
 /** Resolves with undefined as soon as the body is too long. */
-function bodyOf(request: IncomingMessage, mostBytes: number): Promise<string | undefined> {
+function bodyOf(request: IncomingMessage, mostBytes: number): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;
@@ -79,7 +81,7 @@ function bodyOf(request: IncomingMessage, mostBytes: number): Promise<string | u
       if (bytes > mostBytes) resolve(undefined);
       else chunks.push(chunk);
     });
-    request.on('end', () => resolve(Buffer.concat(chunks).toString()));
+    request.on('end', () => resolve(Buffer.concat(chunks)));
     request.on('error', reject);
   });
 }
