@@ -1099,3 +1099,28 @@ test.each<[mistake: string, id: string, edit: Edit, said: RegExp]>([
   const [failure] = await failuresWith('raft', [edit], id);
   expect(`${failure?.violation.sentence} ${failure?.advice}`).toMatch(said);
 });
+
+test('C23 names a torn key that the server had written before, also if its read does not throw', async () => {
+  const [failure] = await failuresWith(
+    'raft',
+    [
+      ['server.ts', 'journalEnd: JournalEnd = 0;', '$& all: unknown[] = [];'],
+      [
+        'server.ts',
+        'const { records, end } = readJournal(this.disk);',
+        `try { this.all = (this.disk.read('state') ?? []) as unknown[]; } catch { this.all = []; }
+        const [records, end] = [this.all, this.all.length];`,
+      ],
+      [
+        'server.ts',
+        'const { disk, journalEnd } = this;',
+        "$& this.all = [...this.all, record]; return disk.write('state', this.all);",
+      ],
+    ],
+    'C23',
+  );
+  expect(failure?.violation.sentence).toMatch(
+    /tore a write to 'state', which s\d had written in #/,
+  );
+  expect(failure?.advice).toMatch(/^Write no key twice/);
+});

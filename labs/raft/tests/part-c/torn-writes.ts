@@ -1,6 +1,6 @@
 // Scenes of part C: a crash tears the write of an entry, or that of a term or vote.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, type Finding, labTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
@@ -13,7 +13,7 @@ import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-
 /** A torn value may happen to be the old or the new one. */
 const ROUNDS = 8;
 
-export const tornWrites = labTest<Raft>({
+const tornWriteScenes = labTest<Raft>({
   id: 'C23',
   title: 'a torn write destroys nothing that was synced before it',
   reading: { work: 'ongaro-2014', section: '§3.8' },
@@ -40,6 +40,26 @@ export const tornWrites = labTest<Raft>({
     }
   },
 });
+
+export const tornWrites = explainedTest(tornWriteScenes, tornOldValue);
+
+/** Finds a restart after a torn write to a key that had a value. In other languages, a read of that key throws no error. */
+function tornOldValue({ acts }: RaftCluster): Finding<Raft> | undefined {
+  const crash = acts.find((act) => act.kind === 'crashed');
+  if (crash === undefined) return undefined;
+  const { node, event } = crash;
+  const own = acts.filter((act) => 'node' in act && act.node === node);
+  const writes = own.filter((act) => act.kind === 'wrote').filter((act) => act.event <= event);
+  const torn = writes.pop();
+  const earlier = writes.findLast(({ key }) => key === torn?.key);
+  const hasRestarted = own.some((act) => act.kind === 'started' && act.event > event);
+  if (earlier?.value === undefined || !hasRestarted) return undefined;
+  return {
+    sentence: `The crash tore a write to '${earlier.key}', which ${node} had written in #${earlier.event}: the old value is lost, too`,
+    advice:
+      'Write no key twice. Keep a journal, as given/journal.ts does: each change is a record under a new key, and onStart skips a torn last record.',
+  };
+}
 
 async function expectRecovery(cluster: RaftCluster, server: NodeId, index: number): Promise<void> {
   const story = `${server} applied index ${index}. A crash tore its next write (#${cluster.eventCount}). It restarted`;
