@@ -512,3 +512,14 @@ test('B76 shows the empty text in a command', async () => {
   const [failure] = await failuresWith('paxos', [edit], 'B76');
   expect(failure?.violation.sentence).toContain("applied x ← '' in slot");
 });
+
+test('B85 names the torn write that has destroyed a store', async () => {
+  const edit: Edit = [
+    'log-learner.ts',
+    "save(this.disk, 'state', this.state());",
+    "this.disk.write('state@1', { value: this.state() }); this.disk.sync();",
+  ];
+  const [failure] = await failuresWith('paxos', [edit], 'B85');
+  expect(failure?.violation.sentence).toMatch(/a crash tore a write to 'state@1', which r\d had/);
+  expect(failure?.advice).toMatch(/^Write no key twice/);
+});

@@ -1,0 +1,87 @@
+// Parts A and B: a crash tears a write to a key that has a value, so the old value is lost, too. Code that uses `save` never overwrites one.
+
+import { labTest, type LabTest } from '@netsplit/harness';
+import type { ReplicatedLog, Synod } from '../../contract.ts';
+import { HEARTBEAT_MS } from '../../given.ts';
+import {
+  ANSWER_WITHIN_MS,
+  append,
+  appliersOf,
+  except,
+  getDone,
+  lastHeardBy,
+  logCluster,
+  put,
+} from '../log-cluster.ts';
+import { logLaws } from '../log-laws.ts';
+import { forEachOverwrite, withTornValue } from '../overwrites.ts';
+import { DELETED_WITHIN_MS } from '../part-b/catching-up.ts';
+import { connectOnly, finish } from '../steering.ts';
+import { CHOSEN_WITHIN_MS, chosenFor, cutOff, lose, propose, synod } from '../synod.ts';
+import { synodLaws } from '../synod-laws.ts';
+
+const reading = { work: 'lamport-2001', section: '§2.5' };
+
+export const tornAcceptor: LabTest = withTornValue(
+  labTest<Synod>({
+    id: 'A33',
+    title: 'an accepted value survives a crash that tears a later write',
+    reading,
+    guide: 'First make A9 and A17 pass.',
+    run: (subject) =>
+      forEachOverwrite(async (runAndTear) => {
+        const cluster = synod(subject, { proposers: 3, invariants: synodLaws });
+        cutOff(cluster, 'a3', 'p2', 'p3');
+        await chosenFor(cluster, propose(cluster, 'p1', 'red'));
+        cluster.crash('p1');
+        // A tear hardly harms a text that keeps its length. So p2 first raises its ballot, to get more digits.
+        cluster.heal();
+        cutOff(cluster, 'p2');
+        propose(cluster, 'p2', 'blue');
+        await cluster.runFor(2 * CHOSEN_WITHIN_MS);
+        cluster.heal();
+        cutOff(cluster, 'a1', 'p3');
+        // Only a2 knows red, and a3 must not learn it from p2.
+        lose(cluster, 'Accept', { to: 'a3' });
+        await runAndTear(cluster, 'a2', CHOSEN_WITHIN_MS);
+        cluster.crash('p2');
+        cluster.heal();
+        cutOff(cluster, 'a1');
+        await chosenFor(cluster, propose(cluster, 'p3', 'green'));
+      }),
+  }),
+);
+
+export const tornReplica: LabTest = withTornValue(
+  labTest<ReplicatedLog>({
+    id: 'B85',
+    title: 'votes and the store survive a crash that tears a later write',
+    reading,
+    guide: 'First make B18 and B60 pass.',
+    run: async (subject) => {
+      // A replica that hears nothing keeps the others from deleting slots. With it, they save their stores.
+      for (const isThirdAway of [true, false]) {
+        await forEachOverwrite(async (runAndTear) => {
+          const cluster = logCluster(subject, { clients: 2, invariants: logLaws });
+          await getDone(cluster, 'c1', put('x', ''));
+          await cluster.runFor(isThirdAway ? 2 * HEARTBEAT_MS : DELETED_WITHIN_MS);
+          const leader = lastHeardBy(cluster, 'c1');
+          const [voter = '', third = ''] = except(cluster, leader);
+          if (isThirdAway) connectOnly(cluster, leader, voter, 'c1');
+          cluster.request('c1', append('x', 'a'));
+          await runAndTear(cluster, voter, isThirdAway ? 3 * HEARTBEAT_MS : DELETED_WITHIN_MS);
+          // A copy of the command of c1 could fill the same slot again, so c1 stays away.
+          connectOnly(cluster, voter, third, 'c2');
+          const last = append('x', 'b');
+          await getDone(cluster, 'c2', last);
+          await finish(cluster);
+          if (isThirdAway) return;
+          await cluster.runUntil(() => appliersOf(cluster, last).has(voter), {
+            withinMs: ANSWER_WITHIN_MS,
+            what: `${voter} applies the command of c2`,
+          });
+        });
+      }
+    },
+  }),
+);
