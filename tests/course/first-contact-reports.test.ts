@@ -211,3 +211,122 @@ test.each([
   );
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(`have the same ${field}`);
 });
+
+const FIRST_ATTEMPT = 'this.ask(number);';
+const TO_THE_SERVER = 'this.send(SERVER, {';
+const IS_A_REPLY = "if (reply.kind !== 'reply') return;";
+const IS_NEW = 'ask.number >= session.next';
+
+test.each<[id: string, mistake: string, words: RegExp, ...edits: [was: string, now: string][]]>([
+  [
+    'A1',
+    'a request to the client itself',
+    /c1 sent a message to the client c1/,
+    [TO_THE_SERVER, 'this.send(this.id, {'],
+    [IS_A_REPLY, ''],
+  ],
+  [
+    'A2',
+    'a confirmation of an open request',
+    /answeredBelow 1 → 2.*its smallest open number/,
+    [CONFIRMED, 'const answeredBelow = number;'],
+    [
+      'this.forget(session, ask.answeredBelow);',
+      'session.next = Math.max(session.next, ask.answeredBelow);',
+    ],
+  ],
+  [
+    'A4',
+    'a request to all nodes',
+    /c1 sent a message to the client c2/,
+    [TO_THE_SERVER, 'this.broadcast({'],
+    [IS_A_REPLY, ''],
+  ],
+  [
+    'A4',
+    'old requests with each new one',
+    /several messages for one new request/,
+    [FIRST_ATTEMPT, 'for (const open of this.waiting.keys()) this.ask(open);'],
+  ],
+  [
+    'A5',
+    'a point in time as the first pause',
+    /first request at 3000 ms.*do not add this.now\(\)/,
+    [FIRST_ATTEMPT, '$& this.setTimer(String(number), this.now() + 50);'],
+  ],
+  [
+    'A6',
+    'a retry of the latest request',
+    /sent number \d+ with .* when its timer fired/,
+    [FIRST_ATTEMPT, 'this.latest = request; $&'],
+    ['request: waiting.request', 'request: this.latest'],
+  ],
+  [
+    'B1',
+    'an output without its line',
+    /line is the line of the request/,
+    ['line: request.line', 'text: request.line'],
+  ],
+  [
+    'B2',
+    'a number that goes with its answer',
+    /step 6 of part B/,
+    [
+      'this.respond(waiting.id, reply.response);',
+      "$& this.send(SERVER, { kind: 'got', number: reply.number });",
+    ],
+    [
+      "if (ask.kind !== 'ask') return;",
+      "if (ask.kind === 'got') return this.forget(this.sessionOf(client), ask.number + 1);",
+    ],
+    [`if (${IS_NEW}) {`, 'if (!session.answers.has(ask.number)) { session.next = ask.number;'],
+  ],
+  [
+    'B3',
+    'a deletion of later answers',
+    /c1 had had no reply yet/,
+    ['number < answeredBelow', 'number > answeredBelow'],
+    [`if (${IS_NEW}) {`, 'if (!session.answers.has(ask.number)) { session.next = ask.number;'],
+  ],
+  [
+    'B5',
+    'a number of which one digit is read',
+    /works only for small numbers/,
+    ['number < answeredBelow', 'number % 10 < answeredBelow'],
+    [`if (${IS_NEW}) {`, 'if (!session.answers.has(ask.number)) { session.next = ask.number;'],
+  ],
+  [
+    'B6',
+    'a reply without an answer',
+    /came late, when c1 had all its answers/,
+    ['if (response === undefined) return;', ''],
+  ],
+  [
+    'B7',
+    'a bare number as the output',
+    /no number in the field answers/,
+    ["'remembers', { answers }", "'remembers', answers"],
+  ],
+  [
+    'B8',
+    'one queue of early requests',
+    /has not asked for that line/,
+    ['early: new Map()', 'early: (this.early ??= new Map())'],
+  ],
+  [
+    'C1',
+    'an amount in place of the sum',
+    /store the sum, not the amount/,
+    ['set(counter, value)', 'set(counter, amount)'],
+  ],
+  [
+    'C1',
+    'an amount as the answer',
+    /after the addition, not the amount/,
+    ["{ kind: 'count', counter, value }", "{ kind: 'count', counter, value: amount }"],
+  ],
+])('%s names %s', async (id, _mistake, words, ...changes) => {
+  const edits = changes.map(([was, now]) => ['index.ts', was, now] as const);
+  const [failure] = await failuresWith('first-contact', edits, id);
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(words);
+});

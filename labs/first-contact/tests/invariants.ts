@@ -3,6 +3,7 @@
 import { invariant } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../contract.ts';
+import { SERVER } from '../given.ts';
 import { type Exchange, invoked, pageOf, told, valueOf, type Asked } from './exchange.ts';
 
 /** Part B. A line is printed no more often than its client asked for it. A client may ask for the same line twice. */
@@ -23,6 +24,13 @@ export const aLineIsPrintedOnce = invariant<FirstContact>(
         ({ request }) => request.kind === 'print' && request.line === line,
       );
       if (pages.length <= asked.length) return;
+      if (asked.length === 0) {
+        return report(
+          `${SERVER} printed '${line}' for ${client}, and ${client} has not asked for that line`,
+          act,
+          "In output('printed', { client, line, page }), client and line are those of the request. If requests wait for their turn, keep them for each client apart: two clients use the same numbers.",
+        );
+      }
       report(
         `'${line}' was printed on pages ${listed(pages)}, and ${client} asked for it ${times(asked.length)}`,
         act,

@@ -29,6 +29,12 @@ export async function lastingExcess(
   return excess();
 }
 
+/** The outputs in which the count of remembered answers fell. */
+export function deletionsOf(cluster: Exchange): readonly OutputAct<FirstContact, 'remembers'>[] {
+  const gauge = cluster.outputs('remembers');
+  return gauge.filter(({ data }, at) => data.answers < (gauge[at - 1]?.data.answers ?? 0));
+}
+
 export function furtherLine(chance: number): Request {
   return { kind: 'print', line: `further line ${chance}` };
 }

@@ -65,16 +65,25 @@ function adviceOnOtherLine(cluster: Exchange, operation: Asked): string | undefi
   if (other === undefined || request.kind !== 'print' || other.line === request.line)
     return undefined;
   if (!cluster.nodesOf('client').includes(other.client)) return undefined;
+  if (!isAskedFor(cluster, other.line)) return undefined;
   return other.client === node
     ? `That is the page of '${other.line}'. In the client, give each number once, and respond only to the request whose number the reply has. In the server, keep each answer under the number of its request, and give a copy that answer.`
     : `That is the page of a line of ${other.client}. Two clients use the same numbers: keep each answer under its client and its number, and give a copy that answer, not the latest page. If your code does that, check that each client gets a Map of its own: a copy such as { ...empty } shares the Maps in it. ${A_NEW_OBJECT}`;
 }
 
-/** Advice for a server whose output is missing or names no client. The advice of the tests is about copies. */
+function isAskedFor(cluster: Exchange, line: string): boolean {
+  return cluster.operations.some(
+    ({ request }) => request.kind === 'print' && request.line === line,
+  );
+}
+
+/** Advice for a server whose output is missing, or names no client or no line of a request. The advice of the tests is about copies. */
 function adviceOnOutput(cluster: Exchange): string | undefined {
   const [first] = cluster.outputs('printed');
   if (first === undefined)
     return "The tests see a line only by this output. Call it where the server takes a new page, and check its kind: 'printed'.";
+  if (!isAskedFor(cluster, first.data.line))
+    return `The output at #${first.event} is ${JSON.stringify(first.data)}. In output('printed', { client, line, page }), line is the line of the request, unchanged.`;
   return cluster.nodesOf('client').includes(first.data.client)
     ? undefined
     : `In output('printed', { client, line, page }), client is the node that asked for the line: the sender of the message, not ${SERVER}.`;

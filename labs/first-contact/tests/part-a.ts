@@ -15,12 +15,15 @@ import { answered, ask, EVENTUALLY_MS, exchange, silence, slowness, told } from 
 import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import type { Asked, Exchange } from './exchange.ts';
 import { bareResponse } from './causes/bare-response.ts';
-import { longFirstTimer, WAIT_LESS } from './causes/long-timer.ts';
+import { longFirstTimer, LONGEST_PAUSE_MS, WAIT_LESS } from './causes/long-timer.ts';
 import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
 import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
+import { adviceOnChangedRetry } from './causes/changed-retry.ts';
+import { clientGotARequest } from './causes/receivers.ts';
 import { sizeOf } from './memory.ts';
+import { expectLaterPausesShort } from './part-a/later-pauses.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.
@@ -29,8 +32,6 @@ import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs
 const PARTITION_MS = 60_000;
 /** A client may send its request at most once in each round trip. */
 const MOST_COPIES = PARTITION_MS / ROUND_TRIP_MS;
-/** The longest pause between two attempts. When the network heals, the user has to wait for the next attempt. */
-const LONGEST_PAUSE_MS = 1500;
 
 /** Ends a run at the first mix-up. The next reply may cause an error that hides it. */
 const noEchoIsMixedUp = invariant<FirstContact>(
@@ -83,6 +84,7 @@ const aRequestIsAnswered = labTest<FirstContact>({
       cluster.expect(false, sentence, at, advice);
     }
     await expectEmptyEcho(subject);
+    await expectAnyText(subject);
   },
 });
 
@@ -98,6 +100,18 @@ async function expectEmptyEcho(subject: Subject<FirstContact>): Promise<void> {
     "An empty text is a text. Look for a check like `if (text)`: it takes '' for a missing value.",
   );
   expectEcho(cluster, empty);
+}
+
+/** Fails code that trims a text, or that joins it with other values and splits it at the wrong place. */
+async function expectAnyText(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  const echo = await ask(cluster, 'c1', { kind: 'echo', text: ' To-do: a, b; c|d #1 ' });
+  cluster.expect(
+    isEcho(echo),
+    `${told(echo)}: an echo keeps each character of its text`,
+    echo,
+    'A text may have spaces and punctuation. Give it a field of its own in each message, and do not trim or split it.',
+  );
 }
 
 const aLostRequestIsSentAgain = labTest<FirstContact>({
@@ -200,6 +214,7 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       `the clients sent ${fromClients.length} messages for ${operations.length} requests of which none ` +
         `was lost: a reply may take ${ROUND_TRIP_MS} ms, so a retry before that is one for nothing`,
       early,
+      adviceOnExtraMessages(cluster),
     );
     cluster.expect(
       fromServer.length <= fromClients.length,
@@ -212,6 +227,18 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
     await expectNoEarlyRetry(subject);
   },
 });
+
+/** Advice for clients that send too much for their requests, before any timer or reply. */
+function adviceOnExtraMessages(cluster: Exchange): string | undefined {
+  const requested = new Set(
+    cluster.acts.flatMap(({ kind, event }) => (kind === 'requested' ? [event] : [])),
+  );
+  const extra = cluster
+    .sent(({ event }) => requested.has(event))
+    .find(({ event }, at, all) => all[at - 1]?.event === event);
+  if (extra === undefined) return undefined;
+  return `${extra.node} sent several messages for one new request at #${extra.event}. Let onRequest send only the new request, once, and only to the server. Older requests wait for their timers.`;
+}
 
 /** Before the first reply, a client has nothing to confirm. So its second message is a retry. */
 async function expectNoEarlyRetry(subject: Subject<FirstContact>): Promise<void> {
@@ -303,6 +330,7 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
     await answered(cluster, 'the request is answered once the network has healed', hello);
     expectEcho(cluster, hello);
     await expectNoGivingUp(subject);
+    await expectLaterPausesShort(subject);
   },
 });
 
@@ -372,8 +400,9 @@ function adviceOnWrongEcho(cluster: Exchange, operation: Asked): string | undefi
   if (owner === undefined) return undefined;
   if (owner.node !== node)
     return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
-  const inALoop = adviceOnRepliesOfOneEvent(cluster, operation);
-  if (inALoop !== undefined) return `That is the text of ${owner.id}. ${inALoop}`;
+  const cause =
+    adviceOnChangedRetry(cluster, operation) ?? adviceOnRepliesOfOneEvent(cluster, operation);
+  if (cause !== undefined) return `That is the text of ${owner.id}. ${cause}`;
   return owner.answered
     ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
     : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number. If your code does that, check that onRequest stores the id under the number that it sends, and that onMessage takes the id from that entry.`;
@@ -473,10 +502,15 @@ function expectEcho(cluster: Exchange, operation: Asked): void {
 }
 
 export const partA: readonly LabTest[] = [
-  ...explained([aRequestIsAnswered], bareResponse),
+  ...explained(explainedStops([aRequestIsAnswered], clientGotARequest), bareResponse),
   ...explained([aLostRequestIsSentAgain], timerFindsNothing, replyHasAnotherNumber),
   ...explained([aLostReplyIsAskedForAgain], bareResponse, replyHasAnotherNumber),
-  ...explainedStops([anAnswerEndsTheRetries], retryIsANewRequest, smallestOfNone),
+  ...explainedStops(
+    [anAnswerEndsTheRetries],
+    retryIsANewRequest,
+    smallestOfNone,
+    clientGotARequest,
+  ),
   aPartitionOnlyDelays,
   everyRequestIsAnswered,
 ];

@@ -13,15 +13,18 @@ import {
   expectALateConfirmationDoesNoHarm,
   expectAnOldCopyGetsItsOwnAnswer,
 } from './part-b/late-confirmation.ts';
+import { expectNoPageFor } from './part-b/pages.ts';
 import { furtherLine, lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
 import { adviceOnOddField } from './causes/odd-fields.ts';
+import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import {
   CONFIRM_AND_DELETE,
+  deletedAnOpenAnswer,
   neverDeletes,
   printedAgainAfterAnother,
   whyPrintedAgain,
@@ -71,6 +74,7 @@ const aRetryDoesNotPrintTwice = labTest<FirstContact>({
       'Number the pages as Printed in contract.ts says. Look at the value with which your page number begins, and check that each line adds 1 to it.',
     );
     await expectEmptyLineOnce(subject);
+    await expectNoPageFor(subject, { kind: 'echo', text: 'hello' });
   },
 });
 
@@ -193,12 +197,17 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     await cluster.runFor(60_000);
     cluster.heal();
     await answered(cluster, 'a line is answered when the replies come through again', late);
-    const [, again] = cluster.outputs('printed').slice(MANY + 2);
+    const [once, again] = cluster.outputs('printed').slice(MANY + 2);
+    const [copy] = cluster.delivered(
+      ({ node, event }) => node === SERVER && event > (once?.event ?? 0),
+    );
     cluster.expect(
       again === undefined,
       `no reply reached c1 for a minute, and ${SERVER} printed '${again?.data.line}' again`,
       again,
-      'The server keeps an answer until its client says that it has it, however old the answer is and however often it was sent. Look for a limit on the time or on the number of copies.',
+      copy?.event === again?.event
+        ? `The first copy was printed again, and ${MANY + 2} requests came before this one. If B1 passes, look for code that works only for small numbers: it compares numbers as text, reads one digit of a key, or has room for only so many answers.`
+        : 'The server keeps an answer until its client says that it has it, however old the answer is and however often it was sent. Look for a limit on the time or on the number of copies.',
     );
     expectPrintedOnce(cluster, late);
     await expectNineBeforeTen(subject);
@@ -292,6 +301,12 @@ const memoryStaysBounded = labTest<FirstContact>({
       TELL_THE_COUNT,
     );
     cluster.expect(
+      typeof gauge[0]?.data?.answers === 'number',
+      `the output 'remembers' of ${SERVER} is ${JSON.stringify(gauge[0]?.data)}, which has no number in the field answers`,
+      gauge[0],
+      "Put the number into an object, under this name: output('remembers', { answers }).",
+    );
+    cluster.expect(
       gauge.some(({ data }) => data.answers > 0),
       `${SERVER} has to keep the answer to each line for a while, and none of its outputs 'remembers' says more than 0`,
       printed,
@@ -346,11 +361,13 @@ function expectNoGrowth(cluster: Exchange, grownBy: number): void {
 
 /** Fails a server that tells how many answers it keeps for one client, and not for all. */
 async function expectOneCountForAll(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject, { clients: 2, faults: [silence(SERVER, 'c1', 1000)] });
+  const cluster = exchange(subject, { clients: 3, faults: [silence(SERVER, 'c1', 1000)] });
+  // c1 is neither the first nor the last client that the server hears from.
+  await ask(cluster, 'c3', { kind: 'print', line: 'zero' });
   for (const line of ['one', 'two', 'three']) cluster.request('c1', { kind: 'print', line });
   await cluster.runFor(50);
   // A client may send one request at a time. Then the server has printed only the first line, and keeps one answer.
-  const owed = cluster.outputs('printed').length;
+  const owed = cluster.outputs('printed').length - 1;
   await ask(cluster, 'c2', { kind: 'print', line: 'four' });
   const told = cluster.outputs('remembers').at(-1);
   cluster.expect(
@@ -560,11 +577,11 @@ export const partB: readonly LabTest[] = [
     whyPrintedAgain,
     firstRequestIsDropped,
   ),
-  aDuplicateDoesNotPrintTwice,
-  ...explained([clientsAreNotConfused], printedAgainAfterAnother),
+  ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
+  ...explained([clientsAreNotConfused], printedAgainAfterAnother, deletedAnOpenAnswer),
   aLateReplyAnswersNothingElse,
   anAnswerIsKeptWhileItMayBeNeeded,
-  anOldCopyIsNotANewRequest,
+  ...explainedStops([anOldCopyIsNotANewRequest], oldCopyHasNoAnswer),
   ...explained([memoryStaysBounded], neverDeletes),
   eachRequestTakesEffectOnce,
   allIsForgottenInTheEnd,

@@ -11,12 +11,19 @@ import {
   repliesBeforeTheTurn,
   takenForAnEcho,
 } from './causes/missing-values.ts';
-import { addedNothing, answersTheOldValue, beganAgain } from './causes/store.ts';
+import {
+  addedNothing,
+  answerDiffersFromOutput,
+  answersTheOldValue,
+  beganAgain,
+} from './causes/store.ts';
 import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
+import { expectNoPageFor } from './part-b/pages.ts';
+import { expectNoLaterAdditionShown } from './part-c/earlier-reading.ts';
 import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
 import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
 import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
@@ -65,6 +72,9 @@ const countersCount = labTest<FirstContact>({
     await expectAllKindsTogether(subject);
     await expectAnyName(subject);
     await expectASecondReadingIsFresh(subject);
+    for (const request of [add('apples', 1), read('apples')])
+      await expectNoPageFor(subject, request);
+    await expectNamesKeptApart(subject);
   },
 });
 
@@ -78,6 +88,20 @@ async function expectAnyName(subject: Subject<FirstContact>): Promise<void> {
       `c1 added 2 to the new counter '${counter}' and was answered ${shown(addition)}: every counter begins at 0`,
       addition,
       "Any text may name a counter. Keep the counters in a Map: a plain object already has a property 'constructor'.",
+    );
+  }
+}
+
+/** Fails a server that takes two names for one because they are alike. */
+async function expectNamesKeptApart(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject);
+  for (const counter of ['apples: red', 'apples', 'Apples', 'apples ', 'apples: green']) {
+    const addition = await ask(cluster, 'c1', add(counter, 2));
+    cluster.expect(
+      valueOf(addition) === 2,
+      `c1 added 2 to the new counter '${counter}' and was answered ${shown(addition)}. It had added only to counters with other names`,
+      addition,
+      'Two names that differ in any character name two counters. Use the whole name as the key, unchanged.',
     );
   }
 }
@@ -143,6 +167,7 @@ const requestsKeepTheirOrder = labTest<FirstContact>({
     await expectLongWait(subject);
     await expectOwnAnswers(subject);
     await expectStopAtSecondGap(subject);
+    await expectNoLaterAdditionShown(subject);
   },
 });
 
@@ -485,6 +510,7 @@ export const partC: readonly LabTest[] = [
     beganAgain,
     addedNothing,
     answersTheOldValue,
+    answerDiffersFromOutput,
   ),
   ...explainedStops([requestsKeepTheirOrder], repliesBeforeTheTurn),
   readingsNeverGoBack,

@@ -4,6 +4,9 @@ import type { StallCause } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import type { Exchange } from '../exchange.ts';
 
+/** The longest pause between two attempts. When the network heals, the user has to wait for the next attempt. */
+export const LONGEST_PAUSE_MS = 1500;
+
 export const WAIT_LESS =
   'Wait at most one second before a retry, also after many attempts. setTimer takes the length of the pause in milliseconds, so do not add this.now() to it.';
 

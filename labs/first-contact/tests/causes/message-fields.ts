@@ -11,3 +11,14 @@ export function numbersOf(message: unknown): readonly string[] {
     typeof value === 'number' ? [`${name} ${value}`] : [],
   );
 }
+
+/** The fields that hold a greater number in the later message: `below 1 → 5`. */
+export function risingFields(earlier: unknown, later: unknown): readonly string[] {
+  const before = fieldsOf(earlier);
+  return [...fieldsOf(later)].flatMap(([name, now]) => {
+    const was = before.get(name);
+    return typeof was === 'number' && typeof now === 'number' && now > was
+      ? [`${name} ${was} → ${now}`]
+      : [];
+  });
+}

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import type { Asked, Exchange, ExchangeAct } from '../exchange.ts';
+import { risingFields } from './message-fields.ts';
 
 type Cause = StallCause<FirstContact>;
 
@@ -109,6 +110,8 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
       advice: `Follow #${reply.event} through Client.onMessage. Replies come in any order: accept each whose request is open, also after one with a greater number. If the reply has the wrong number, look at the server.`,
     };
   }
+  const confirmed = reply === undefined ? confirmedTheLostOne(cluster, retry) : undefined;
+  if (confirmed !== undefined) return confirmed;
   return {
     sentence: retry === undefined ? '' : `. The first retry came to ${SERVER} at #${retry.event}`,
     at: retry ?? first,
@@ -116,6 +119,20 @@ export function whyStarved(cluster: Exchange, first: Asked): Cause {
       retry === undefined
         ? 'A timer of c1 fired, and c1 sent nothing then. A new request, or its answer, must not make c1 forget an older request.'
         : `Compare the message at #${retry.event} with the first request. If they differ, let c1 send each open request again with its own number, not only the latest. If they are the same, ${SERVER} has to answer it, though later ones came before it: a smaller number is not always a copy. If ${SERVER} keeps early requests in a list, check its order: sort() without a function does not sort by number.`,
+  };
+}
+
+/** Finds a message before the retry in which two numbers had risen. One names its request, so the other may confirm answers. */
+function confirmedTheLostOne(cluster: Exchange, retry: ExchangeAct | undefined): Cause | undefined {
+  const lost = cluster.sent()[0]?.message;
+  const at = cluster
+    .delivered(({ node, event }) => node === SERVER && event < (retry?.event ?? 0))
+    .find(({ message }) => risingFields(lost, message).length > 1);
+  if (at === undefined) return undefined;
+  return {
+    sentence: `. ${SERVER} did not reply to the retry at #${retry?.event}. Before it, the numbers in the messages of c1 rose (${risingFields(lost, at.message).join(', ')})`,
+    at,
+    advice: `If one of these numbers confirms answers (part B), it must not rise while the first request is open. Let c1 report its smallest open number: not its latest one, and no count of answers. Otherwise ${SERVER} has to answer the retry: a smaller number is not always a copy.`,
   };
 }
 

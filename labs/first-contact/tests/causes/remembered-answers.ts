@@ -4,7 +4,9 @@ import type { Explainer } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { SERVER } from '../../given.ts';
 import { type Exchange, pageOf } from '../exchange.ts';
+import { deletionsOf } from '../kept-answers.ts';
 import { MOST_REMEMBERED } from '../memory.ts';
+import { risingFields } from './message-fields.ts';
 
 /** Tells whether the server had stored the answer to its first line when it printed that line again. For a run without equal lines, in which the first reply is lost. */
 export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, event }) => {
@@ -12,7 +14,7 @@ export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, even
   if (advice !== undefined || first === undefined || second === undefined) return undefined;
   if (second.event !== event || first.data.line !== second.data.line) return undefined;
   if (first.event === second.event) return undefined;
-  const rising = risingFields(cluster, first.event, second.event);
+  const rising = risingFields(messageAt(cluster, first.event), messageAt(cluster, second.event));
   if (rising.length > 0) {
     return {
       sentence: `The retry of c1 differs from its first attempt: ${rising.join(', ')}`,
@@ -67,6 +69,26 @@ export const printedAgainAfterAnother: Explainer<FirstContact> = (cluster, { adv
   };
 };
 
+/** Finds a line that was printed again after a message of its client had made the server delete, though that client had no answer. */
+export const deletedAnOpenAnswer: Explainer<FirstContact> = (cluster, { advice, event }) => {
+  const again = cluster.outputs('printed').find((act) => act.event === event);
+  if (advice !== undefined || again === undefined) return undefined;
+  const { client } = again.data;
+  const repliedAt = cluster.delivered(({ node }) => node === client)[0]?.event ?? Infinity;
+  const [at] = cluster.delivered(
+    (act) =>
+      act.from === client &&
+      act.event <= Math.min(again.event, repliedAt) &&
+      deletionsOf(cluster).some((deletion) => deletion.event === act.event),
+  );
+  if (at === undefined) return undefined;
+  return {
+    sentence: `${SERVER} deleted an answer when a message of ${client} came at #${at.event}, and ${client} had had no reply yet`,
+    advice:
+      'A client may wait for several answers at once. Check the number that it reports (its smallest open one), and which answers the server deletes (only those of that client, below that number).',
+  };
+};
+
 export const CONFIRM_AND_DELETE =
   'Let each message of a client say below which number all its requests are answered. The server deletes those answers, ' +
   "and says how many are left with output('remembers', { answers }). If your code does that, check in the events that " +
@@ -82,7 +104,10 @@ export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }
   if (gauge.at(-1)?.data.answers !== printed.length) return undefined;
   // Other advice names a nearer cause, such as a field that holds NaN.
   if (advice !== CONFIRM_AND_DELETE) return undefined;
-  const rising = risingFields(cluster, printed[0]?.event, over.event);
+  const rising = risingFields(
+    messageAt(cluster, printed[0]?.event),
+    messageAt(cluster, over.event),
+  );
   if (rising.length < 2) return undefined;
   return {
     sentence: `The numbers in the messages of c1 rose (${rising.join(', ')}), and ${SERVER} still counts every answer`,
@@ -91,15 +116,6 @@ export const neverDeletes: Explainer<FirstContact> = (cluster, { event, advice }
   };
 };
 
-/** The fields that hold a greater number in the message of the later event: `below 1 → 5`. */
-function risingFields(cluster: Exchange, earlier: number | undefined, later: number): string[] {
-  const fieldsAt = (n?: number): [string, unknown][] =>
-    Object.entries(cluster.delivered(({ event }) => event === n)[0]?.message ?? {});
-  const before = new Map(fieldsAt(earlier));
-  return fieldsAt(later).flatMap(([name, now]) => {
-    const was = before.get(name);
-    return typeof was === 'number' && typeof now === 'number' && now > was
-      ? [`${name} ${was} → ${now}`]
-      : [];
-  });
+function messageAt(cluster: Exchange, event: number | undefined): unknown {
+  return cluster.delivered((act) => act.event === event)[0]?.message;
 }

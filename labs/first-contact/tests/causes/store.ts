@@ -108,6 +108,24 @@ export const answersTheOldValue: Explainer<FirstContact> = (cluster, { advice })
   };
 };
 
+/** Finds an answer whose value is not that of the last addition to its counter. For a run with one request at a time. */
+export const answerDiffersFromOutput: Explainer<FirstContact> = (cluster, { advice }) => {
+  const operation = cluster.operations.at(-1);
+  if (advice !== undefined || operation === undefined) return undefined;
+  const { request } = operation;
+  if (!('counter' in request) || valueOf(operation) === undefined) return undefined;
+  const made = cluster.outputs('added').findLast(({ data }) => data.counter === request.counter);
+  if (made === undefined || made.data.value === valueOf(operation)) return undefined;
+  if (request.kind === 'add' && made.atMs < operation.invokedAtMs) return undefined;
+  return {
+    sentence: `${SERVER} output the value ${made.data.value} at #${made.event}`,
+    advice:
+      request.kind === 'add'
+        ? 'Put the same value into the output and the answer: the counter after the addition, not the amount. If your code does that, this is the answer to another request: part B tests that.'
+        : `See what #${made.event} stored. It has to store the sum, not the amount. If it did, the reading has to take its value from the same place, and must not get the answer to another request.`,
+  };
+};
+
 /** Finds an addition that left its counter as it was. For a run with one request at a time. */
 export const addedNothing: Explainer<FirstContact> = (cluster, { event }) => {
   const additions = cluster.outputs('added');
