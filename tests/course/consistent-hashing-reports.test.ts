@@ -222,6 +222,71 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /are both at place \d+/,
     ['ring.ts', 'members.toSorted(byName)', 'members'],
   ],
+  [
+    'a list that is not cut',
+    'B3',
+    /too long.*slice\(0, count\)/,
+    ['preference.ts', '.slice(0, count)', ''],
+  ],
+  [
+    'a walk that counts those that it passed over',
+    'B3',
+    /where the walk ends/,
+    ['preference.ts', 'chosen.length === this.zoneCount && ', ''],
+  ],
+  [
+    'a sorted list',
+    'B2',
+    /right members in another order/,
+    ['preference.ts', '.slice(0, count)', '.slice(0, count).sort()'],
+  ],
+  [
+    'a list in a list',
+    'B2',
+    /no list of members’ names/,
+    ['index.ts', 'preferences.listFor(key, count)', '[preferences.listFor(key, count)]'],
+  ],
+  [
+    'a score of the key and the member',
+    'C1',
+    /the name comes first/,
+    ['rendezvous.ts', 'pairName(name, key)', 'pairName(key, name)'],
+  ],
+  [
+    'swapped halves of a hash',
+    'C3',
+    /should begin as 1n. After round 1, key is 2862933555777941758n and j is 6/,
+    [
+      'index.ts',
+      'jumpBucket(hash, buckets)',
+      'jumpBucket({ high: hash.low, low: hash.high }, buckets)',
+    ],
+  ],
+  [
+    'a step of one in the table',
+    'C6',
+    /turn \d+ is that of .*Its choices are/,
+    ['maglev.ts', 'entry + skip', 'entry + 1'],
+  ],
+  [
+    'a table with a free entry',
+    'C6',
+    /has "" in entry \d/,
+    ['maglev.ts', 'taken < size', 'taken < size - 1'],
+  ],
+  [
+    'a bound without the percent',
+    'D1',
+    /none has walked on.*should be 10/,
+    ['bounded.ts', '(100 * membership.members.length)', 'membership.members.length'],
+  ],
+  [
+    'a member that is full too late',
+    'D1',
+    /those that a bound of 11 gives/,
+    ['bounded.ts', '>= bound', '> bound'],
+  ],
+  ['a walk of one step', 'D1', /Walk on in a loop/, ['bounded.ts', 'while ((loads', 'if ((loads']],
 ];
 
 const EACH_KEY = 'keys.map((key) => ring.owner(key))';

@@ -36,13 +36,11 @@ const theNextPointOwns = labTest<ConsistentHashing>({
   run: async (subject) => {
     const functions = subject.functions();
     const last = lastPlaceOf(SMALL);
-    expectByDefinition(
-      functions,
-      SMALL,
-      KEYS.filter((key) => placeOf(key, SMALL.bits) <= last),
-      compareThePoints(SMALL),
-    );
-    expectAllBitsCount(functions, (ring, asked) => functions.call('ringOwners', ring, asked));
+    const asked = KEYS.filter((key) => placeOf(key, SMALL.bits) <= last);
+    // In one of the two lists, the points are not in their order on the ring.
+    for (const listed of [SMALL, reversed(SMALL)])
+      expectByDefinition(functions, listed, asked, compareThePoints(SMALL));
+    expectAllBitsCount(functions, (ring, close) => functions.call('ringOwners', ring, close));
   },
 });
 
@@ -51,15 +49,13 @@ const theRingIsClosed = labTest<ConsistentHashing>({
   title: 'after the last point comes the first: the ring is closed',
   reading: { work: 'stoica-2001', section: '4.2 Consistent Hashing' },
   guide:
-    'A search that finds no point at or after the key has gone round: the owner is the first point of all.',
+    'A search that finds no point at or after the key has gone round: the owner is the first point of all. That need not be a point of the first member in the list.',
   run: async (subject) => {
     const functions = subject.functions();
     const last = lastPlaceOf(SMALL);
-    expectByDefinition(
-      functions,
-      SMALL,
-      KEYS.filter((key) => placeOf(key, SMALL.bits) > last),
-    );
+    const asked = KEYS.filter((key) => placeOf(key, SMALL.bits) > last);
+    // In one of the two lists, the first member does not have the first point.
+    for (const listed of [SMALL, reversed(SMALL)]) expectByDefinition(functions, listed, asked);
   },
 });
 

@@ -2,11 +2,13 @@ import { functionProperty, labTest, type LabTest } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { ConsistentHashing } from '../contract.ts';
 import type { Membership } from '../given.ts';
+import { expectAnyKeys } from './any-keys.ts';
 import { failForKey } from './causes/wrong-key.ts';
 import { expectAllBitsCount } from './close-places.ts';
 import { preferencesByDefinition, walkFrom, zonesOf } from './definition.ts';
 import { drawnKeys, keys, namesOf, reversed, without, zonedMemberships } from './memberships.ts';
-import { adviceOnList, adviceOnOrder } from './part-b/advice.ts';
+import { adviceOnList, adviceOnOrder, adviceOnWalk } from './part-b/advice.ts';
+import { expectWeightedPoints } from './part-b/weights.ts';
 import { type Called, expectOneEach, placed } from './placement.ts';
 import { TIED } from './tied-points.ts';
 import { toldKeys, toldMembership } from './told.ts';
@@ -48,7 +50,8 @@ const weightsCount = labTest<ConsistentHashing>({
   id: 'B1',
   title: 'a member of twice the weight has twice the load',
   reading: { work: 'decandia-2007', section: '4.2 Partitioning Algorithm' },
-  guide: 'A member of weight 3 has three times as many points. Does ringOwners look at the weight?',
+  guide:
+    'A member of weight 3 has three times as many points. In ringOwners, number them from 0 to below points * weight, so that each has a place of its own.',
   run: async (subject, { seed }) => {
     const functions = subject.functions();
     const loads = WEIGHTS.map(() => 0);
@@ -77,6 +80,7 @@ const weightsCount = labTest<ConsistentHashing>({
           `the load, in the mean over ${DRAWS} memberships; by its weight it should have ${percent(fair)}`,
       );
     }
+    expectWeightedPoints(functions);
   },
 });
 
@@ -95,6 +99,12 @@ const replicasAreDistinct = labTest<ConsistentHashing>({
     expectAllBitsCount(functions, (ring, asked) =>
       functions.call('preferenceLists', ring, 1, asked),
     );
+    expectAnyKeys(
+      functions,
+      'preferenceLists',
+      (asked) => functions.call('preferenceLists', PLAIN, 3, asked),
+      (key) => preferencesByDefinition(PLAIN, 3, key),
+    );
   },
 });
 
@@ -109,6 +119,8 @@ const replicasAreInDifferentZones = labTest<ConsistentHashing>({
     expectPreferences(functions, ZONED, 2, KEYS);
     const members = [{ name: 'a' }, { name: 'b', zone: 'a' }, { name: 'c', zone: 'x' }];
     expectPreferences(functions, { ...ZONED, members }, 2, KEYS);
+    const inThreeZones = [...ZONED.members, { name: 'f', zone: 'z' }];
+    expectPreferences(functions, { ...ZONED, members: inThreeZones }, 3, KEYS);
   },
 });
 
@@ -234,12 +246,19 @@ function listsFor(
 ): ReadonlyMap<string, readonly string[]> {
   const lists = functions.call('preferenceLists', membership, count, asked);
   expectOneEach(functions, 'preferenceLists', lists, asked);
+  const names = new Set(namesOf(membership));
   return new Map(
     asked.map((key, index) => {
       const list = lists[index];
       functions.expect(
         Array.isArray(list),
         `preferenceLists says that ${key} is kept by ${JSON.stringify(list)}, which is no list`,
+      );
+      functions.expect(
+        (list ?? []).every((name) => names.has(name)),
+        `preferenceLists says that ${key} is kept by ${JSON.stringify(list)}, which is no list of members’ names`,
+        undefined,
+        'Put the name of each member into the list, not its point or its Member. To append one list to another, spread it: list.push(...others).',
       );
       return [key, list ?? []];
     }),
@@ -254,7 +273,7 @@ function expectPreferences(
 ): void {
   for (const [key, list] of listsFor(functions, membership, count, asked)) {
     const expected = preferencesByDefinition(membership, count, key);
-    if (String(list) === String(expected)) continue;
+    if (JSON.stringify(list) === JSON.stringify(expected)) continue;
     const zones = new Map(membership.members.map(({ name, zone }) => [name, zone]));
     const walk = walkFrom(membership, key).map((name) =>
       zones.get(name) === undefined ? name : `${name} (zone ${zones.get(name)})`,
@@ -265,7 +284,10 @@ function expectPreferences(
       sentence:
         `a walk from ${key} meets ${walk.join(', ')}; its ${expected.length === 1 ? 'copy belongs' : `${expected.length} copies belong`} to ${expected.join(', ')}, and ` +
         `preferenceLists says ${list.length === 0 ? 'nobody' : list.join(', ')}`,
-      advice: adviceOnList(list, expected) ?? adviceOnOrder(membership, key, list, expected),
+      advice:
+        adviceOnList(list, expected) ??
+        adviceOnOrder(membership, key, list, expected) ??
+        adviceOnWalk(membership, key, list, expected),
       ask: (alone) => functions.call('preferenceLists', membership, count, alone),
     });
   }

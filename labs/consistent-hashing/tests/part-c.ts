@@ -9,6 +9,7 @@ import {
   pairName,
   placeOf,
 } from '../given.ts';
+import { expectAnyKeys } from './any-keys.ts';
 import { failForKey } from './causes/wrong-key.ts';
 import {
   jumpByDefinition,
@@ -25,6 +26,7 @@ import {
   reversed,
   without,
 } from './memberships.ts';
+import { adviceOnTurn, COMPARE_THE_SCORES, roundsOfJump } from './part-c/advice.ts';
 import { type Called, expectOneEach, moves, placed } from './placement.ts';
 import { counted } from './told.ts';
 
@@ -85,6 +87,7 @@ const highestBidWins = functionProperty<ConsistentHashing, Placing>({
           key,
           expected,
           sentence: `the scores for ${key} are ${scores.join(', ')}. So its owner is ${expected}, and rendezvousOwners says ${owner}`,
+          advice: COMPARE_THE_SCORES,
           ask: (alone) => functions.call('rendezvousOwners', listed, alone),
         });
       }
@@ -167,14 +170,16 @@ const rendezvousIsMonotone = functionProperty<ConsistentHashing, Leaving>({
 const FAR = { high: 1_205_765_767, low: 111_387_288 };
 const MANY_BUCKETS = 2_145_000;
 
+const COMPARE_THE_LOOP =
+  'Compare your loop with the published one. It runs while j < buckets, and returns b. The jump: multiply (b + 1) by the quotient, and only then drop the fraction. ' +
+  'The generator is 64 bits wide: key = BigInt.asUintN(64, key * 2862933555777941757n + 1n). A number keeps 53 bits, and BigInt(…) cannot bring back the rest: ' +
+  'write the factor with its n, and convert each half of the hash before you join them. On numbers, | and << give a sign from 2³¹ on: 1 << 31 is negative.';
+
 const jumpIsThePublished = labTest<ConsistentHashing>({
   id: 'C3',
   title: 'jump hash gives the published buckets, to the bit',
   reading: { work: 'lamping-veach-2014', section: 'the code' },
-  guide:
-    'Compare your loop with the published one. It runs while j < buckets, and returns b. The jump: multiply (b + 1) by the quotient, and only then drop the fraction. ' +
-    'The generator is 64 bits wide: key = BigInt.asUintN(64, key * 2862933555777941757n + 1n). A number keeps 53 bits, and BigInt(…) cannot bring back the rest: ' +
-    'write the factor with its n, and convert each half of the hash before you join them. On numbers, | and << give a sign from 2³¹ on: 1 << 31 is negative.',
+  guide: COMPARE_THE_LOOP,
   run: async (subject) => {
     const functions = subject.functions();
     for (const { hash, buckets } of PUBLISHED) {
@@ -184,6 +189,7 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
           result[0] === expected,
           `for the hash ${hex(hash)} and ${counted(index + 1, 'bucket')} the published code gives ${expected}, and jumpBuckets ${result[0]}`,
           result,
+          `${roundsOfJump(hash, index + 1)} ${COMPARE_THE_LOOP}`,
         );
       }
     }
@@ -265,6 +271,12 @@ const jumpCountsByTheList = labTest<ConsistentHashing>({
         });
       }
     }
+    expectAnyKeys(
+      functions,
+      'jumpOwners',
+      (asked) => functions.call('jumpOwners', membership, asked),
+      (key) => FOUR[jumpByDefinition(hash64(key), FOUR.length)],
+    );
   },
 });
 
@@ -284,6 +296,8 @@ const theTableIsFilledInTurns = labTest<ConsistentHashing>({
         functions.expect(
           String(table) === String(expected),
           `a table of ${size} entries for ${names.join(', ')} is ${expected.join(' ')}, and maglevTable says ${table.join(' ')}`,
+          undefined,
+          adviceOnTurn(names, table),
         );
       }
     }
@@ -309,6 +323,12 @@ const keysAreLookedUp = labTest<ConsistentHashing>({
         ask: (alone) => functions.call('maglevOwners', membership, alone),
       });
     }
+    expectAnyKeys(
+      functions,
+      'maglevOwners',
+      (asked) => functions.call('maglevOwners', membership, asked),
+      (key) => table[placeOf(key, 53) % MAGLEV_TABLE_SIZE],
+    );
   },
 });
 
@@ -425,12 +445,19 @@ function bucketsOf(
 function tableOf(functions: Called, names: readonly string[], size: number): readonly string[] {
   const table = functions.call('maglevTable', names, size);
   functions.expect(
-    Array.isArray(table) && table.length === size && table.every((owner) => names.includes(owner)),
+    Array.isArray(table) && table.length === size,
     `maglevTable was asked for ${size} entries, each with the name of a member, and returned ${
       Array.isArray(table)
         ? `${table.length}: ${table.slice(0, 8).join(' ') || 'none'}`
         : typeof table
     }`,
+  );
+  const entry = table.findIndex((owner) => !names.includes(owner));
+  functions.expect(
+    entry < 0,
+    `in a table of ${size} entries for ${names.join(', ')}, maglevTable has ${JSON.stringify(table[entry])} in entry ${entry}, which is no name of a member`,
+    undefined,
+    'Write the name of the member into an entry, not its index. If the entry is still free, count the entries that are taken: a turn never overwrites one, and the turns go on until the table is full, also into a last round that not all members finish.',
   );
   return table;
 }

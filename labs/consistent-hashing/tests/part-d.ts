@@ -4,6 +4,7 @@ import type { ConsistentHashing } from '../contract.ts';
 import type { Membership } from '../given.ts';
 import { boundedByDefinition, boundOf, ownersByDefinition } from './definition.ts';
 import { drawnKeys, drawnMembership, keys, memberships, namesOf, without } from './memberships.ts';
+import { adviceOnBounded } from './part-d/advice.ts';
 import { type Called, expectOneEach, moves } from './placement.ts';
 import { counted, toldKeys, toldMembership } from './told.ts';
 
@@ -22,12 +23,18 @@ const whoIsFullIsPassedBy = labTest<ConsistentHashing>({
   reading: { work: 'mirrokni-2018', section: 'the description of the algorithm' },
   guide:
     'Place the keys in their order. Count what each member has; from the key’s place walk clockwise to ' +
-    'the first whose count is below the bound.',
-  run: async (subject) => expectBounded(subject.functions(), FOUR, 125, KEYS),
+    'the first whose count is below the bound. After the last point, go on with the first. The walk ends only if the bound is large enough: ' +
+    'Math.ceil(keys.length * percent / (100 * members.length)).',
+  run: async (subject) => {
+    const functions = subject.functions();
+    expectBounded(functions, FOUR, 125, KEYS);
+    // All members become full, so the last keys pass several of them. The bound needs no rounding.
+    expectBounded(functions, FOUR, 100, KEYS.slice(0, 28));
+  },
 });
 
 const DIVIDE_LAST =
-  'Here the bound is a whole number before rounding, and must stay that number. Do not round the even share first. A fraction such as 1.12 is not exact, and Math.ceil rounds its error up. Multiply first and divide once: Math.ceil(keys * percent / (100 * members)).';
+  'Here the bound is a whole number before rounding, and must stay that number. Do not round the even share first, and do not add 1. A fraction such as 1.12 is not exact, and Math.ceil rounds its error up. Multiply first and divide once: Math.ceil(keys * percent / (100 * members)).';
 
 const theBoundIsRoundedUp = labTest<ConsistentHashing>({
   id: 'D2',
@@ -157,21 +164,26 @@ function expectBounded(
 ): void {
   const owners = boundedOf(functions, membership, percent, asked);
   const bound = boundOf(membership, percent, asked.length);
+  const expected = boundedByDefinition(membership, percent, asked);
+  const said = [...owners.values()];
+  if (said.every((owner, index) => owner === expected[index])) return;
+  const advice = adviceOnBounded(membership, bound, asked, said);
   for (const name of namesOf(membership)) {
-    const count = [...owners.values()].filter((owner) => owner === name).length;
+    const count = said.filter((owner) => owner === name).length;
     functions.expect(
       count <= bound,
       `${name} has ${counted(count, 'key')} of ${asked.length}, and the bound for ${counted(membership.members.length, 'member')} at ${percent} % is ${bound}`,
       undefined,
-      count === bound + 1 ? ifOneTooMany : undefined,
+      (count === bound + 1 ? ifOneTooMany : undefined) ?? advice,
     );
   }
-  const expected = boundedByDefinition(membership, percent, asked);
   for (const [index, key] of asked.entries()) {
     functions.expect(
       owners.get(key) === expected[index],
       `when it is ${key}’s turn, the first member clockwise with less than ${counted(bound, 'key')} is ` +
         `${expected[index]}, and boundedOwners says ${JSON.stringify(owners.get(key))}`,
+      undefined,
+      advice,
     );
   }
 }

@@ -46,12 +46,15 @@ export function expectOneEach(
   by: keyof Functions,
   returned: unknown,
   keys: readonly string[],
+  advice?: string,
 ): void {
   functions.expect(
     Array.isArray(returned) && returned.length === keys.length,
     `${by} was asked about ${counted(keys.length, 'key')} and returned ${
       Array.isArray(returned) ? `a list of ${returned.length}` : typeof returned
     }: it returns a list with an answer for each key, in the order of the keys`,
+    undefined,
+    advice,
   );
 }
 

@@ -4,11 +4,11 @@ import { type Membership, placeOf } from '../../given.ts';
 import { pointsOf } from '../definition.ts';
 
 /** Lists the right points, so that a student can tell a wrong ring from a wrong search. */
-export function compareThePoints(membership: Membership): string {
+export function compareThePoints(membership: Membership, howMany = 'points'): string {
   const points = pointsOf(membership).map(({ name, place }) => `${name} at ${place}`);
   return (
     `Print your sorted points with console.log. They should be: ${points.join(', ')}. ` +
-    'If yours differ, number the points of a member from 0 to below `points`, and sort their places as numbers: sort() alone compares texts. ' +
+    `If yours differ, number the points of a member from 0 to below \`${howMany}\`, and sort their places as numbers: sort() alone compares texts. ` +
     'If they are the same, check the place of the key and your search: it must end at the first point whose place is not below the key’s.'
   );
 }

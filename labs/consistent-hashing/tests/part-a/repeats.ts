@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import type { Membership } from '../../given.ts';
+import { expectAnyKeys } from '../any-keys.ts';
 import { ownersByDefinition } from '../definition.ts';
 import { expectOneEach } from '../placement.ts';
 
@@ -16,7 +17,7 @@ export const repeatedKeysAreAnswered = labTest<ConsistentHashing>({
   title: 'a key that is asked for several times gets its owner each time',
   reading: { work: 'karger-1997', section: 'Consistent Hashing' },
   guide:
-    'First make A1 to A3 pass. Return one owner for each entry of `keys`, at the same index. A Set or a Map of the keys has a repeated key only once, and an empty key is false in a condition.',
+    'First make A1 to A3 pass. Return one owner for each entry of `keys`, at the same index. A Set or a Map of the keys has a repeated key only once, an empty key is false in a condition, and a plain object has a function under the key "constructor".',
   run: async (subject) => {
     const functions = subject.functions();
     const owners = functions.call('ringOwners', THREE, KEYS);
@@ -26,11 +27,11 @@ export const repeatedKeysAreAnswered = labTest<ConsistentHashing>({
       expected.every((owner, index) => owners[index] === owner),
       `the keys ${KEYS.join(', ')} belong to ${expected.join(', ')}, and ringOwners says ${owners.join(', ')}`,
     );
-    const ofEmpty = JSON.stringify(functions.call('ringOwners', THREE, ['']));
-    const rightOfEmpty = JSON.stringify(ownersByDefinition(THREE, ['']));
-    functions.expect(
-      ofEmpty === rightOfEmpty,
-      `the empty text is a key like any other: for the keys [""], ringOwners says ${ofEmpty} instead of ${rightOfEmpty}`,
+    expectAnyKeys(
+      functions,
+      'ringOwners',
+      (keys) => functions.call('ringOwners', THREE, keys),
+      (key) => ownersByDefinition(THREE, [key])[0],
     );
   },
 });

@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import type { Membership } from '../../given.ts';
+import { expectAnyKeys } from '../any-keys.ts';
 import { expectAllBitsCount } from '../close-places.ts';
 import { ownersByDefinition } from '../definition.ts';
 import { expectOneEach } from '../placement.ts';
@@ -43,6 +44,12 @@ export const aLooseBoundChangesNothing = labTest<ConsistentHashing>({
     }
     expectAllBitsCount(functions, (ring, asked) =>
       functions.call('boundedOwners', ring, PERCENT, asked),
+    );
+    expectAnyKeys(
+      functions,
+      'boundedOwners',
+      (keys) => functions.call('boundedOwners', WEIGHTED, PERCENT, keys),
+      (key) => ownersByDefinition(WEIGHTED, [key])[0],
     );
   },
 });

@@ -1,0 +1,55 @@
+// Advice for wrong owners under a bound.
+
+import type { Membership } from '../../given.ts';
+import { ownersByDefinition, walkFrom } from '../definition.ts';
+import { adviceOnTie } from '../tied-points.ts';
+import { counted } from '../told.ts';
+
+const THE_BOUND = 'Math.ceil(keys.length * percent / (100 * members.length))';
+
+/** `owners` are wrong for at least one key. */
+export function adviceOnBounded(
+  membership: Membership,
+  bound: number,
+  keys: readonly string[],
+  owners: readonly string[],
+): string {
+  if (String(owners) === String(ownersByDefinition(membership, keys))) {
+    return (
+      `Each key has its owner on the ring: none has walked on. Print your bound and your loads with console.log. The bound should be ${bound}: ${THE_BOUND}. ` +
+      'A load counts the keys of a member, not of a point, and rises with each of them: `(loads.get(name) ?? 0) + 1`. Return the member at which the walk ends.'
+    );
+  }
+  const walks = keys.map((key) => walkFrom(membership, key));
+  const most = Math.max(...owners.map((name) => loadOf(name, owners)));
+  if (most !== bound && firstWrong(walks, owners, most) < 0) {
+    return `Your owners are those that a bound of ${most} gives. Print your bound with console.log. It should be ${bound}: ${THE_BOUND}. A member is full when its load is equal to the bound, or greater.`;
+  }
+  const at = firstWrong(walks, owners, bound);
+  const [key = '', said = '', walk = []] = [keys[at], owners[at], walks[at]];
+  const before = owners.slice(0, at);
+  const right = walk.find((name) => loadOf(name, before) < bound);
+  const met = walk.map((name) => `${name} (${counted(loadOf(name, before), 'key')})`);
+  const cure =
+    loadOf(said, before) >= bound
+      ? 'Walk on in a loop until a member has room: the next point may be of a full member too. Count each key for the member that takes it.'
+      : (adviceOnTie(membership, key, right, said) ??
+        'Begin at the point of the key’s owner. Walk clockwise, one point at a time, and go on with the first point after the last. Check that the load of a member counts only the keys that it took.');
+  return `The first wrong owner is that of ${key}. Its walk meets ${met.join(', ')}, so it ends at ${right}, and yours ends at ${said}. ${cure}`;
+}
+
+/** The index of the first key whose owner is not the first on its walk that has room, or -1. */
+function firstWrong(
+  walks: readonly (readonly string[])[],
+  owners: readonly string[],
+  bound: number,
+): number {
+  return walks.findIndex((walk, at) => {
+    const before = owners.slice(0, at);
+    return owners[at] !== walk.find((name) => loadOf(name, before) < bound);
+  });
+}
+
+function loadOf(member: string, owners: readonly string[]): number {
+  return owners.filter((owner) => owner === member).length;
+}
