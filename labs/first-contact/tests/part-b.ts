@@ -364,11 +364,13 @@ async function expectOneCountForAll(subject: Subject<FirstContact>): Promise<voi
   const cluster = exchange(subject, { clients: 3, faults: [silence(SERVER, 'c1', 1000)] });
   // c1 is neither the first nor the last client that the server hears from.
   await ask(cluster, 'c3', { kind: 'print', line: 'zero' });
-  for (const line of ['one', 'two', 'three']) cluster.request('c1', { kind: 'print', line });
+  // c1 has more lines than there are clients, so a count of the clients is too small.
+  for (const line of ['one', 'two', 'three', 'four'])
+    cluster.request('c1', { kind: 'print', line });
   await cluster.runFor(50);
   // A client may send one request at a time. Then the server has printed only the first line, and keeps one answer.
   const owed = cluster.outputs('printed').length - 1;
-  await ask(cluster, 'c2', { kind: 'print', line: 'four' });
+  await ask(cluster, 'c2', { kind: 'print', line: 'five' });
   const told = cluster.outputs('remembers').at(-1);
   cluster.expect(
     (told?.data.answers ?? 0) >= owed,
