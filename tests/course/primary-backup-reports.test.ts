@@ -1,7 +1,7 @@
 import { LabFailure, loadSubject, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { editedReference, failuresWith, testsOf } from './edited-reference.ts';
+import { type Edit, editedReference, failuresWith, testsOf } from './edited-reference.ts';
 
 // Each case makes one mistake in the reference, and reads the report of an example that fails.
 
@@ -478,4 +478,109 @@ test('D17 shows the empty text in a command', async () => {
   const edit = ['register-client.ts', 'this.waiting.push({ id, command });', drop] as const;
   const [failure] = await failuresWith('primary-backup', [edit], 'D17');
   expect(failure?.violation.sentence).toMatch(/answers \w+ ← ''/);
+});
+
+const CLIENT_TIMER = "this.setTimer('retry', RETRY_AFTER_MS);";
+const LOOK = "this.setTimer('look', PING_EVERY_MS);";
+
+test.each<[string, string, Edit[], RegExp]>([
+  [
+    'B8',
+    'a time as the delay of a client',
+    [['client.ts', CLIENT_TIMER, "this.setTimer('retry', this.now() + 2 * RETRY_AFTER_MS);"]],
+    /'retry' of c1 does not fire until.*do not add this\.now\(\)/,
+  ],
+  [
+    'A2',
+    'a time as the delay of the view service',
+    [
+      [
+        'view-service.ts',
+        `${LOOK}\n    this.changeView();`,
+        "this.setTimer('look', this.now() + PING_EVERY_MS); this.changeView();",
+      ],
+      [
+        'view-service.ts',
+        '      this.changeView();\n    }',
+        'if (this.view.number < 2) this.changeView(); }',
+      ],
+    ],
+    /'look' of v1 does not fire until.*do not add this\.now\(\)/,
+  ],
+  [
+    'A2',
+    'a search that ends at a dead server',
+    [
+      [
+        'view-service.ts',
+        'const member = { server, life };',
+        '$& if (!this.isAlive(member)) break;',
+      ],
+    ],
+    /hears s3 and the idle s1.*past a dead server/,
+  ],
+  [
+    'B1',
+    'a client as backup',
+    [
+      [
+        'view-service.ts',
+        "if (message.kind === 'ping') {",
+        "if (message.kind !== 'ping') this.heard.set(from, { life: 0, startedAtMs: 0, atMs: this.now() }); $&",
+      ],
+    ],
+    /c1 is a client.*Only a ping/,
+  ],
+  [
+    'C11',
+    'a master that waits too briefly',
+    [['chain-master.ts', '< DEAD_AFTER_MS;', '< DEAD_AFTER_MS - PING_EVERY_MS;']],
+    /took s3 out at #\d+, only 2\d\d ms after/,
+  ],
+  [
+    'C5',
+    'a head that compares only numbers',
+    [['chain-server.ts', 'client === asked.client && number', 'number']],
+    /s1 got x ← x \+ b at #\d+, and sent nothing.*same client/,
+  ],
+  [
+    'C13',
+    'a client that takes an answer twice',
+    [['chain-client.ts', 'message.number !== this.number', 'message.number < this.number - 1']],
+    /got the same message at #\d+ and at #\d+/,
+  ],
+  [
+    'B10',
+    'a primary that misreads a confirmation',
+    [['server.ts', 'first.number === number) this.finish', 'first.number < number) this.finish']],
+    /s1 still sends to s2.*misreads the reply/,
+  ],
+  [
+    'D7',
+    'a server that does not confirm an older value',
+    [
+      [
+        'register-server.ts',
+        'if (isLater(held.version',
+        'if (isLater(before.version, held.version)) return; $&',
+      ],
+    ],
+    /has not replied since.*keeps its own value/,
+  ],
+  [
+    'D7',
+    'a confirmation that replaces the value of a write',
+    [
+      [
+        'register-server.ts',
+        "{ kind: 'kept', question }",
+        "{ kind: 'kept', question, held: this.held.get(key) ?? before }",
+      ],
+      ['register-client.ts', 'this.finish(this.question.held)', 'this.finish(message.held)'],
+    ],
+    /That is the value of.*nor a confirmation/,
+  ],
+])('%s names %s', { timeout: 60_000 }, async (id, _mistake, edits, said) => {
+  const [failure] = await failuresWith('primary-backup', edits, id);
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });

@@ -91,6 +91,6 @@ export function lostWithTheMiddle(
     : '';
   return {
     sentence: `A message from ${gone} to ${tail} was lost at #${lost.event}, and ${gone} is gone. ${before} heard of chain ${latest.number} at #${news.event}`,
-    advice: `Now ${before} has to send ${tail} that write, as a message of the new chain. Check that its list Sent still has the write after #${news.event}: it stays there until the tail has it, also when the chain changes.${confirmation}`,
+    advice: `Now ${before} has to send ${tail} that write, as a message of the new chain. Check that its list Sent still has the write after #${news.event}: it stays there until the tail has it, also when the chain changes. The new neighbour gets the whole list, not only its first or last write.${confirmation}`,
   };
 }

@@ -24,6 +24,30 @@ export function noSecondView(cluster: Service, violation: Violation): Finding | 
   };
 }
 
+/** Finds a later view that stays without a backup, although the view service hears its primary and an idle server. */
+export function overlookedIdleServer(cluster: Service, violation: Violation): Finding | undefined {
+  if (violation.kind !== 'stalled' || violation.noticedAt === undefined) return undefined;
+  const view = cluster.outputs('view').at(-1);
+  if (view?.data.backup !== null) return undefined;
+  const { primary, number } = view.data;
+  const pings = cluster.delivered(
+    ({ node, atMs }) => node === VIEW_SERVICE && atMs > cluster.nowMs - DEAD_AFTER_MS,
+  );
+  const idle = pings.findLast(({ from }) => from !== primary);
+  if (idle === undefined || !pings.some(({ from }) => from === primary)) return undefined;
+  const timers = cluster.acts.filter(({ kind, node }) => kind === 'timer' && node === VIEW_SERVICE);
+  const timer = timers.at(-1);
+  const hears = `${VIEW_SERVICE} hears ${primary} and the idle ${idle.from} (#${idle.event})`;
+  const search = `The search for a backup has to go on past a dead server, and a server is alive again when it is heard. The next view also waits until a ping of ${primary} names view ${number}.`;
+  if (timer === undefined || timer.atMs > cluster.nowMs - 2 * DEAD_AFTER_MS)
+    return { sentence: hears, at: idle, advice: search };
+  return {
+    sentence: `${hears}, and no timer of ${VIEW_SERVICE} has fired since #${timer.event}`,
+    at: idle,
+    advice: `If ${VIEW_SERVICE} begins views in onTimer, no message may set that timer anew: setTimer replaces a running timer of the same name. ${search}`,
+  };
+}
+
 /** Finds a view service that has chosen a silent server as backup. */
 export function silentBackup(cluster: Service, { kind }: Violation): Finding | undefined {
   const views = cluster.outputs('view');

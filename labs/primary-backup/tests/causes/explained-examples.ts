@@ -1,11 +1,17 @@
 // The examples that most mistakes fail first, with the explanations that fit their part.
 
-import { explained as explainedWithRules } from '@netsplit/harness';
+import { explained as explainedWithRules, explainedTest } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
 import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
 import { overlookedValue } from './overlooked-value.ts';
 import { copyOfNoState, unsentValues } from './unsent-state.ts';
-import { noSecondView, ownBackup, silentBackup } from './choice-of-backup.ts';
+import { noSecondView, overlookedIdleServer, ownBackup, silentBackup } from './choice-of-backup.ts';
+import { clientWithAPart } from './client-with-a-part.ts';
+import { earlyMaster } from './early-master.ts';
+import { valueOfAnotherWrite } from './foreign-answers.ts';
+import { timeAsDelay } from './late-timer.ts';
+import { skippedWrite } from './skipped-write.ts';
+import { stuckNumbers } from './stuck-numbers.ts';
 import { leftoverWrite } from './earlier-place.ts';
 import { explained, inTests } from './explained.ts';
 import { explainedProperties } from './explained-properties.ts';
@@ -35,11 +41,12 @@ import {
 import { lostState } from '../several-parts/state-transfer.ts';
 
 export const explainedA = explained(
-  explainedWithRules(partA, ownBackup),
+  explainedWithRules(partA, ownBackup, timeAsDelay),
   noFirstLineUp,
   silentBackup,
   stuckLineUp,
   inTests(['A1'], noSecondView),
+  inTests(['A2', 'A3', 'A4', 'A7'], overlookedIdleServer),
   inTests(['A6'], restartedPrimary),
 );
 
@@ -47,6 +54,9 @@ export const explainedB = explained(
   [
     ...explainedWithRules(
       partB,
+      clientWithAPart,
+      timeAsDelay,
+      inTests(['B10'], stuckNumbers),
       inTests(['B1'], noServerAsked),
       inTests(['B2'], copyWithoutOutput),
     ),
@@ -62,7 +72,7 @@ export const explainedB = explained(
 
 export const explainedC = explained(
   [
-    ...explainedWithRules(partC, inTests(['C1'], noServerAsked)),
+    ...explainedWithRules(partC, clientWithAPart, timeAsDelay, inTests(['C1'], noServerAsked)),
     ...chainPlaces,
     ...secondServers.C,
   ],
@@ -70,6 +80,7 @@ export const explainedC = explained(
   inTests(['C3'], lostBetweenServers),
   inTests(['C5'], lostWithTheMiddle),
   inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),
+  inTests(['C5'], skippedWrite),
   readWithoutState,
   inTests(['C8'], copyOfNoState),
   inTests(['C8'], leftoverWrite),
@@ -79,12 +90,20 @@ export const explainedC = explained(
   stuckQueue,
   inTests(['C1'], firstWrongAnswer),
   inTests(['C2'], wayOfTheAnswer),
+  inTests(['C11'], earlyMaster),
   inTests(['C11'], readAfterTheLease),
   inTests(['C11'], readAfterTheReturn),
 );
 
 export const explainedD = explained(
-  explainedProperties(partD, tooFewServers, overlookedValue),
+  explainedProperties(
+    partD.map((test) => (test.id === 'D7' ? explainedTest(test, valueOfAnotherWrite) : test)),
+    timeAsDelay,
+    stuckRound,
+    tooFewServers,
+    overlookedValue,
+  ),
+  timeAsDelay,
   stuckRound,
   tooFewServers,
   inTests(['D1'], firstWrongAnswer),

@@ -78,7 +78,11 @@ export function missedRead(cluster: Service, { kind, event }: Violation): Findin
 /** Explains a command without an answer by the last message of its client to each server. */
 export function stuckRound(cluster: Service, violation: Violation): Finding | undefined {
   if (violation.kind !== 'stalled') return undefined;
-  const [client = ''] = violation.goal.split(' ');
+  const [named = ''] = violation.goal.split(' ');
+  // A property waits for every client.
+  const client = cluster.nodes.includes(named)
+    ? named
+    : (cluster.operations.find(({ answered }) => !answered)?.node ?? '');
   const asked = cluster.operations.find(({ node, answered }) => node === client && !answered);
   const servers = cluster.nodesOf('server-with-register');
   const traffic = new Traffic(cluster);

@@ -3,7 +3,9 @@
 import {
   clusterProperty,
   crashes,
+  explained,
   explainedStops,
+  explainedTest,
   labTest,
   type LabTest,
   type Need,
@@ -19,7 +21,10 @@ import { expectLinearizable } from '../history.ts';
 import { growingSent } from '../causes/backlog.ts';
 import { answerBeforeTheTail, repeatedAppend } from '../causes/chain-writes.ts';
 import { explainedProperties } from '../causes/explained-properties.ts';
+import { answerTakenTwice } from '../causes/foreign-answers.ts';
+import { timeAsDelay } from '../causes/late-timer.ts';
 import { firstUnanswered } from '../causes/stall.ts';
+import { stuckNumbers } from '../causes/stuck-numbers.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
 
 const invariants = chainRules;
@@ -163,9 +168,10 @@ const repeatedCrashes = labTest<PrimaryBackup>({
 
 export const partCProperties: readonly LabTest[] = [
   ...explainedProperties(
-    [linearizable, linearizableAcrossCrashes],
+    [explainedTest(linearizable, timeAsDelay, stuckNumbers), linearizableAcrossCrashes],
+    answerTakenTwice,
     repeatedAppend,
     answerBeforeTheTail,
   ),
-  ...explainedStops([repeatedCrashes], growingSent),
+  ...explainedStops(explained([repeatedCrashes], timeAsDelay, stuckNumbers), growingSent),
 ];
