@@ -75,8 +75,18 @@ const theBackupTakesOver = labTest<PrimaryBackup>({
     cluster.crash('s2');
     await reachView(cluster, 's3', 's1', 's2 has crashed, s3 was its backup, and s1 is idle');
     await cluster.runFor(A_WHILE_MS);
+    const views = cluster.outputs('view').length;
     cluster.crash('s3');
     await reachView(cluster, 's1', null, 's3 has crashed too, and nobody else is left');
+    const swapped = cluster
+      .outputs('view')
+      .find(({ data }, at) => at >= views && data.backup === 's3');
+    cluster.expect(
+      swapped === undefined,
+      `s3 has crashed, and is taken for dead. Yet it is the backup of ${toldView(swapped)}`,
+      swapped,
+      'A primary that was silent for DEAD_AFTER_MS is not an idle server. If no other server is alive, the next view has no backup.',
+    );
   },
 });
 
@@ -316,6 +326,24 @@ const inAllWeather = clusterProperty<PrimaryBackup>({
   needs: [aPrimaryWasCutOff, aBackupTookOver, aServerCameBack],
 });
 
+const theSilentReturn = labTest<PrimaryBackup>({
+  id: 'A11',
+  title: 'views go on when a silent primary that nobody could replace is heard again',
+  reading,
+  guide:
+    'If no server can take over, the view stays. So keep what you know of its primary: it is alive again when it is heard, and it still has the data.',
+  run: async (subject) => {
+    const cluster = await primaryAndBackup(subject, { invariants });
+    cutOff(cluster, 's2');
+    await reachView(cluster, 's1', null, `${VIEW_SERVICE} hears nothing from s2`);
+    await cluster.runFor(4 * PING_EVERY_MS);
+    cutOff(cluster, 's1');
+    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+    cluster.heal();
+    await reachView(cluster, 's1', 's2', 'both were only cut off, and are heard again');
+  },
+});
+
 function expectView(cluster: Service, primary: string, backup: string | null, why: string): void {
   const view = latestView(cluster);
   cluster.expect(
@@ -348,4 +376,5 @@ export const partA: readonly LabTest[] = [
   aRestartIsADeath,
   pingsAreFew,
   inAllWeather,
+  theSilentReturn,
 ];

@@ -9,6 +9,9 @@ import { both, join, pairOfB } from '../pair.ts';
 import { invariants } from '../part-b.ts';
 import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
 
+const BACKUP_IS_SILENT =
+  'A backup answers no client, not even a read: it cannot know whether the primary has gone on without it.';
+
 /** c2 writes a new value. Then c1 reads, and gets that value or no answer. */
 async function expectNoOldValue(
   cluster: Service,
@@ -34,7 +37,26 @@ async function askADroppedBackup(subject: Subject<PrimaryBackup>): Promise<void>
   await expectNoOldValue(
     cluster,
     'c1 reaches only s2, which is not the backup any more',
-    'A backup answers no client, not even a read: it cannot know whether the primary has gone on without it.',
+    BACKUP_IS_SILENT,
+  );
+}
+
+/** c1 has missed two views, and still takes s1 for the primary. */
+async function askAFormerPrimary(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfB, subject, 2);
+  await done(cluster, 'c1', put('x', 'old'));
+  cutOff(cluster, 's1', 'c1');
+  await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await join(pairOfB, cluster, 's2', 's1');
+  cluster.heal();
+  cutOff(cluster, 's1', 'c1');
+  await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1 again`);
+  await expectNoOldValue(
+    cluster,
+    'c1 reaches only s1, which was its primary, returned as backup, and has lost that part, too',
+    BACKUP_IS_SILENT,
   );
 }
 
@@ -63,6 +85,7 @@ export const formerBackups = labTest<PrimaryBackup>({
     'Only the primary answers clients, and a backup confirms only commands of its present view.',
   run: async (subject) => {
     await askADroppedBackup(subject);
+    await askAFormerPrimary(subject);
     await askTheBackupOfAnother(subject);
   },
 });

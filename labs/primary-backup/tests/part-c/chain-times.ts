@@ -7,7 +7,7 @@ import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, latestChain, reachChain } from '../chain.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
-import { cutOff } from '../service.ts';
+import { type Asked, cutOff, type Service } from '../service.ts';
 import { explained } from '../causes/explained.ts';
 import { stoppedPings } from '../causes/stopped-pings.ts';
 
@@ -94,14 +94,32 @@ const retriesDelayNobody = labTest<PrimaryBackup>({
   },
 });
 
+const LONG_VALUE = 'v'.repeat(2000);
+
+/** Expects that the write is answered in a while, and that no later message is long enough to carry it. */
+async function expectQuiet(cluster: Service, write: Asked, lastFault: string): Promise<void> {
+  await cluster.runFor(QUIET_AFTER_MS);
+  const quietAtMs = cluster.nowMs;
+  await cluster.runFor(4 * PING_EVERY_MS);
+  const since = `${QUIET_AFTER_MS} ms after ${lastFault}`;
+  cluster.expect(write.answered, `c1 has not answered its write ${since}`, write);
+  for (const act of cluster.sent(({ atMs }) => atMs > quietAtMs)) {
+    const { length } = JSON.stringify(act.message);
+    cluster.expect(
+      length < LONG_VALUE.length,
+      `the tail has answered a write of ${LONG_VALUE.length} characters. ${act.node} still sends ${act.to} a message of ${length} characters, ${since}`,
+      act,
+    );
+  }
+}
+
 const retriesEnd = labTest<PrimaryBackup>({
   id: 'C23',
   title: 'servers stop sending a write when the tail has it, also after lost confirmations',
   reading: { work, section: '3.2, Coping with Server Failures' },
   guide:
-    'Take a write out of Sent when the tail has it, the latest write too. Confirm again when a write arrives again, and ask for the state only until you have it.',
+    'Take a write out of Sent when the tail has it, the latest write too. A server that becomes the tail empties its own list. Confirm again when a write arrives again, and ask for the state only until you have it.',
   run: async (subject) => {
-    const value = 'v'.repeat(2000);
     for (const [from, to] of [
       ['s2', 's1'],
       ['s3', 's2'],
@@ -109,23 +127,16 @@ const retriesEnd = labTest<PrimaryBackup>({
     ] as const) {
       const cluster = await chainOf(subject, { servers: 3, clients: 1, invariants });
       cluster.cutOneWay(from, to);
-      const write = cluster.request('c1', put('x', value));
+      const write = cluster.request('c1', put('x', LONG_VALUE));
       await cluster.runFor(2 * PING_EVERY_MS);
       cluster.heal();
-      await cluster.runFor(QUIET_AFTER_MS);
-      const quietAtMs = cluster.nowMs;
-      await cluster.runFor(4 * PING_EVERY_MS);
-      const since = `${QUIET_AFTER_MS} ms after the link from ${from} to ${to} healed`;
-      cluster.expect(write.answered, `c1 has not answered its write ${since}`, write);
-      for (const act of cluster.sent(({ atMs }) => atMs > quietAtMs)) {
-        const { length } = JSON.stringify(act.message);
-        cluster.expect(
-          length < value.length,
-          `the tail has answered a write of ${value.length} characters. ${act.node} still sends ${act.to} a message of ${length} characters, ${since}`,
-          act,
-        );
-      }
+      await expectQuiet(cluster, write, `the link from ${from} to ${to} healed`);
     }
+    const cluster = await chainOf(subject, { servers: 3, clients: 1, invariants });
+    cluster.crash('s3');
+    const write = cluster.request('c1', put('x', LONG_VALUE));
+    await reachChain(cluster, ['s1', 's2'], 's3 has crashed');
+    await expectQuiet(cluster, write, 's2 became the tail');
   },
 });
 

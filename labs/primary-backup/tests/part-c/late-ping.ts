@@ -33,7 +33,7 @@ export const latePing = labTest<PrimaryBackup>({
   title: 'a server that restarts loses its place, and a late ping does not cost it the new one',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },
   guide:
-    'The master must not take a ping of an earlier life for another restart. Remember the lives that have ended, or name each life by the time of its start.',
+    'The master must not take a ping of an earlier life for another restart. Name each life by the time of its start, and ignore the pings of earlier ones.',
   run: async (subject) => {
     const cluster = await chainOf(subject, { servers: 2, clients: 1, invariants });
     await done(cluster, 'c1', put('x', 'a'));

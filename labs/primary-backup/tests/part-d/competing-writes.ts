@@ -39,7 +39,11 @@ const equalNumbers = labTest<PrimaryBackup>({
   guide:
     'Both writers take the same number. Let the name of the writer decide between them, at servers and at readers, and never the order of arrival.',
   run: async (subject) => {
-    for (const middleMs of [6, 8]) {
+    // The first read writes its value back, and hides the other winner. So it begins at either end.
+    for (const [middleMs, absences] of [6, 8].flatMap((ms) => [
+      [ms, SERVERS.toReversed()] as const,
+      [ms, SERVERS] as const,
+    ])) {
       const cluster = registers(subject, { clients: 3 });
       // s1 gets the write of c1 first, and s3 that of c2.
       for (const [from, delays] of [
@@ -54,7 +58,7 @@ const equalNumbers = labTest<PrimaryBackup>({
       );
       for (const write of writes) await answerTo(cluster, write);
       await cluster.runFor(20);
-      for (const away of SERVERS.toReversed()) {
+      for (const away of absences) {
         reachOnly(cluster, ...SERVERS.filter((server) => server !== away));
         await done(cluster, 'c3', get('x'));
       }

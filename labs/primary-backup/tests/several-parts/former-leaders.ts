@@ -176,8 +176,12 @@ async function swap(pair: Pair, cluster: Service, from: NodeId, to: NodeId): Pro
   await join(pair, cluster, to, from);
 }
 
-/** c3 appends twice, and reads after s1 has crashed. Expects that x shows every write that was answered. */
-async function expectNothingLost(cluster: Service, writes: readonly Asked[]): Promise<void> {
+/** c3 appends twice, and reads after the server `gone` has crashed. Expects that x shows every write that was answered. */
+async function expectNothingLost(
+  cluster: Service,
+  writes: readonly Asked[],
+  gone: NodeId,
+): Promise<void> {
   const answered = writes.filter((write) => write.answered);
   const next = await done(cluster, 'c3', append('x', 'c'));
   for (const write of answered) {
@@ -189,12 +193,12 @@ async function expectNothingLost(cluster: Service, writes: readonly Asked[]): Pr
     );
   }
   const value = await done(cluster, 'c3', append('x', 'd'));
-  cluster.crash('s1');
+  cluster.crash(gone);
   const read = cluster.request('c3', get('x'));
-  const result = await answerTo(cluster, read, ' after s1 has crashed');
+  const result = await answerTo(cluster, read, ` after ${gone} has crashed`);
   cluster.expect(
     result.startsWith(value),
-    `c3 was told that x holds '${value}'. Then s1 crashed, and c3 reads '${result}': s2 has applied other writes than s1`,
+    `c3 was told that x holds '${value}'. Then ${gone} crashed, and c3 reads '${result}': s2 has applied other writes than s1`,
     read,
   );
 }
@@ -223,7 +227,8 @@ const leadsAgain = (id: string, pair: Pair): LabTest =>
         await swap(pair, cluster, 's1', 's2');
         await swap(pair, cluster, 's2', 's1');
         await cluster.runFor(Math.max(0, atMs + LATE_MS - cluster.nowMs) + PING_EVERY_MS);
-        await expectNothingLost(cluster, writes);
+        // The server that has answered crashes, so the read shows what the other one has.
+        await expectNothingLost(cluster, writes, pair.decision === 'view' ? 's1' : 's2');
         cluster.heal();
         for (const write of writes) await answerTo(cluster, write, ' once the network has healed');
         expectLinearizable(cluster);

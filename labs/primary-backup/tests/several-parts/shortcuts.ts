@@ -22,6 +22,22 @@ async function similarWrites(pair: Pair, subject: Subject<PrimaryBackup>): Promi
   await expectValue(cluster, 'c1', 'x', 'aa', 'c1 and c2 each appended a, at the same time');
 }
 
+/** A put empties a key, and then s2 takes over. */
+async function emptyAKey(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pair, subject, 1);
+  for (const value of ['old', '']) await done(cluster, 'c1', put('x', value));
+  cluster.crash('s1');
+  await expectValue(
+    cluster,
+    'c1',
+    'x',
+    '',
+    'c1 wrote the empty text before s1 crashed',
+    () =>
+      'The empty text is a value like any other, although it is falsy. Both servers perform its put.',
+  );
+}
+
 /** c1 knows only that s1 served alone. Since then, s2 has joined and has replaced s1. */
 async function readAtTheFirstServer(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
   const cluster = await pair.begin(subject, 2);
@@ -69,6 +85,7 @@ const latePut = (id: string, pair: Pair): LabTest =>
         );
       }
       await similarWrites(pair, subject);
+      await emptyAKey(pair, subject);
     },
   });
 

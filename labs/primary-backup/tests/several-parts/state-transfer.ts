@@ -3,7 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
-import { answerTo, append, done, expectValue, put } from '../clients.ts';
+import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
 import { cutOff } from '../service.ts';
 import { repeatAnEmptyWrite } from './lost-answers.ts';
@@ -36,6 +36,8 @@ export const lostState = labTest<PrimaryBackup>({
 /** A text with the characters that a format of one's own may use as separators. */
 const ANY_TEXT = 'a=b, c:d; "e"|f';
 
+const TWO_LINES = 'one\ntwo';
+
 const AS_PAIRS = 'Keys and values may be any text. Send the store as a list of pairs, [...store]';
 
 /** The servers take over from each other three times. Meanwhile nobody writes, and c1 cannot repeat a write whose answer was lost. */
@@ -49,6 +51,7 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
     ['', 'd', `${AS_PAIRS}: the empty text is a key, too, although it is falsy.`],
   ] as const;
   for (const [key, value] of entries) await done(cluster, 'c1', put(key, value));
+  await done(cluster, 'c1', put('w', TWO_LINES));
   cluster.cutOneWay('s1', 'c1');
   const write = cluster.request('c1', append('x', 'a'));
   await cluster.runFor(2 * PING_EVERY_MS);
@@ -68,6 +71,14 @@ async function copyACopy(pair: Pair, subject: Subject<PrimaryBackup>): Promise<v
   const copies = 'and then the state was copied three times';
   for (const [key, value, advice] of entries)
     await expectValue(cluster, 'c2', key, value, `c1 wrote it, ${copies}`, () => advice);
+  const read = cluster.request('c2', get('w'));
+  const lines = await answerTo(cluster, read);
+  cluster.expect(
+    lines === TWO_LINES,
+    `c2 reads ${JSON.stringify(lines)} from w. It holds ${JSON.stringify(TWO_LINES)}: c1 wrote it, ${copies}`,
+    read,
+    `${AS_PAIRS}: a value may have several lines.`,
+  );
   await answerTo(cluster, write, ' once the network has healed');
   await expectValue(
     cluster,
