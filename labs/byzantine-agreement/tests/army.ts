@@ -49,7 +49,12 @@ function traced(cluster: Cluster<Generals>, sentence: string, decision: Act<Gene
   const decisions = cluster.outputs('obeys').filter(({ node }) => loyal.includes(node));
   const round = lastRoundOf(cluster);
   const early = decisions.find(({ atMs }) => atMs < round * ROUND_MS);
-  if (early) return [`${sentence}. ${early.node} decided before the end of round ${round}`, early];
+  if (early)
+    return [
+      `${sentence}. ${early.node} decided before the end of round ${round}`,
+      early,
+      `Decide only after round m + 1. With ${cluster.nodes.length} generals, m is ${round - 1}, so that round ends at ${round * ROUND_MS} ms.`,
+    ];
   const decided = new Map(decisions.map(({ node, data }) => [node, data.order]));
   const cause = (isOral(cluster) ? oralCause : signedCause)({ cluster, loyal, decided });
   return cause
@@ -109,7 +114,7 @@ export async function expectDecisions(cluster: Cluster<Generals>): Promise<void>
       cluster.outputs('obeys').some(({ node, atMs }) => node === general && atMs < endMs),
       `${general} has not decided before ${endMs} ms, the end of round m + 2 with m = ${lastRoundOf(cluster) - 1}`,
       cluster.acts.findLast(({ node }) => node === general),
-      "Count the rounds with a timer. After round m + 1, call this.output('obeys', { order }), even if messages are missing.",
+      "Count the rounds with a timer. After round m + 1, call this.output('obeys', { order }), even if messages are missing. setTimer takes a delay from now, and replaces a running timer of the same name.",
     );
   }
 }

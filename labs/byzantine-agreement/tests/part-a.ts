@@ -80,6 +80,8 @@ const defaultOrder = battleTest('general-oral', {
         const order = at < 3 ? 'attack' : 'retreat';
         return [says(['g1'], to, order), says(['g1', 'g8'], to, order)];
       }),
+      advice:
+        'Eight generals run OM(2). So the vote for g8 is not the order that g8 sent: it is the majority of that order and the others’ reports of it. A tie gives DEFAULT_ORDER there, too.',
     },
   ],
   check: (cluster) =>

@@ -113,7 +113,7 @@ const forgeries = battleTest('general-signed', {
   title: 'an order counts only with the commander’s own signature',
   reading: SIGNED,
   guide:
-    'verify() checks one layer. Call it on every layer, also if you have seen its signature before, and check that the innermost signer is the commander.',
+    'verify() checks one layer. Call it on every layer, also if you have seen its signature before, and check that the innermost signer is the commander. A traitor may send messages to the commander, too.',
   battles: alsoTwice(
     ORDERS.flatMap((order) => {
       const other = order === 'attack' ? 'retreat' : 'attack';
@@ -127,7 +127,11 @@ const forgeries = battleTest('general-signed', {
         generals: 3,
         order,
         traitors: ['g3'],
-        moves: [[20, 'g3', 'g2', message]],
+        moves: [
+          [20, 'g3', 'g2', message],
+          // The commander has no use for a message, and must not throw.
+          [20, 'g3', 'g1', countersigned(written(order), 'g3')],
+        ],
       }));
     }),
   ),
@@ -255,6 +259,11 @@ const CHAIN = ['g4', 'g5', 'g6', 'g7', 'g8', 'g9', 'g10'];
 
 const TEN_GENERALS: readonly Battle[] = [
   amongTen('g10', [0, 'g1', 'g2', written('attack')], WHOLE_NAMES),
+  amongTen(
+    'g10',
+    [0, 'g1', 'g10', written('attack')],
+    'Compare whole names. A message that g1 and g10 have signed has two different signers.',
+  ),
   amongTen('g3', [785, 'g10', 'g2', countersigned(written('attack'), ...CHAIN)]),
   amongTen('g3', [
     885,

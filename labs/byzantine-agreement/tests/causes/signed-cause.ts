@@ -82,12 +82,21 @@ function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {
       .sent((one) => one.node === node && one.to === left)
       .map(({ message }) => unwrap(message as SignedOrder))
       .find((one) => one?.order === order);
+    const served = outcome.cluster.sent(({ event }) => event === act.event).map(({ to }) => to);
+    if (copy === undefined && served.length > 0)
+      return [
+        [
+          `${words}, and passed it on to ${served.join(', ')}, but not to ${left}`,
+          act,
+          'Send the order to each lieutenant that has not signed that very message. Skip a signer, and go on with the next general. Compare whole names.',
+        ],
+      ];
     if (copy === undefined && signers.length <= m)
       return [
         [
           `${words}, and has not passed it on to ${left}, although k is ${signers.length} and m is ${m}`,
           act,
-          'Pass on each new order with at most m signatures, the second order too, to each lieutenant that has not signed that very message. If you have that code, find the check that refuses this message: it is valid, and came in time. An order is new until you have accepted it.',
+          'Pass on each new order with at most m signatures, the second order too, to each lieutenant that has not signed that very message. If you have that code, find the check that refuses this message: it is valid, and came in time. An order is new until you have accepted it. A loop over the receivers must go on after a signer.',
         ],
       ];
     const due = [...signers, node].join(', ');
@@ -103,6 +112,22 @@ function notPassedOn(outcome: Outcome, node: NodeId): Cause[] {
   });
 }
 
+/** A lieutenant does not pass on an order with m + 1 signatures, so the run does not show whether it has kept that order. */
+function adviceForTwoOrders(outcome: Outcome): string {
+  const m = signedDepth(outcome.cluster.nodes.length);
+  const hasFullChain = outcome.loyal.some((node) =>
+    inboxOf(outcome, node).accepted.some(({ signers }) => signers.length > m),
+  );
+  return [
+    'The choice must depend on the set of orders alone, not on which came first.',
+    'If your choice is right, a lieutenant has not kept a valid order.',
+    ...(hasFullChain
+      ? [`Keep an order with m + 1 = ${m + 1} signatures too, although you do not pass it on.`]
+      : []),
+    'Accept a message that comes before its round, a short chain after a long one, and a second one of the same sender.',
+  ].join(' ');
+}
+
 function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
   const [first, second] = inboxOf(outcome, node).accepted;
   const decision = outcome.decided.get(node);
@@ -112,7 +137,7 @@ function wrongChoice(outcome: Outcome, node: NodeId): Cause[] {
       [
         `${second.words} as its second order. All loyal lieutenants got both orders in time, so each must keep both and make the same choice`,
         second.act,
-        'The choice must depend on the set of orders alone, not on which came first. If it does, a lieutenant has refused a valid order: accept a message that comes before its round, a short chain after a long one, and a second one of the same sender.',
+        adviceForTwoOrders(outcome),
       ],
     ];
   if (decision === first.order) return [];

@@ -2,7 +2,7 @@
 
 import { type Explainer, explainedTest, type LabTest } from '@netsplit/harness';
 import type { Generals } from '../../contract.ts';
-import { type Battle, battleTest, expectAllObey, type Move } from '../army.ts';
+import { type Battle, battleTest, expectAllObey, type Move, ORDERS } from '../army.ts';
 import { says } from '../part-a.ts';
 import { ORAL } from '../readings.ts';
 
@@ -17,7 +17,7 @@ const falsePaths = battleTest('general-oral', {
   title: 'a false path does not count, however long it is and however early it comes',
   reading: ORAL,
   guide:
-    'Compare the last name of every path with `from`, the commander’s path too. Ignore a path that the algorithm does not have; it may even be empty.',
+    'Compare the last name of every path with `from`, the commander’s path too. Ignore a path that the algorithm does not have; it may even be empty, or reach the commander.',
   battles: [
     // The puppet g1 plays a loyal commander whose messages are slower than those of g4.
     {
@@ -27,6 +27,13 @@ const falsePaths = battleTest('general-oral', {
         [0, 'g4', to, { kind: 'oral', path: ['g1'], order: 'retreat' }],
         says(['g1'], to, 'attack', 20),
       ]),
+    },
+    // The commander has no use for a message, and must not throw.
+    {
+      generals: 4,
+      order: 'attack',
+      traitors: ['g4'],
+      moves: [says(['g1', 'g4'], 'g1', 'retreat')],
     },
     // The next battle without its false paths. Otherwise they would get the blame for a wrong majority.
     {
@@ -59,6 +66,10 @@ const BALANCED = [
   ...['g3', 'g4'].map((to) => says(['g1', 'g7'], to, 'attack')),
 ];
 
+function balanced(...moves: readonly Move[]): Battle {
+  return { generals: 7, traitors: ['g1', 'g7'], moves: [...BALANCED, ...moves] };
+}
+
 const lateRelays = battleTest('general-oral', {
   id: 'A10',
   title: 'a late or second order on a longer path does not split the lieutenants',
@@ -66,13 +77,15 @@ const lateRelays = battleTest('general-oral', {
   guide:
     'On every path, a lieutenant must vote with the value that it passed on. Once it has passed on an order or the default, ignore other messages for that path.',
   battles: [
-    [says(['g1', 'g7'], 'g2', 'retreat'), says(['g1', 'g7'], 'g2', 'attack', 150)],
-    [says(['g1', 'g7'], 'g2', 'attack', 250)],
-  ].map((moves): Battle => ({
-    generals: 7,
-    traitors: ['g1', 'g7'],
-    moves: [...BALANCED, ...moves],
-  })),
+    // Each order comes once and in time here. Otherwise a late one would get the blame for a wrong majority.
+    ...ORDERS.map((order) => ({
+      ...balanced(says(['g1', 'g7'], 'g2', order)),
+      advice:
+        'No order is late or repeated here, so look at your majorities. Count one vote for each path that the algorithm has. A missing order is a vote for DEFAULT_ORDER, on every level.',
+    })),
+    balanced(says(['g1', 'g7'], 'g2', 'retreat'), says(['g1', 'g7'], 'g2', 'attack', 150)),
+    balanced(says(['g1', 'g7'], 'g2', 'attack', 250)),
+  ],
   lastMoment: (atMs) => [...BALANCED, says(['g1', 'g7'], 'g2', 'attack', atMs)],
 });
 

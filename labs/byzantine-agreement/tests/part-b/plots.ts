@@ -46,6 +46,20 @@ function plotsWith(one: Order, other: Order): readonly Pick<Battle, 'moves' | 'a
   ];
 }
 
+const LIEUTENANTS = ['g2', 'g3', 'g4', 'g5'];
+
+/** Any two lieutenants are the loyal ones. The first gets a chain that all traitors have signed, and must tell the second. */
+const SEATINGS: readonly Battle[] = LIEUTENANTS.flatMap((first) =>
+  LIEUTENANTS.filter((second) => second !== first).map((second) => {
+    const signers = LIEUTENANTS.filter((one) => one !== first && one !== second);
+    return {
+      generals: 5,
+      traitors: ['g1', ...signers],
+      moves: [shows(2 * ROUND_MS, first, 'attack', ...signers)],
+    };
+  }),
+);
+
 /** Each message arrives early in a round, or just before its end. */
 const randomMove = fc
   .record({
@@ -73,5 +87,6 @@ export const plots: LabTest = labTest<Generals>({
     const scripted = [...plotsWith('attack', 'retreat'), ...plotsWith('retreat', 'attack')];
     for (const plot of scripted.concat(drawn))
       await fight(subject, 'general-signed', { ...ARMY, ...plot }, armyRules(plot.advice ?? guide));
+    for (const battle of SEATINGS) await fight(subject, 'general-signed', battle, armyRules(guide));
   },
 });
