@@ -66,7 +66,7 @@ export function shortfall<Message extends PbftMessage>(
 
 function signerFlaw({ replicas }: Group, message: PbftMessage): Flaw {
   if (!isGenuine(message)) return 'has an invalid signature';
-  return replicas.includes(message.signer) ? undefined : 'is not from a replica';
+  return replicas.includes(message.signer) ? undefined : 'is not signed by a replica';
 }
 
 /** The reason why a prepare or commit does not count for an assignment. */

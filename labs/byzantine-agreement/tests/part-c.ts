@@ -140,12 +140,22 @@ const prepareQuorum = labTest<Pbft>({
       await new Solo(subject, 's2', 7).gets(...almost, useless);
       await new Solo(subject, 's2', 7).gets(useless, ...almost);
     }
+    // A replica passes on a prepare that a client has signed.
+    const misled = await new Solo(subject, 's2', 7).gets(...almost);
+    await misled.getsFrom('s7', ...prepares(FIRST, 'c2'));
     await new Solo(subject, 's1').gets(A, ...prepares(FIRST, 's2'));
     const late = await new Solo(subject, 's2').gets(...prepares(FIRST, 's3', 's4'), FIRST);
     late.expectSent(
       { kind: 'commit' },
       'it has the pre-prepare, and two prepares that came before it',
       EARLY_VOTES,
+    );
+    const second = proposal(2, B);
+    const ahead = await new Solo(subject, 's2').gets(FIRST, second, ...prepares(second, 's4'));
+    ahead.expectSent(
+      { kind: 'commit', sequence: 2 },
+      'it has the pre-prepare, its own prepare and that of s4. Number 1 has not prepared yet',
+      'Each number goes through the three phases on its own; only execution waits for lower numbers. A loop over your log must go on after a number that has not prepared.',
     );
   },
 });
@@ -173,6 +183,9 @@ const commitQuorum = labTest<Pbft>({
       await new Solo(subject, 's2', 7).gets(...almost, useless);
       await new Solo(subject, 's2', 7).gets(useless, ...almost);
     }
+    // A replica passes on a commit that a client has signed.
+    const misled = await new Solo(subject, 's2', 7).gets(...almost);
+    await misled.getsFrom('s7', ...commits(FIRST, 'c2'));
     const late = await new Solo(subject, 's2').gets(
       FIRST,
       ...commits(FIRST, 's1', 's3', 's4'),

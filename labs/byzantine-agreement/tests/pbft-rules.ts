@@ -87,8 +87,7 @@ class Audit {
     const request = this.#known
       .own('request')
       .find((one) => one.text === text && !this.#answered.has(one));
-    if (request === undefined)
-      return ['timestamps', `answered "${result}" without a new request for "${text}"`];
+    if (request === undefined) return this.#onUnsentAnswer(text, result);
     this.#answered.add(request);
     const few = shortfall(
       group,
@@ -101,6 +100,17 @@ class Audit {
       },
     );
     return few ? ['answer', `answered "${result}", but it has ${few}`] : undefined;
+  }
+
+  #onUnsentAnswer(text: string | undefined, result: string): Objection {
+    const deed = `answered "${result}" without a new request for "${text}"`;
+    const open = this.#known.own('request').find((one) => !this.#answered.has(one));
+    if (open === undefined) return ['timestamps', deed];
+    return [
+      'timestamps',
+      `${deed}. It has sent a request for "${open.text}", and has not answered that one`,
+      'Respond with the id of the request that you have sent, and take that one out of the queue.',
+    ];
   }
 }
 

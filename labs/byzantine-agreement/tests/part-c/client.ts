@@ -132,7 +132,7 @@ const unusualReplies = labTest<Pbft>({
   title: 'a reply counts for its signer and its timestamp, whatever its result',
   reading: CLIENT,
   guide:
-    'A result may be any text. The empty one is falsy, and every plain object has the key "constructor": count the replies in a Map.',
+    'A result may be any text. The empty one is falsy, and every plain object has the key "constructor": count the replies in a Map. A reply may also come before your first request.',
   run: async (subject) => {
     for (const text of ['', 'constructor']) {
       const client = new Solo(subject, 'c1');
@@ -142,10 +142,10 @@ const unusualReplies = labTest<Pbft>({
         client,
         'First make C1 pass. The empty text is falsy, but its request is like any other.',
       );
-      // The rules object if the client counts a reply twice, or one for a later request.
+      // The rules object if the client counts a reply twice, one that a client has signed, or one for a later request.
       const first = reply('s1', timestamp, text);
       await client.gets(first);
-      await client.getsFrom('s4', first);
+      await client.getsFrom('s4', first, reply('c2', timestamp, text));
       await client.gets(reply('s4', timestamp + 1, text), reply('s2', timestamp, text));
       client.cluster.expect(
         asked.answered,
@@ -154,7 +154,8 @@ const unusualReplies = labTest<Pbft>({
       );
     }
 
-    const client = new Solo(subject, 'c1');
+    // A traitor replies before the first request.
+    const client = await new Solo(subject, 'c1').gets(reply('s4', 0, 'a'));
     const asked = client.cluster.request('c1', { kind: 'append', text: 'a' });
     await client.gets();
     const { timestamp } = presentRequest(client);

@@ -24,11 +24,12 @@ const repliesOfTwoViews = labTest<Pbft>({
     const reply = (by: NodeId, view: number, result: string): Reply =>
       signAs(by, { kind: 'reply', view, client: 'c1', timestamp: request.timestamp, result });
     await client.gets(reply('s4', 0, 'xa'), reply('s4', 1, 'xa'));
-    await client.gets(reply('s1', 0, 'a'), reply('s2', 0, 'a'));
+    await client.gets(reply('s1', 0, 'a'), reply('s4', 2, 'ya'), reply('s2', 0, 'a'));
     client.cluster.expect(
       asked.answered,
       'c1 has not answered, although s1 and s2 replied "a"',
       client.cluster.delivered().at(-1),
+      'The traitor s4 changed its result between those two replies. A reply of one replica must not erase that of another.',
     );
   },
 });

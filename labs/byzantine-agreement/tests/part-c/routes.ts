@@ -4,9 +4,29 @@ import { type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { groupOf, RETRY_MS } from '../../given.ts';
 import { AFTER_FALSE_COPIES, getsAfterFalseCopies, VERIFY_FIRST } from '../false-copies.ts';
+import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
 import { CLIENT, NORMAL_CASE } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import { A, commits, forged, prepares, proposal } from '../script.ts';
+
+/** At time 0, a point in time and a delay are the same number. */
+async function expectRetriesOfLateRequest(subject: Subject<Pbft>): Promise<void> {
+  const { cluster } = new Solo(subject, 'c1');
+  await cluster.runFor(LATE_START_MS);
+  cluster.request('c1', { kind: 'append', text: 'a' });
+  await cluster.runFor(10);
+  // A client may back off.
+  for (const waitMs of [2 * RETRY_MS, 10 * RETRY_MS]) {
+    const fromMs = cluster.nowMs;
+    await cluster.runFor(waitMs);
+    cluster.expect(
+      cluster.sent().some(({ atMs }) => atMs > fromMs),
+      `c1 was asked at ${LATE_START_MS} ms and has no answer, but sent nothing from ${fromMs} to ${cluster.nowMs} ms. It does repeat a request that begins at 0 ms`,
+      cluster.sent().at(-1),
+      DELAY_NOT_TIME,
+    );
+  }
+}
 
 const receivers = labTest<Pbft>({
   id: 'C11',
@@ -35,6 +55,7 @@ const receivers = labTest<Pbft>({
         );
       }
     }
+    await expectRetriesOfLateRequest(subject);
   },
 });
 
@@ -79,6 +100,15 @@ const passedOn = labTest<Pbft>({
     await new Solo(subject, 's1').getsFrom('s4', forged(A));
 
     const first = proposal(1, A);
+    // The rules object if a replica believes a forged message in its own name.
+    const primary = await new Solo(subject, 's1').getsFrom('s4', forged(first));
+    await primary.gets(...prepares(first, 's2', 's4'));
+    const imitated = await new Solo(subject, 's2').getsFrom(
+      's4',
+      ...prepares(first, 's2').map(forged),
+    );
+    await imitated.gets(first);
+
     const ofSeven = await new Solo(subject, 's2', 7).gets(first, ...prepares(first, 's3', 's4'));
     await ofSeven.getsFrom('s5', ...prepares(first, 's4'));
 

@@ -80,14 +80,22 @@ async function play(subject: Subject<Pbft>, steps: readonly Step[]): Promise<voi
   }
 }
 
+/** A faulty client signs the timestamp 0. Replicas may execute or ignore that request, but must not throw. */
+async function playTimestampZero(subject: Subject<Pbft>): Promise<void> {
+  const cluster = replicas(subject, { puppets: ['c1', 'c2'], invariants: [] });
+  cluster.request('c1', { kind: 'send', to: ['s1', 's2'], message: request('a', 0) });
+  await cluster.runFor(100);
+}
+
 export const unusualRequests = labTest<Pbft>({
   id: 'C16',
   title: 'replicas tell requests apart by client and timestamp, whatever their text',
   reading: NORMAL_CASE,
   guide:
-    'A repeated reply has the timestamp and the result of its client’s entry in the service’s `last`. Never give that result the timestamp of an older request.',
+    'A repeated reply has the timestamp and the result of its client’s entry in the service’s `last`. Never give that result the timestamp of an older request. A faulty client may begin with the timestamp 0, and has no entry then.',
   run: async (subject) => {
     await play(subject, STEPS);
     await play(subject, FROM_EMPTY);
+    await playTimestampZero(subject);
   },
 });
