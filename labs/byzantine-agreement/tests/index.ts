@@ -42,6 +42,9 @@ import { lyingClient } from './part-c/lying-client.ts';
 import { traitorFirst } from './part-d/traitor-first.ts';
 import { anyHistory } from './part-d/histories.ts';
 import { lateVotes } from './part-d/late-votes.ts';
+import { allReceivers } from './part-d/receivers.ts';
+import { firstPrimary } from './part-d/roles.ts';
+import { bothProofs } from './part-d/both-proofs.ts';
 import { sideBranches } from './part-e/side-branches.ts';
 
 export const tests: readonly LabTest[] = [
@@ -83,6 +86,9 @@ export const tests: readonly LabTest[] = [
   traitorFirst,
   anyHistory,
   lateVotes,
+  allReceivers,
+  firstPrimary,
+  bothProofs,
   ...partE,
   relay,
   ...partELimits,

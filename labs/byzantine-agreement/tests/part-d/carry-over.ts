@@ -10,6 +10,7 @@ import {
   B,
   certificate,
   checkpoints,
+  commits,
   letter,
   newView,
   nth,
@@ -113,6 +114,18 @@ const EXAMPLES: readonly Example[] = [
       'A certificate for the null request is not a missing one. It beats an older certificate, because the null request may have committed.',
   })),
   {
+    proofs: [
+      [[], STABLE],
+      [[certificate(nth(13))], checkpoints(8, 's1', 's2', 's4')],
+      [[], STABLE],
+    ],
+    minS: 8,
+    carried: [null, null, null, null, letter(13)],
+    although: 'the view-changes are valid; they prove the checkpoints 4, 8 and 4, in that order',
+    advice:
+      'min-s is the highest checkpoint of the view-changes, wherever it stands. Make that one stable before you handle O.',
+  },
+  {
     proofs: [[[certificate(proposal(1, EMPTY))]]],
     carried: [EMPTY],
     although: 'O is right: a request with the empty text has prepared',
@@ -179,6 +192,13 @@ export const carryOver = labTest<Pbft>({
       { kind: 'new-view', view: 2 },
       's1 asked for that view before checkpoint 4 was stable, and s4 afterwards',
       'Keep and count a view-change also if its checkpoint is below yours. A stable checkpoint discards no view-change.',
+    );
+    const last = proposal(5, letter(5), 2);
+    await primary.gets(...prepares(last, 's1', 's4'), ...commits(last, 's1', 's4'), B);
+    primary.expectSent(
+      { kind: 'pre-prepare', view: 2, sequence: 6 },
+      'its O ends at number 5, which has committed, and a request waits',
+      'The next number follows max-s. Do not count O from your own checkpoint: here it is 4, and min-s is 0. Nothing is executed behind a gap.',
     );
   },
 });

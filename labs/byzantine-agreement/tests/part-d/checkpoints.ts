@@ -131,11 +131,17 @@ const catchingUp = labTest<Pbft>({
       { kind: 'reply', result: 'abcde' },
       'checkpoint 4 is stable and number 5 has committed',
     );
-    await backup.gets(...checkpoints(16, 's1', 's2', 's4'), ...checkpoints(8, 's1', 's2', 's4'));
+    await backup.gets(...checkpoints(16, 's1', 's2', 's4'));
     await backup.gets(...phases(proposal(17, letter(16))), ...phases(proposal(18, letter(17))));
     backup.expectSent(
       { kind: 'reply', timestamp: 17 },
       'checkpoint 16 is stable, and numbers 17 and 18 have committed',
+    );
+    await backup.gets(...checkpoints(8, 's1', 's2', 's4'), ...phases(proposal(19, letter(18))));
+    backup.expectSent(
+      { kind: 'reply', timestamp: 18 },
+      'number 19 has committed. Three messages for checkpoint 8 came after checkpoint 16 was stable',
+      'A late checkpoint must move neither the water marks nor the state back. Ignore the messages of checkpoints up to your stable one.',
     );
     await expectNoUnsignedVote(subject);
   },

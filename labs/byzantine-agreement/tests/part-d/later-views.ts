@@ -62,6 +62,20 @@ const primaryAgain = labTest<Pbft>({
       'c1 has repeated its request, whose number from view 0 is not in O',
     );
     primary.expectSent({ kind: 'pre-prepare', view: 4, sequence: 1 }, 'min-s is 0 and O is empty');
+
+    await primary.gets(viewChange('s2', 8), viewChange('s3', 8), A);
+    const again =
+      'A replica leads every fourth view here. A mark such as “new-view sent” or “proposed” holds for one view.';
+    primary.expectSent(
+      { kind: 'new-view', view: 8 },
+      'it is the primary of that view, as it was of view 4, and two others ask for it',
+      again,
+    );
+    primary.expectSent(
+      { kind: 'pre-prepare', view: 8, sequence: 1 },
+      'min-s is 0, O is empty, and c1 has repeated its request',
+      again,
+    );
   },
 });
 
@@ -137,6 +151,13 @@ const ofLaterViews = labTest<Pbft>({
     proposed.expectSent(
       { kind: 'prepare', view: 3 },
       'the pre-prepare of that view came before view 1 began',
+    );
+
+    const skipping = await new Solo(subject, 's3').gets(next, far, proposal(2, B, 1), third);
+    skipping.expectSent(
+      { kind: 'prepare', view: 3 },
+      'that view has begun, and its pre-prepare came early, between two of view 1, which never began',
+      'When a view begins, handle every message that has waited. Drop one of an earlier view, and go on with the next.',
     );
 
     const votes = [...prepares(next, 's4'), ...prepares(proposal(1, A), 's4')];

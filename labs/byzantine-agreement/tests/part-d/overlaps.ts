@@ -59,8 +59,30 @@ const severalCheckpoints = labTest<Pbft>({
       'Keep a pre-prepare however far ahead it is. Count again after your own checkpoint message, and handle the messages that waited each time the water marks move. A message that is still too early has to wait again.',
     );
 
+    const overtaken = await new Solo(subject, 's3').gets(
+      nth(9),
+      nth(13),
+      nth(10),
+      ...checkpoints(12, ...OTHERS),
+    );
+    overtaken.expectSent(
+      { kind: 'prepare', sequence: 13 },
+      'checkpoint 12 is stable, and the pre-prepares for the numbers 9, 13 and 10 came before it',
+      'When the water marks move, handle every message that has waited. Drop one whose number is now up to h, and go on with the next.',
+    );
+
+    // A replica passes on a checkpoint that a client has signed.
+    const misled = await new Solo(subject, 's3', 7).gets(...checkpoints(4, ...OTHERS, 's5'));
+    await misled.getsFrom('s7', ...checkpoints(4, 'c2'));
+    await misled.gets(...TWO, viewChange('s4', 1));
+
     // Its own view-change shows which checkpoint the replica takes for stable.
     await new Solo(subject, 's3').gets(...MIXED, ...TWO);
+    await new Solo(subject, 's3').gets(
+      ...checkpoints(4, ...OTHERS),
+      ...checkpoints(8, ...OTHERS),
+      ...TWO,
+    );
     await new Solo(subject, 's3', 7).gets(nth(9), ...checkpoints(4, ...OTHERS));
     await new Solo(subject, 's3', 7).gets(
       ...checkpoints(4, ...OTHERS, 's5'),

@@ -11,6 +11,7 @@ import {
 import type { Fault, NodeId } from '@netsplit/simulator';
 import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
 import { pbftRules } from '../pbft-rules.ts';
 import { LIVENESS, VIEW_CHANGES } from '../readings.ts';
 import {
@@ -49,6 +50,7 @@ const timers = labTest<Pbft>({
     second.expectSent(
       { kind: 'view-change' },
       'the request of c2 still waits after that of c1 was executed',
+      'Keep each waiting request, and start the timer again for the next one when the oldest is executed. Both requests have the timestamp 1 here, so tell them apart by their clients, too.',
     );
 
     const asking = ['s1', 's2', 's4'].map((by) => viewChange(by, 1));
@@ -66,6 +68,24 @@ const timers = labTest<Pbft>({
     await content.gets(...phases(proposal(1, A)), A, forged(B));
     await content.cluster.runFor(4 * VIEW_TIMEOUT_MS);
     content.expectNoViewChange('no valid request has waited for VIEW_TIMEOUT_MS');
+
+    const late = new Solo(subject, 's3');
+    await late.cluster.runFor(LATE_START_MS);
+    await late.gets(B);
+    await late.cluster.runFor(0.8 * VIEW_TIMEOUT_MS);
+    const hasty = late.sent({ kind: 'view-change' });
+    late.cluster.expect(
+      hasty === undefined,
+      `s3 asked for another view, although its first request came at ${LATE_START_MS} ms, and has not waited for VIEW_TIMEOUT_MS`,
+      hasty,
+      'Count the time from the arrival of the request, not from the start or the last execution. An idle primary is not faulty.',
+    );
+    await late.cluster.runFor(1.2 * VIEW_TIMEOUT_MS);
+    late.expectSent(
+      { kind: 'view-change' },
+      `a request came at ${LATE_START_MS} ms, and has waited for twice VIEW_TIMEOUT_MS. One that comes at 0 ms does make s3 leave its view`,
+      DELAY_NOT_TIME,
+    );
   },
 });
 
@@ -74,7 +94,7 @@ const joining = labTest<Pbft>({
   title: 'f + 1 replicas can start a view change, and f cannot',
   reading: LIVENESS,
   guide:
-    'Join when f + 1 different replicas ask for views above yours, and take the lowest of these views. Ignore an invalid new-view.',
+    'Join when f + 1 different replicas ask for views above yours, and take the lowest of these views. Count a view-change only if a replica has signed it. Ignore an invalid new-view.',
   run: async (subject) => {
     const backup = await new Solo(subject, 's3').gets(
       viewChange('s4', 7),
@@ -84,6 +104,7 @@ const joining = labTest<Pbft>({
       viewChange('c2', 7),
       forged(viewChange('s1', 7)),
     );
+    await backup.getsFrom('s4', viewChange('c1', 7));
     backup.expectNoViewChange('s4 is the only replica that wants one');
     await backup.gets(viewChange('s2', 1));
     backup.expectSent(
@@ -104,7 +125,7 @@ const joining = labTest<Pbft>({
     changing.expectSent(
       { kind: 'view-change', view: 3 },
       's1 and s4 have gone on from view 1 to that view',
-      'Join f + 1 replicas that ask for later views also while you wait for a new-view.',
+      'Join f + 1 replicas that ask for later views also while you wait for a new-view. A replica’s view-change for a higher view counts although you have an earlier one of it.',
     );
 
     const ofSeven = await new Solo(subject, 's3', 7).gets(viewChange('s4', 1), viewChange('s5', 1));

@@ -3,6 +3,7 @@
 import { type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { VIEW_TIMEOUT_MS } from '../../given.ts';
+import { DELAY_NOT_TIME, LATE_START_MS } from '../late-start.ts';
 import { LIVENESS } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -120,6 +121,16 @@ const everyView = labTest<Pbft>({
     await expectToStay(few, 'only four replicas have asked for it, and 2f + 1 is 5');
     const idle = await new Solo(subject, 's4').gets(...askFor(1), first);
     await expectToStay(idle, 'its new-view has come, and no request waits');
+
+    const late = new Solo(subject, 's4');
+    await late.cluster.runFor(LATE_START_MS);
+    await late.gets(...askFor(1));
+    await late.cluster.runFor(4 * VIEW_TIMEOUT_MS);
+    late.expectSent(
+      { kind: 'view-change', view: 2 },
+      `all replicas asked for view 1 at ${LATE_START_MS} ms, and it has waited twice its timeout for the new-view. After a view change at 0 ms, it does go on`,
+      DELAY_NOT_TIME,
+    );
   },
 });
 

@@ -144,6 +144,8 @@ const newPrimary = labTest<Pbft>({
       primary.expectSent(
         { kind: 'new-view', view: 2 },
         'it is the primary of that view, and two others ask for it',
+        primary.sent({ kind: 'view-change', view: 1 }) &&
+          's3 has asked for view 1, which nobody else wants. If f + 1 replicas ask for views above yours, ask for the lowest of their views, which need not be your next one.',
       );
       const carried = [proposal(5, B, 2), proposal(6, null, 2), proposal(7, letter(6), 2)];
       await primary.gets(
@@ -276,8 +278,9 @@ const acrossViews = labTest<Pbft>({
     backup.expectSent(
       { kind: 'commit', view: 1, sequence: 1 },
       'that number has prepared again, and other replicas may need the vote',
-      backup.sent({ kind: 'prepare', view: 1, sequence: 1 }) &&
-        's3 has sent its prepare in view 1. A mark such as “prepared” or “commit sent” holds for one view. Count the prepares of the new view and commit again, also for a number that you have executed.',
+      backup.sent({ kind: 'prepare', view: 1, sequence: 1 })
+        ? 's3 has sent its prepare in view 1. A mark such as “prepared” or “commit sent” holds for one view. Count the prepares of the new view and commit again, also for a number that you have executed.'
+        : 's3 has sent no prepare for that number in view 1. Vote again for all of O, also for a number that you have executed. A pre-prepare that you have accepted takes its number only in its own view: that holds also if a new-view comes before you have asked for it.',
     );
     backup.expectSent(
       { kind: 'reply', result: 'ab' },
