@@ -117,6 +117,8 @@ const invalidBlocks = labTest<Mining>({
       await show(subject, after(SECOND), invalid, PAID, SECOND);
     }
     await show(subject, PAID, after(null, 2, TO_SELF));
+    // The first block of a chain needs its proof, and so does the least work.
+    await show(subject, withoutProof(after(null)));
   },
 });
 

@@ -20,6 +20,10 @@ const ADVICE = {
   tie: 'Change the tip only for a chain with strictly more work, summed over its blocks.',
   mined:
     'Make the block with solve(), on your tip. Leave the payment out only if the chain of your tip has spent its coin.',
+  spent:
+    'Before you mine a payment, look for its coin in all blocks from your tip back to GENESIS. Go on after a block without a payment. If the coin is spent, the new block has the payment null.',
+  refused:
+    "An invalid block ends only its own branch. Go on with the other waiting blocks, and output 'adopts' for the best valid chain before you return.",
   receipt:
     'Search the chain from the present tip back. A payment on another branch does not count.',
   form: "Send and output blocks as solve() made them. The hash in 'adopts' is digestOf(block).",
@@ -38,10 +42,13 @@ class Ledger {
   #mostWork = 0;
   /** The last block of the best chain came before one of its ancestors. */
   #hasBestWaited = false;
+  /** The block of the latest event let a waiting block be checked, which was invalid. */
+  #hasRefusedWaiting = false;
 
   /** Judges all acts of one event together, because their order within a handler is free. */
   judge(acts: readonly Act<Mining>[]): Objection | undefined {
     const [first] = acts;
+    this.#hasRefusedWaiting = false;
     if (first?.kind === 'delivered' && first.message?.kind === 'block')
       this.#learn(first.message.block);
     if (first?.kind === 'requested' && first.request.kind !== 'send') {
@@ -56,10 +63,12 @@ class Ledger {
     const last = acts.findLast((act) => act.kind === 'output' && act.output === 'adopts');
     const wrong = last && this.#toTip(last.data?.hash, last.data?.block);
     if (wrong || this.#work === this.#mostWork) return wrong;
-    return [
-      `stays on a chain with work ${this.#work}, although it has all blocks of a valid one with work ${this.#mostWork}${this.#hasBestWaited ? ', whose last block had to wait for an ancestor' : ''}`,
-      this.#hasBestWaited ? ADVICE.waiting : ADVICE.mostWork,
-    ];
+    const stays = `stays on a chain with work ${this.#work}, although it has all blocks of a valid one with work ${this.#mostWork}`;
+    if (this.#hasBestWaited)
+      return [`${stays}, whose last block had to wait for an ancestor`, ADVICE.waiting];
+    if (this.#hasRefusedWaiting)
+      return [`${stays}. An invalid block had waited for that chain`, ADVICE.refused];
+    return [stays, ADVICE.mostWork];
   }
 
   get #chain(): readonly Block[] {
@@ -74,7 +83,10 @@ class Ledger {
     const hash = digestOf(block);
     if (this.#chains.has(hash) || misfit(block, 'Block', 'block')) return;
     this.#seen.set(hash, block);
-    if (this.#flawOf(block) !== undefined) return;
+    if (this.#flawOf(block) !== undefined) {
+      this.#hasRefusedWaiting ||= hasWaited;
+      return;
+    }
     const chain = [...(this.#chains.get(block.parent) ?? []), block];
     this.#chains.set(hash, chain);
     if (workOf(chain) > this.#mostWork) this.#hasBestWaited = hasWaited;
@@ -123,6 +135,11 @@ class Ledger {
     const field = (['parent', 'work', 'payment'] as const).find(
       (name) => digestOf(block[name]) !== digestOf(due[name]),
     );
+    if (field === 'payment' && due.payment === null && asked.payment !== null)
+      return [
+        `mined a block with the payment ${JSON.stringify(block.payment)}, although block ${placeOf(asked.payment.coin, this.#chain) + 1} of the ${this.#chain.length} in its chain has spent that coin`,
+        ADVICE.spent,
+      ];
     if (field)
       return [
         `mined a block with the ${field} ${JSON.stringify(block[field])}, not ${JSON.stringify(due[field])}`,

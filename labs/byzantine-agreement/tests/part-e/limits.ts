@@ -13,6 +13,7 @@ import {
 } from '../../given.ts';
 import { settle } from './chain-rules.ts';
 import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
+import { DELAY_NOT_TIME } from '../late-start.ts';
 import { NETWORK } from '../readings.ts';
 import { guideForRules } from '../causes/guide-advice.ts';
 import { blockInOwnName } from '../causes/own-name.ts';
@@ -74,13 +75,16 @@ const longCut = labTest<Mining>({
       ['block', 'announced its tip'],
       ['get-block', 'asked for the missing parent of the block that m2 keeps announcing'],
     ]) {
-      const last = cluster
-        .sent(({ node, message }) => node === 'm1' && message.kind === kind)
-        .at(-1);
+      const sent = cluster.sent(({ node, message }) => node === 'm1' && message.kind === kind);
+      const last = sent.at(-1);
+      const pauseMs = (last?.atMs ?? 0) - (sent.at(-2)?.atMs ?? 0);
       cluster.expect(
         last !== undefined && last.atMs >= CUT_MS - LAST_MS,
         `from ${CUT_MS - LAST_MS} to ${CUT_MS} ms, m1 has not ${deed}`,
         last,
+        pauseMs > 10 * ANNOUNCE_MS
+          ? `The pauses of m1 have grown: the last one took ${pauseMs} ms. Keep them at ANNOUNCE_MS. ${DELAY_NOT_TIME}`
+          : undefined,
       );
     }
     for (const grows of [false, true])

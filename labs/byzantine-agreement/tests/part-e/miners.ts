@@ -4,6 +4,7 @@ import type { Cluster, Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Mining } from '../../contract.ts';
 import { ANNOUNCE_MS, type Block, digestOf, type Payment } from '../../given.ts';
+import { unansweredQuestion } from '../causes/unanswered-question.ts';
 import { followsMostWork, settle } from './chain-rules.ts';
 import type { Lottery } from './lottery.ts';
 import { numbered } from '../traitors.ts';
@@ -70,9 +71,17 @@ export async function converge(cluster: Cluster<Mining>): Promise<void> {
       .toSorted((one, other) => one.work - other.work);
     const ahead = others.at(-1);
     if (behind === undefined || ahead === undefined || behind.work === ahead.work) return;
+    const apart = `${behind.miner} has a chain with work ${behind.work} and ${ahead.miner} one with ${ahead.work}, ${SPREAD_MS} ms after the network healed`;
+    const question = waitedMs < SPREAD_MS ? undefined : unansweredQuestion(cluster, behind.miner);
+    cluster.expect(
+      question === undefined,
+      `${apart}. ${behind.miner} has asked ${question?.node} for a block that ${question?.node} has, and has not got it`,
+      question,
+      'Answer get-block with the block of that hash, whoever has mined it, and send the answer to `from`.',
+    );
     cluster.expect(
       waitedMs < SPREAD_MS,
-      `${behind.miner} has a chain with work ${behind.work} and ${ahead.miner} one with ${ahead.work}, ${SPREAD_MS} ms after the network healed`,
+      apart,
       cluster.acts.findLast(
         (act) => act.node === behind.miner && (act.kind === 'delivered' || act.kind === 'dropped'),
       ),
