@@ -279,6 +279,187 @@ const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advi
     'went to null',
     'empty text is falsy',
   ],
+  [
+    'a lieutenant takes no majority of a longer path',
+    'A2',
+    ['oral-general.ts', 'this.obtain([...path, other])', 'this.received([...path, other])'],
+    'must count',
+    'not the order that g8 sent',
+  ],
+  [
+    'a missing order is no vote',
+    'A10',
+    [
+      'oral-general.ts',
+      'this.outside(path).map((other) => this.obtain',
+      'this.outside(path).filter((other) => this.heard.has([...path, other].join())).map((other) => this.obtain',
+    ],
+    'must count',
+    'No order is late',
+  ],
+  [
+    'a lieutenant decides one round early',
+    'B5',
+    ['signing-general.ts', '(this.m() + 1) * ROUND_MS', 'this.m() * ROUND_MS'],
+    'decided before',
+    'Decide only after round m + 1',
+  ],
+  [
+    'a lieutenant drops an order with m + 1 signatures',
+    'B2',
+    [
+      'signing-general.ts',
+      'if (this.orders.has(order))',
+      'if (this.orders.has(order) || signers.length > this.m())',
+    ],
+    'second order',
+    'although you do not pass it on',
+  ],
+  [
+    'a lieutenant leaves out g10',
+    'B9',
+    [
+      'signing-general.ts',
+      '!signers.includes(peer)',
+      '!signers.some((one) => peer.startsWith(one))',
+    ],
+    'but not to g10',
+    'whole names',
+  ],
+  [
+    'a client responds to its newest request',
+    'C7',
+    ['client.ts', 'this.respond(open.id', 'this.respond(this.queue.at(-1).id'],
+    'has sent a request for "a"',
+    'the id of the request',
+  ],
+  [
+    'a number waits for lower ones to prepare',
+    'C3',
+    [
+      NORMAL,
+      'if (prepares.length < 2 * f)',
+      'if (prepares.length < 2 * f || (this.accepted.has(sequence - 1) && !this.prepared.has(sequence - 1)))',
+    ],
+    'Number 1 has not prepared',
+    'on its own',
+  ],
+  [
+    'a replica joins others one view at a time',
+    'D5',
+    [
+      'replica.ts',
+      'this.askForView(Math.min(...ahead))',
+      'this.isChanging ? undefined : this.askForView(this.view + 1)',
+    ],
+    'no new-view',
+    'nobody else wants',
+  ],
+  [
+    'only the first view-change of a replica counts',
+    'D9',
+    [
+      'replica.ts',
+      'viewChange.view <= (this.viewChanges.get(viewChange.signer)?.view ?? 0)',
+      'this.viewChanges.has(viewChange.signer) && viewChange.view < 7',
+    ],
+    'have gone on',
+    'although you have an earlier one',
+  ],
+  [
+    'accepted pre-prepares outlast their view',
+    'D7',
+    ['replica.ts', 'this.accepted.clear();', ''],
+    'no commit',
+    'only in its own view',
+  ],
+  [
+    'waiting requests are told apart by timestamp',
+    'D8',
+    [
+      NORMAL,
+      'timestamp > (this.waiting.get(client)?.timestamp ?? 0)',
+      '[...this.waiting.values()].every((one) => one.timestamp !== timestamp)',
+    ],
+    'still waits',
+    'by their clients',
+  ],
+  [
+    'the timer of a new-view gets a point in time',
+    'D18',
+    [
+      'replica.ts',
+      "= true;\n    this.setTimer('view', ",
+      "= true;\n    this.setTimer('view', this.now() + ",
+    ],
+    'at 10000 ms',
+    'not a point in time',
+  ],
+  [
+    'an old early message ends the loop over the others',
+    'D24',
+    [
+      'replica.ts',
+      'this.early.splice(0)) this',
+      'this.early.splice(0)) if (prePrepare.view < this.view) break; else this',
+    ],
+    'between two of view 1',
+    'go on with the next',
+  ],
+  [
+    'an early message below the checkpoint ends the loop over the others',
+    'D14',
+    [
+      'replica.ts',
+      'this.early.splice(0)) this',
+      'this.early.splice(0)) if (prePrepare.sequence <= this.low) break; else this',
+    ],
+    '9, 13 and 10',
+    'go on with the next',
+  ],
+  [
+    'an invalid block keeps its parent from being the tip',
+    'E3',
+    [
+      'miner.ts',
+      'if (total > (',
+      'if (![...this.blocks.values()].some((one) => one.parent === hash && this.isSpent(one.payment, hash)) && total > (',
+    ],
+    'An invalid block had waited',
+    'only its own branch',
+  ],
+  [
+    'a miner mines a spent coin',
+    'E2',
+    ['miner.ts', 'this.isSpent(wanted, this.tip) ? null : wanted', 'wanted'],
+    'has spent that coin',
+    'back to GENESIS',
+  ],
+  [
+    'a miner answers get-block with silence',
+    'E5',
+    ['miner.ts', "this.send(from, { kind: 'block', block })", 'return'],
+    'and has not got it',
+    'Answer get-block',
+  ],
+  [
+    'the timer of the announcement gets a point in time',
+    'E11',
+    [
+      'miner.ts',
+      "block });\n    this.setTimer('announce', ",
+      "block });\n    this.setTimer('announce', this.now() + ",
+    ],
+    'has not announced',
+    'pauses of m1 have grown',
+  ],
+  [
+    'the proof of the first stable checkpoint stays',
+    'D14',
+    ['replica.ts', 'this.stable = proof;', 'if (this.low === 0) this.stable = proof;'],
+    'claims the stable checkpoint 8',
+    'messages that made it stable',
+  ],
 ];
 
 describe('the reports of lab byzantine-agreement', () => {
@@ -300,6 +481,15 @@ describe('the reports of lab byzantine-agreement', () => {
     ];
     const [failure] = await failuresWith(LAB, edits, 'A6');
     expect(failure?.advice).toContain('look at your keys');
+  });
+
+  it('a late checkpoint takes the place of a later one', async () => {
+    const edits: Edit[] = [
+      ['replica.ts', 'if (sequence <= this.low) return;', ''],
+      ['replica.ts', ' || checkpoint.sequence <= this.low', ''],
+    ];
+    const [failure] = await failuresWith(LAB, edits, 'D3');
+    expect(failure?.advice).toContain('A late checkpoint');
   });
 
   it('a backup does not verify the members of O', async () => {
