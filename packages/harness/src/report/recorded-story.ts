@@ -7,13 +7,13 @@ import { withOwnFields } from './own-fields.ts';
 import { MOST_EVENTS_WITH_STATE, type RecordedFailure } from './record.ts';
 import type { Story } from './story.ts';
 
-/** The story of a recorded failure. In a long run, only the early events show the changes of fields. */
+/** The story of a recorded failure. In a long run, only the early events show the changes of fields. `trace` is its text, read. */
 export async function recordedStory(
   { text, recordStart }: RecordedFailure,
   violation: Violation,
+  trace: Trace | undefined,
   options: StoryOptions & Required<Pick<StoryOptions, 'isOwn'>>,
 ): Promise<Story> {
-  const { trace } = readTrace(text);
   const story = storyOf(trace ?? text, violation, options);
   if (recordStart === undefined || trace === undefined) return story;
   const last = story.events.findLast(({ n }) => n <= MOST_EVENTS_WITH_STATE);

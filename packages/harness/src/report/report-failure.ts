@@ -1,6 +1,7 @@
 import { shellWord } from './shell-word.ts';
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import { relative, resolve } from 'node:path';
+import { readTrace } from '@netsplit/simulator';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { type Citation, failureText } from './failure-text.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
@@ -17,6 +18,7 @@ import { searchedStory } from './searched-story.ts';
 import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import type { Story } from './story.ts';
+import { timeAsDelay } from './time-as-delay.ts';
 import { namesNoRule } from '../contract/recorded-violation.ts';
 import { ruleOf } from '../contract/violation.ts';
 
@@ -59,10 +61,11 @@ export async function reportFailure(
   const flaw = await findFlaw?.();
   const steering = [...(recorded?.steering ?? [])];
   const violation = withoutRequests(found, new Set(steering));
+  const run = recorded && readTrace(recorded.text).trace;
   const timed =
     recorded === undefined
       ? NO_STORY
-      : await recordedStory(recorded, violation, {
+      : await recordedStory(recorded, violation, run, {
           kind: test.kind,
           steering: recorded.steering,
           disturbed: walk?.events,
@@ -73,6 +76,9 @@ export async function reportFailure(
         });
   const isSearched = recorded !== undefined && test.kind === 'exhaustive';
   const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
+  const advice = adviceFor(failure, test, subject, story);
+  // The times of a search mean nothing, and a lab may have found this mistake itself.
+  const lateTimer = run && !isSearched && !advice?.includes('now()') ? timeAsDelay(run) : undefined;
   const { events, printed, conclusion, fieldsUpTo } = story;
   const report = {
     test: failure.test,
@@ -95,7 +101,7 @@ export async function reportFailure(
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
     lost,
-    advice: afterFlaw(flaw, adviceFor(failure, test, subject, story)),
+    advice: afterFlaw(flaw ?? lateTimer, advice),
     ...(flaw !== undefined && { hasFlaw: true }),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);
