@@ -210,7 +210,7 @@ export const partE: readonly LabTest[] = [
     title: 'editors reach the same text after loss, copies, partitions and crashes',
     reading: FUGUE,
     guide:
-      'The given editor delivers every change, so the mistake is in your text. First make E4 and E5 pass. Here, two characters may be the same letter.',
+      'First make E4, E5 and E20 pass. The given editor delivers every change, so with it the mistake is in your text. Here, two characters may be the same letter.',
     nodes: { editor: [2, 3] },
     to: 'editor',
     request: fc
