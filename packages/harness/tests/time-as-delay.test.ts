@@ -2,11 +2,11 @@ import { Node } from '@netsplit/simulator/node';
 import { expect, test } from 'vitest';
 import { labTest, runTests, subjectOf } from '../src/index.ts';
 
-type Delay = (node: Node, fired: number) => number;
+type Delay = (node: Node<never>, fired: number) => number;
 
 /** The advice of a failure in which a client sets its timer at each request, and again whenever it fires. */
 async function adviceWith(delay: Delay, requestsAtMs: number[], seed = 1): Promise<unknown> {
-  class Waiter extends Node {
+  class Waiter extends Node<never> {
     fired = 0;
     override onRequest(): void {
       this.setTimer('retry', delay(this, this.fired));
