@@ -18,7 +18,7 @@ import { searchedStory } from './searched-story.ts';
 import { runAgain } from './second-run.ts';
 import { withoutRequests } from './steering.ts';
 import type { Story } from './story.ts';
-import { timeAsDelay } from './time-as-delay.ts';
+import { wrongDelay } from './wrong-delay.ts';
 import { namesNoRule } from '../contract/recorded-violation.ts';
 import { ruleOf } from '../contract/violation.ts';
 
@@ -78,7 +78,7 @@ export async function reportFailure(
   const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
   const advice = adviceFor(failure, test, subject, story);
   // The times of a search mean nothing, and a lab may have found this mistake itself.
-  const lateTimer = run && !isSearched && !advice?.includes('now()') ? timeAsDelay(run) : undefined;
+  const timerFlaw = run && !isSearched && !advice?.includes('now()') ? wrongDelay(run) : undefined;
   const { events, printed, conclusion, fieldsUpTo } = story;
   const report = {
     test: failure.test,
@@ -101,7 +101,7 @@ export async function reportFailure(
     ...(calls !== undefined && { calls }),
     ...(conclusion === undefined ? {} : { conclusion }),
     lost,
-    advice: afterFlaw(flaw ?? lateTimer, advice),
+    advice: afterFlaw(flaw ?? timerFlaw, advice),
     ...(flaw !== undefined && { hasFlaw: true }),
   };
   const worded = subject.reword === undefined ? report : reworded(report, subject.reword);

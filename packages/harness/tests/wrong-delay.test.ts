@@ -41,9 +41,16 @@ test('a failure names a timer that gets a point in time as its delay', async () 
   );
 });
 
+test('a failure names a timer that gets seconds', async () => {
+  expect(await adviceWith(() => 0.5, [4990])).toMatch(
+    /^First look at the timer 'retry'.*to 0\.5 ms at 499\d ms.*not seconds/,
+  );
+});
+
 test.each<[string, Delay]>([
   ['is constant', () => 1000],
   ['is random', (node) => node.random.integer(150, 3000)],
+  ['is short at times', (_, fired) => (fired % 2 === 0 ? 100 : 0.1)],
   ['doubles', (_, fired) => 50 * 2 ** fired],
   ['grows by steps', (_, fired) => 100 * (fired + 1)],
   ['doubles with jitter', (node, fired) => node.random.integer(40, 160) * 2 ** fired],

@@ -1,4 +1,4 @@
-// A timer whose delay grows with the clock: the code gives setTimer a point in time. The failure may then show as anything.
+// Code that gives setTimer a point in time, or seconds. The failure may then show as anything.
 
 import type { Trace } from '@netsplit/simulator';
 
@@ -12,8 +12,27 @@ interface Setting {
   readonly isRenewal: boolean;
 }
 
-/** Advice for the first timer whose delays are the time on the clock and a little more. */
-export function timeAsDelay({ events }: Trace): string | undefined {
+/** So many short delays in a row are no remainders before a deadline. */
+const OFTEN = 10;
+
+/** A shorter delay is rather 0, or an error of rounding. */
+const SHORTEST_MS = 0.005;
+
+/** Advice for the first timer whose delays cannot be meant as they are. */
+export function wrongDelay(trace: Trace): string | undefined {
+  for (const settings of settingsByTimer(trace)) {
+    const short = inSeconds(settings);
+    if (short !== undefined) {
+      return `First look at the timer '${short.name}', which fires again and again within one millisecond: ${told(short)}. setTimer takes milliseconds, not seconds.`;
+    }
+    const [early, late] = followsTheClock(settings) ?? [];
+    if (early === undefined || late === undefined) continue;
+    return `First look at the timer '${late.name}', whose delay grows with the clock: ${told(early)}, and ${told(late)}. setTimer takes a delay from now, so do not add this.now() to it.`;
+  }
+  return undefined;
+}
+
+function settingsByTimer({ events }: Trace): Iterable<readonly Setting[]> {
   const byName = new Map<string, Setting[]>();
   for (const event of events) {
     const { n, node, t, effects } = event;
@@ -30,10 +49,17 @@ export function timeAsDelay({ events }: Trace): string | undefined {
       settings.push({ n, node, name, atMs, delayMs: dueMs - atMs, isRenewal });
     }
   }
-  for (const settings of byName.values()) {
-    const [early, late] = followsTheClock(settings) ?? [];
-    if (early === undefined || late === undefined) continue;
-    return `First look at the timer '${late.name}', whose delay grows with the clock: ${told(early)}, and ${told(late)}. setTimer takes a delay from now, so do not add this.now() to it.`;
+  return byName.values();
+}
+
+/** The first of many renewals in a row whose delays are fractions of a millisecond. */
+function inSeconds(settings: readonly Setting[]): Setting | undefined {
+  const rows = new Map<string, Setting[]>();
+  for (const setting of settings.filter(({ isRenewal }) => isRenewal)) {
+    const isShort = setting.delayMs >= SHORTEST_MS && setting.delayMs < 1;
+    const row = isShort ? [...(rows.get(setting.node) ?? []), setting] : [];
+    if (row.length === OFTEN) return row[0];
+    rows.set(setting.node, row);
   }
   return undefined;
 }
@@ -58,5 +84,6 @@ function followsTheClock(settings: readonly Setting[]): readonly Setting[] | und
 }
 
 function told({ n, node, atMs, delayMs }: Setting): string {
-  return `${node} set it to ${Math.round(delayMs)} ms at ${Math.round(atMs)} ms (#${n})`;
+  const delay = delayMs < 1 ? Number(delayMs.toFixed(3)) : Math.round(delayMs);
+  return `${node} set it to ${delay} ms at ${Math.round(atMs)} ms (#${n})`;
 }
