@@ -10,6 +10,25 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /which is not its neighbour/,
     ['broadcaster.ts', 'neighboursOf(this.id, this.peers)', '[...this.peers]'],
   ],
+  ...(
+    [
+      ['B2', 'the site of a stamp', "stamp: { ...one.stamp, site: '' }"],
+      ['B13', 'the activation of a certificate', 'activatedMs: null'],
+    ] as const
+  ).map(
+    ([id, part, field]) =>
+      [
+        `a checksum without ${part}`,
+        id,
+        new RegExp(`sent no digest.*must change with ${part}`),
+        ['replica.ts', 'import { checksum,', 'import { checksum as sumOf,'],
+        [
+          'replica.ts',
+          '/**',
+          `const checksum = (all: Version[]) => sumOf(all.map((one) => ({ ...one, ${field} })));\n/**`,
+        ],
+      ] as const,
+  ),
   [
     'a rumour that is cut at a colon',
     'A9',

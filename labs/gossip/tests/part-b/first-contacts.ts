@@ -3,6 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
 import { compareStamps, type Direction } from '../../given.ts';
+import { unansweredContacts } from '../causes/unanswered-contacts.ts';
 import { whyLacking } from '../causes/stalled-contact.ts';
 import { dropContactsOf, read, resolveBy, stampOf, stampText, text, write } from '../replicas.ts';
 import { cycles, IN_STEP } from '../sites.ts';
@@ -48,7 +49,8 @@ export async function breakATie(subject: Subject<AntiEntropy>): Promise<void> {
       value === expected,
       `s2 and s10 wrote "tea" at the same moment. By compareStamps, ${stampText(greater)} is greater than ${stampText(smaller)}. Two cycles later ${node} finds ${text(value)}, not "${expected}"`,
       cluster.delivered(({ message }) => message.kind !== 'compare').at(-1),
-      'Use compareStamps wherever you compare two stamps. At equal times it compares the names of the sites as texts, not as numbers. If two places in your code order stamps differently, the copies may never agree.',
+      unansweredContacts(cluster, [cycles(0.5), cluster.nowMs], 'the site of a stamp') ??
+        'Use compareStamps wherever you compare two stamps. At equal times it compares the names of the sites as texts, not as numbers. If two places in your code order stamps differently, the copies may never agree.',
     );
   }
 }

@@ -8,7 +8,7 @@ import { cycles } from '../sites.ts';
 import { pair } from './pairs.ts';
 
 export const RUNNING_CHECKSUM =
-  'Equal copies must have equal checksums, or each contact costs a whole digest. If you keep the checksum in a field, it must equal checksum(versions) after every change: also when an entry is replaced, and when a certificate ends or gets a later activation. That sum has 32 bits, so apply >>> 0 after a subtraction, too.';
+  'Equal copies must have equal checksums, or each contact costs a whole digest. If you keep the checksum in a field, it must equal checksum(versions) after every change: also when an entry is replaced, and when a certificate ends or gets a later activation. That sum has 32 bits, so take it modulo 2³² after a subtraction, too. In TypeScript, >>> 0 does that.';
 
 /** Runs for this time. Fails the test if a site sends a digest in it. */
 export async function expectNoDigest(

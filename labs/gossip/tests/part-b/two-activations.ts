@@ -3,6 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
 import { ACTIVE_MS, CYCLE_MS } from '../../given.ts';
+import { unansweredContacts } from '../causes/unanswered-contacts.ts';
 import { remove, resolveBy, write, type Replicas } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { delay, drop, pair } from './pairs.ts';
@@ -23,6 +24,7 @@ export async function meetTwoActivations(subject: Subject<AntiEntropy>): Promise
     if (later === undefined) return;
     resolveBy(cluster, direction);
     drop(cluster, { message: 'compare', from: silent, forMs: cycles(2) });
+    const fromMs = cluster.nowMs;
     await cluster.runFor(cycles(2));
     // A new key makes both sites show their digests.
     const sinceMs = cluster.nowMs;
@@ -40,7 +42,8 @@ export async function meetTwoActivations(subject: Subject<AntiEntropy>): Promise
           act,
           site === 's1'
             ? 'An awakened certificate spreads for ACTIVE_MS from its new activation. An update may bring it with an earlier activation. At equal stamps, take a certificate only if its activatedMs is greater than yours.'
-            : 'At equal stamps, the certificate with the greater activatedMs is newer, also if both are active. Use that comparison in three places: for the entries that you give, the keys that you want, and the entries that you take. Some updates were lost before: give or want an entry again whenever a digest shows the difference.',
+            : (unansweredContacts(cluster, [fromMs, sinceMs], 'the activation of a certificate') ??
+                'At equal stamps, the certificate with the greater activatedMs is newer, also if both are active. Use that comparison in three places: for the entries that you give, the keys that you want, and the entries that you take. Some updates were lost before: give or want an entry again whenever a digest shows the difference.'),
         );
       }
     }

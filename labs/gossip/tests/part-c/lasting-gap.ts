@@ -13,7 +13,7 @@ export const lastingGap = labTest<TreeBroadcast>({
   title: 'a text reaches all nodes even if the one before it is lost for good',
   reading: { work: 'leitao-2007', section: 'Fault Tolerance and Tree Repair' },
   guide:
-    'First make C4 pass. A crash can leave a gap in the numbers of a source that never closes. Announce, ask for and deliver the texts behind a gap, too: digestOf, isMissingSome and unknownTo look at all ranges.',
+    'First make C4 pass. A crash can leave a gap in the numbers of a source that never closes. Announce, ask for and deliver the texts behind a gap, too: a digest has all ranges, and isMissingSome and unknownTo look at each.',
   run: async (subject, { seed }) => {
     const cluster = nodes(subject, 3, { seed, network: { delayMs: 10 } });
     const delivers = (node: string, text: string, what = `${node} delivers "${text}"`) =>
