@@ -312,7 +312,7 @@ pub trait Json: Sized {
 ///     struct Ask ["kind" = "ask"] { number: i64, pre_vote: Option<bool> = "preVote?" }
 ///     // A variant has named fields, one value, or nothing. It is sent with its name as "kind".
 ///     // One value is sent alone, unless it would arrive as another variant.
-///     enum Message { Ask(Ask), Reply { number: i64 }, Tick }
+///     enum Message { Ask(Ask), Reply { for_ms: f64 = "forMs" }, Tick }
 ///     #[derive(Default)]
 ///     enum Role { #[default] Follower, Leader }
 ///     // The lab's unions always send the value alone. Decoding takes the first variant that fits.
@@ -379,7 +379,7 @@ macro_rules! data {
     };
     ($(#[$meta:meta])* $_vis:vis enum $name:ident {
         $($(#[$variant_meta:meta])* $variant:ident
-            $({ $($(#[$field_meta:meta])* $field:ident: $type:ty),* $(,)? })? $(($inner:ty))?),+ $(,)?
+            $({ $($(#[$field_meta:meta])* $field:ident: $type:ty $(= $json:literal)?),* $(,)? })? $(($inner:ty))?),+ $(,)?
     } $($rest:tt)*) => {
         #[derive(Clone, Debug, PartialEq)]
         $(#[$meta])*
@@ -391,10 +391,14 @@ macro_rules! data {
                 match self {$(
                     Self::$variant { $($($field),*)? $(0: data!(@first inner $inner))? } => {
                         $(return variant_value(stringify!($variant), match <$inner>::encode(inner) {
-                            alone if Self::decode(&alone).as_ref() == Some(self) => return alone,
+                            // A null would arrive as the `None` of an `Option` around this enum.
+                            alone if alone != $crate::netsplit::Value::Null
+                                && Self::decode(&alone).as_ref() == Some(self) => return alone,
                             value => vec![("value", value)],
                         });)?
-                        variant_value(stringify!($variant), vec![$($((stringify!($field), Json::encode($field))),*)?])
+                        variant_value(stringify!($variant), vec![
+                            $($(([$($json,)? stringify!($field)][0], Json::encode($field))),*)?
+                        ])
                     }
                 ),+}
             }
@@ -402,7 +406,7 @@ macro_rules! data {
                 use $crate::netsplit::Json;
                 let by_kind = || match value.kind() {
                     $(stringify!($variant) => Some(Self::$variant {
-                        $($($field: Json::decode(value.get(stringify!($field)))?),*)?
+                        $($($field: Json::decode(value.get([$($json,)? stringify!($field)][0].trim_end_matches('?')))?),*)?
                         $(0: <$inner>::decode(value.get("value"))?)?
                     }),)+
                     _ => None,

@@ -61,8 +61,8 @@ const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
     'Declare your own types inside data! { … }. Their fields may be bool, String, i64, f64 and most other numbers, pairs, Option, Vec, VecDeque, BTreeMap, BTreeSet, Value, and other types of data!.',
   ],
   [
-    /^error.*conflicting implementations of trait `[\w:]*(Clone|Debug|PartialEq)`[^]*netsplit\.rs/m,
-    'data! derives Clone, Debug and PartialEq itself. Remove them from your #[derive].',
+    /^error.*conflicting implementations of trait `[\w:]*(Clone|Copy|Debug|PartialEq)`[^]*netsplit\.rs/m,
+    'data! derives Clone, Debug and PartialEq itself, and Copy for an enum without values. Remove them from your #[derive].',
   ],
   [
     /^error: no rules expected[^]*macro_rules! data/m,

@@ -84,6 +84,7 @@ describe.skipIf(!isInstalled('rust'))('an error of the Rust compiler', () => {
     ['struct Seen { by: std::collections::HashSet<i64> }', /Use a BTreeMap or BTreeSet\.$/],
     ['struct Seen { at: std::time::Instant }', /Declare your own types inside data!/],
     ['#[derive(Clone)] struct Seen {}', /Remove them from your #\[derive\]\.$/],
+    ['#[derive(Copy)] enum Seen { Once }', /and Copy for an enum without values/],
     ['enum Seen { Both(i64, i64) }', /named fields, one value, or nothing/],
   ])('gets advice for %s', async (declaration, advice) => {
     const cwd = await edited('rust', ['struct Reply', `${declaration}\nstruct Reply`]);

@@ -180,6 +180,13 @@ describe.skipIf(!isInstalled('rust'))('only the library for Rust', () => {
     });
   });
 
+  test('renames the field of a variant, and tells a variant with None from None', async () => {
+    const sent = [{ kind: 'Wait', forMs: 1 }, { kind: 'Wait' }, { kind: 'Maybe', value: null }];
+    expect(call(await starterOf('rust', 'raft', 'probe'), 'held')).toEqual({
+      result: sent.map((json) => [true, json]),
+    });
+  });
+
   test('keeps all fields of a lab’s response whose kind another response shares', async () => {
     const cwd = await starterOf('rust', 'transactions');
     writeFileSync(

@@ -13,6 +13,7 @@ data! {
 
     pub struct Number { pub number: i64 }
     pub enum Sent { Tick, Ask { number: i64, last: Option<i64> }, Ping(Number), Pong(Number), Low(i64), High(i64) }
+    pub enum Held { Wait { for_ms: Option<i64> = "forMs?" }, Maybe(Option<i64>) }
 }
 
 /// Whether each variant arrives as itself, and its JSON.
@@ -20,6 +21,14 @@ fn variants() -> Vec<(bool, Value)> {
     let one = || Number { number: 1 };
     [Sent::Tick, Sent::Ask { number: 1, last: None }, Sent::Ping(one()), Sent::Pong(one()), Sent::Low(1), Sent::High(1)]
         .map(|sent| (sent.encode().to::<Sent>() == sent, sent.encode()))
+        .to_vec()
+}
+
+/// The same for variants inside an `Option`.
+fn held() -> Vec<(bool, Value)> {
+    [Held::Wait { for_ms: Some(1) }, Held::Wait { for_ms: None }, Held::Maybe(None)]
+        .map(Some)
+        .map(|held| (held.encode().to::<Option<Held>>() == held, held.encode()))
         .to_vec()
 }
 
@@ -52,6 +61,7 @@ fn main() {
         &[
             ("same", |args| args[0].to::<contract::AppendEntries>().encode()),
             ("variants", |_| variants().encode()),
+            ("held", |_| held().encode()),
             ("digest", |args| netsplit::digest_of(&args[0]).encode()),
             ("first", |args| args[0].to::<Vec<String>>()[0].encode()),
         ],
