@@ -7,7 +7,9 @@ import { runnable } from './build.ts';
 import { LifeRecord } from './flaws/life-record.ts';
 import { machineTime } from './flaws/machine-time.ts';
 import { misfitMessage } from './flaws/misfit-message.ts';
+import { mistranslation } from './flaws/mistranslation.ts';
 import { outsideState } from './flaws/outside-state.ts';
+import { givenFunctionReminder } from './given-functions.ts';
 import { isLanguage, type Language } from './language.ts';
 import { LIMIT_MS, type ProcessOptions, startProcess } from './local-process.ts';
 import { ProcessSlots } from './process-slots.ts';
@@ -83,8 +85,10 @@ export function openProgram(
     isTogether: () => isTogether,
     nodesFor: (context) => processAt(slots?.next(context) ?? 0),
   });
+  const remind = labDir === undefined ? undefined : givenFunctionReminder(labDir);
   return {
     ...subject,
+    reword: (advice) => adviceIn(language, remind?.(advice) ?? advice),
     copies,
     language,
     watchForFlaw: () => {
@@ -97,7 +101,8 @@ export function openProgram(
         const types = labDir === undefined ? [] : (await outlineOf(labDir)).definitions;
         return (
           misfitMessage(lives, types) ??
-          (isOneProcess ? undefined : outsideState(lives, start, language))
+          (isOneProcess ? undefined : outsideState(lives, start, language)) ??
+          mistranslation(contract.lab, lives)
         );
       };
     },

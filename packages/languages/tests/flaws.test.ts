@@ -75,6 +75,7 @@ run({"server": Server})
   test.each([
     ['count=len(shared)', /^First make s1 depend.*"count":2.*"count":1.*class body.*Read on/],
     ['kind="RequestVoteReply", term=1, vote_granted=True', /to be spelled 'voteGranted'/],
+    ['kind="timeout_now", term=1', /the kind 'timeout_now' has to be spelled 'TimeoutNow'/],
     ['type="TimeoutNow", term=1', /message\.kind is missing/],
     [`${APPEND}, entries=None`, /message\.entries is null instead of a list/],
     [`${APPEND}, entries=[{"kind": "no-op"}]`, /message\.entries\[0\]\.term is missing/],

@@ -62,10 +62,28 @@ function misfitOfNamed(
   const object = value as Fields;
   if (type.kind === 'struct')
     return type.fields.map((field) => misfitOfField(object, field, path, types)).find(Boolean);
+  const misspelled = misspelledKind(object, type.members, types);
+  if (misspelled !== undefined) return misspelled;
   const misfits = type.members
     .filter((member) => isMeantAs(object, types.get(member)))
     .map((member) => misfitOfNamed(object, member, path, types));
   return misfits.includes(undefined) ? undefined : misfits[0];
+}
+
+/** Finds a kind that differs from one of the lab only in its spelling, as the name of a variant in Rust does. */
+function misspelledKind(
+  { kind }: Fields,
+  members: readonly string[],
+  types: Types,
+): string | undefined {
+  const kinds = members
+    .map((member) => types.get(member))
+    .flatMap((type) => (type?.kind === 'struct' ? type.fields : []))
+    .filter(({ name }) => name === 'kind')
+    .map(fixedValue);
+  if (typeof kind !== 'string' || kinds.includes(kind)) return undefined;
+  const meant = kinds.find((one) => lettersOf(String(one)) === lettersOf(kind));
+  return meant === undefined ? undefined : `the kind '${kind}' has to be spelled '${meant}'`;
 }
 
 /** Whether an object has the fixed values of a struct, such as its kind, if only under other names. */

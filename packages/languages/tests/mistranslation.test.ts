@@ -1,0 +1,97 @@
+// Mistakes in a program's own version of a lab's given code.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { runTests } from '@netsplit/harness';
+import { contract } from '../../../labs/lamport-clocks/contract.ts';
+import { tests } from '../../../labs/lamport-clocks/tests/index.ts';
+import type { Life } from '../src/flaws/life-record.ts';
+import { mistranslation } from '../src/flaws/mistranslation.ts';
+import { givenFunctionReminder } from '../src/given-functions.ts';
+import { openProgram } from '../src/index.ts';
+import { isInstalled, LABS, removeStarters, starterOf } from './programs.ts';
+
+afterAll(removeStarters);
+
+describe.skipIf(!isInstalled('python'))('a contender with links of its own', () => {
+  const source = readFileSync(join(import.meta.dirname, 'contender.py'), 'utf8');
+  let cwd: string;
+  beforeAll(async () => {
+    cwd = await starterOf('python', 'lamport-clocks');
+  });
+
+  async function adviceOn(id: string, was: string, now: string): Promise<string | undefined> {
+    expect(source).toContain(was);
+    writeFileSync(join(cwd, 'node.py'), source.replace(was, now));
+    const subject = openProgram({ command: '.', cwd, contract });
+    onTestFinished(() => subject.close());
+    const [result] = await runTests({ tests: tests.filter((one) => one.id === id), subject });
+    return result?.failure?.advice;
+  }
+
+  test.each([
+    ['C1', 'len(link["waiting"]) == 1', 'False', /p1 had no timer for a retry to p2/],
+    ['C1', 'link["confirmed"] + 1 + at', 'link["confirmed"] + at', /sent p\d number 0, after/],
+    ['C2', 'message["below"] - 1', 'message["below"]', /smaller than its below/],
+    ['C13', '== link["delivered"] + 1', '> link["delivered"]', /while number \d+ was due/],
+    ['C4', '== link["delivered"] + 1', '<= link["delivered"] + 1', /while number \d+ was due/],
+    ['C13', '[:up_to - link["confirmed"]]', '[:1]', /exactly those/],
+    ['C13', '"below": link["delivered"] + 1', '"below": link["delivered"]', /ack with below 1,/],
+  ])('fails %s if %s becomes %s, and the advice names the links', async (id, was, now, step) => {
+    const advice = await adviceOn(id, was, now);
+    expect(advice).toMatch(/^First compare your links with given\/links\.ts\./);
+    expect(advice).toMatch(step);
+  });
+
+  test('hears nothing of its links if they are right', async () => {
+    const advice = await adviceOn('C4', 'self.queue.remove(first_of_sender)', 'pass');
+    expect(advice).toMatch(/^(?!First)/);
+  });
+});
+
+test.each([
+  ['swim', { kind: 'ping', from: 'n1#1' }, /identity in given\.ts\. n1 sent a message as n1#1/],
+  ['swim', { kind: 'ping', from: 'n1#10' }, /^$/],
+  ['gossip', { kind: 'rumour', cycle: 2.01 }, /cycleAt .* the cycle 2\.01 instead of 2/],
+  ['gossip', { kind: 'feedback', cycle: 1 }, /^$/],
+  ['gossip', null, /^$/],
+])('in lab %s, the message %j gets the advice %s', (lab, message, advice) => {
+  const event: Life['events'][number] = {
+    line: { type: 'timer', node: 1, nowMs: 2010, name: 'tick' },
+    answer: { effects: [{ do: 'send', to: 'n2', message }] },
+  };
+  expect(mistranslation(lab, [{ id: 'n1', events: [event] }]) ?? '').toMatch(advice);
+});
+
+test.each([
+  [1500, /set it to 1500 ms, and the next cycle began 500 ms later/],
+  [500, /^$/],
+])(
+  'a site that learns a rumour at 500 ms and waits %i ms gets the advice %s',
+  (delayMs, advice) => {
+    const event: Life['events'][number] = {
+      line: { type: 'request', node: 1, nowMs: 500, id: 'r1', request: {} },
+      answer: {
+        effects: [
+          { do: 'output', kind: 'learned', data: {} },
+          { do: 'timer', name: 'cycle', delayMs },
+        ],
+      },
+    };
+    expect(mistranslation('gossip', [{ id: 's1', events: [event] }]) ?? '').toMatch(advice);
+  },
+);
+
+test('advice that names given functions reminds a program of its own versions', () => {
+  const remind = givenFunctionReminder(join(LABS, 'gossip'));
+  expect(remind('Use compareStamps, and ask keep(texts, text).')).toMatch(
+    /text\)\. If you have translated compareStamps and keep, compare your version/,
+  );
+  for (const other of [
+    'Always keep the checksum.',
+    'by compareStamps, s2 wins',
+    'First compare your cycles with cycleAt.',
+  ])
+    expect(remind(other)).toBe(other);
+});
