@@ -424,6 +424,13 @@ export const PLACES: readonly Place[] = [
     why: 'it describes a real cluster of the lab, and checks it with the rules of the tests',
   },
   {
+    where: 'labs/*/mistranslation.ts',
+    may: ['labs/<lab>/given.ts', '@netsplit/simulator', '@netsplit/simulator/node'],
+    mayAsTypes: HARNESS,
+    packages: 'named',
+    why: 'it compares the steps of a program in another language with the given code',
+  },
+  {
     where: 'labs/*/history.ts',
     may: ['labs/<lab>/tests/**', 'labs/<lab>/contract.ts'],
     mayAsTypes: CHECKERS,

@@ -12,6 +12,7 @@ const ENTRIES = [
   'contract',
   'picture',
   'history',
+  'mistranslation',
   'real',
   'tests/index',
   'scenarios/index',

@@ -11,6 +11,7 @@ const ENTRIES = [
   'contract.ts',
   'given.ts',
   'history.ts',
+  'mistranslation.ts',
   'picture.ts',
   'real.ts',
   'tests/index.ts',

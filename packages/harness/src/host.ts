@@ -4,7 +4,7 @@ export type { Bundle } from './subject/bundle.ts';
 export type { ExportFacts } from './subject/facts.ts';
 export { type MissingExports, throwIfMissing } from './subject/roles.ts';
 export { NO_ERROR } from './subject/thrown.ts';
-export { contractOf, pictureOf } from './subject/load-subject.ts';
+export { contractOf, mistranslationOf, pictureOf } from './subject/load-subject.ts';
 export { allowSources, importLabFile } from './subject/lab-file.ts';
 // The syntax of a contract, for starters in other languages.
 export { child, children, parse, type SyntaxNode } from './subject/syntax/syntax.ts';

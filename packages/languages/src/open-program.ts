@@ -2,12 +2,12 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Contract, Hosting, Subject } from '@netsplit/harness';
+import { mistranslationOf } from '@netsplit/harness/host';
 import { adviceIn } from './advice.ts';
 import { runnable } from './build.ts';
 import { LifeRecord } from './flaws/life-record.ts';
 import { machineTime } from './flaws/machine-time.ts';
 import { misfitMessage } from './flaws/misfit-message.ts';
-import { mistranslation } from './flaws/mistranslation.ts';
 import { outsideState } from './flaws/outside-state.ts';
 import { givenFunctionReminder } from './given-functions.ts';
 import { isLanguage, type Language } from './language.ts';
@@ -37,7 +37,7 @@ const MOST_NODES_APART = 5;
  *
  * @param options.command as typed in a shell (`python3 node.py`), or the folder of a starter, which is built first
  * @param options.contract of the lab that the program solves
- * @param options.labDir that lab's folder: reports compare the program's messages with its types
+ * @param options.labDir that lab's folder: reports compare the program's messages with its types, and ask its `mistranslation.ts`
  * @param options.isOneProcess whether one process does all the work, so that a debugger can attach to it
  * @param options.limitMs how long it may take for an answer; default 10 s
  * @param options.isTogether whether clusters that run at the same time send their events in batches
@@ -102,7 +102,7 @@ export function openProgram(
         return (
           misfitMessage(lives, types) ??
           (isOneProcess ? undefined : outsideState(lives, start, language)) ??
-          mistranslation(contract.lab, lives)
+          (labDir === undefined ? undefined : (await mistranslationOf(labDir))?.(lives))
         );
       };
     },

@@ -3,11 +3,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { runTests } from '@netsplit/harness';
+import { type LifeEvent, runTests } from '@netsplit/harness';
+import { mistranslationOf } from '@netsplit/harness/host';
 import { contract } from '../../../labs/lamport-clocks/contract.ts';
 import { tests } from '../../../labs/lamport-clocks/tests/index.ts';
-import type { Life } from '../src/flaws/life-record.ts';
-import { mistranslation } from '../src/flaws/mistranslation.ts';
 import { givenFunctionReminder } from '../src/given-functions.ts';
 import { openProgram } from '../src/index.ts';
 import { isInstalled, LABS, removeStarters, starterOf } from './programs.ts';
@@ -24,7 +23,12 @@ describe.skipIf(!isInstalled('python'))('a contender with links of its own', () 
   async function adviceOn(id: string, was: string, now: string): Promise<string | undefined> {
     expect(source).toContain(was);
     writeFileSync(join(cwd, 'node.py'), source.replace(was, now));
-    const subject = openProgram({ command: '.', cwd, contract });
+    const subject = openProgram({
+      command: '.',
+      cwd,
+      contract,
+      labDir: join(LABS, 'lamport-clocks'),
+    });
     onTestFinished(() => subject.close());
     const [result] = await runTests({ tests: tests.filter((one) => one.id === id), subject });
     return result?.failure?.advice;
@@ -50,18 +54,24 @@ describe.skipIf(!isInstalled('python'))('a contender with links of its own', () 
   });
 });
 
+async function adviceOnEvent(lab: string, id: string, event: LifeEvent): Promise<string> {
+  const mistranslation = await mistranslationOf(join(LABS, lab));
+  expect(mistranslation).toBeDefined();
+  return mistranslation?.([{ id, events: [event] }]) ?? '';
+}
+
 test.each([
   ['swim', { kind: 'ping', from: 'n1#1' }, /identity in given\.ts\. n1 sent a message as n1#1/],
   ['swim', { kind: 'ping', from: 'n1#10' }, /^$/],
   ['gossip', { kind: 'rumour', cycle: 2.01 }, /cycleAt .* the cycle 2\.01 instead of 2/],
   ['gossip', { kind: 'feedback', cycle: 1 }, /^$/],
   ['gossip', null, /^$/],
-])('in lab %s, the message %j gets the advice %s', (lab, message, advice) => {
-  const event: Life['events'][number] = {
-    line: { type: 'timer', node: 1, nowMs: 2010, name: 'tick' },
+])('in lab %s, the message %j gets the advice %s', async (lab, message, advice) => {
+  const event: LifeEvent = {
+    line: { type: 'timer', nowMs: 2010, name: 'tick' },
     answer: { effects: [{ do: 'send', to: 'n2', message }] },
   };
-  expect(mistranslation(lab, [{ id: 'n1', events: [event] }]) ?? '').toMatch(advice);
+  expect(await adviceOnEvent(lab, 'n1', event)).toMatch(advice);
 });
 
 test.each([
@@ -69,9 +79,9 @@ test.each([
   [500, /^$/],
 ])(
   'a site that learns a rumour at 500 ms and waits %i ms gets the advice %s',
-  (delayMs, advice) => {
-    const event: Life['events'][number] = {
-      line: { type: 'request', node: 1, nowMs: 500, id: 'r1', request: {} },
+  async (delayMs, advice) => {
+    const event: LifeEvent = {
+      line: { type: 'request', nowMs: 500, request: {} },
       answer: {
         effects: [
           { do: 'output', kind: 'learned', data: {} },
@@ -79,7 +89,7 @@ test.each([
         ],
       },
     };
-    expect(mistranslation('gossip', [{ id: 's1', events: [event] }]) ?? '').toMatch(advice);
+    expect(await adviceOnEvent('gossip', 's1', event)).toMatch(advice);
   },
 );
 

@@ -11,6 +11,7 @@ import {
   type SubjectSource,
 } from './index.ts';
 import { importLabFile } from './lab-file.ts';
+import type { Mistranslation } from './node-life.ts';
 import { subjectFor } from './subject-for.ts';
 
 /** A subject with its loaded code. */
@@ -56,6 +57,13 @@ export async function pictureOf(labDir: string): Promise<Picture | undefined> {
   if (!existsSync(file)) return undefined;
   const { picture } = await importLabFile<{ picture: Picture }>(file);
   return picture;
+}
+
+/** Imports the check of a lab's `mistranslation.ts`, if it has one. */
+export async function mistranslationOf(labDir: string): Promise<Mistranslation | undefined> {
+  const file = join(labDir, 'mistranslation.ts');
+  if (!existsSync(file)) return undefined;
+  return (await importLabFile<{ mistranslation: Mistranslation }>(file)).mistranslation;
 }
 
 /** Imports the contract from a lab's `contract.ts`. @throws {SubjectError} */

@@ -1,10 +1,8 @@
-// A program translates LinkedNode of lab lamport-clocks itself. Tests that trust these links blame the protocol above them.
+// A program in another language translates LinkedNode itself. Tests that trust these links blame the protocol above them.
 
-import { isDeepStrictEqual } from 'node:util';
-import { shown } from '../program.ts';
-import type { Life } from './life-record.ts';
-
-type Event = Life['events'][number];
+import type { LifeEvent, NodeLife } from '@netsplit/harness';
+import { brief } from '@netsplit/simulator';
+import { digestOf } from '@netsplit/simulator/node';
 
 interface LinkMessage {
   readonly kind?: unknown;
@@ -26,14 +24,14 @@ const LINKED_ROLES = new Set(['contender', 'causal', 'total', 'branch']);
 const RESEND = 'link: resend to ';
 
 /** Describes the first step, in any one life, that the given links cannot take. */
-export function brokenLink(lives: readonly Life[]): string | undefined {
+export function mistranslation(lives: readonly NodeLife[]): string | undefined {
   const [first] = lives
     .flatMap((life) => firstWrongStep(life) ?? [])
     .toSorted((one, other) => one.nowMs - other.nowMs);
   return first && `First compare your links with given/links.ts. ${first.step}`;
 }
 
-function firstWrongStep({ id, events }: Life): { nowMs: number; step: string } | undefined {
+function firstWrongStep({ id, events }: NodeLife): { nowMs: number; step: string } | undefined {
   const start = events[0]?.line;
   if (start?.type !== 'start' || !LINKED_ROLES.has(start.role)) return undefined;
   const links = new LinkWatch();
@@ -54,7 +52,7 @@ class LinkWatch {
   #hasGivenTimers = false;
 
   /** Says what is wrong with this event. */
-  follow({ line, answer: { effects } }: Event): string | undefined {
+  follow({ line, answer: { effects } }: LifeEvent): string | undefined {
     if (line.type === 'timer') this.#timers.delete(line.name);
     const unwanted = line.type === 'message' ? this.#receive(line.from, line.message) : undefined;
     const retried = new Set<string>();
@@ -101,8 +99,8 @@ class LinkWatch {
       payloads.push(payload);
       return undefined;
     }
-    if (!isDeepStrictEqual(payload, earlier))
-      return `sent ${to} number ${number} with ${shown(payload)}, and before that with ${shown(earlier)}. A number belongs to one payload: keep a copy of it, and forget exactly those whose numbers are smaller than the below of an ack.`;
+    if (digestOf(payload) !== digestOf(earlier))
+      return `sent ${to} number ${number} with ${brief(payload)}, and before that with ${brief(earlier)}. A number belongs to one payload: keep a copy of it, and forget exactly those whose numbers are smaller than the below of an ack.`;
     const isFirst = !retried.has(to);
     retried.add(to);
     return this.#hasGivenTimers && isFirst && number > confirmed + 1
@@ -120,7 +118,7 @@ class LinkWatch {
     return undefined;
   }
 
-  #isNewData(effect: Event['answer']['effects'][number]): boolean {
+  #isNewData(effect: LifeEvent['answer']['effects'][number]): boolean {
     if (effect.do !== 'send') return false;
     const { kind, number } = fieldsOf(effect.message);
     return kind === 'data' && number === this.#linkWith(effect.to).payloads.length + 1;
