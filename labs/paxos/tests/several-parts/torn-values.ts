@@ -1,6 +1,13 @@
 // Parts A and B: a crash tears a write to a key that has a value, so the old value is lost, too. Code that uses `save` never overwrites one.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import {
+  forEachOverwrite,
+  labTest,
+  type LabTest,
+  type RunAndTear,
+  type Subject,
+  withTornValue,
+} from '@netsplit/harness';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import {
@@ -14,43 +21,74 @@ import {
   put,
 } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
-import { forEachOverwrite, withTornValue } from '../overwrites.ts';
 import { DELETED_WITHIN_MS } from '../part-b/catching-up.ts';
 import { connectOnly, finish } from '../steering.ts';
-import { CHOSEN_WITHIN_MS, chosenFor, cutOff, lose, propose, synod } from '../synod.ts';
+import {
+  acceptedBy,
+  CHOSEN_WITHIN_MS,
+  chosenFor,
+  cutOff,
+  lose,
+  propose,
+  restart,
+  synod,
+} from '../synod.ts';
 import { synodLaws } from '../synod-laws.ts';
 
 const reading = { work: 'lamport-2001', section: '§2.5' };
 
+const NEW_KEYS =
+  'Write no key twice. Use save and load of given/memory.ts, or do as they do: write each version under a new key, sync, and only then delete the old one.';
+
 export const tornAcceptor: LabTest = withTornValue(
   labTest<Synod>({
     id: 'A33',
-    title: 'an accepted value survives a crash that tears a later write',
+    title: 'an accepted value and a used ballot survive a crash that tears a later write',
     reading,
     guide: 'First make A9 and A17 pass.',
-    run: (subject) =>
-      forEachOverwrite(async (runAndTear) => {
-        const cluster = synod(subject, { proposers: 3, invariants: synodLaws });
-        cutOff(cluster, 'a3', 'p2', 'p3');
-        await chosenFor(cluster, propose(cluster, 'p1', 'red'));
-        cluster.crash('p1');
-        // A tear hardly harms a text that keeps its length. So p2 first raises its ballot, to get more digits.
-        cluster.heal();
-        cutOff(cluster, 'p2');
-        propose(cluster, 'p2', 'blue');
-        await cluster.runFor(2 * CHOSEN_WITHIN_MS);
-        cluster.heal();
-        cutOff(cluster, 'a1', 'p3');
-        // Only a2 knows red, and a3 must not learn it from p2.
-        lose(cluster, 'Accept', { to: 'a3' });
-        await runAndTear(cluster, 'a2', CHOSEN_WITHIN_MS);
-        cluster.crash('p2');
-        cluster.heal();
-        cutOff(cluster, 'a1');
-        await chosenFor(cluster, propose(cluster, 'p3', 'green'));
-      }),
+    run: async (subject) => {
+      await forEachOverwrite((runAndTear) => tearAnAcceptor(subject, runAndTear));
+      await forEachOverwrite((runAndTear) => tearAProposer(subject, runAndTear));
+    },
   }),
+  NEW_KEYS,
 );
+
+async function tearAnAcceptor(subject: Subject<Synod>, runAndTear: RunAndTear): Promise<void> {
+  const cluster = synod(subject, { proposers: 3, invariants: synodLaws });
+  cutOff(cluster, 'a3', 'p2', 'p3');
+  await chosenFor(cluster, propose(cluster, 'p1', 'red'));
+  cluster.crash('p1');
+  // A tear hardly harms a text that keeps its length. So p2 first raises its ballot, to get more digits.
+  cluster.heal();
+  cutOff(cluster, 'p2');
+  propose(cluster, 'p2', 'blue');
+  await cluster.runFor(2 * CHOSEN_WITHIN_MS);
+  cluster.heal();
+  cutOff(cluster, 'a1', 'p3');
+  // Only a2 knows red, and a3 must not learn it from p2.
+  lose(cluster, 'Accept', { to: 'a3' });
+  await runAndTear(cluster, 'a2', CHOSEN_WITHIN_MS);
+  cluster.crash('p2');
+  cluster.heal();
+  cutOff(cluster, 'a1');
+  await chosenFor(cluster, propose(cluster, 'p3', 'green'));
+}
+
+/** Only a1 accepts red. Then p1 raises its ballot alone, and after a restart it must not use the ballot of red for blue. */
+async function tearAProposer(subject: Subject<Synod>, runAndTear: RunAndTear): Promise<void> {
+  const cluster = synod(subject, { invariants: synodLaws });
+  cutOff(cluster, 'a3');
+  lose(cluster, 'Accept', { to: 'a2' });
+  propose(cluster, 'p1', 'red');
+  await acceptedBy(cluster, 'red', 'a1');
+  cutOff(cluster, 'p1');
+  await runAndTear(cluster, 'p1', CHOSEN_WITHIN_MS);
+  await restart(cluster, 'p1');
+  cluster.heal();
+  cutOff(cluster, 'a1');
+  await chosenFor(cluster, propose(cluster, 'p1', 'blue'));
+}
 
 export const tornReplica: LabTest = withTornValue(
   labTest<ReplicatedLog>({
@@ -84,4 +122,5 @@ export const tornReplica: LabTest = withTornValue(
       }
     },
   }),
+  NEW_KEYS,
 );

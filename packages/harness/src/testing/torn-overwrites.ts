@@ -1,17 +1,14 @@
 // Finds the writes of a node that replace a value, and lets a crash tear each of them.
 
-import {
-  type Act,
-  type Cluster,
-  explainedStops,
-  explainedTest,
-  type LabTest,
-  type Protocol,
-} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
+import type { Cluster } from '../cluster/cluster.ts';
+import type { Act } from '../contract/act.ts';
+import type { Protocol } from '../contract/contract.ts';
+import { explainedStops, explainedTest } from './explained.ts';
+import type { LabTest } from './lab-test.ts';
 
 /** Lets time pass, and restarts the node if a crash has torn one of its writes meanwhile. */
-type RunAndTear = <P extends Protocol>(
+export type RunAndTear = <P extends Protocol>(
   cluster: Cluster<P>,
   node: NodeId,
   forMs: number,
@@ -30,12 +27,13 @@ const MOST_OVERWRITES = 4;
 const MOST_TRIES = 80;
 /** The tries of a write are so many that this number of them should damage its value. */
 const DAMAGING_TRIES = 6;
+const SAMPLED_PLACES = 200;
 const JUST_BEFORE_MS = 0.001;
 
-const NEW_KEYS =
-  'Write no key twice. Use save and load of given/memory.ts, or do as they do: write each version under a new key, sync, and only then delete the old one.';
-
-/** Plays a scene without a crash, and then with a tear of each write that has replaced a value. */
+/**
+ * Plays a scene without a crash, and then with tears of the first four writes that have replaced a value during `runAndTear`.
+ * Code that writes each key once gets only the first run. The scene must make the same run each time.
+ */
 export async function forEachOverwrite(
   scene: (runAndTear: RunAndTear) => Promise<void>,
 ): Promise<void> {
@@ -49,7 +47,8 @@ export async function forEachOverwrite(
   });
   for (const overwrite of overwrites.slice(0, MOST_OVERWRITES)) {
     const { key, atMs } = overwrite.write;
-    for (let draw = 1; draw <= triesFor(overwrite); draw++) {
+    const tries = triesFor(overwrite);
+    for (let draw = 1; draw <= tries; draw++) {
       await scene(async (cluster, node) => {
         await cluster.runFor(Math.max(0, atMs - cluster.nowMs - JUST_BEFORE_MS));
         const { nowMs } = cluster;
@@ -63,12 +62,29 @@ export async function forEachOverwrite(
   }
 }
 
-/** A crash tears any one unsynced write, and a tear before the first difference leaves the old value whole. Both need more tries. */
+/**
+ * A crash tears any one unsynced write, at any place. Many places leave the old text, the new one, or a mixture that is harmless.
+ * So the tries follow the share of places that leave no JSON or, without such places, a third value.
+ */
 function triesFor({ old, write, unsynced }: Overwrite): number {
   const [before, after] = [JSON.stringify(old.value), JSON.stringify(write.value)];
-  if (before === after) return 0;
-  const same = after.split('').findIndex((sign, at) => sign !== before[at]);
-  return Math.min(MOST_TRIES, Math.ceil((DAMAGING_TRIES * unsynced) / (1 - same / after.length)));
+  const places = Math.min(SAMPLED_PLACES, Math.max(1, after.length - 1));
+  const mixtures = Array.from({ length: places }, (_, at) => {
+    const cut = 1 + Math.floor((at * (after.length - 1)) / places);
+    return after.slice(0, cut) + before.slice(cut);
+  }).filter((text) => text !== before && text !== after);
+  const damaging = mixtures.filter((text) => !isJson(text)).length || mixtures.length;
+  if (damaging === 0) return 0;
+  return Math.min(MOST_TRIES, Math.ceil((DAMAGING_TRIES * unsynced * places) / damaging));
+}
+
+function isJson(text: string): boolean {
+  try {
+    JSON.parse(text);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function overwritesOf<P extends Protocol>({ acts }: Cluster<P>, node: NodeId): Overwrite[] {
@@ -86,15 +102,15 @@ function overwritesOf<P extends Protocol>({ acts }: Cluster<P>, node: NodeId): O
   return found;
 }
 
-/** Names the torn write in each failure that follows one. The scene has passed without that crash, so it is the cause. */
-export function withTornValue(test: LabTest): LabTest {
+/** For a test with {@link forEachOverwrite}. Names the torn write in each failure that follows one. The scene has passed without that crash, so it is the cause. */
+export function withTornValue(test: LabTest, advice: string): LabTest {
   const explained = explainedTest(test, (cluster) => {
     const torn = tornIn(cluster);
-    return torn && { sentence: `In #${torn.write.event}, ${told(torn)}`, advice: NEW_KEYS };
+    return torn && { sentence: `In #${torn.write.event}, ${told(torn)}`, advice };
   });
   const [withErrors = explained] = explainedStops([explained], (cluster) => {
     const torn = tornIn(cluster);
-    return torn && { sentence: told(torn), at: torn.write, advice: NEW_KEYS };
+    return torn && { sentence: told(torn), at: torn.write, advice };
   });
   return withErrors;
 }
