@@ -1,6 +1,6 @@
 // Scenes of part C: a crash tears the write of an entry, or that of a term or vote.
 
-import { explainedTest, type Finding, labTest } from '@netsplit/harness';
+import { forEachOverwrite, labTest, type RunAndTear, withTornValue } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
@@ -12,6 +12,7 @@ import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-
 
 /** A torn value may happen to be the old or the new one. */
 const ROUNDS = 8;
+const COMMANDS = 11;
 
 const tornWriteScenes = labTest<Raft>({
   id: 'C23',
@@ -35,35 +36,52 @@ const tornWriteScenes = labTest<Raft>({
           withinMs: LEADER_WITHIN_MS,
           what: `${follower} writes ${written} to its disk`,
         });
-        await expectRecovery(cluster, follower, index);
+        const story = `${follower} applied index ${index}. A crash tore its next write (#${cluster.eventCount}). It restarted`;
+        await expectRecovery(cluster, follower, index, story);
       }
     }
+    await forEachOverwrite((runAndTear) =>
+      tearInAGrowingLog(raftCluster(subject, { seed, invariants }), runAndTear),
+    );
   },
 });
 
-export const tornWrites = explainedTest(tornWriteScenes, tornOldValue);
+export const tornWrites = withTornValue(
+  tornWriteScenes,
+  'Write no key twice. Keep a journal, as given/journal.ts does: each change is a record under a new key, and onStart skips a torn last record.',
+);
 
-/** Finds a restart after a torn write to a key that had a value. In other languages, a read of that key throws no error. */
-function tornOldValue({ acts }: RaftCluster): Finding<Raft> | undefined {
-  const crash = acts.find((act) => act.kind === 'crashed');
-  if (crash === undefined) return undefined;
-  const { node, event } = crash;
-  const own = acts.filter((act) => 'node' in act && act.node === node);
-  const writes = own.filter((act) => act.kind === 'wrote').filter((act) => act.event <= event);
-  const torn = writes.pop();
-  const earlier = writes.findLast(({ key }) => key === torn?.key);
-  const hasRestarted = own.some((act) => act.kind === 'started' && act.event > event);
-  if (earlier?.value === undefined || !hasRestarted) return undefined;
-  return {
-    sentence: `The crash tore a write to '${earlier.key}', which ${node} had written in #${earlier.event}: the old value is lost, too`,
-    advice:
-      'Write no key twice. Keep a journal, as given/journal.ts does: each change is a record under a new key, and onStart skips a torn last record.',
-  };
+/** The log grows beyond nine entries. A tear can harm a stored length only when it gets another digit. */
+async function tearInAGrowingLog(cluster: RaftCluster, runAndTear: RunAndTear): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 0));
+  const [follower = ''] = except(cluster, leader);
+  for (let value = 1; value <= COMMANDS; value++) {
+    const atMs = cluster.nowMs + value * HEARTBEAT_MS;
+    cluster.request(leader, { kind: 'propose', command: put('x', value) }, { atMs });
+  }
+  await runAndTear(cluster, follower, (COMMANDS + 1) * HEARTBEAT_MS);
+  const index = Math.max(
+    0,
+    ...cluster
+      .sent(({ node }) => node === follower)
+      .map(({ message }) => ('matchIndex' in message ? message.matchIndex : 0)),
+  );
+  await expectRecovery(
+    cluster,
+    follower,
+    index,
+    `${follower} acknowledged index ${index}. It restarted`,
+  );
 }
 
-async function expectRecovery(cluster: RaftCluster, server: NodeId, index: number): Promise<void> {
-  const story = `${server} applied index ${index}. A crash tore its next write (#${cluster.eventCount}). It restarted`;
+async function expectRecovery(
+  cluster: RaftCluster,
+  server: NodeId,
+  index: number,
+  story: string,
+): Promise<void> {
   scatter(cluster);
+  if (cluster.isUp(server)) cluster.crash(server);
   cluster.restart(server);
   await cluster.runFor(1);
   cluster.expect(
