@@ -38,8 +38,10 @@ const METHOD =
 /** In Go and Rust, single quotes make a character. */
 const FIRST_ARGUMENT = /(?<=\w\()'([^'"]*)'/g;
 
+type Errors = readonly (readonly [error: RegExp, advice: string])[];
+
 /** Errors of a language that have a cause peculiar to Netsplit. */
-const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
+const ERRORS: Errors = [
   [
     /^ModuleNotFoundError: /m,
     'As in grading, a folder has only the standard library and its own files.',
@@ -52,6 +54,10 @@ const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
     /^created by (main|time)\./m,
     'A goroutine has ended the program, perhaps long after the handler that started it. A node starts none: use SetTimer for later work.',
   ],
+];
+
+/** These patterns are slow on crafted text, so they never get the output of a program. */
+const COMPILER_ERRORS: Errors = [
   [
     /^error.*`(std::collections::)?Hash(Map|Set)<.*: (netsplit::)?Json` is not satisfied/m,
     'A HashMap or HashSet has another order in each run. Use a BTreeMap or BTreeSet.',
@@ -71,8 +77,13 @@ const ERRORS: readonly (readonly [error: RegExp, advice: string])[] = [
 ];
 
 /** Adds advice to an error of a program, if it is a known one. */
-export function withErrorAdvice(error: string): string {
-  const advice = ERRORS.find(([known]) => known.test(error))?.[1];
+export const withErrorAdvice = (error: string): string => withAdvice(error, ERRORS);
+
+/** The same for the messages of a compiler. */
+export const withCompilerAdvice = (error: string): string => withAdvice(error, COMPILER_ERRORS);
+
+function withAdvice(error: string, errors: Errors): string {
+  const advice = errors.find(([known]) => known.test(error))?.[1];
   return advice === undefined ? error : `${error}\n${advice}`;
 }
 

@@ -10,7 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { withErrorAdvice } from './advice.ts';
+import { withCompilerAdvice } from './advice.ts';
 import { isSourceOf, type Language, languageOf, LANGUAGES } from './language.ts';
 import type { ProcessOptions } from './local-process.ts';
 import { ProgramFailed } from './program-failed.ts';
@@ -75,7 +75,9 @@ export function runnable(
         `${tool} could not be started. Install ${title}, and put ${tool} on the PATH.`,
       );
     if (status !== 0)
-      throw new ProgramFailed(`${command} does not compile:\n${withErrorAdvice(stderr.trimEnd())}`);
+      throw new ProgramFailed(
+        `${command} does not compile:\n${withCompilerAdvice(stderr.trimEnd())}`,
+      );
     renameSync(unfinished, executable);
     for (const name of readdirSync(builds)) {
       if (name.startsWith('node-') && !executable.endsWith(name))
