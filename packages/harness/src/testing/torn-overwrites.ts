@@ -27,7 +27,10 @@ const MOST_OVERWRITES = 4;
 const MOST_TRIES = 80;
 /** The tries of a write are so many that this number of them should damage its value. */
 const DAMAGING_TRIES = 6;
+/** The code under test chooses its writes, so these three limit the work of counting tries. */
+const MOST_CANDIDATES = 100;
 const SAMPLED_PLACES = 200;
+const LONGEST_SAMPLED = 10_000;
 const JUST_BEFORE_MS = 0.001;
 
 /**
@@ -41,9 +44,10 @@ export async function forEachOverwrite(
   await scene(async (cluster, node, forMs) => {
     const { eventCount } = cluster;
     await cluster.runFor(forMs);
-    overwrites = overwritesOf(cluster, node).filter(
-      (overwrite) => overwrite.write.event > eventCount && triesFor(overwrite) > 0,
-    );
+    overwrites = overwritesOf(cluster, node)
+      .filter(({ write }) => write.event > eventCount)
+      .slice(0, MOST_CANDIDATES)
+      .filter((overwrite) => triesFor(overwrite) > 0);
   });
   for (const overwrite of overwrites.slice(0, MOST_OVERWRITES)) {
     const { key, atMs } = overwrite.write;
@@ -68,6 +72,7 @@ export async function forEachOverwrite(
  */
 function triesFor({ old, write, unsynced }: Overwrite): number {
   const [before, after] = [JSON.stringify(old.value), JSON.stringify(write.value)];
+  if (before.length + after.length > LONGEST_SAMPLED) return DAMAGING_TRIES;
   const places = Math.min(SAMPLED_PLACES, Math.max(1, after.length - 1));
   const mixtures = Array.from({ length: places }, (_, at) => {
     const cut = 1 + Math.floor((at * (after.length - 1)) / places);
