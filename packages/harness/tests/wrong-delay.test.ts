@@ -5,7 +5,11 @@ import { labTest, runTests, subjectOf } from '../src/index.ts';
 type Delay = (node: Node<never>, fired: number) => number;
 
 /** The advice of a failure in which a client sets its timer at each request, and again whenever it fires. */
-async function adviceWith(delay: Delay, requestsAtMs: number[], seed = 1): Promise<unknown> {
+async function adviceWith(
+  delay: Delay,
+  requestsAtMs: number[],
+  { seed = 1, guide = 'Read on.' } = {},
+): Promise<unknown> {
   class Waiter extends Node<never> {
     fired = 0;
     override onRequest(): void {
@@ -19,7 +23,7 @@ async function adviceWith(delay: Delay, requestsAtMs: number[], seed = 1): Promi
     id: 'A1',
     title: 'it fails',
     reading: { work: 'waldo-1994', section: '§4.3' },
-    guide: 'Read on.',
+    guide,
     run: async (subject) => {
       const cluster = subject.cluster({ seed, nodes: { c1: 'client' } });
       for (const atMs of requestsAtMs) cluster.request('c1', { kind: 'add' }, { atMs });
@@ -41,6 +45,12 @@ test('a failure names a timer that gets a point in time as its delay', async () 
   );
 });
 
+test('the timer is named once, whatever the test says about the clock', async () => {
+  const adviceAfter = (guide: string) => adviceWith((node) => node.now() + 50, [0, 700], { guide });
+  expect(await adviceAfter('Stamp it with this.now().')).toMatch(/^First look at the timer/);
+  expect(await adviceAfter('Do not add this.now() to it.')).toBe('Do not add this.now() to it.');
+});
+
 test('a failure names a timer that gets seconds', async () => {
   expect(await adviceWith(() => 0.5, [4990])).toMatch(
     /^First look at the timer 'retry'.*to 0\.5 ms at 499\d ms.*not seconds/,
@@ -57,7 +67,7 @@ test.each<[string, Delay]>([
   ['leads up to a deadline', (node) => 6000 - node.now()],
 ])('a failure does not blame a delay that %s', async (_, delay) => {
   for (let seed = 1; seed <= 20; seed++) {
-    expect(await adviceWith(delay, [0, 30 * seed, 100 * seed], seed), `seed ${seed}`).toBe(
+    expect(await adviceWith(delay, [0, 30 * seed, 100 * seed], { seed }), `seed ${seed}`).toBe(
       'Read on.',
     );
   }

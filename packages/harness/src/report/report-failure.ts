@@ -78,7 +78,8 @@ export async function reportFailure(
   const story = isSearched ? searchedStory(timed, recorded.text, violation) : timed;
   const advice = adviceFor(failure, test, subject, story);
   // The times of a search mean nothing, and a lab may have found this mistake itself.
-  const timerFlaw = run && !isSearched && !advice?.includes('now()') ? wrongDelay(run) : undefined;
+  const isKnown = /do not add (this\.)?now\(\)/i.test(advice ?? '');
+  const timerFlaw = run && !isSearched && !isKnown ? wrongDelay(run) : undefined;
   const { events, printed, conclusion, fieldsUpTo } = story;
   const report = {
     test: failure.test,
