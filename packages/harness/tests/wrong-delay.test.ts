@@ -72,3 +72,8 @@ test.each<[string, Delay]>([
     );
   }
 });
+
+test('a failure does not blame a delay that doubles before its timer fires', async () => {
+  const delay: Delay = (node) => 101 * 2 ** Math.floor(Math.log2(node.now() / 100 + 1));
+  expect(await adviceWith(delay, [0, 100, 300, 700, 1500, 3100])).toBe('Read on.');
+});
