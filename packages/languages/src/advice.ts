@@ -64,7 +64,7 @@ const COMPILER_ERRORS: Errors = [
   ],
   [
     /^error.*: (netsplit::)?Json` is not satisfied/m,
-    'Declare your own types inside data! { … }. Their fields may be bool, String, i64, f64 and most other numbers, pairs, Option, Vec, VecDeque, BTreeMap, BTreeSet, Value, and other types of data!.',
+    'Declare your own types inside data! { … }. Their fields may be bool, String, f64, i32, i64, u8, u32, u64, usize, pairs, Option, Vec, VecDeque, BTreeMap, BTreeSet, Value, and other types of data!.',
   ],
   [
     /^error.*conflicting implementations of trait `[\w:]*(Clone|Copy|Debug|PartialEq)`[^]*netsplit\.rs/m,
