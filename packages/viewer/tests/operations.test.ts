@@ -9,6 +9,16 @@ describe('operations', () => {
     ]);
   });
 
+  it('say why a request did not arrive, if the trace lacks its content', () => {
+    const lines = new TraceLines(['n1']).event({
+      node: 'n1',
+      kind: 'drop',
+      request: 'r1',
+      why: 'down',
+    });
+    expect(modelOf(lines.text).operations).toMatchObject([{ asked: 'r1: n1 was down' }]);
+  });
+
   it('leave out a request that only steers the test', () => {
     const lines = new TraceLines(['n1'])
       .event({ node: 'n1', kind: 'request', id: 'r1', request: 'dice' })

@@ -37,13 +37,15 @@ export function operationsOf(trace: Trace, columns: Columns): readonly Operation
       const id = event.kind === 'request' ? event.id : (event.request ?? '');
       if (onlySteers(id, trace)) return;
       const request = event.kind === 'request' ? event.request : event.message;
+      // A trace may have only the id of a request that came to a node that was down.
+      const isUnknown = event.kind === 'drop' && event.why === 'down' && request === undefined;
       // A retry continues the same operation.
       const name = event.operation ?? id;
       const begun = open.get(name);
       const draft = begun ?? {
         id: name,
         process: event.client ?? event.node,
-        asked: fewWords(request),
+        asked: isUnknown ? `${id}: ${event.node} was down` : fewWords(request),
         answered: undefined,
         from: at,
         to: undefined,
