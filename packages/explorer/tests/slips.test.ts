@@ -1,9 +1,10 @@
 // A verdict is about the system that its user meant, or there is none.
 import { hostNode, Node, type NodeClass } from '@netsplit/simulator';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import {
   ClusterSpace,
   type ClusterState,
+  explore,
   exploreCluster,
   type ExploredCluster,
   Search,
@@ -49,6 +50,24 @@ test.each<[string, object]>([
   ['a list of groups', { faults: { partitions: [['a'], ['b']] } }],
 ])('refuses a cluster: %s', (words, more) => {
   expect(() => search(more)).toThrow(words);
+});
+
+test('refuses a misspelled option of a model or a search, and warns of an unknown one', () => {
+  const model = {
+    name: 'still',
+    initialStates: () => [0],
+    actions: () => [],
+    next: () => 0,
+    properties: [],
+  };
+  expect(() => explore({ ...model, keepOrder: true } as typeof model)).toThrow('"keepOrder"');
+  expect(() => explore(model, { stratgey: 'depth' } as object)).toThrow('"stratgey"');
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  exploreCluster(cluster({}), { maxStates: 1 } as object);
+  expect(warn.mock.calls.join()).toContain(
+    'a search has no option "maxStates": it has depth, states',
+  );
+  warn.mockRestore();
 });
 
 test.each(['sometimes', 'eventually'])('the limit on messages does not violate %s', (kind) => {

@@ -1,3 +1,4 @@
+import { expectNoNearMiss } from '@netsplit/simulator/parts';
 import { SpaceFailure } from '../space/failure.ts';
 import { emptyRow, hashOf, mix, reserve, type Row } from '../space/row.ts';
 import { NO_ACTION, type Found, type Space } from '../space/space.ts';
@@ -37,6 +38,7 @@ export class ModelSpace<State, Action> implements Space<State, Action> {
     model: Model<State, Action>,
     options: { readonly keepsOrder?: boolean; readonly checksOrder?: boolean } = {},
   ) {
+    expectNoNearMiss<{ keepsOrder?: boolean }>('a model', model, { keepsOrder: true });
     const { keepsOrder = model.keepsOrder, checksOrder = false } = options;
     this.#parts = new InternedValues({ keepsOrder });
     this.#orderCheck = checksOrder && keepsOrder === undefined ? new OrderCheck(model) : undefined;

@@ -1,3 +1,5 @@
+import { expectOptions } from '@netsplit/simulator/parts';
+
 /** Limits of a search. {@link SearchResult.bound} names the one that ended it. */
 export interface Bounds {
   /** The maximum number of states in a run, including its initial state. */
@@ -40,6 +42,21 @@ export interface SearchOptions extends Bounds {
    * order. The thread pays from about 200,000. Models, and clusters with `allows`, always use one thread. Default: never.
    */
   readonly secondThreadAfter?: number;
+}
+
+/** Warns of an unknown option. @throws {RangeError} for a misspelled one */
+export function expectSearchOptions(options: SearchOptions): void {
+  expectOptions('a search', options, {
+    depth: true,
+    states: true,
+    memoryBytes: true,
+    timeMs: true,
+    strategy: true,
+    seed: true,
+    walks: true,
+    keepGoing: true,
+    secondThreadAfter: true,
+  });
 }
 
 /** The order in which states are visited. See {@link SearchOptions}. */

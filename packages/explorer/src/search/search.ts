@@ -4,7 +4,12 @@ import { breadthFirst } from './breadth-first.ts';
 import { depthFirst } from './depth-first.ts';
 import { type Escape, findEscape } from './eventually.ts';
 import { isHeapFull, memoryBound } from './memory.ts';
-import type { Bound, SearchOptions, StrategyName } from './options.ts';
+import {
+  type Bound,
+  expectSearchOptions,
+  type SearchOptions,
+  type StrategyName,
+} from './options.ts';
 import { randomWalk } from './random-walk.ts';
 import { ReachedStates } from './reached-states.ts';
 import type { Progress, PropertyResult, SearchResult } from './result.ts';
@@ -47,6 +52,7 @@ export class Search<State, Action> {
    * @param options by default breadth first, and without bounds but for the memory of this machine
    */
   constructor(space: Space<State, Action>, options: SearchOptions = {}) {
+    expectSearchOptions(options);
     expectOneOf('strategy', options.strategy ?? 'breadth', Object.keys(STRATEGIES));
     for (const { kind, name } of space.properties)
       expectOneOf(`the kind of “${name}”`, kind, ['always', 'sometimes', 'eventually']);
