@@ -195,6 +195,17 @@ describe.sequential('a class that is graded', () => {
     expect(stdout).toContain('Decision 3 has no effect: the class has no student alice.');
   });
 
+  test('warns that a cap keeps a right solution below the total', async () => {
+    const report = async (rules: object) => {
+      const parts = { A: { points: 6, ...rules }, B: { points: 4 } };
+      writeFileSync(join(dir, 'cap.json'), JSON.stringify({ netsplitRubric: 1, parts }));
+      const options = [...OUT, '--to', 'elsewhere', '--rubric', 'cap.json'];
+      return (await typed({ dir }, 'grade', 'report', ...options)).stdout;
+    };
+    expect(await report({ cap: 3 })).toContain('earns only 7 of 10 points');
+    expect(await report({ cap: 6 })).not.toContain('earns only');
+  });
+
   test('warns that a due date has no effect on hand-ins without a time', async () => {
     const warning = 'Hand-ins that count as in time, because their time is unknown: 1.';
     const report = async (...more: string[]) =>

@@ -8,6 +8,7 @@ import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { UsageError } from '../../errors.ts';
 import { gradebookFor, readRules, type RulesOptions, titlesOf } from './gradebook.ts';
+import { capWarnings } from './cap-warnings.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { labOfRound } from './round-lab.ts';
@@ -172,7 +173,8 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
-  for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
+  for (const warning of [...timeWarnings(book), ...capWarnings(book)])
+    terminal.say(yellow(warning));
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
   for (const { decision, student } of book.rulings.overrides) {
     if (ids.has(student.trim().toLowerCase())) continue;
