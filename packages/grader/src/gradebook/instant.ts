@@ -19,8 +19,15 @@ export function instantProblem(text: string, timeZone: string | undefined): stri
     case 'day-or-month':
       return 'day and month cannot be told apart: write the year first, as "2026-10-05T23:59+02:00"';
     case 'no-time':
-      return INSTANT_EXPECTED;
+      return isDate(text)
+        ? `the date has no time of day: write "${text.trim()} 23:59"`
+        : INSTANT_EXPECTED;
   }
+}
+
+function isDate(text: string): boolean {
+  const read = readTime(`${text} 23:59`, 'UTC');
+  return 'at' in read || read.why !== 'no-time';
 }
 
 export const MINUTE_MS = 60_000;

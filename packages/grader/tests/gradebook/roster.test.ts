@@ -70,7 +70,7 @@ describe('a roster', () => {
     [['student,extention', 's1,3'], '"extention" is an unknown column (did you mean "extension"?)'],
     [['name', 'Ada'], 'there is no column "student"'],
     [['student,name', 's1,Ada', 'S1,Eve'], 'line 3, student: "S1" is on line 2 already'],
-    [['student,extension', 's1,2026-10-07'], 'line 2, extension: expected a time with its zone'],
+    [['student,extension', 's1,2026-10-07'], 'line 2, extension: the date has no time of day'],
     [
       ['student,time multiplier', 's1,0.5'],
       'line 2, time multiplier: expected a factor of 1 or more',
