@@ -33,6 +33,53 @@ const timed = (...records: object[]): string =>
     })),
   );
 
+/** Events of a write of 1, a read of 1, and a write of 2. If it is wrong, the times put the read last. */
+const events = (isRight: boolean, head: string, timeOf: (at: number) => string, comma = ',') =>
+  [
+    `${head},process,type,f,key,value`.replaceAll(',', comma),
+    ...[
+      'invoke,write,x,1',
+      'ok,write,x,1',
+      'invoke,read,x,',
+      'ok,read,x,1',
+      'invoke,write,x,2',
+      'ok,write,x,2',
+    ].map(
+      (row, at) =>
+        timeOf(isRight ? at : [0, 1, 4, 5, 2, 3][at]!) + `,0,${row}`.replaceAll(',', comma),
+    ),
+  ].join('\n');
+/** A trace of one request and its response. */
+const trace = (request: object, response: unknown): string =>
+  [
+    { netsplitTrace: 1, nodes: [{ id: 'n1' }], seed: '1', network: {}, faults: [] },
+    { n: 1, t: 0, node: 'n1', kind: 'start', incarnation: 0, cause: [0, 0] },
+    {
+      n: 2,
+      t: 1,
+      node: 'n1',
+      kind: 'request',
+      id: 'r1',
+      request,
+      cause: [0, 1],
+      effects: [{ do: 'respond', id: 'r1', response }],
+    },
+    { end: 2, t: 2, fingerprint: '976f4ed14f70521a', reason: 'over' },
+  ]
+    .map((line) => `${JSON.stringify(line)}\n`)
+    .join('');
+/** Operations of porcupine that follow each other, each as its input and its output. */
+const porcupine = (...pairs: [object, object][]): string =>
+  json(
+    ...pairs.map(([Input, Output], at) => ({
+      ClientId: 0,
+      Input,
+      Output,
+      Call: 2 * at,
+      Return: 2 * at + 1,
+    })),
+  );
+
 /** A model, and a file with the right or with a wrong answer. */
 const FILES: Record<string, [ModelName, (isRight: boolean) => string]> = {
   'a row of a compare-and-set that did not swap': [
@@ -154,6 +201,127 @@ const FILES: Record<string, [ModelName, (isRight: boolean) => string]> = {
     'register',
     (isRight) => timed({ op: 'read', response: { Value: isRight ? null : 7 } }),
   ],
+  'times of day': ['register', (isRight) => events(isRight, 'time', (at) => `9:00:0${at}`)],
+  'times with a decimal comma': [
+    'register',
+    (isRight) => events(isRight, 'time', (at) => `0,${at}`, ';'),
+  ],
+  'the index in a table of a store': ['kv', (isRight) => events(isRight, 'index', String)],
+  'events in capitals': ['register', (isRight) => events(isRight, 'time', String).toUpperCase()],
+  'a lock that answers 1 and 0': [
+    'lock',
+    (isRight) => table('client,op,result', 'a,acquire,1', `b,acquire,${isRight ? 0 : 1}`),
+  ],
+  'the number of a lock': [
+    'lock',
+    (isRight) => table('Client,Op,Lock', 'a,acquire,1', `b,acquire,${isRight ? 2 : 1}`),
+  ],
+  'a response that says swapped': [
+    'cas-register',
+    (isRight) => timed({ op: 'cas', from: null, to: 2, result: { swapped: isRight } }),
+  ],
+  'a rejected write': [
+    'register',
+    (isRight) =>
+      table('client,op,value,result', 'a,write,1,rejected', `a,read,,${isRight ? '' : 1}`),
+  ],
+  'a write whose result is an error, or false': [
+    'register',
+    (isRight) =>
+      table(
+        'client,op,value,result',
+        'a,write,1,error',
+        'a,write,2,false',
+        `a,read,,${isRight ? '' : 3}`,
+      ),
+  ],
+  'a write whose success is 0': [
+    'register',
+    (isRight) => table('client,op,value,success', `a,write,1,${isRight ? 0 : 1}`, 'a,read,,1'),
+  ],
+  'a count in quotes': [
+    'counter',
+    (isRight) => timed({ op: 'add', value: 1, result: isRight ? '1' : '2' }),
+  ],
+  'a count with a decimal point': [
+    'counter',
+    (isRight) => table('client,op,value,result', `a,add,1,${isRight ? 1 : 2}.0`),
+  ],
+  'values that are objects': [
+    'register',
+    (isRight) =>
+      timed({ op: 'write', value: { n: 1 } }, { op: 'read', result: { n: isRight ? 1 : 2 } }),
+  ],
+  'a read that finds nothing for its object of arguments': [
+    'register',
+    (isRight) => timed({ op: 'read', args: { fresh: true }, result: isRight ? null : 7 }),
+  ],
+  'a value that looks like an outcome': [
+    'kv',
+    (isRight) =>
+      table(
+        'client,op,key,value,result',
+        'a,put,x,open,ok',
+        'a,put,x,done,ok',
+        `a,get,x,,${isRight ? 'done' : 'open'}`,
+      ),
+  ],
+  'a read that timed out among writes without results': [
+    'register',
+    (isRight) =>
+      table('client,op,value,result', 'a,write,1,', `a,read,,${isRight ? 'timeout' : 2}`),
+  ],
+  'an event that has a value beside the result ok': [
+    'register',
+    (isRight) =>
+      `client,type,op,value,result\na,invoke,read,,\na,ok,read,${isRight ? 'null' : 7},ok`,
+  ],
+  'the status of an operation with an input': [
+    'register',
+    (isRight) =>
+      timed(
+        { input: { kind: 'write', value: 1 }, status: isRight ? 'ok' : 'fail' },
+        { input: { kind: 'read' }, output: 1 },
+      ),
+  ],
+  'the error of an operation with an input': [
+    'register',
+    (isRight) =>
+      timed(
+        { input: { kind: 'write', value: 1 }, error: isRight ? 'timeout' : '' },
+        { input: { kind: 'read' }, output: null },
+      ),
+  ],
+  "porcupine's outputs, with all fields of their struct": [
+    'cas-register',
+    (isRight) => {
+      const zero = { Ok: false, Exists: false, Value: 0, Unknown: false };
+      return porcupine(
+        [
+          { Op: 'write', Value: 1 },
+          { ...zero, Unknown: true },
+        ],
+        [{ Op: 'read' }, zero],
+        [{ Op: 'write', Value: 1 }, zero],
+        [
+          { Op: 'cas', From: 1, To: 2 },
+          { ...zero, Ok: isRight },
+        ],
+      );
+    },
+  ],
+  'the result of a compare-and-set in a trace': [
+    'cas-register',
+    (isRight) => trace({ kind: 'cas', from: null, to: 1 }, { result: isRight }),
+  ],
+  'the new count in a trace': [
+    'counter',
+    (isRight) => trace({ kind: 'add', value: 1 }, { value: isRight ? 1 : 7 }),
+  ],
+  'a result of null in a trace': [
+    'register',
+    (isRight) => trace({ kind: 'read' }, { result: isRight ? null : 7 }),
+  ],
   'the logger jepsen.print': [
     'register',
     (isRight) =>
@@ -179,6 +347,30 @@ test('failedCas also applies to whole operations', () => {
     expect(holds(text, 'cas-register')).toBe(true);
     expect(holds(text, 'cas-register', { failedCas: 'mismatch' })).toBe(false);
   }
+});
+
+test.each([
+  ['times cannot be read', events(true, 'time', (at) => `step ${at}`)],
+  [
+    'times cannot be read',
+    events(true, 'time', (at) => (at < 3 ? `23:59:5${at}` : `00:00:0${at}`)),
+  ],
+  ['an answer and without an end', 'client,op,value,start,end\na,read,7,1,n/a'],
+  ['a result that is not understood', table('client,op,value,result', 'a,write,1,denied')],
+  ['a spreadsheet has rounded', 'client,op,value,start,end\na,write,1,1.7E+12,1.7E+12'],
+  ['above 2^53', timed({ op: 'write', value: 2 ** 60 })],
+])('a note says: %s', (words, text) => {
+  expect(readHistoryFile(text, 'register').notes.join()).toContain(words);
+});
+
+test('results that are revisions, values or true need no note', () => {
+  const text = table('client,op,value,result', 'a,write,x,17', 'a,write,y,y', 'a,write,z,true');
+  expect(readHistoryFile(text, 'register').notes).toEqual([]);
+});
+
+test('a model of the user gets kinds with capitals, from JSON as from a table', () => {
+  for (const text of [table('client,op', 'a,getBalance'), timed({ op: 'getBalance' })])
+    expect(readHistoryFile(text, 'own').history[0]?.input).toMatchObject({ kind: 'getBalance' });
 });
 
 test('a note says that no transaction committed', () => {

@@ -255,6 +255,17 @@ INFO  jepsen.util - 1	:ok	:read	1
     expect(late.exitCode).toBe(2);
   });
 
+  test('measures the quiet time by the times of a log in EDN', async () => {
+    const operation = (time: number, f: string, value: number) =>
+      `{:time ${time} :type :invoke :f :${f} :value ${value}}\n{:time ${time + 1} :type :ok :f :${f} :value ${value}}\n`;
+    const log = operation(0, 'write', 2) + operation(1000, 'read', 1) + operation(2000, 'read', 2);
+    const { lab, paths } = withFiles({ 'late.edn': log });
+    const args = ['--model', 'register', '--consistency', 'convergence', '--quiet-time', '100'];
+    expect(await asked(lab, 'check', ...paths, ...args)).toMatchObject({
+      files: [{ verdict: 'violated' }],
+    });
+  });
+
   test('knows what the requests of lab raft ask of its store', async () => {
     const raft = { dir: join(import.meta.dirname, '../../../labs/raft') };
     const trace = join(mkdtempSync(join(tmpdir(), 'netsplit-check-')), 'run.trace');

@@ -2,7 +2,7 @@
 
 import type { ModelName } from '../models/index.ts';
 import { HistoryFileError } from './problem.ts';
-import { type Fields, returnsValue } from './vocabulary.ts';
+import { type Fields, returnsValue, type Vocabulary } from './vocabulary.ts';
 
 /**
  * The output of an operation that succeeded.
@@ -11,7 +11,10 @@ import { type Fields, returnsValue } from './vocabulary.ts';
  */
 export function answerOf(line: number, kind: string, fields: Fields): unknown {
   const { output, value, isFound } = fields;
-  if (returnsValue(kind)) return truthIn(isFound) === false ? null : (output ?? value ?? null);
+  if (returnsValue(kind)) {
+    if (truthIn(isFound) === false) return null;
+    return (isOk(output) && value !== undefined ? value : (output ?? value)) ?? null;
+  }
   const answer = truthIn(output) ?? (isOk(output) ? undefined : output);
   if (kind !== 'contains') return answer ?? (kind === 'cas' ? true : null);
   const isIn = truthIn(answer ?? isFound);
@@ -23,14 +26,19 @@ export function answerOf(line: number, kind: string, fields: Fields): unknown {
 export function isAnswer(output: unknown, kind: string, model: ModelName): boolean {
   if (returnsValue(kind)) return true;
   if (model === 'counter') return typeof output === 'number';
-  return (kind === 'cas' || model === 'set' || model === 'lock') && truthIn(output) !== undefined;
+  return answersTruth(kind, model) && truthIn(output) !== undefined;
+}
+
+/** Whether an operation answers with true or false. */
+export function answersTruth(kind: string, model: Vocabulary): boolean {
+  return kind === 'cas' || model === 'lock' || (model === 'set' && !returnsValue(kind));
 }
 
 /** Whether a field such as `ok` or `error` says that an operation went wrong. */
 export function hasTrouble(kind: string, fields: Fields): boolean {
   const error = String(fieldLike(fields, /^err(or)?$/i) ?? '');
   if (returnsValue(kind) && MISSING_KEY.test(error)) return false;
-  return !NO_ERROR.test(error) || truthIn(fieldLike(fields, /^(ok|success)$/i)) === false;
+  return !NO_ERROR.test(error) || flagIn(fieldLike(fields, /^(ok|success)$/i)) === false;
 }
 
 const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;
@@ -64,10 +72,15 @@ export function fieldLike(fields: Fields, pattern: RegExp): unknown {
 }
 
 /** Spreadsheets write `TRUE`, and Python `True`. */
-function truthIn(value: unknown): boolean | undefined {
+export function truthIn(value: unknown): boolean | undefined {
   if (typeof value === 'boolean') return value;
   if (typeof value !== 'string' || !/^(true|false)$/i.test(value)) return undefined;
   return value.toLowerCase() === 'true';
+}
+
+/** Like {@link truthIn}, and also reads 1 and 0. */
+export function flagIn(value: unknown): boolean | undefined {
+  return /^[01]$/.test(String(value)) ? String(value) === '1' : truthIn(value);
 }
 
 export function isOk(said: unknown): boolean {

@@ -25,5 +25,5 @@ export function readEdnEvents(text: string): EventLog {
   if (after !== undefined) {
     throw new HistoryFileError(after.line, 'something stands after the end of the history');
   }
-  return { ...inOrder(events, { byTime: false }), notes: [], isJepsen: true };
+  return { ...inOrder(events, { byTime: false }), isJepsen: true };
 }

@@ -1,6 +1,7 @@
 import { nameOf } from './edn.ts';
 import { type EntryType, isEntryType } from './pairing.ts';
 import { HistoryFileError } from './problem.ts';
+import { noteOn } from './row-notes.ts';
 
 /** A line of a log: a process began or ended an operation. */
 export interface LogEvent {
@@ -95,21 +96,59 @@ function processIn(process: unknown): number | string | undefined {
 export function inOrder(
   events: readonly LogEvent[],
   { byTime }: { readonly byTime: boolean },
-): { readonly events: readonly LogEvent[]; readonly times?: readonly number[] } {
+): Omit<EventLog, 'isJepsen'> {
   const indexOf = ({ fields }: LogEvent) => fields['index'];
   if (events.every((event) => typeof indexOf(event) === 'number')) {
     const sorted = events.toSorted((one, other) => Number(indexOf(one)) - Number(indexOf(other)));
-    return { events: sorted };
+    return { events: sorted, notes: [] };
   }
-  if (!byTime || events.every(({ fields }) => timeIn(fields['time']) === undefined))
-    return { events };
-  const timed = events.map((event) => {
-    const time = timeIn(event.fields['time']);
+  if (!byTime) return { events, notes: [] };
+  const times = timesOf(events);
+  if (times.every((time) => time === undefined)) {
+    const unread = events.filter(({ fields }) => (fields['time'] ?? '') !== '');
+    const doubt = 'times cannot be read, so the order of the file counts';
+    return { events, notes: noteOn(unread, doubt, 'write numbers, or 2026-03-01T10:00:00Z') };
+  }
+  const timed = events.map((event, at) => {
+    const time = times[at];
     if (time !== undefined) return { event, time };
     throw new HistoryFileError(event.line, 'it has no time that can be read, and others have one');
   });
   timed.sort((one, other) => one.time - other.time);
-  return { events: timed.map(({ event }) => event), times: timed.map(({ time }) => time) };
+  return {
+    events: timed.map(({ event }) => event),
+    times: timed.map(({ time }) => time),
+    notes: [],
+  };
+}
+
+/** Gives a log that has only an order the times of its events. No time is earlier than the one before. */
+export function withTimes(log: EventLog): EventLog {
+  if (log.times !== undefined) return log;
+  const times: number[] = [];
+  for (const time of timesOf(log.events)) {
+    if (time === undefined) {
+      const note = 'not all events have a time, so each event counts as one unit of time';
+      return { ...log, notes: [...log.notes, note] };
+    }
+    times.push(Math.max(time, times.at(-1) ?? time));
+  }
+  return { ...log, times };
+}
+
+const HALF_A_DAY_MS = 12 * 3_600_000;
+
+/** Times of day, `10:00:01`, count unless they are so far apart that midnight may lie between them. */
+function timesOf(events: readonly LogEvent[]): readonly (number | undefined)[] {
+  const written = events.map(({ fields }) => fields['time']);
+  if (!written.every((time) => typeof time === 'string' && /^\d\d?:\d\d:\d\d/.test(time)))
+    return written.map(timeIn);
+  const times = written.map((time) =>
+    timeIn(`1970-01-01T${String(time).replace(/^\d:/, '0$&').replace(',', '.')}Z`),
+  );
+  const first = times[0] ?? 0;
+  const isOneDay = times.every((time) => Math.abs((time ?? Infinity) - first) < HALF_A_DAY_MS);
+  return isOneDay ? times : [];
 }
 
 /** Reads a time: a number in any unit, or an ISO 8601 date, which becomes milliseconds. */

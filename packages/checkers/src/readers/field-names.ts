@@ -17,6 +17,7 @@ const NAMES = {
   value: ['value', 'argument', 'arg', 'args', 'input', 'written', 'v'],
   from: ['from', 'expected', 'old'],
   to: ['to', 'new'],
+  lock: ['lock'],
   output: ['output', 'returned', 'response', 'found', 'result'],
   // `result` is the outcome only if another field is the output.
   outcome: ['outcome', 'status', 'result'],

@@ -1,11 +1,21 @@
 import { HistoryError, type Operation, validateHistory } from '../history.ts';
-import { answerOf, fieldLike, withFoundDecided } from './answer.ts';
+import { answerOf, fieldLike, hasTrouble, withFoundDecided } from './answer.ts';
 import { elementsOf } from './json-elements.ts';
 import { type EventLog, eventOf, inOrder, timeIn } from './event.ts';
 import { fieldNames } from './field-names.ts';
 import { HistoryFileError } from './problem.ts';
-import { type Fields, inputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
+import { noteOnUnsure } from './row-notes.ts';
+import { outcomeIn } from './row-outcome.ts';
+import {
+  type Fields,
+  inputOf,
+  isRecord,
+  kindIn,
+  returnsValue,
+  type Vocabulary,
+} from './vocabulary.ts';
 import { areKeyed, type WholeOperations, wholeOperations } from './whole-operations.ts';
+import { isWrapper, unwrapped } from './wrapped.ts';
 
 /**
  * Reads a history in JSON: an array, or one document after the other. Either of operations,
@@ -30,11 +40,15 @@ export function readJson(text: string, model: Vocabulary): EventLog | WholeOpera
     line,
     record: recordOf(line, value),
   }));
-  const isFlat = elements.every(({ record }) => !isObject(record['input']));
+  const isFlat = elements.every(({ record }) => !isRecord(record['input']));
+  // The fields of a user's own model keep their names if the file can be read with them.
+  const hasOwnNames = elements.some(
+    ({ record }) => 'type' in record || ('f' in record && 'invokedAt' in record),
+  );
   const renamed =
-    isFlat && model !== 'own'
+    isFlat && (model !== 'own' || !hasOwnNames)
       ? withFoundDecided(
-          (isFlag) => elements.map((element) => withKnownNames(element, isFlag)),
+          (isFlag) => elements.map((element) => withKnownNames(element, isFlag && model !== 'own')),
           ({ record }) => record,
         )
       : elements;
@@ -42,7 +56,7 @@ export function readJson(text: string, model: Vocabulary): EventLog | WholeOpera
     const events = renamed.flatMap(({ line, record }) => eventOf(line, record) ?? []);
     // Only Jepsen numbers its events.
     const isJepsen = events.length > 0 && events.every(({ fields }) => 'index' in fields);
-    return { ...inOrder(events, { byTime: true }), notes: [], isJepsen };
+    return { ...inOrder(events, { byTime: true }), isJepsen };
   }
   if (isFlat && renamed.every(({ record }) => 'f' in record && 'invokedAt' in record)) {
     const rows = renamed.map(({ line, record }) => ({ line, fields: withPlainValues(record) }));
@@ -64,7 +78,8 @@ export function readJson(text: string, model: Vocabulary): EventLog | WholeOpera
     const at = operations.lastIndexOf(error.operation);
     throw new HistoryFileError(elements[at]?.line ?? 1, error.message);
   }
-  return { history: operations, isKeyed };
+  const notes = noteOnUnsure(plain.filter(({ record }) => isUnsure(record, model)));
+  return { history: operations, isKeyed, notes };
 }
 
 interface Located {
@@ -78,32 +93,55 @@ function withKnownNames({ line, record }: Located, isFoundAFlag = false): Locate
   return { line, record: Object.fromEntries(fields) as Fields };
 }
 
-/** Unwraps requests and responses that are objects with a `value`. */
+/** Unwraps the requests and responses of rows. An object without a `value` may be a value itself. */
 function withPlainValues(record: Fields): Fields {
-  const plain = { ...record };
-  for (const name of ['value', 'output']) {
-    const field = record[name];
-    if (isObject(field)) plain[name] = fieldLike(field, /^value$/i);
-    if (plain[name] === null && name === 'output') delete plain[name];
-  }
-  return plain;
+  const { value, output, ...rest } = record;
+  const isWrapped = isWrapper(output) || (isRecord(output) && hasValue(output));
+  const { output: answer = null, ...said } = isWrapped
+    ? unwrapped(kindIn(record), output)
+    : { output };
+  const isAsking = 'output' in record && returnsValue(kindIn(record));
+  const isRequest = isRecord(value) && (isAsking || isWrapper(value) || hasValue(value));
+  return {
+    ...said,
+    ...rest,
+    ...('value' in record && { value: isRequest ? fieldLike(value, /^value$/i) : value }),
+    ...(answer !== null && { output: answer }),
+  };
+}
+
+function hasValue(record: Fields): boolean {
+  return fieldLike(record, /^value$/i) !== undefined;
 }
 
 /** Unwraps outputs such as `{"Value": 1}`, unless the operations write objects. */
 function withPlainOutputs(elements: readonly Located[]): readonly Located[] {
   const writesObjects = elements.some(
-    ({ record: { input } }) => isObject(input) && Object.values(input).some(isObject),
+    ({ record: { input } }) => isRecord(input) && Object.values(input).some(isRecord),
   );
   if (writesObjects) return elements;
   return elements.map(({ line, record }) => {
-    const { output } = record;
-    const isWrapped = isObject(output) && Object.keys(output).join() === 'Value';
-    return { line, record: isWrapped ? { ...record, output: output['Value'] } : record };
+    const { input, output } = record;
+    if (!isWrapper(output) || !isRecord(input)) return { line, record };
+    const said = unwrapped(kindOfInput(input), output);
+    return { line, record: { ...record, ...said, output: said['output'] ?? null } };
   });
 }
 
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+function kindOfInput(input: Fields): string {
+  return kindIn('kind' in input ? input : withKnownNames({ line: 0, record: input }).record);
+}
+
+/** Whether an operation has no outcome, and an error. */
+function isUnsure(record: Fields, model: Vocabulary): boolean {
+  const { outcome, status, input } = record;
+  if (model === 'own' || outcome !== undefined || statusIn(status) !== undefined) return false;
+  return isRecord(input) && hasTrouble(kindOfInput(input), record);
+}
+
+/** A `status` may also be a number of HTTP, which says no outcome. */
+function statusIn(status: unknown): Operation['outcome'] | undefined {
+  return typeof status === 'string' && status !== '' ? outcomeIn(status) : undefined;
 }
 
 function operationOf(
@@ -112,7 +150,8 @@ function operationOf(
   model: Vocabulary,
   isKeyed: boolean,
 ): Omit<Operation, 'id'> & Partial<Pick<Operation, 'id'>> {
-  const { id, outcome = 'ok', output } = record;
+  const usual = isUnsure(record, model) ? 'info' : (statusIn(record['status']) ?? 'ok');
+  const { id, outcome = usual, output, isFound } = record;
   const invokedAt = timeIn(record['invokedAt']);
   const returnedAt = timeIn(record['returnedAt']);
   const process = processOf(line, record);
@@ -150,7 +189,8 @@ function operationOf(
     throw new HistoryFileError(line, `it does not say its output: null for nothing`);
   }
   if (outcome === 'fail') return { ...common, outcome, returnedAt };
-  const answer = model === 'own' ? output : answerOf(line, String(input['kind']), { output });
+  const answer =
+    model === 'own' ? output : answerOf(line, String(input['kind']), { output, isFound });
   return { ...common, outcome, returnedAt, output: answer };
 }
 

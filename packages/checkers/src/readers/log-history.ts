@@ -168,7 +168,9 @@ function meaningOf({ line, process, f }: LogEvent, fields: Fields, reading: Read
   }
   const operation = { owner: process, ...fields, kind: f };
   const input = expectMeaning(line, inputOf(known, operation), advice);
-  return isKeyed ? { ...input, key: textOf(fields['key']) } : input;
+  const { key } = fields;
+  if (!isKeyed) return input;
+  return { ...input, key: typeof key === 'string' && !isJepsen ? key : textOf(key) };
 }
 
 function expectMeaning(line: number, meaning: ReturnType<typeof inputOf>, advice: string): Fields {

@@ -4,7 +4,7 @@ import type { RegisterInput } from '../models/register.ts';
 import type { Value } from '../value.ts';
 import { decodeText } from './decode.ts';
 import { readEdnEvents } from './edn-log.ts';
-import { type EventLog } from './event.ts';
+import { type EventLog, withTimes } from './event.ts';
 import { isJepsenLine, readJepsenLines } from './jepsen-lines.ts';
 import { readJson } from './json.ts';
 import { linesOf, quoted } from './lines.ts';
@@ -30,6 +30,11 @@ export interface ReadingOptions {
    * and outputs.
    */
   readonly meaning?: Meaning;
+  /**
+   * Operations get the `time` of their events also where an `index` or the file gives their order, as a quiet time needs.
+   * Default: they get the positions of these events.
+   */
+  readonly needsTimes?: boolean;
 }
 
 /** A history, and how its file was read. */
@@ -69,17 +74,28 @@ export function readHistoryFile(
           : read.history,
       format,
       isKeyed: read.isKeyed,
-      notes: [...(read.notes ?? []), ...notesOn(read.history)],
+      notes: [...(read.notes ?? []), ...notesOnHistory(read.history)],
     };
   }
-  const log = historyOfLog(read, model, options.failedCas);
-  return { ...log, format, notes: [...read.notes, ...notesOn(log.history)] };
+  const events = options.needsTimes === true ? withTimes(read) : read;
+  const log = historyOfLog(events, model, options.failedCas);
+  return { ...log, format, notes: [...events.notes, ...notesOnHistory(log.history)] };
 }
 
 function asMismatch(operation: Operation): Operation {
   const isFailedCas =
     operation.outcome === 'fail' && (operation.input as RegisterInput).kind === 'cas';
   return isFailedCas ? { ...operation, outcome: 'ok', output: false } : operation;
+}
+
+function notesOnHistory(history: History): string[] {
+  const isRounded = history.some(({ input }) => {
+    const value = (input as { readonly value?: unknown } | null)?.value;
+    return Number.isInteger(value) && !Number.isSafeInteger(value);
+  });
+  const rounded =
+    'values above 2^53 are rounded, so different ones may count as equal: write them as texts';
+  return [...(isRounded ? [rounded] : []), ...notesOn(history)];
 }
 
 /** Warns of a history in which nothing succeeded. */

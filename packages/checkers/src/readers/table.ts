@@ -4,6 +4,7 @@ import { type EventLog, eventOf, inOrder } from './event.ts';
 import { aliasesOf, fieldNames } from './field-names.ts';
 import { isEntryType } from './pairing.ts';
 import { HistoryFileError } from './problem.ts';
+import { noteOn } from './row-notes.ts';
 import type { Fields, Vocabulary } from './vocabulary.ts';
 import { type WholeOperations, wholeOperations } from './whole-operations.ts';
 
@@ -53,7 +54,25 @@ export function readTable(text: string, model: Vocabulary): EventLog | WholeOper
       `no column says the ${column === 'f' ? 'operation' : column}: call it one of ${aliasesOf(column)}`,
     );
   }
-  if (rows.some(({ cells }) => isEntryType(cells['type'] ?? ''))) return eventsOf(rows, model);
+  const rounded = noteOn(
+    rows.filter(({ cells }) => TIMES.some((name) => ROUNDED.test(cells[name] ?? ''))),
+    'a spreadsheet has rounded times, so operations may seem to overlap',
+    'check the file as it was before the spreadsheet saved it',
+  );
+  const isLog = rows.some(({ cells }) => isEntryType(cells['type']?.toLowerCase() ?? ''));
+  const read = isLog ? eventsOf(rows, model) : operationsOf(rows, named, model);
+  return { ...read, notes: [...(read.notes ?? []), ...rounded] };
+}
+
+const TIMES = ['time', 'invokedAt', 'returnedAt'];
+/** Excel saves a long number with six digits. */
+const ROUNDED = /^\d([.,]\d{1,5})?E\+\d\d$/;
+
+function operationsOf(
+  rows: readonly Row[],
+  named: ReadonlySet<string>,
+  model: Vocabulary,
+): WholeOperations {
   if (!named.has('invokedAt') || !named.has('returnedAt')) {
     throw new HistoryFileError(
       1,
@@ -81,11 +100,23 @@ function rowsOf(text: string, isFoundAFlag: boolean): Row[] {
       delimiter: separatorOf(head),
       columns: (titles: string[]) => [...fieldNames(titles, isFoundAFlag)],
     }) as unknown as { record: Record<string, string>; info: { lines: number } }[];
-    return records.map(({ record, info }) => ({ cells: record, line: info.lines }));
+    const cellsOf = separatorOf(head) === ';' ? withDecimalPoints : (cells: Row['cells']) => cells;
+    return records.map(({ record, info }) => ({ cells: cellsOf(record), line: info.lines }));
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     throw new HistoryFileError(Number(error['lines'] ?? 1), `this is no table: ${error.message}`);
   }
+}
+
+/** Where a semicolon separates the cells, times have a decimal comma. */
+function withDecimalPoints(cells: Row['cells']): Row['cells'] {
+  const plain = { ...cells };
+  for (const name of TIMES) {
+    const cell = cells[name];
+    if (cell !== undefined && /^\d+,\d+(E[+-]\d+)?$/.test(cell))
+      plain[name] = cell.replace(',', '.');
+  }
+  return plain;
 }
 
 /** Detects the separator, which depends on the country that a spreadsheet is set to. */
@@ -97,12 +128,10 @@ function separatorOf(head: string): string {
 function eventsOf(rows: readonly Row[], model: Vocabulary): EventLog {
   const events = rows.flatMap(({ line, cells }) => {
     const record = fieldsOf(cells, model);
-    return (
-      eventOf(line, { ...record, process: cells['process'], f: cells['f'], type: cells['type'] }) ??
-      []
-    );
+    const f = model === 'own' ? cells['f'] : cells['f']?.toLowerCase();
+    return eventOf(line, { ...record, process: cells['process'], f, type: cells['type'] }) ?? [];
   });
-  return { ...inOrder(events, { byTime: true }), notes: [], isJepsen: false };
+  return { ...inOrder(events, { byTime: true }), isJepsen: false };
 }
 
 /**
@@ -113,13 +142,14 @@ function fieldsOf(cells: Readonly<Record<string, string>>, model: Vocabulary): F
   const fields: Record<string, unknown> = {};
   for (const [name, cell] of Object.entries(cells)) {
     if (name === 'process' || name === 'f' || name === 'type' || cell === '') continue;
-    fields[name] = name === 'key' || model === 'kv' ? cell : valueOf(cell);
+    fields[name] = name === 'key' || (model === 'kv' && name !== 'index') ? cell : valueOf(cell);
   }
   return fields;
 }
 
 function valueOf(cell: string): unknown {
-  if (String(Number(cell)) === cell) return Number(cell);
+  // pandas writes 1.0 in a column with empty cells.
+  if (String(Number(cell)) === cell.replace(/\.0+$/, '')) return Number(cell);
   if (cell === 'null' || cell === 'nil') return null;
   if (cell === 'true' || cell === 'false') return cell === 'true';
   if (!/^[[{"]/.test(cell)) return cell;

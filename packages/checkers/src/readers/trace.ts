@@ -2,7 +2,7 @@ import { readTrace } from '@netsplit/simulator/trace';
 import type { History, Operation } from '../history.ts';
 import { HistoryFileError } from './problem.ts';
 import { historyOfTrace, type Meaning } from './trace-operations.ts';
-import { type Fields, inputOf, outputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
+import { inputOf, isRecord, outputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
 
 /**
  * Reads the history of a trace whose requests are operations of the model: `{"kind": "put", "key": "x", "value": "1"}`. A response
@@ -44,12 +44,16 @@ function meaningFor(model: Vocabulary): Meaning {
         return isRecord(response) && response['value'] !== undefined ? response['value'] : response;
       }
       const kind = isRecord(input) ? String(input['kind']) : '';
-      if (!isRecord(response)) return outputOf(kind, { value: response, output: truth(response) });
-      const { value, result, swapped, ok } = response;
-      if (returnsValue(kind)) {
-        return outputOf(kind, { value: value !== undefined ? value : (result ?? response) });
-      }
-      return outputOf(kind, { value, output: truth(swapped) ?? truth(ok) ?? truth(value) });
+      const fields = isRecord(response) ? response : { value: response };
+      const { result, value = result, swapped, ok } = fields;
+      if (returnsValue(kind))
+        return outputOf(kind, {
+          value: value === undefined && isRecord(response) ? response : value,
+        });
+      if (model === 'counter') return typeof value === 'number' ? value : null;
+      return outputOf(kind, {
+        output: truth(swapped) ?? truth(result) ?? truth(ok) ?? truth(value),
+      });
     },
   };
 }
@@ -69,8 +73,4 @@ function truth(value: unknown): boolean | undefined {
 function lineOfEvent(text: string, n: number): number {
   const at = text.split('\n').findIndex((line) => line.startsWith(`{"n":${n},`));
   return at < 0 ? 1 : at + 1;
-}
-
-function isRecord(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -4,6 +4,15 @@ import type { Value } from '../value.ts';
 /** An operation's input before it is checked: its `kind` and its parameters. */
 export type Fields = Readonly<Record<string, unknown>>;
 
+export function isRecord(value: unknown): value is Fields {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** The kind of a row's operation, in small letters. */
+export function kindIn(fields: Fields): string {
+  return String(fields['f'] ?? fields['kind'] ?? '').toLowerCase();
+}
+
 /** The model whose operations a file holds. `own` is the user's own model, with any operations. */
 export type Vocabulary = ModelName | 'own';
 
@@ -81,7 +90,9 @@ export function inputOf(
     input[field] = field === 'key' ? String(argument) : argument;
   }
   if (kind === 'append') input['value'] = String(input['value']);
-  if (model === 'lock' && typeof operation['lock'] === 'string') input['lock'] = operation['lock'];
+  const { lock } = operation;
+  if (model === 'lock' && (typeof lock === 'string' || typeof lock === 'number'))
+    input['lock'] = String(lock);
   return { input };
 }
 

@@ -1,8 +1,10 @@
 import type { Operation } from '../history.ts';
-import { answerOf, hasTrouble, isAnswer, isOk } from './answer.ts';
+import { answerOf, answersTruth, flagIn, isAnswer, isOk } from './answer.ts';
 import { timeIn } from './event.ts';
 import { HistoryFileError } from './problem.ts';
-import { type Fields, inputOf, returnsValue, type Vocabulary } from './vocabulary.ts';
+import { noteOn, noteOnUnsure } from './row-notes.ts';
+import { outcomeIn, RowOutcomes } from './row-outcome.ts';
+import { type Fields, inputOf, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
 
 /** An operation with its beginning and its end in one record. The fields have the names of `fieldNames`. */
 export interface Row {
@@ -27,25 +29,65 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
     rows.map(({ line, fields }) => ({ line, key: fields['key'] })),
     model,
   );
-  // One column may have both: whether a write succeeded, and the value that a read returned.
-  const isMixed = rows.some(
-    ({ fields }) =>
-      fields['outcome'] === undefined &&
-      !returnsValue(kindIn(fields)) &&
-      endIn(fields['output']) !== undefined,
+  const outcomes = new RowOutcomes(
+    rows.map(({ fields }) => fields),
+    model,
   );
-  const history = rows.map((row, index) => operationOf(row, index + 1, model, isMixed, isKeyed));
-  const unsure = rows.filter(({ fields }) => isUnsure(fields, model, isMixed));
-  if (unsure[0] === undefined) return { history, isKeyed };
-  const note = `an operation with an error or without success counts as unknown (${unsure.length} in all, the first in line ${unsure[0].line}): a field outcome can say ok or fail`;
-  return { history, isKeyed, notes: [note] };
+  const plain = withPlainAnswers(rows, model);
+  const history = plain.map((row, at) => operationOf(row, at + 1, model, outcomes, isKeyed));
+  return { history, isKeyed, notes: notesOnRows(plain, history, model, outcomes) };
 }
 
-/** An operation that went wrong may have taken effect. A user's own model gets all fields, and decides itself. */
-function isUnsure(fields: Fields, model: Vocabulary, isMixed: boolean): boolean {
-  const hasOutcome =
-    (fields['outcome'] ?? '') !== '' || (isMixed && endIn(fields['output']) !== undefined);
-  return model !== 'own' && !hasOutcome && hasTrouble(kindIn(fields), fields);
+/** Reads a count in quotes as a number, and 1 and 0 as true and false unless other numbers stand in their place. */
+function withPlainAnswers(rows: readonly Row[], model: Vocabulary): readonly Row[] {
+  const isAsked = ({ fields }: Row) => answersTruth(kindIn(fields), model);
+  const areFlags = rows
+    .filter(isAsked)
+    .every(({ fields: { output } }) => typeof output !== 'number' || flagIn(output) !== undefined);
+  return rows.map((row) => {
+    const { output } = row.fields;
+    const isCount = model === 'counter' && typeof output === 'string' && /^-?\d+$/.test(output);
+    const answer = isCount ? Number(output) : areFlags && isAsked(row) ? flagIn(output) : undefined;
+    return answer === undefined ? row : { ...row, fields: { ...row.fields, output: answer } };
+  });
+}
+
+/** Names the rows that the verdict may not follow. */
+function notesOnRows(
+  rows: readonly Row[],
+  history: readonly Operation[],
+  model: Vocabulary,
+  outcomes: RowOutcomes,
+): string[] {
+  const unsure = rows.filter(({ fields }) => outcomes.isUnsure(fields));
+  const endless = rows.filter(({ fields }, at) => {
+    const answer = fields['output'] ?? (returnsValue(kindIn(fields)) ? fields['value'] : undefined);
+    const isSaid = (fields['outcome'] ?? outcomes.inOutput(fields)) !== undefined;
+    const isUnknown = history[at]?.outcome === 'info';
+    return isUnknown && (answer ?? null) !== null && !isSaid && !outcomes.isUnsure(fields);
+  });
+  const unread = rows.filter(({ fields }, at) => {
+    const { output = null } = fields;
+    const kind = kindIn(fields);
+    if (model === 'own' || history[at]?.outcome !== 'ok' || output === null) return false;
+    if (outcomes.inOutput(fields) !== undefined || isAnswer(output, kind, model)) return false;
+    // A write may return its revision, its value, or true.
+    const isHarmless = /^(|true|-?\d+)$/i.test(String(output)) || output === fields['value'];
+    return !isOk(output) && (answersTruth(kind, model) || !isHarmless);
+  });
+  return [
+    ...noteOnUnsure(unsure),
+    ...noteOn(
+      endless,
+      'an operation with an answer and without an end counts as unknown',
+      'give it an end, or its answer is not checked',
+    ),
+    ...noteOn(
+      unread,
+      'a result that is not understood counts as success',
+      'a field outcome can say ok, fail or info',
+    ),
+  ];
 }
 
 /**
@@ -69,14 +111,16 @@ function operationOf(
   { line, fields }: Row,
   id: number,
   model: Vocabulary,
-  isMixed: boolean,
+  outcomes: RowOutcomes,
   isKeyed: boolean,
 ): Operation {
   const { process, key } = fields;
   if (typeof process !== 'string' && typeof process !== 'number') {
     throw new HistoryFileError(line, 'it does not say its process, or client');
   }
-  const kind = kindIn(fields);
+  // A user's own model may have kinds such as getBalance.
+  const name = String(fields['f'] ?? fields['kind']);
+  const kind = model === 'own' && /[a-z][A-Z]/.test(name) ? name : kindIn(fields);
   const meaning = inputOf(model, { owner: process, ...fields, kind });
   if ('wrong' in meaning) throw new HistoryFileError(line, meaning.wrong);
   const input = isKeyed ? { ...meaning.input, key: String(key) } : meaning.input;
@@ -89,9 +133,9 @@ function operationOf(
     );
   }
   const common = { id, process, input, invokedAt };
-  if (isUnsure(fields, model, isMixed)) return { ...common, outcome: 'info' };
-  const mixed = isMixed ? endIn(fields['output']) : undefined;
-  const outcome = mixed ?? outcomeOf(String(fields['outcome'] ?? ''));
+  if (outcomes.isUnsure(fields)) return { ...common, outcome: 'info' };
+  const mixed = outcomes.inOutput(fields);
+  const outcome = mixed ?? outcomeIn(fields['outcome']);
   if (outcome === undefined) {
     throw new HistoryFileError(
       line,
@@ -116,20 +160,4 @@ function operationOf(
   if (model === 'own') return { ...common, outcome, returnedAt, output: output ?? null };
   const said = { value, isFound, output: isAnswer(output, kind, model) ? output : undefined };
   return { ...common, outcome, returnedAt, output: answerOf(line, kind, said) };
-}
-
-function kindIn(fields: Fields): string {
-  return String(fields['f'] ?? fields['kind'] ?? '').toLowerCase();
-}
-
-function outcomeOf(said: string): Operation['outcome'] | undefined {
-  return /^(|true)$/i.test(said) ? 'ok' : /^false$/i.test(said) ? 'fail' : endIn(said);
-}
-
-/** Reads the outcome from a text that contains nothing else. */
-function endIn(said: unknown): Operation['outcome'] | undefined {
-  if (typeof said !== 'string') return undefined;
-  if (isOk(said)) return 'ok';
-  if (/^(fail|failed)$/i.test(said)) return 'fail';
-  return /^(info|unknown|timeout|timed.?out|open)$/i.test(said) ? 'info' : undefined;
 }

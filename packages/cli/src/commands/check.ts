@@ -173,7 +173,7 @@ async function check(
       const { history, format, isKeyed, notes } = historyIn(
         file,
         vocabulary,
-        { ...options, meaning: meanings.get(file) },
+        { ...options, meaning: meanings.get(file), needsTimes: (options.quietTime ?? 0) > 0 },
         terminal,
       );
       terminal.status(`${file}: ${history.length} operations`);

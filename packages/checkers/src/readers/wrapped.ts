@@ -1,0 +1,26 @@
+// Unwraps requests and responses that are objects, as Go writes a struct: {"Value": 1, "Err": ""}.
+
+import { fieldLike } from './answer.ts';
+import { type Fields, isRecord } from './vocabulary.ts';
+
+/** Operations that answer whether they took effect. */
+const DECIDING = /^(cas|acquire|release|contains)$/;
+const WRAPPING = /^(value|ok|success|swapped|exists|found|unknown|err|error)$/i;
+
+/** Whether an object only wraps an answer, and is no value itself. */
+export function isWrapper(output: unknown): output is Fields {
+  return isRecord(output) && Object.keys(output).every((name) => WRAPPING.test(name));
+}
+
+/** The fields of a row that a response stands for. Go writes each field of a struct, so only the fields of this kind count. */
+export function unwrapped(kind: string, response: Fields): Fields {
+  const truth = DECIDING.test(kind) ? fieldLike(response, /^(ok|success|swapped)$/i) : undefined;
+  const isFound = fieldLike(response, /^(exists|found)$/i);
+  const isUnknown = fieldLike(response, /^unknown$/i) === true;
+  const error = isUnknown ? 'unknown' : fieldLike(response, /^err(or)?$/i);
+  return {
+    output: (kind === 'contains' ? isFound : undefined) ?? truth ?? fieldLike(response, /^value$/i),
+    ...(isFound !== undefined && { isFound }),
+    ...(error !== undefined && { error }),
+  };
+}
