@@ -5,6 +5,7 @@ import { faultBehind } from '../src/model/fault-evidence.ts';
 import { clusterAt } from '../src/model/picture/cluster.ts';
 import type { RunModel } from '../src/model/run-model.ts';
 import { timersToFire } from '../src/model/timers-to-fire.ts';
+import { whyChain } from '../src/model/why.ts';
 import { gossip, modelOf, TraceLines } from './trace-lines.ts';
 
 const send = { do: 'send', to: 'n2', message: 'hello', i: 0 };
@@ -53,6 +54,20 @@ describe('the fault behind an event', () => {
     );
     expect([...new Set(said)]).toEqual(expected);
   });
+});
+
+it('the causes of a corrupted message begin with the corruption', () => {
+  const model = runWith(
+    { kind: 'link', ...link, corruptProbability: 1 },
+    { kind: 'link', atMs: 0, from: 'n2', to: 'n1', duplicateProbability: 1 },
+    { kind: 'link', atMs: 0, from: 'n3', to: 'n1', duplicateProbability: 1 },
+  );
+  const said = model.trace.events.flatMap((event, at) =>
+    event.kind === 'message' && event.from === 'n1' && event.node === 'n2'
+      ? [whyChain(model, at, undefined)[1]?.words.replace(/^#\d+: /, '')]
+      : [],
+  );
+  expect([...new Set(said)]).toEqual(['it corrupted the message']);
 });
 
 it('a copy that was made by hand comes from the sender of the message', () => {

@@ -33,6 +33,12 @@ export function faultBehind(model: RunModel, at: number): FaultEvidence | undefi
   }
 }
 
+/** Whether the message of an event arrived otherwise than it was sent. */
+export function isChangedOnItsWay(model: RunModel, at: number): boolean {
+  const flight = model.flights.endingAt[at] ?? NONE;
+  return flight !== NONE && sendOf(model, flight)?.corrupted !== undefined;
+}
+
 /**
  * The last harmful fault before an event, or else the last heal, resume or restart. Used if the trace shows no closer
  * connection.

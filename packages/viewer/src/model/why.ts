@@ -2,7 +2,12 @@ import { briefState, isCrash, type PathStep } from '@netsplit/simulator/trace';
 import { KIND, NONE } from './columns.ts';
 import { fieldLabel, valueIn, type FieldRef } from './field.ts';
 import { lastWriter, valueBefore, changedField, wrote } from './field-changes.ts';
-import { faultBehind, lastFaultBefore, type FaultEvidence } from './fault-evidence.ts';
+import {
+  faultBehind,
+  isChangedOnItsWay,
+  lastFaultBefore,
+  type FaultEvidence,
+} from './fault-evidence.ts';
 import type { RunModel } from './run-model.ts';
 
 /**
@@ -103,9 +108,10 @@ function reportedLinks(model: RunModel, violating: number): readonly WhyLink[] {
     });
 }
 
-/** A start is explained by the crash before it. For all other events, writes come first. */
+/** A crash explains a start, and a corruption or a lie explains its message. For all other events, writes come first. */
 function directFault(model: RunModel, { at }: WhyLink): FaultEvidence | undefined {
-  return model.columns.kind[at] === KIND.start ? faultBehind(model, at) : undefined;
+  const isDirect = model.columns.kind[at] === KIND.start || isChangedOnItsWay(model, at);
+  return isDirect ? faultBehind(model, at) : undefined;
 }
 
 function originOf(model: RunModel, at: number, chosen: FieldRef | undefined): WhyLink {
