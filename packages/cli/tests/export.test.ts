@@ -43,6 +43,8 @@ describe('netsplit export', () => {
     const { lab, trace } = await recorded();
     await typed(lab, 'export', trace, '-o', `${lab.dir}/run.SVG`);
     expect(lab.read('run.SVG')).toMatch(/^<svg /);
+    await typed(lab, 'export', trace, '-o', `${lab.dir}/run.mmd`);
+    expect(lab.read('run.mmd')).toMatch(/^sequenceDiagram/);
   });
 
   test('does not write over the trace', async () => {

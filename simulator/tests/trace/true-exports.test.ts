@@ -49,6 +49,15 @@ describe('the statistics of a run', () => {
 });
 
 describe('the sequence diagram of a run', () => {
+  it('marks a message that the network has corrupted', () => {
+    const faults = [
+      { kind: 'link', atMs: 0, from: 'n1', to: 'n2', corruptProbability: 1 },
+      { kind: 'link', atMs: 0, from: 'n2', to: 'n1', lossProbability: 1 },
+    ] as const;
+    expect(mermaidDiagram(recordedRun({ faults }, ask))).toMatch(/p0->>p1: .* changed on its way/);
+    expect(mermaidDiagram(recordedRun({}, ask))).not.toContain('changed');
+  });
+
   it('shows that a node stopped at a disk error', () => {
     const trace = recordedRun({ faults: [{ kind: 'disk-full', node: 'n1', atMs: 5 }] }, ask);
     expect(mermaidDiagram(trace)).toContain('Note over p0: n1 stopped');

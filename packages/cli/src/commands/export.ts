@@ -1,5 +1,5 @@
 import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, extname } from 'node:path';
 import {
   mermaidDiagram,
   shivizLog,
@@ -18,6 +18,7 @@ import { InputError, UsageError } from '../errors.ts';
 
 const FORMATS = ['svg', 'shiviz', 'mermaid', 'stats', 'plot'] as const;
 type Format = (typeof FORMATS)[number];
+const BY_ENDING: Readonly<Record<string, Format>> = { '.svg': 'svg', '.mmd': 'mermaid' };
 
 interface ExportOptions extends TraceWindow {
   readonly format?: Format;
@@ -30,7 +31,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     .addOption(
       new Option(
         '-f, --format <format>',
-        'output format; without it stats, or svg for --out *.svg',
+        'output format; without it stats, svg for --out *.svg, or mermaid for *.mmd',
       ).choices(FORMATS),
     )
     .option('--from-event <n>', 'only from this event on', wholeNumber('--from-event', 1))
@@ -68,7 +69,7 @@ async function exportTrace(
   { terminal }: Context,
 ): Promise<ExitCode> {
   const { out, fromEvent, toEvent, fromMs, toMs } = options;
-  const format = options.format ?? (/\.svg$/i.test(out ?? '') ? 'svg' : 'stats');
+  const format = options.format ?? BY_ENDING[extname(out ?? '').toLowerCase()] ?? 'stats';
   const { trace, problems } = readAnyLines(traceLines(file));
   if (trace === undefined) {
     const [{ line, message } = { line: 1, message: 'this is no trace' }] = problems;

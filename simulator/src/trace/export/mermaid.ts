@@ -80,10 +80,12 @@ class Diagram {
     const { node, n } = event;
     const trace = this.#trace;
     switch (event.kind) {
-      case 'message':
+      case 'message': {
         this.#underWay.delete(`${event.cause[0]}.${event.cause[1]}`);
-        this.#arrow(event.from, '->>', node, `#${n} ${brief(event.message)}`);
+        const mark = isChanged(event, trace) ? 'changed on its way: ' : '';
+        this.#arrow(event.from, '->>', node, `#${n} ${mark}${brief(event.message)}`);
         break;
+      }
       case 'request':
         this.#lines.push(
           `  client->>${this.#name(node)}: ${plain(`#${n} ${brief(event.request)}`)}`,
@@ -154,6 +156,14 @@ class Diagram {
   #name(node: string): string {
     return this.#names.get(node) ?? 'p0';
   }
+}
+
+/** Whether a corruption or a lie replaced the message that an event receives. */
+function isChanged({ cause: [sentBy, index] }: TraceEvent, trace: Trace): boolean {
+  return (trace.eventAt(sentBy)?.effects ?? []).some(
+    (one) =>
+      one.do === 'send' && (one.i === index || one.copy === index) && one.corrupted !== undefined,
+  );
 }
 
 /** The nodes that have events or receive messages in the range, in the order of the header. */
