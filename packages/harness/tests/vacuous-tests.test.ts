@@ -43,6 +43,7 @@ async function failureOf(more: object, runs = 2): Promise<string | undefined> {
 test.each<[string, () => unknown]>([
   ['no option "checks"', () => property({ checks: () => {} })],
   ['"disk"', () => swarm({ also: ['disk' as never] })],
+  ['linkFaults() needs options', () => linkFaults(undefined as never)],
   ['swarm() by itself', () => sceneWith({ faults: [swarm()] })],
   ['[0.3, 0.3]', () => sceneWith({ network: { lossProbability: 0.3 } })],
   ['the same names', () => sceneWith({ nodes: { store: 1, s: 1 } })],
@@ -81,6 +82,7 @@ test.each<[string, () => unknown]>([
   ['the role "s1"', () => sceneWith({ workload: to('s1') })],
   ['the role "stores"', () => sceneWith({ faults: [pauses({ roles: ['stores'] })] })],
   ['no role "stores"', () => failureOf(checking((cluster) => cluster.nodesOf('stores')))],
+  ['findings that fail no run', () => failureOf(checking(() => ['a stale read']))],
   ['is ignored', () => failureOf(watching(() => () => false))],
 ])('a possible slip gets one warning: %s', async (words, slip) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();

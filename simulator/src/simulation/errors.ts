@@ -67,7 +67,8 @@ export function messageOf(thrown: unknown): string {
     if (thrown !== null && typeof thrown === 'object' && 'message' in thrown) {
       return String(thrown.message);
     }
-    return `threw ${String(thrown)}`;
+    const text = String(thrown);
+    return `threw ${text === '[object Object]' ? JSON.stringify(thrown) : text}`;
   } catch {
     return 'threw something that cannot be shown';
   }

@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import { parse, relative } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isMainThread, workerData } from 'node:worker_threads';
+import { expectOptions } from '@netsplit/simulator/parts';
 import { readTrace } from '@netsplit/simulator';
 import type { Origin } from '../report/record.ts';
 import { reportFailure, shownPath } from '../report/report-failure.ts';
@@ -34,6 +35,7 @@ export interface TestProgram {
  * Call it last, at the top level of the file that Node.js is given.
  */
 export async function runTestProgram(program: TestProgram): Promise<void> {
+  expectOptions('runTestProgram()', program, { tests: true, subject: true, traceDir: true });
   const given = named(program);
   const { netsplit } = Object(workerData) as { readonly netsplit?: SeedThread };
   if (!isMainThread && netsplit !== undefined) {

@@ -1,4 +1,5 @@
 import type { Fault, NodeId } from '@netsplit/simulator';
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
@@ -52,7 +53,10 @@ function expectNoComplaint<P extends Protocol>(cluster: Cluster<P>, returned: un
   if (returned === false) cluster.expect(false, 'check returned false');
   if (typeof returned === 'string') cluster.expect(false, `check returned "${returned}"`);
   if (returned instanceof Error) cluster.expect(false, `check returned ${String(returned)}`);
-  const { verdict } = Object(returned) as { readonly verdict?: unknown };
+  const { verdict, ok } = Object(returned) as { readonly verdict?: unknown; readonly ok?: unknown };
+  const isFinding = (one: unknown) => typeof one === 'string' || one instanceof Error;
+  if (ok === false || (Array.isArray(returned) && returned.some(isFinding)))
+    warnOnce('check returned findings that fail no run: report each with cluster.expect');
   if (typeof verdict !== 'string') return;
   cluster.expect(GOOD_VERDICTS.has(verdict), `check returned the verdict ${verdict}`);
 }

@@ -16,6 +16,8 @@ export function expectRanges<Options extends object>(
   given: Options,
   known: OptionNames<NoInfer<Options>>,
 ): void {
+  if (given === undefined)
+    throw new RangeError(`${owner} needs options: ${Object.keys(known).join(', ')}`);
   expectOptions(owner, given, known);
   for (const [name, value] of Object.entries(given)) {
     if (name.endsWith('Probability') && roundsToZero(value)) {
