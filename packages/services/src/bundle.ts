@@ -40,6 +40,8 @@ export async function bundleService(file: string, names: readonly string[]): Pro
         sourcefile: 'netsplit-entry.js',
       },
       bundle: true,
+      // Without it a class that mentions itself gets another name, and so do its errors.
+      keepNames: true,
       write: false,
       format: 'esm',
       platform: 'node',

@@ -1,4 +1,5 @@
 import type { HostedNode, NodeContext } from '@netsplit/simulator';
+import { warnOnce } from '@netsplit/simulator/parts';
 import { jobs } from './world/jobs.ts';
 import type { Launch } from './world/process.ts';
 import { refusals } from './world/promise.ts';
@@ -61,12 +62,13 @@ export class HostedService implements HostedNode {
     this.#world.flush();
   }
 
-  /** Prints each refusal once, in the output of the service. */
+  /** Prints each refusal once, in the output of the service. A run that passes shows no output, so it also warns. */
   #printRefusals(): void {
     for (const refusal of refusals.splice(0)) {
       if (this.#refusals.has(refusal)) continue;
       this.#refusals.add(refusal);
       this.#context.log(refusal);
+      warnOnce(`in a service, ${refusal}`);
     }
   }
 }

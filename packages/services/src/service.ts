@@ -3,6 +3,7 @@ import { SourceMap, type SourceMapPayload } from 'node:module';
 import { relative, resolve } from 'node:path';
 import { Script } from 'node:vm';
 import type { NodeFactory } from '@netsplit/simulator';
+import { expectOptions } from '@netsplit/simulator/parts';
 import { bundleService } from './bundle.ts';
 import { HostedService, type Main } from './hosted-service.ts';
 import { GLOBAL_NAMES } from './world/world.ts';
@@ -41,6 +42,7 @@ export interface Service {
  * });
  */
 export async function loadService(file: string, options: ServiceOptions = {}): Promise<Service> {
+  expectOptions('loadService()', options, { env: true });
   const { env = () => ({}) } = options;
   const { script, map } = await bundleService(file, GLOBAL_NAMES);
   const path = resolve(file);

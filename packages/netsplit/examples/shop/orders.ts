@@ -14,6 +14,12 @@ const oneItemEach = clusterProperty<HttpProtocol>({
     withinMs: 2000,
     what: 'every order is answered',
   },
+  needs: [
+    {
+      mark: 'an order succeeds',
+      when: ({ operations }) => operations.some(({ response }) => response?.body === 'ordered'),
+    },
+  ],
   async check(cluster) {
     const ordered = cluster.operations.length;
     const stock = cluster.request('w1', { path: '/stock' });

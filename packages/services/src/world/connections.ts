@@ -1,4 +1,5 @@
 import type { NodeContext } from '@netsplit/simulator';
+import { warnOnce } from '@netsplit/simulator/parts';
 import { Connection, type Packet, resetOf, type Wire } from './connection.ts';
 import { jobs } from './jobs.ts';
 import { messageOf, packetOf, type PacketMessage } from './packet-message.ts';
@@ -42,7 +43,10 @@ export class Connections {
     const stream = `${this.#context.id}/${this.#run}/${++this.#count}`;
     const connection = new Connection(this.#wire, stream, peer ?? host, { port });
     this.#open.set(stream, connection);
-    if (peer === undefined) jobs.addTick(() => connection.breakOff('ENOTFOUND', 'getaddrinfo'));
+    if (peer === undefined) {
+      warnOnce(`a service connects to "${host}", which is no node. Nodes have names such as ${id}`);
+      jobs.addTick(() => connection.breakOff('ENOTFOUND', 'getaddrinfo'));
+    }
     return connection;
   }
 

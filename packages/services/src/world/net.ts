@@ -1,3 +1,4 @@
+import { NotSimulated } from './promise.ts';
 import { EventEmitter } from 'node:events';
 import { isIP, isIPv4, isIPv6 } from 'node:net';
 import { bodyOf, bytesOf } from './http/body.ts';
@@ -87,7 +88,11 @@ export function netOf(connections: Connections, timers: Timers): object {
           this.emit('connect');
           this.emit('ready');
         },
-        part: (part) => this.#take(bytesOf(part as Body)),
+        part: (part) => {
+          if ('path' in Object(part))
+            throw new NotSimulated('serving HTTP with node:net', 'use createServer of node:http');
+          this.#take(bytesOf(part as Body));
+        },
         arrived: () => this.flow(),
         ended: () =>
           jobs.addTurn(() => {

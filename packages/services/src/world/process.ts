@@ -38,7 +38,11 @@ export function processOf(context: NodeContext, { path, env }: Launch): object {
     },
   };
   return Object.assign(new EventEmitter(), usageMembers, {
-    env: { ...env },
+    // Node.js turns each value into a text.
+    env: new Proxy(
+      { ...env },
+      { set: (own, name, value) => Reflect.set(own, name, String(value)) },
+    ),
     argv: ['node', path],
     execArgv: [],
     pid: 1,

@@ -8,6 +8,7 @@ import { Request } from './fetch/fetch-request.ts';
 import { Response } from './fetch/fetch-response.ts';
 import { FinalizationRegistry, WeakRef } from './garbage.ts';
 import { HereOf } from './here.ts';
+import { clientRequestOf } from './http/client-request.ts';
 import { HttpClient, requestsOver } from './http/http-client.ts';
 import { IncomingMessage } from './http/http-message.ts';
 import { HttpServers } from './http/http-server.ts';
@@ -68,13 +69,7 @@ export class World {
 
   request(request: unknown, respond: (response: unknown) => void): void {
     if (this.here.answers(request, respond)) return;
-    const { path } = Object(request) as { readonly path?: unknown };
-    if (typeof path !== 'string') {
-      throw new TypeError(
-        'a client’s request has no path, and the service takes no others: send { path: "/…" }, or take requests with onRequest of netsplit/services/here',
-      );
-    }
-    const isTaken = this.#servers.take(request as { readonly path: string }, respond);
+    const isTaken = this.#servers.take(clientRequestOf(request), respond);
     if (!isTaken) respond({ status: 0, body: 'ECONNREFUSED' });
   }
 

@@ -2,6 +2,24 @@ import type { Habit } from './habit.ts';
 
 export const MODULES: readonly Habit[] = [
   [
+    'a class that mentions itself keeps its name',
+    `class Busy extends Error { static of() { return new Busy(); } static all = [Busy]; }
+     return [Busy.of().constructor.name, function named() {}.name];`,
+    ['Busy', 'named'],
+  ],
+  ['the environment holds texts', `process.env.HABIT = 1; return process.env.HABIT;`, '1'],
+  [
+    'a request knows that it uses a connection again',
+    `const url = await serve((_, response) => response.end());
+     for (const _ of [1, 2]) {
+       const request = http.get(url);
+       await read(await answer(request));
+       seen.push(request.reusedSocket);
+       await sleep(5);
+     }`,
+    [false, true],
+  ],
+  [
     'a large random integer may be odd',
     `return Array.from({ length: 40 }, () => crypto.randomInt(2 ** 40)).some((n) => n % 2 === 1);`,
     true,

@@ -90,6 +90,7 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
   class ClientRequest extends OutgoingMessage {
     readonly method: string;
     readonly path: string;
+    reusedSocket = false;
     readonly #url: URL;
     #giveUp = () => {};
     readonly socket: HttpSocket;
@@ -185,7 +186,8 @@ export function requestsOver(client: HttpClient, timers: Timers): object {
         headers: this.getHeaders(),
         ...content,
       };
-      this.socket.connecting = !client.hasIdle(this.#url);
+      this.reusedSocket = client.hasIdle(this.#url);
+      this.socket.connecting = !this.reusedSocket;
       this.#giveUp = client.ask(this.#url, request, {
         opened: () => {
           this.socket.connecting = false;

@@ -1,11 +1,13 @@
 import { EventEmitter } from 'node:events';
 import { type Connection, connectionError } from '../connection.ts';
 import type { Connections } from '../connections.ts';
+import type { ClientRequest } from './client-request.ts';
 import type { HttpRequest, HttpResponse } from './http-data.ts';
 import { IncomingMessage } from './http-message.ts';
 import { HttpSocket } from './http-socket.ts';
 import { jobs } from '../jobs.ts';
 import { targetOf } from '../net.ts';
+import { NotSimulated } from '../promise.ts';
 import { ServerResponse } from './server-response.ts';
 import type { Timers } from '../timers.ts';
 
@@ -33,10 +35,7 @@ export class HttpServers {
    *
    * @returns whether a server listens there
    */
-  take(
-    request: HttpRequest & { readonly port?: number },
-    answer: (response: HttpResponse) => void,
-  ): boolean {
+  take(request: ClientRequest, answer: (response: HttpResponse) => void): boolean {
     const [first] = this.#servers.values();
     const server = request.port === undefined ? first : this.#servers.get(request.port);
     server?.take(request, answer);
@@ -96,6 +95,11 @@ class HttpServer extends EventEmitter {
     const socket = this.#open(connection.peer, () => connection.end());
     connection.listen({
       part: (part) => {
+        if (!('path' in Object(part)))
+          throw new NotSimulated(
+            'writing to an HTTP server with node:net',
+            'use fetch or node:http',
+          );
         this.#serve(socket, part as HttpRequest, (response) => connection.send(response));
       },
       ended: () => socket.destroy(),

@@ -123,7 +123,9 @@ function absent(name: string): Members {
       get: (_target, member) =>
         typeof member === 'symbol' || member === '__esModule' || member === 'then'
           ? undefined
-          : refusing(member, name),
+          : member === 'promises'
+            ? absent(`${name}/promises`)
+            : refusing(member, name),
     },
   );
   // A bundle copies a module's own members, of which there are none, and keeps its prototype.
