@@ -473,7 +473,11 @@ const everyRequestIsAnswered = clusterProperty<FirstContact>({
   },
   check: async (cluster) => {
     await cluster.runFor(5000);
-    const recent = () => cluster.sent(({ atMs }) => atMs > cluster.nowMs - 1000)[0];
+    const recent = () => {
+      const sent = cluster.sent(({ atMs }) => atMs > cluster.nowMs - 1000);
+      // A server that replies to a client's copies is not the cause.
+      return sent.find(({ node }) => cluster.nodesOf('client').includes(node)) ?? sent[0];
+    };
     // The network still loses messages, so a confirmation may need many attempts.
     if (recent() !== undefined) await cluster.runFor(EVENTUALLY_MS / 2);
     const late = recent();
