@@ -25,7 +25,10 @@ export const real: RealLab<ConsistentHashing> = {
     };
   },
   invariants: [],
-  checks: [{ rule: 'a read finds the last acknowledged write, or a newer one', check: checkReads }],
+  checks: [
+    { rule: 'a read finds the last acknowledged write, or a newer one', check: checkReads },
+    { rule: 'a write replaces the values that it has read', check: checkReplaced },
+  ],
 };
 
 /** Lets all nodes join, and waits until each knows all the others. */
@@ -111,4 +114,38 @@ function checkReads(cluster: Store): string | undefined {
     );
   }
   return checked > 0 ? undefined : 'no key was read after a write';
+}
+
+/** After a write is acknowledged, no read finds a value of its context. A value that was written twice may return. */
+function checkReplaced(cluster: Store): undefined {
+  const pair = (key: string, other: unknown): string => JSON.stringify([key, other]);
+  const writes = new Map<string, number>();
+  /** A key and a context → the values that a read found with it. */
+  const found = new Map<string, readonly string[]>();
+  /** A key and a value → the time at which the first write that replaced it was acknowledged. */
+  const replacedMs = new Map<string, number>();
+  for (const { request } of cluster.operations) {
+    if (request.kind !== 'put') continue;
+    const written = pair(request.key, request.value);
+    writes.set(written, (writes.get(written) ?? 0) + 1);
+  }
+  for (const operation of cluster.operations) {
+    const { node, request, response, invokedAtMs, answeredAtMs = Infinity } = operation;
+    if (request.kind === 'put' && response?.kind === 'stored') {
+      for (const value of found.get(pair(request.key, request.context)) ?? []) {
+        const replaced = pair(request.key, value);
+        replacedMs.set(replaced, Math.min(replacedMs.get(replaced) ?? Infinity, answeredAtMs));
+      }
+    }
+    if (request.kind !== 'get' || response?.kind !== 'found') continue;
+    found.set(pair(request.key, response.context), response.values);
+    for (const value of response.values) {
+      const written = pair(request.key, value);
+      cluster.expect(
+        writes.get(written) !== 1 || (replacedMs.get(written) ?? Infinity) >= invokedAtMs,
+        `${node} found "${value}" under ${request.key}, after a write that had read it was acknowledged`,
+        operation,
+      );
+    }
+  }
 }

@@ -1,6 +1,6 @@
 // Runs this lab's members as processes, for `netsplit run swim`. Restarts need part D.
 
-import { checkStrongCompleteness } from '@netsplit/checkers';
+import { checkStrongCompleteness, type MembershipRun } from '@netsplit/checkers';
 import type { RealLab } from '@netsplit/harness';
 import type { Swim } from './contract.ts';
 import { PERIOD_MS, spreadRounds } from './given.ts';
@@ -36,9 +36,13 @@ export const real: RealLab<Swim> = {
 };
 
 function checkDetection(cluster: Group): string | undefined {
-  const result = checkStrongCompleteness(detectorRun(cluster));
+  const run = detectorRun(cluster);
+  const result = checkStrongCompleteness(run);
   if (result.verdict === 'unknown') return result.why;
-  if (result.verdict === 'holds') return result.asked > 0 ? undefined : 'no member is down';
+  if (result.verdict === 'holds') {
+    if (result.asked === 0) return 'no member is down';
+    return trustsNobody(run) ? 'the running members take each other for dead, too' : undefined;
+  }
   const { acts, nodes, nowMs } = cluster;
   if (acts.some((act) => act.kind === 'fault-began' && act.fault.kind !== 'crash')) {
     return `${result.why}; other faults may have delayed it`;
@@ -48,4 +52,20 @@ function checkDetection(cluster: Group): string | undefined {
   const crash = acts.findLast(({ kind }) => kind === 'crashed');
   cluster.expect(nowMs - (crash?.atMs ?? 0) < boundMs, result.why, crash);
   return `${result.why}; let the run go on for longer`;
+}
+
+/** A detector that confirms every member detects each crash, and proves nothing. */
+function trustsNobody({ processes, events }: MembershipRun): boolean {
+  const up = new Set(processes);
+  const suspected = new Set<string>();
+  for (const event of events) {
+    if (event.kind === 'crash') up.delete(event.process);
+    else if (event.kind === 'restart') up.add(event.process);
+    else if (event.kind === 'suspect') suspected.add(`${event.observer} ${event.subject}`);
+    else if (event.kind === 'trust') suspected.delete(`${event.observer} ${event.subject}`);
+  }
+  const pairs = [...up].flatMap((one) =>
+    [...up].flatMap((other) => (one === other ? [] : `${one} ${other}`)),
+  );
+  return pairs.length > 0 && pairs.every((pair) => suspected.has(pair));
 }

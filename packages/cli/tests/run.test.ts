@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -58,6 +58,16 @@ it('does not call a run without requests linearizable', async () => {
   const { exitCode, stdout } = await typed(course, ...args);
   expect(exitCode).toBe(2);
   expect(JSON.parse(stdout)).toMatchObject({ lab: 'raft', reason: 'the time is up' });
+});
+
+it('warns of faults that are planned after the end of the run', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-run-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const plan = join(folder, 'plan.json');
+  writeFileSync(plan, JSON.stringify([{ kind: 'crash', atMs: 5000, node: 's1' }]));
+  const args = ['raft', '--solution', '--nodes', '1', '--for', '1s', '--no-trace'];
+  const { stderr } = await typed(course, 'run', ...args, '--faults', plan);
+  expect(stderr).toContain('The run ends before 1 of the 1 planned faults');
 });
 
 it.each([

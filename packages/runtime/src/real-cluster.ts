@@ -71,6 +71,7 @@ export class RealCluster implements RealClient {
   #launched: Promise<unknown> | undefined;
   #folder = '';
   #requests = 0;
+  #lastAnswer: { readonly node: NodeId; readonly response: unknown } | undefined;
 
   constructor(code: LabCode, options: ClusterOptions) {
     const { lab } = code;
@@ -117,7 +118,11 @@ export class RealCluster implements RealClient {
       recorder: this.#recorder,
     });
     for (const node of code.nodes) this.#remotes.set(node.id, this.#remoteOf(node.id, node.code));
-    this.store = lab.store?.(this);
+    const store = lab.store?.(this);
+    this.store = store && {
+      put: (key, value) => store.put(key, value).catch((error) => this.#misfit(error) ?? false),
+      get: (key) => store.get(key).catch((error) => this.#misfit(error)),
+    };
   }
 
   get nowMs(): number {
@@ -167,7 +172,9 @@ export class RealCluster implements RealClient {
   }
 
   async ask(node: NodeId, request: unknown): Promise<unknown> {
-    return this.#remotes.get(node)?.ask(`r${++this.#requests}`, request);
+    const response = await this.#remotes.get(node)?.ask(`r${++this.#requests}`, request);
+    if (response !== undefined) this.#lastAnswer = { node, response };
+    return response;
   }
 
   async wait(ms: number): Promise<void> {
@@ -240,6 +247,16 @@ export class RealCluster implements RealClient {
     if (this.#isStopped() && ending.why === KILLED) return;
     this.say(why);
     if (wasStarted) this.#faults.recordCrash(id);
+  }
+
+  /** Ends the run after the lab's client has failed to read a response. */
+  #misfit(error: unknown): undefined {
+    if (!(error instanceof TypeError) || this.#lastAnswer === undefined) throw error;
+    const { node, response } = this.#lastAnswer;
+    const why = `${node} answered ${JSON.stringify(response).slice(0, 200)}. Compare that with the responses in contract.ts`;
+    const event = this.#recorder.count;
+    this.#judge.record({ rule: 'responses fit the contract', kind: 'violated', why, event });
+    void this.stop('a response could not be read');
   }
 
   #observe(act: Act): void {

@@ -14,10 +14,10 @@ function codeWith(lab: string, className: string, size: number, body: string) {
 }
 
 /** A lab's reference with one mistake. */
-function referenceWith(lab: string, file: string, right: string, wrong: string) {
+function referenceWith(lab: string, file: string, right: string, wrong: string, size?: number) {
   const path = join(labDir(lab), 'solution', file);
   const edited = new Map([[path, readFileSync(path, 'utf8').replace(right, wrong)]]);
-  return loadLabCode({ labDir: labDir(lab), source: 'solution', edited });
+  return loadLabCode({ labDir: labDir(lab), source: 'solution', edited, size });
 }
 
 it('a sharded store that gives a wrong result fails', async () => {
@@ -27,6 +27,54 @@ it('a sharded store that gives a wrong result fails', async () => {
   await cluster.store?.put('x', '1');
   expect(await objections(cluster)).toMatchObject([
     { kind: 'violated', why: expect.stringContaining('No order of the commands gives that') },
+  ]);
+});
+
+it('a ring that never replaces a value fails', async () => {
+  const cluster = await simulated(
+    await referenceWith('consistent-hashing', 'member.ts', 'past: request.context', 'past: []'),
+  );
+  for (const value of ['a', 'b']) await cluster.store?.put('x', value);
+  await cluster.store?.get('x');
+  expect(await objections(cluster)).toMatchObject([
+    { kind: 'violated', rule: 'a write replaces the values that it has read' },
+  ]);
+});
+
+it('a response without its fields is the mistake of the node that gave it', async () => {
+  const cluster = await real(
+    await referenceWith(
+      'consistent-hashing',
+      'member.ts',
+      "kind: 'found', values",
+      "kind: 'found', value: values",
+      1,
+    ),
+  );
+  await cluster.store?.get('x');
+  expect(await objections(cluster)).toContainEqual(
+    expect.objectContaining({
+      kind: 'violated',
+      why: expect.stringContaining('n1 answered {"kind":"found","value":[]'),
+    }),
+  );
+});
+
+it('members of SWIM that confirm all others do not pass', async () => {
+  const cluster = await real(
+    await codeWith(
+      'swim',
+      'Member',
+      3,
+      `onStart() {
+      for (const member of this.peers) this.output('believes', { member, state: 'confirmed', incarnation: 0 });
+    }`,
+    ),
+  );
+  cluster.inject([{ kind: 'crash', atMs: 100, node: 'm1' }]);
+  await expect.poll(() => cluster.isUp('m1'), { timeout: 10_000 }).toBe(false);
+  expect(await objections(cluster)).toMatchObject([
+    { kind: 'undecided', why: 'the running members take each other for dead, too' },
   ]);
 });
 
@@ -91,9 +139,8 @@ it.each([
   await cluster.store?.put('x', '1');
   await cluster.store?.put('x', '2');
   await cluster.store?.get('x');
-  expect(await objections(cluster)).toMatchObject([
-    { kind: 'violated', why: expect.stringContaining(why) },
-  ]);
+  const [first] = await objections(cluster);
+  expect(first).toMatchObject({ kind: 'violated', why: expect.stringContaining(why) });
 });
 
 it('a check that needs more than a real cluster has is undecided', () => {

@@ -61,6 +61,11 @@ async function run(lab: Lab, options: RunOptions, context: Context): Promise<Exi
   const { terminal, desk, env } = context;
   const { host, port, clients = 0 } = options;
   const plan = options.faults === undefined ? [] : readFaults(options.faults);
+  const late = plan.filter(({ atMs }) => atMs >= (options.for ?? Infinity)).length;
+  if (late > 0) {
+    const warning = `The run ends before ${late} of the ${plan.length} planned faults: raise --for.`;
+    terminal.aside(terminal.asideColours.yellow(warning));
+  }
   const source = sourceOf(lab, options, context);
   const code = await loadLabCode({ labDir: lab.dir, source, size: options.nodes });
   if (clients > 0 && code.lab.store === undefined) {
