@@ -64,6 +64,13 @@ export async function readFailureTable(labDir: string): Promise<FailureTable> {
   return table;
 }
 
+/** Reads a lab's table, without the mutants that the lab lacks. A term's variant omits those that change the same lines as it does. */
+export async function tableOfPresentMutants(labDir: string): Promise<FailureTable> {
+  const [table, names] = await Promise.all([readFailureTable(labDir), listMutants(labDir)]);
+  const present = Object.entries(table.mutants).filter(([name]) => names.includes(name));
+  return { ...table, mutants: Object.fromEntries(present) };
+}
+
 /** Reads a lab's table, without its records if they were made with another `given.ts`. */
 export async function tableOfPresentGiven(labDir: string): Promise<FailureTable> {
   const [table, given] = await Promise.all([readFailureTable(labDir), hashOfGiven(labDir)]);

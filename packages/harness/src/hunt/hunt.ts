@@ -10,7 +10,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import { storyOf } from '../report/narrative.ts';
 import type { ToldEvent } from '../report/story.ts';
 import type { Origin } from '../report/record.ts';
-import { type Mutant, readMutant } from '../subject/index.ts';
+import { type Mutant, listMutants, readMutant } from '../subject/index.ts';
 import type { Violation } from '../contract/violation.ts';
 import { codeNames } from './code-name.ts';
 import { numberHunts } from './numbers.ts';
@@ -44,7 +44,10 @@ export async function listHunts(
   const numbers = numberHunts(table, tests);
   const names = codeNames(Object.keys(mutants), huntNames);
   const hunts: Hunt[] = [];
+  // A variant may lack a mutant. The other hunts keep their names and numbers.
+  const present = await listMutants(labDir);
   for (const [mutant, { quarry }] of Object.entries(mutants)) {
+    if (!present.includes(mutant)) continue;
     const test = tests.find(({ id }) => id === quarry?.test);
     const name = names.get(mutant);
     const number = numbers.get(mutant);

@@ -138,8 +138,8 @@ export function titlesOf({ manifest }: Lab): Titles {
 }
 
 async function mistakesOf(lab: Lab, { desk }: Context): Promise<ClassicMistakes> {
-  const { readFailureTable, readMutant } = await import('@netsplit/harness');
-  const table = await readFailureTable(lab.dir);
+  const { tableOfPresentMutants, readMutant } = await import('@netsplit/harness');
+  const table = await tableOfPresentMutants(lab.dir);
   const cite = citationFrom(desk.catalogue());
   const told = await Promise.all(
     Object.keys(table.mutants).map(async (name) => {

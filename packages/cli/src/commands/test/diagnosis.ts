@@ -26,8 +26,9 @@ export async function diagnosisOf(
   results: readonly TestResult[],
 ): Promise<ToldDiagnosis | undefined> {
   if (results.every(({ status }) => status === 'passed')) return undefined;
-  const { diagnose, readFailureTable, readMutant, symptomOf } = await import('@netsplit/harness');
-  const found = diagnose(results.map(symptomOf), await readFailureTable(lab.dir));
+  const { diagnose, tableOfPresentMutants, readMutant, symptomOf } =
+    await import('@netsplit/harness');
+  const found = diagnose(results.map(symptomOf), await tableOfPresentMutants(lab.dir));
   if (found === undefined) return undefined;
   const suspects = await Promise.all(
     found.suspects.map(async (suspect) => {
