@@ -118,20 +118,27 @@ function anonymousComment(comment: Comment, secret: string, redactAll: Redact): 
   };
 }
 
-/** Replaces names that are whole words with pseudonyms. */
+const BETWEEN_WORDS = /[\s_,]+/g;
+
+/** Replaces names that are whole words with pseudonyms, in any letter case, and as file names spell them: `Li_Wu`. */
 function redactor(students: readonly Student[], secret: string): Redact {
+  const keyOf = (name: string): string => name.toLowerCase().replace(BETWEEN_WORDS, ' ').trim();
   const names = new Map<string, string>();
   for (const student of students) {
     const { id, name, email, login, github, group } = student;
     const pseudonym = pseudonymOf(secret, id);
-    for (const spelling of [id, name, ...name.split(/[\s,]+/), email, login, github, group]) {
+    const words = keyOf(name).split(' ');
+    const turned = words.toReversed().join(' ');
+    for (const spelling of [id, name, turned, ...words, email, login, github, group]) {
       // Names of two letters are often ordinary words.
-      if (spelling !== undefined && spelling.length > 2) names.set(spelling, pseudonym);
+      if (keyOf(spelling ?? '').length > 2) names.set(keyOf(spelling ?? ''), pseudonym);
     }
   }
   if (names.size === 0) return (text) => text;
   const longestFirst = [...names.keys()].toSorted((one, other) => other.length - one.length);
-  const escaped = longestFirst.map((name) => name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'));
-  const any = new RegExp(`(?<![\\p{L}\\p{N}])(${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'gu');
-  return (text) => text.replace(any, (name) => names.get(name) ?? name);
+  const escaped = longestFirst.map((name) =>
+    name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' ', BETWEEN_WORDS.source),
+  );
+  const any = new RegExp(`(?<![\\p{L}\\p{N}])(${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
+  return (text) => text.replace(any, (name) => names.get(keyOf(name)) ?? 'a student');
 }

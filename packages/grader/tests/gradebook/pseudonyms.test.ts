@@ -57,6 +57,21 @@ describe('an anonymous gradebook', () => {
     expect(all).toContain(`src/${pseudonymOf(SECRET, 's1')}.ts:3:1`);
   });
 
+  it('has no name in other letters, or in the name of a file', () => {
+    const problem = 'Wu_Li_hw1.rar is a RAR archive.';
+    const text = 'HOPPER helped li wu with hopper_impl.ts';
+    const spelled = book({
+      roster: [
+        { id: 's1', name: 'Li Wu' },
+        { id: 's2', name: 'Grace Hopper' },
+      ],
+      handIns: [handIn('s1', { submission: '', problem })],
+      decisions: [decision(1, { kind: 'comment', student: 's1', data: { text } })],
+    });
+    expect(jsonLines(anonymised(spelled, SECRET))).toContain('_hw1.rar');
+    expect(JSON.stringify(anonymised(spelled, SECRET))).not.toMatch(/hopper|\bli\b|wu_/i);
+  });
+
   it('does not reveal the order of the roster', () => {
     const roster = ['a', 'b', 'c', 'd'].map((id) => ({ id, name: id }));
     const lines = (order: typeof roster) => jsonLines(anonymised(book({ roster: order }), SECRET));
