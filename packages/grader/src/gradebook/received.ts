@@ -3,6 +3,7 @@ import type { HandIn } from '../class/records.ts';
 import type { LeftOut } from '../intake/class-files.ts';
 import { csvLine } from '../report/csv.ts';
 import type { Gradebook } from './gradebook.ts';
+import { rivalFiles } from './rival-files.ts';
 
 /** A received file with its result. */
 export interface Received {
@@ -33,9 +34,12 @@ export function receivedOf(
   const rows = [
     ...[...byHandIn.values()].flatMap(({ handIn, owners, isWaiting }) =>
       filesOf(handIn).map((file): Received => {
+        const student = owners.join(' ');
+        if (rivalFiles(handIn).includes(file))
+          return { file, result: 'ignored', student, why: 'the index.ts beside it is graded' };
         const result = handIn.submission === '' ? 'not read' : isWaiting ? 'not final' : 'graded';
         const why = handIn.problem ?? (counted.has(handIn) ? '' : 'it does not count');
-        return { file, result, student: owners.join(' '), why };
+        return { file, result, student, why };
       }),
     ),
     ...unclaimed.flatMap(({ handIn, why, isDecided }) =>

@@ -1,8 +1,10 @@
+import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
 import { attribute } from '../gradebook/attribution.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { latenessOf } from '../gradebook/lateness.ts';
 import { pointsText } from '../gradebook/points.ts';
+import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { csvLine } from './csv.ts';
@@ -24,6 +26,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
     const noRow = without.get(student);
     const reasons = [
       reasonOf(grade, book),
+      passedOver(grade),
       lackOfTime(grade),
       unusedExtraTime(grade, book),
       doubtfulTime(grade, book),
@@ -53,6 +56,14 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   )
     ? `no test passes: this may be the starter, or the wrong folder (${score}${better})`
     : undefined;
+}
+
+function passedOver({ attempt }: StudentGrade): string | undefined {
+  const names =
+    attempt === undefined ? [] : rivalFiles(attempt.handIn).map((file) => basename(file));
+  return names.length === 0
+    ? undefined
+    : `index.ts is graded, but the solution may be in ${names.join(' or ')}`;
 }
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest';
+import { receivedOf } from '../../src/gradebook/received.ts';
+import { followUps } from '../../src/report/follow-up.ts';
+import { book, handIn, verdicts } from './a-class.ts';
+
+const classWith = (...files: string[]) =>
+  book({ handIns: [handIn('ada', { files })], verdicts: verdicts('hash-of-ada', ['B1']) });
+
+it.each(['in/final.zip', 'in/lab_ada_index(1).ts'])(
+  '%s beside index.ts is not called graded',
+  (file) => {
+    const all = classWith('in/lab_ada_index.ts', file);
+    expect(receivedOf(all, []).find((row) => row.file === file)?.result).toBe('ignored');
+    expect(followUps(all)[0]?.why).toContain(`the solution may be in ${file.slice(3)}`);
+  },
+);
+
+it('an archive without a loose index.ts is graded', () => {
+  const all = classWith('in/final.zip', 'in/notes.ts');
+  expect(receivedOf(all, []).map(({ result }) => result)).toEqual(['graded', 'graded']);
+  expect(followUps(all)).toEqual([]);
+});
