@@ -243,6 +243,7 @@ describe.sequential('a class that is graded', () => {
     expect(readFileSync(page('alice'), 'utf8')).toContain('A STORY OF ALICE.');
     expect(holding('kept', 'A STORY OF ALICE.')).not.toEqual([]);
     expect(holding('kept', 'class/alice')).not.toEqual([]);
+    expect(holding('kept/anonymous', 'THE RULE')).not.toEqual([]);
     const roster = join(dir, 'kept/roster.csv');
     writeFileSync(
       roster,
@@ -260,6 +261,8 @@ describe.sequential('a class that is graded', () => {
       '--yes',
     );
     expect(said.exitCode, said.stderr).toBe(0);
+    expect(said.stdout).toContain('The roster still has s1');
+    expect(holding('kept/anonymous', 'THE RULE')).toEqual([]);
     rmSync(roster);
     await typed({ dir }, 'grade', 'report', '--out', 'kept');
     expect(holding('kept', 'A STORY OF ALICE.')).toEqual([]);
@@ -268,7 +271,28 @@ describe.sequential('a class that is graded', () => {
     expect(existsSync(page('bob'))).toBe(true);
   });
 
+  test('says which override holds again after one is withdrawn', async () => {
+    const override = (score: string) =>
+      asked({ dir }, 'grade', 'override', 'bob', score, '--out', 'kept', '--why', 'x');
+    const [first, second] = [await override('2'), await override('1')];
+    const { stdout } = await typed(
+      { dir },
+      'grade',
+      'withdraw',
+      `${second['id']}`,
+      '--out',
+      'kept',
+    );
+    expect(stdout).toContain(`Decision ${first['id']} (2 points) holds again.`);
+  });
+
+  test('says that regrade takes no other hidden tests', async () => {
+    const { stderr } = await typed({ dir }, 'grade', 'regrade', ...OUT, '--hidden', 'mended');
+    expect(stderr).toContain('Without effect: --hidden.');
+  });
+
   test.each([
+    [['--one', 'x', '--dry-run'], '--dry-run is for a class'],
     [['void', 'A9', '--why', 'x'], 'Round autumn has no test A9.'],
     [['void', 'A2'], 'Say why: it is kept beside the score.'],
     [['override', 'alise', '3', '--why', 'x'], 'Round autumn has no hand-in of alise.'],

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
 
 const ROOT = resolve(import.meta.dirname, '../../..');
 const SOLUTION = join(ROOT, 'labs/first-contact/solution');
@@ -65,4 +66,34 @@ describe.each([
     );
     expect(ended.exitCode).toBe(0);
   });
+});
+
+test('a class is reported in a variant, which lacks some mutants', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-variant-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const lab = new LoneLab();
+  const gone = {
+    of: '',
+    fails: { B1: 'stalls' },
+    quarry: { test: 'B1', par: { faults: 0, requests: 1 } },
+  };
+  lab.write('mutants/failures.json', JSON.stringify({ netsplitFailures: 1, mutants: { gone } }));
+  lab.solve();
+  cpSync(join(lab.dir, 'src'), join(folder, 'class/ada'), { recursive: true });
+  const options = ['--lab', '.', '--out', join(folder, 'out'), '--seeds', '1,', '--unsafe-no-jail'];
+  const graded = await typed(lab, 'grade', join(folder, 'class'), ...options);
+  expect(graded.stdout).toContain('1 of 1 students have a hand-in');
+  expect((await typed(lab, 'hunt', '.')).trouble?.message ?? '').not.toContain('no such mutant');
+  const again = await typed(lab, 'grade', join(folder, 'class'), ...options, '--round', 'second');
+  expect(again.stderr).toContain('replaces the verdicts and reports of round echo');
+});
+
+test('--one runs the hidden tests beside those of --tests, as a class does', async () => {
+  const lab = new LoneLab();
+  const hidden = `import { labTest } from '@netsplit/harness';
+export const tests = [labTest({ id: 'H1', part: 'A', title: 'ours', reading: { work: 'waldo-1994' }, run: () => {} })];`;
+  lab.write('hidden/index.ts', hidden);
+  const options = ['--lab', '.', '--hidden', 'hidden', '--tests', 'A1', '--unsafe-no-jail'];
+  const { stdout } = await lab.netsplit(['grade', '--one', 'solution', ...options]);
+  expect(stdout).toContain('2 of 2 tests pass');
 });

@@ -47,7 +47,11 @@ export function define(command: Command, context: Context, finish: Finish): void
       'cases that a property draws (default 100)',
       wholeNumber('--runs', 1, 100_000),
     )
-    .option('--tests <list>', 'run only these tests: A1,B2', (text) => text.split(','))
+    .option(
+      '--tests <list>',
+      'run only these tests of the lab, and the hidden ones: A1,B2',
+      (text) => text.split(','),
+    )
     .option(
       '--jobs <n>',
       'submissions at once (default: one for each processor); 0 leaves them to workers',
@@ -124,6 +128,12 @@ export function define(command: Command, context: Context, finish: Finish): void
       if (one !== undefined) {
         if (submissions.length > 0) {
           throw new UsageError('--one takes a single submission.', 'For several, leave --one out.');
+        }
+        if (rest.dryRun === true) {
+          throw new UsageError(
+            '--dry-run is for a class, and --one would run the code.',
+            'Leave --one out.',
+          );
         }
         finish(await gradeOne({ ...rest, one, seeds: seeds?.numbers }, context));
         return;

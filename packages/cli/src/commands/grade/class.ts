@@ -9,6 +9,7 @@ import type { Context } from '../../command.ts';
 import { formatDuration } from '../../terminal/duration.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
+import { textIfThere } from '../../workspace/text-if-there.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { dryRun } from './dry-run.ts';
@@ -163,13 +164,14 @@ async function roundOptions(
 ): Promise<RoundOptions> {
   if (seeds === 0) throw new UsageError('A round needs a seed at least.', 'For one: --seeds 3');
   const all = await loadTests(lab);
+  const hint = hidden && 'Name only tests of the lab: all hidden tests run.';
   return {
     name: round ?? lab.name,
     lab: lab.name,
     labDir: lab.dir,
     isOutside: !isOfCourse(lab, desk),
     tests: all,
-    only: tests === undefined ? undefined : chosen(all, tests).map(({ id }) => id),
+    only: tests === undefined ? undefined : chosen(all, tests, hint).map(({ id }) => id),
     hidden: hidden === undefined ? undefined : resolve(desk.cwd, hidden),
     seeds,
     runs,
@@ -186,6 +188,14 @@ async function roundOptions(
  */
 function announce({ round, commitment }: KeptRound, out: string, { terminal }: Context): void {
   const file = join(out, 'seeds-commitment.txt');
+  const before = /^(.*) \S+\n$/.exec(textIfThere(file) ?? '')?.[1];
+  if (before !== undefined && before !== round.name) {
+    terminal.aside(
+      terminal.asideColours.yellow(
+        `This round replaces the verdicts and reports of round ${before} in this folder. The class keeps both: grade report --round writes those of either.`,
+      ),
+    );
+  }
   writeWhole(file, `${round.name} ${commitment}\n`);
   const { dim } = terminal.colours;
   terminal.say(

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
@@ -89,6 +90,8 @@ async function forget(
     if (student !== undefined && options.out !== undefined) {
       await writeResults(store, round, resolve(desk.cwd, options.out));
       await writeRoundReports(store, round, options, context);
+      if (existsSync(resolve(desk.cwd, options.out, 'anonymous')))
+        await writeRoundReports(store, round, { ...options, anonymous: true }, context);
     }
     terminal.say(
       `Deleted of ${whose}: ${forgotten.handIns} hand-ins, ${forgotten.submissions} solutions that no other student handed in, ${forgotten.verdicts} verdicts, ${forgotten.decisions} decisions.`,
@@ -96,8 +99,15 @@ async function forget(
     terminal.say(
       student === undefined || options.out === undefined
         ? 'The files that students handed in, and existing reports, are not changed.'
-        : 'The reports are written again without them. The files that students handed in are not changed.',
+        : 'The reports in the results are written again without their work. Copies elsewhere, and the files that students handed in, are not changed.',
     );
+    if (listed?.some(({ id }) => id === plan?.student) === true) {
+      terminal.say(
+        terminal.colours.yellow(
+          `The roster still has ${whose}, so reports and import files name them, as having handed in nothing. Remove that line, and run grade report.`,
+        ),
+      );
+    }
     terminal.answer({ ...forgotten, by });
     return ExitCode.ok;
   });

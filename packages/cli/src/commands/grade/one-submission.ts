@@ -13,6 +13,7 @@ import { writeResult } from '../../workspace/write-result.ts';
 import { type Format, formatted, type OneRulesOptions, rulesOfOne } from './format.ts';
 import { expectJail } from './jail.ts';
 import { keepStory, type KeptStory } from './stories.ts';
+import { warnOfUnused } from './unused-options.ts';
 
 export interface OneOptions extends OneRulesOptions {
   readonly one: string;
@@ -50,9 +51,15 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
     hidden === undefined
       ? []
       : await loadHidden(await bundleHidden(resolve(desk.cwd, hidden)), lab.dir);
-  const tests = chosen([...(await loadTests(lab)), ...brought], options.tests);
+  const named = chosen([...(await loadTests(lab)), ...brought], options.tests);
+  // As in a class, --tests chooses among the lab's tests. Here it may also choose among the hidden ones.
+  const tests = brought.some((test) => named.includes(test)) ? named : [...named, ...brought];
   const isHidden = (test: LabTest): boolean => brought.includes(test);
   const rules = await rulesOfOne(options, context);
+  if (options.format === undefined)
+    warnOfUnused(options, ['to', 'metadata'], 'Add --format.', terminal);
+  if (rules.metadata !== undefined && rules.rubric.counts === 'best')
+    terminal.aside('"counts": "best" has no effect here: Gradescope counts the active submission.');
   const handedIn = await ofThisVariant(path, lab.name, desk.handout?.variant);
   if (!unsafeNoJail) await expectJail(options.languages);
   terminal.status(`${lab.name}: grading ${one}`);
@@ -135,11 +142,12 @@ function say({ problem, verdicts }: Graded, terminal: Context['terminal']): void
 export function chosen<Test extends { readonly id: string }>(
   tests: readonly Test[],
   ids: readonly string[] | undefined,
+  hint?: string,
 ): readonly Test[] {
   if (ids === undefined) return tests;
   return ids.map((id) => {
     const test = tests.find((one) => one.id === id);
-    if (test === undefined) throw new UsageError(`There is no test ${id}.`);
+    if (test === undefined) throw new UsageError(`There is no test ${id}.`, hint);
     return test;
   });
 }

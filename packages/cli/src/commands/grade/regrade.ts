@@ -15,6 +15,7 @@ import { ClassProgress } from './progress.ts';
 import { labOfRound } from './round-lab.ts';
 import { writeRoundReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
+import { warnOfUnused } from './unused-options.ts';
 
 interface RegradeOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;
@@ -54,6 +55,12 @@ async function regrade(
   options: RegradeOptions,
   context: Context,
 ): Promise<ExitCode> {
+  warnOfUnused(
+    options,
+    ['hidden', 'seeds', 'runs'],
+    'regrade repeats the round with its own tests and seeds. For others, grade the class with a new --round.',
+    context.terminal,
+  );
   return withRound(options, context, async (store, round) => {
     const { desk, terminal } = context;
     const { gradeClass, GradingQueue, expectSameLab, writeResults } =

@@ -29,9 +29,20 @@ export function defineWithdraw(command: Command, context: Context, finish: Finis
             );
           }
           const { id, kind } = decision;
+          const decided = { kind: 'withdraw', data: { decision: id } } as const;
+          const { rulingsOf } = await import('@netsplit/grader');
+          const before = rulingsOf(decisions).overrides.map((one) => one.decision);
+          const revived = rulingsOf([
+            ...decisions,
+            { ...decision, id: -1, ...decided },
+          ]).overrides.find((one) => !before.includes(one.decision));
+          const again =
+            revived === undefined
+              ? ''
+              : ` Decision ${revived.decision} (${revived.points} points) holds again.`;
           return {
-            decided: { kind: 'withdraw', data: { decision: id } },
-            message: `Decision ${id} (${kind}) is taken back.`,
+            decided,
+            message: `Decision ${id} (${kind}) is taken back.${again}`,
           };
         }),
       );
