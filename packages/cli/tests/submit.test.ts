@@ -20,3 +20,11 @@ test('submit does not write its archive over the code', async () => {
   expect(exitCode).toBe(3);
   expect(lab.read('src/index.ts')).toBe(lab.read('solution/index.ts'));
 });
+
+test('submit does not write its archive over another file', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  lab.write('notes.md', 'mine');
+  expect((await typed(lab, 'submit', '.', '--out', 'notes.md')).exitCode).toBe(3);
+  expect(lab.read('notes.md')).toBe('mine');
+});

@@ -17,6 +17,8 @@ const verdictSchema = z.looseObject({
   codeHash: z.string(),
   /** Whether that code was the lab's `src`, and no program. */
   isOfSrc: z.boolean().optional(),
+  /** The folder of that program, relative to the folder that contains `.netsplit`. */
+  program: z.string().optional(),
   /** Whether the test had fewer or easier cases than usual. */
   isEased: z.boolean().optional(),
   /** The options that gave the test other cases than usual, as typed: `--faults harsh`. */
@@ -177,14 +179,16 @@ export class ProgressFile {
   }
 
   /**
-   * Deletes a lab's results, after its code was reset to the starter. Shown hints and caught bugs are
-   * kept.
+   * Deletes a lab's results, after its code was reset to the starter. Shown hints, caught bugs and the
+   * results of programs are kept.
    */
   forget(lab: string): Progress {
     return this.update((progress) => {
       const before = progress.labs[lab];
       if (before === undefined) return progress;
-      return { ...progress, labs: { ...progress.labs, [lab]: { ...before, tests: {} } } };
+      const kept = Object.entries(before.tests).filter(([, { isOfSrc }]) => isOfSrc === false);
+      const tests = Object.fromEntries(kept);
+      return { ...progress, labs: { ...progress.labs, [lab]: { ...before, tests } } };
     });
   }
 }

@@ -31,6 +31,14 @@ export function programIn(folder: string): {
   };
 }
 
+/** A hash of the sources in a program's folder. @throws {ProgramFailed} if it has no program */
+export function hashOfProgram(folder: string): string {
+  const hash = createHash('sha256');
+  for (const path of programIn(folder).paths)
+    hash.update(JSON.stringify([path, readFileSync(join(folder, path), 'utf8')]));
+  return hash.digest('hex');
+}
+
 /**
  * Returns the shell command that starts a program. If `command` names a folder, its sources are hashed, and compiled if they
  * have changed.
@@ -46,11 +54,8 @@ export function runnable(
 } {
   const folder = resolve(cwd, command);
   if (!isFolder(folder)) return { command };
-  const { language, paths } = programIn(folder);
-  const hash = createHash('sha256');
-  for (const path of paths)
-    hash.update(JSON.stringify([path, readFileSync(join(folder, path), 'utf8')]));
-  const codeHash = hash.digest('hex');
+  const { language } = programIn(folder);
+  const codeHash = hashOfProgram(folder);
   const { tool, main, title, compile } = LANGUAGES[language];
   // -S leaves out installed packages, as the grader does. A debugger may be such a package.
   if (compile === undefined)

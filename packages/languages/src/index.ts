@@ -6,7 +6,7 @@ export { checkConformance } from './conform.ts';
 // The languages that have a library. Their names and files are in the entry `./language`, which loads nothing else.
 export { PYTHON_LIBRARY } from './libraries.ts';
 export { writeStarter } from './starter/starter.ts';
-export { programIn } from './build.ts';
+export { hashOfProgram, programIn } from './build.ts';
 export { adviceIn } from './advice.ts';
 // For a host that starts the processes itself: the grader's jail.
 export { Program, type ProgramProcess } from './program.ts';

@@ -3,6 +3,7 @@ import { type Language, LANGUAGE_NAMES } from '@netsplit/languages/language';
 import { type Command, Option } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
+import { lastProgram, latestResult } from '../workspace/last-program.ts';
 import { type Target, targetOf } from '../workspace/target.ts';
 import { UsageError } from '../errors.ts';
 import { wrap } from '../terminal/wrap.ts';
@@ -15,9 +16,10 @@ export function define(command: Command, context: Context, finish: Finish): void
       'the test; without it, the first that failed on your latest code, else the next to solve',
     )
     .addOption(
-      new Option('--language <name>', 'use the names of this language’s library').choices(
-        LANGUAGE_NAMES,
-      ),
+      new Option(
+        '--language <name>',
+        'use the names of this language’s library (default: that of your last test)',
+      ).choices(LANGUAGE_NAMES),
     )
     .addHelpText(
       'after',
@@ -35,7 +37,7 @@ export function define(command: Command, context: Context, finish: Finish): void
 async function hint(
   first: string | undefined,
   second: string | undefined,
-  language: Language | undefined,
+  asked: Language | undefined,
   context: Context,
 ): Promise<ExitCode> {
   const { desk, terminal } = context;
@@ -45,6 +47,7 @@ async function hint(
   const before = progress.read();
   const test = target.test ?? nextTest(target, context);
   let hints = lab.manifest.hints[test.id] ?? [];
+  const language = asked ?? lastProgram(lab, before)?.language;
   if (language !== undefined) {
     const { adviceIn } = await import('@netsplit/languages');
     hints = hints.map((text) => adviceIn(language, text));
@@ -111,9 +114,7 @@ function failedOnLatestCode(
   preferred: LabTestEntry,
 ): LabTestEntry | undefined {
   const results = progress.labs[lab.name]?.tests ?? {};
-  const [latest] = Object.values(results).toSorted(
-    (one, other) => Date.parse(other.at) - Date.parse(one.at),
-  );
+  const latest = latestResult(lab, progress);
   return [preferred, ...lab.manifest.tests].find(
     ({ id }) => results[id]?.status === 'failed' && results[id].codeHash === latest?.codeHash,
   );

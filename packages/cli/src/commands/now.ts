@@ -5,6 +5,8 @@ import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { lastLab, sayFinish, sayIdeaFor } from './course/finished.ts';
 import { isAllSolved, sayChangedLabs } from './course/changed-labs.ts';
+import { binOption, type CodeSource, loadCode } from '../workspace/code-under-test.ts';
+import { lastProgram, latestResult, sourceOf } from '../workspace/last-program.ts';
 import { loadTests } from '../workspace/lab-code.ts';
 import { sayLab, sayLabInShort } from './course/lab-lines.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
@@ -97,22 +99,18 @@ async function tryNext(context: Context): Promise<Attempt | undefined> {
     const place = `${lab.name} ${tests[0].id}`;
     if (place === last || performance.now() - began > PATIENCE_MS) return { step };
     last = place;
-    if (ensureOwnCode(lab)) {
+    const progress = desk.progressOf(lab).read();
+    const program = lastProgram(lab, progress);
+    // A command is run only when it is typed, and the starter's failure would not be this student's.
+    if (program === undefined && latestResult(lab, progress)?.isOfSrc === false) return { step };
+    if (program === undefined && ensureOwnCode(lab)) {
       terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
       terminal.say();
     }
     try {
-      const { loadSubject } = await import('@netsplit/harness');
-      const [all, subject] = await Promise.all([
-        loadTests(lab),
-        loadSubject({ labDir: lab.dir, source: 'src' }),
-      ]);
-      const wanted = all.filter(({ id }) => tests.some((test) => test.id === id));
-      const session = { lab, tests: wanted, subject, source: 'src' as const, keep: true };
-      for await (const result of runSession(session, desk, terminal)) {
-        if (result.status === 'failed') return { step, failure: result };
-        if (performance.now() - began > PATIENCE_MS) break;
-      }
+      const source = program === undefined ? 'src' : sourceOf(program, desk.cwd);
+      const failure = await firstFailure(step, source, began + PATIENCE_MS, context);
+      if (failure !== undefined) return { step, failure };
     } catch (error) {
       const trouble = troubleOf(error);
       if (trouble.kind === 'bug') throw error;
@@ -121,14 +119,49 @@ async function tryNext(context: Context): Promise<Attempt | undefined> {
   }
 }
 
+/** Runs the tests of a step until one fails, or until a time of `performance.now()`. */
+async function firstFailure(
+  { lab, tests }: NextStep,
+  source: CodeSource,
+  untilMs: number,
+  { desk, terminal }: Context,
+): Promise<TestResult | undefined> {
+  const [all, code] = await Promise.all([loadTests(lab), loadCode(lab.dir, source)]);
+  try {
+    const wanted = all.filter(
+      ({ id, kind }) =>
+        tests.some((test) => test.id === id) && (code.copies || kind !== 'exhaustive'),
+    );
+    const session = { lab, tests: wanted, subject: code.subject, source, keep: true };
+    for await (const result of runSession(session, desk, terminal)) {
+      if (result.status === 'failed') return result;
+      if (performance.now() > untilMs) break;
+    }
+    return undefined;
+  } finally {
+    code.close();
+  }
+}
+
 function sayNext({ step, failure, trouble }: Attempt, { desk, terminal }: Context): void {
   const { bold, red, cyan, dim } = terminal.colours;
   const { lab, part, tests } = step;
   const test = failure?.id ?? tests[0].id;
   terminal.say(`${bold('Next:')} ${lab.manifest.title}, part ${part.id}: ${part.title}`);
-  terminal.say(
-    dim(`Your code: ${desk.shown(ownCode(lab))}. The handout: ${desk.shown(lab.dir)}/README.md.`),
-  );
+  const progress = desk.progressOf(lab).read();
+  const program = lastProgram(lab, progress);
+  const isOfSrc = latestResult(lab, progress)?.isOfSrc !== false;
+  const code = isOfSrc
+    ? desk.shown(ownCode(lab))
+    : program
+      ? desk.shown(program.folder)
+      : 'your program';
+  const bin = isOfSrc
+    ? ''
+    : program
+      ? ` ${binOption(sourceOf(program, desk.cwd))}`
+      : ' --bin <command>';
+  terminal.say(dim(`Your code: ${code}. The handout: ${desk.shown(lab.dir)}/README.md.`));
   if (failure !== undefined) sayFailure(failure, terminal);
   if (trouble !== undefined) {
     terminal.say();
@@ -138,10 +171,13 @@ function sayNext({ step, failure, trouble }: Attempt, { desk, terminal }: Contex
   terminal.say();
   terminal.say(bold('Type next:'));
   const commands = [
-    [`npx netsplit test ${lab.name} ${part.id} --watch`, `part ${part.id}, again at every save`],
+    [
+      `npx netsplit test ${lab.name} ${part.id} --watch${bin}`,
+      `part ${part.id}, again at every save`,
+    ],
     failure?.failure?.traceFile === undefined
       ? [`npx netsplit readings ${lab.name}`, 'what to read first']
-      : [`npx netsplit view ${lab.name}`, 'step through this failure'],
+      : [`npx netsplit view ${lab.name}${bin}`, 'step through this failure'],
     [`npx netsplit hint ${lab.name} ${test}`, 'when you are stuck'],
     ['npx netsplit course', 'all labs, and the core path'],
   ] as const;

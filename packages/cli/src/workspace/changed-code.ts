@@ -2,10 +2,16 @@ import { lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab, Progress } from '@netsplit/course';
 import { troubleOf } from '../errors.ts';
+import { lastProgram, latestResult } from './last-program.ts';
 import { hasOwnCode, ownCode } from './own-code.ts';
 
-/** Whether a lab's `src` is no longer the code that its latest test ran on. */
+/** Whether a lab's `src`, or the folder of its program, is no longer the code that its latest test ran on. */
 export async function hasChangedSinceTested(lab: Lab, progress: Progress): Promise<boolean> {
+  const program = lastProgram(lab, progress);
+  if (program !== undefined) {
+    const { hashOfProgram } = await import('@netsplit/languages');
+    return hashOfProgram(program.folder) !== latestResult(lab, progress)?.codeHash;
+  }
   const verdicts = Object.values(progress.labs[lab.name]?.tests ?? {}).toSorted(
     (one, other) => Date.parse(one.at) - Date.parse(other.at),
   );

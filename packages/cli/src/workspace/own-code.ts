@@ -4,6 +4,7 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
+  readFileSync,
   realpathSync,
   renameSync,
   rmdirSync,
@@ -24,6 +25,18 @@ export function hasOwnCode(lab: Lab): boolean {
   } catch {
     return false;
   }
+}
+
+/** Whether `src/` has the files of the starter, unchanged. */
+export function isStarter(lab: Lab): boolean {
+  const contentsOf = (folder: string): string =>
+    JSON.stringify(
+      readdirSync(folder, { recursive: true, encoding: 'utf8' })
+        .filter((path) => path.endsWith('.ts'))
+        .sort()
+        .map((path) => [path, readFileSync(join(folder, path), 'utf8')]),
+    );
+  return contentsOf(ownCode(lab)) === contentsOf(starterOf(lab));
 }
 
 /** The folder with the code that a student begins with. @throws {InputError} if the lab has none */

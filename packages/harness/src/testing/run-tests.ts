@@ -45,6 +45,8 @@ export interface TestRun {
   readonly twice?: boolean;
   /** With `twice`: an example with more events than this runs only once. Default: no limit. */
   readonly twiceUpToEvents?: number;
+  /** Without `twice`: short examples, and the first case of each property, still run twice. Default false. */
+  readonly twiceIfShort?: boolean;
   /** The set that the faults of properties are drawn from. Default: `swarm`. */
   readonly faultSet?: FaultSetName;
   /** A test fails if a cluster has more events. Default: the limit of each test. */
@@ -139,8 +141,9 @@ async function runSeed(
     const options = { seed, runs, faultSet, maxEvents, states, onProgress, shrink };
     const report = await runShared(test, subject, options);
     const isLong = test.kind === 'example' && report.events > (run.twiceUpToEvents ?? Infinity);
-    if (!isLong && (run.twice ?? isContinuousIntegration()))
-      await checkTwice(test, subject, { seed, ran: report });
+    const isUsual =
+      isContinuousIntegration() || (run.twiceIfShort === true && isShort(test, report));
+    if (!isLong && (run.twice ?? isUsual)) await checkTwice(test, subject, { seed, ran: report });
     return { report };
   } catch (thrown) {
     const failure =
@@ -172,6 +175,10 @@ function sumOfReports(one: RunReport, other: RunReport): RunReport {
     faults: one.faults + other.faults,
     fingerprint: combineFingerprints(one.fingerprint, other.fingerprint),
   };
+}
+
+function isShort({ kind }: LabTest, { events }: RunReport): boolean {
+  return kind === 'property' || (kind === 'example' && events <= 1000);
 }
 
 function isContinuousIntegration(): boolean {

@@ -1,6 +1,8 @@
 import { type Lab, standing } from '@netsplit/course';
 import type { Context } from '../../command.ts';
 import { hasChangedSinceTested } from '../../workspace/changed-code.ts';
+import { binOption } from '../../workspace/code-under-test.ts';
+import { lastProgram, sourceOf } from '../../workspace/last-program.ts';
 
 /** Warns of each solved lab whose code has changed since its tests passed, and returns those labs. */
 export async function sayChangedLabs(
@@ -9,11 +11,14 @@ export async function sayChangedLabs(
 ): Promise<readonly Lab[]> {
   const changed: Lab[] = [];
   for (const lab of labs.filter((one) => isAllSolved(one, { desk }))) {
-    if (!(await hasChangedSinceTested(lab, desk.progressOf(lab).read()))) continue;
+    const progress = desk.progressOf(lab).read();
+    if (!(await hasChangedSinceTested(lab, progress))) continue;
+    const program = lastProgram(lab, progress);
+    const bin = program === undefined ? '' : ` ${binOption(sourceOf(program, desk.cwd))}`;
     changed.push(lab);
     terminal.say(
       terminal.colours.yellow(
-        `Your code of ${lab.manifest.title} has changed since its tests passed: npx netsplit test ${desk.wordFor(lab)}`,
+        `Your code of ${lab.manifest.title} has changed since its tests passed: npx netsplit test ${desk.wordFor(lab)}${bin}`,
       ),
     );
   }

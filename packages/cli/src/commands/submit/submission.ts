@@ -15,6 +15,7 @@ import { basename, dirname, join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import { ownCode } from '../../workspace/own-code.ts';
 import { InputError } from '../../errors.ts';
+import { refuseToOverwrite } from './mix-ups.ts';
 
 /** A file of a submission: its path in the archive with forward slashes, its size and hash. */
 export interface SubmittedFile {
@@ -64,6 +65,7 @@ export async function pack(
       '--out names the archive: --out mine.tar.gz',
     );
   }
+  refuseToOverwrite(archive);
   refuseTooLarge(found);
   // Read once: an editor may save while the archive is written, and its files must match their hashes.
   const files = found.map(({ path, file }) => ({ path, content: readFileSync(file) }));

@@ -12,9 +12,10 @@ import type {
 } from '@netsplit/harness';
 import type { Desk } from '../../workspace/desk.ts';
 import { failuresOf, homeOf } from '../../workspace/desk.ts';
+import { keptFolderOf } from '../../workspace/last-program.ts';
 import { citationFrom } from '../../workspace/lab-code.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import type { CodeSource } from '../../workspace/code-under-test.ts';
+import { type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
 import type { SessionData } from '../../threads/run-test.ts';
 import type { SentResult } from '../../threads/sent-result.ts';
 import type { SharedWork } from '../../threads/share-out.ts';
@@ -69,7 +70,21 @@ export async function* runSession(
   const order = quickestFirst(tests);
   const traceDir = keep ? failuresOf(lab) : undefined;
   const labWord = desk.wordFor(lab);
-  const how = { seed, repeat, runs, faultSet, maxEvents, states, twice, traceDir, labWord };
+  // TypeScript with a global variable is refused when it loads. In a program only a second run shows one.
+  // With --patience, that run would stop at each breakpoint again.
+  const twiceIfShort = isProgram(source) && source.limitMs === undefined;
+  const how = {
+    seed,
+    repeat,
+    runs,
+    faultSet,
+    maxEvents,
+    states,
+    twice,
+    twiceIfShort,
+    traceDir,
+    labWord,
+  };
   const catalogue = desk.catalogue();
   const data: SessionData = {
     labDir: lab.dir,
@@ -187,6 +202,7 @@ function keepVerdict(
 ): void {
   const trace = result.failure?.traceFile;
   const seeds = Array.from({ length: result.seeds ?? 1 }, (_, index) => seed + index);
+  const program = keptFolderOf(lab, source);
   const named = result.failedSeed ?? seed;
   const verdict: TestVerdict = {
     status: result.status,
@@ -195,6 +211,7 @@ function keepVerdict(
     runs: Math.round(result.runs / seeds.length),
     codeHash: subject.codeHash,
     isOfSrc: source === 'src',
+    ...(program !== undefined && { program }),
     ...effort,
     at: new Date().toISOString(),
     ...(trace !== undefined && { trace: relative(homeOf(lab), trace) }),

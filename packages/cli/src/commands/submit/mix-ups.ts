@@ -1,0 +1,42 @@
+// Finds the slips with which a student would hand in other code, or lose a file.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import type { Lab } from '@netsplit/course';
+import { InputError } from '../../errors.ts';
+import { binOption } from '../../workspace/code-under-test.ts';
+import type { Desk } from '../../workspace/desk.ts';
+import { lastProgram, sourceOf } from '../../workspace/last-program.ts';
+import { hasOwnCode, isStarter } from '../../workspace/own-code.ts';
+
+/** @throws {InputError} if the student has tested a program last, and has written no TypeScript */
+export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
+  const program = lastProgram(lab, desk.progressOf(lab).read());
+  if (program === undefined || (hasOwnCode(lab) && !isStarter(lab))) return;
+  const source = sourceOf(program, desk.cwd);
+  throw new InputError(
+    `You have written no TypeScript in ${lab.name}, and you last tested ${source.bin}.`,
+    `To hand that in: npx netsplit submit ${desk.wordFor(lab)} ${binOption(source)}`,
+  );
+}
+
+const GZIP = Buffer.from([0x1f, 0x8b]);
+
+/** @throws {InputError} if the archive would replace a file that is no archive */
+export function refuseToOverwrite(archive: string): void {
+  const found = statSync(archive, { throwIfNoEntry: false });
+  if (found?.isFile() !== true || found.size === 0) return;
+  if (readFileSync(archive).subarray(0, GZIP.length).equals(GZIP)) return;
+  throw new InputError(
+    `${archive} is no archive, and the archive would replace it.`,
+    '--out names the archive: --out mine.tar.gz',
+  );
+}
+
+/** Files that a program may read when it runs. */
+const DATA = /^[^.].*\.(json|ya?ml|toml|ini|cfg|conf|csv|txt)$/i;
+const OF_TOOLS =
+  /^(Cargo\.toml|pyproject\.toml|requirements.*\.txt|pyrightconfig\.json)$|\.receipt\.json$/;
+
+/** The files of data beside a program's sources. The grader does not get them. */
+export function dataFilesIn(folder: string): readonly string[] {
+  return readdirSync(folder).filter((name) => DATA.test(name) && !OF_TOOLS.test(name));
+}
