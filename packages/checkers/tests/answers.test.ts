@@ -46,7 +46,7 @@ const events = (isRight: boolean, head: string, timeOf: (at: number) => string, 
       'ok,write,x,2',
     ].map(
       (row, at) =>
-        timeOf(isRight ? at : [0, 1, 4, 5, 2, 3][at]!) + `,0,${row}`.replaceAll(',', comma),
+        timeOf(isRight ? at : ([0, 1, 4, 5, 2, 3][at] ?? 0)) + `,0,${row}`.replaceAll(',', comma),
     ),
   ].join('\n');
 /** A trace of one request and its response. */
