@@ -44,6 +44,25 @@ const DOUBLING: Edit = [
     super.setTimer(to, this.pauses[to].ms);
   } private waitingFor`,
 ];
+/** A pause stays long until a text is confirmed without a retry, as in TCP. */
+const LONG_UNTIL_A_CLEAN_TEXT: Edit = [
+  'endpoint.ts',
+  'private waitingFor',
+  `pauses = {}; retried = {};
+  setTimer(to, ms) {
+    const oldest = this.waitingFor(to)[0].number;
+    const last = this.pauses[to] ?? { ms };
+    const isRetry = last.oldest === oldest;
+    this.pauses[to] = { oldest, ms: isRetry ? 2 * last.ms : this.retried[to] ? last.ms : ms };
+    this.retried[to] = isRetry;
+    super.setTimer(to, this.pauses[to].ms);
+  } private waitingFor`,
+];
+const LINKS_TO_PEERS_ONLY: Edit = [
+  'endpoint.ts',
+  'this.sentTo.set(to, number);',
+  'if (!this.peers.includes(to)) return; this.sentTo.set(to, number);',
+];
 const sendsEntries = (condition: string): Edit => [
   'causal-process.ts',
   'this.transmitToAll({ vector, text });',
@@ -55,6 +74,8 @@ type Row = readonly [id: string, text: string, edits: readonly Edit[]];
 
 test.each<Row>([
   ['B16', 'pauses that double', [DOUBLING]],
+  ['B16', 'a pause that stays long for one more text', [LONG_UNTIL_A_CLEAN_TEXT]],
+  ['B7', 'an endpoint without a link to itself', [LINKS_TO_PEERS_ONLY]],
   ['C12', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'delayed acknowledgements', DELAYED],

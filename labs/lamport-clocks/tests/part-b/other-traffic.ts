@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { deliveredTexts, fifoOrder, whyUndelivered } from '../fifo.ts';
+import { sendsIn } from '../link-needs.ts';
 
 /** A stream of texts, and advice for a sender whose retry waits for its end. */
 interface Traffic {
@@ -112,13 +113,20 @@ async function whyNoRetry(
     const advice = 'Let the timer for the first retry last a few times ROUND_TRIP_MS, no longer.';
     return { sentence: 'Without other texts it takes as long', at: lost, advice };
   }
-  const fired = cluster.acts.find(({ kind, node }) => kind === 'timer' && node === 'p1');
+  const hasRetried = cluster.acts.some(
+    ({ kind, node }, at) => kind === 'timer' && node === 'p1' && sendsIn(cluster, at),
+  );
   await cluster.runFor(PAUSE_MS);
   if (!isDelivered(cluster)) {
     const sentence = 'Nor did p2 deliver it when the texts had stopped';
-    if (traffic === SAME_LINK && fired === undefined && heard !== undefined) {
+    if (traffic === SAME_LINK && !hasRetried && heard !== undefined) {
       const reply = `${sentence}. p1 got the first reply of p2 at #${heard.event}`;
       return { sentence: reply, at: heard, advice: TEXT_FORGOTTEN };
+    }
+    const hasFired = cluster.acts.some(({ kind, node }) => kind === 'timer' && node === 'p1');
+    if (traffic !== SAME_LINK && !hasFired) {
+      const cancelled = `${sentence}. No timer of p1 has fired, and without these texts p1 does send it again`;
+      return { sentence: cancelled, at: heard, advice: traffic.advice };
     }
     return whyUndelivered(cluster) ?? { sentence, at: lost };
   }

@@ -1,6 +1,6 @@
 // Part B: how long a sender pauses before a retry, late in a run and during a cut.
 
-import { labTest, type Cluster, type Subject } from '@netsplit/harness';
+import { labTest, type Act, type Cluster, type Subject } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { deliveredTexts, whyUndelivered } from '../fifo.ts';
@@ -14,6 +14,10 @@ const CUT_MS = 3000;
 const LEEWAY = 2;
 /** A timer with a fixed period may fire soon after the first attempt. So a pause up to this one passes, whatever came before. */
 const SHORT_MS = 20 * ROUND_TRIP_MS;
+/** A sender may keep a long pause until it has seen texts confirmed without a retry. */
+const TEXTS_BETWEEN_CUTS = 20;
+const BEGIN_SHORT =
+  'The pause begins at a few round trips again once a link has worked. Keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
 const AT_MOST_DOUBLE =
   'A pause may at most double from one attempt for a text to the next. If your pauses grow, keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
 
@@ -51,20 +55,40 @@ async function expectRetriesLateInARun(subject: Subject<FifoLinks>): Promise<voi
 /** p1 is cut off twice. In the second cut, pauses may have grown before: on the link to p2, and on that to p3. */
 async function expectPausesAtMostDouble(subject: Subject<FifoLinks>): Promise<void> {
   const cluster = endpoints(subject, { network: CALM });
-  await expectPausesInACut(cluster, 'in the first cut');
-  transmit(cluster, 'p1', 'p3', 'never arrives');
-  cluster.partition(['p1', 'p2'], ['p3']);
+  const first = await expectPausesInACut(cluster, 'in the first cut');
   await cluster.runUntil(() => deliveredTexts(cluster, 'p1', 'p2').length > 0, {
     withinMs: 20 * CUT_MS,
     what: 'p2 delivers the text, once the cut is over',
     cause: () => whyUndelivered(cluster),
   });
+  for (let count = 1; count <= TEXTS_BETWEEN_CUTS; count++) {
+    await cluster.runFor(2 * ROUND_TRIP_MS);
+    transmit(cluster, 'p1', 'p2', `text ${count}`);
+  }
+  await expectAllDelivered(cluster);
+  cluster.partition(['p1', 'p2'], ['p3']);
+  transmit(cluster, 'p1', 'p3', 'never arrives');
   await cluster.runFor(CUT_MS);
-  await expectPausesInACut(cluster, 'in the second cut');
+  const { attempt, pausesMs } = await expectPausesInACut(cluster, 'in the second cut');
+  const [pauseMs = 0] = pausesMs;
+  cluster.expect(
+    pauseMs <= Math.max(SHORT_MS, LEEWAY * Math.max(...first.pausesMs.slice(0, 2))),
+    `p1 paused for ${pausesMs.length === 1 ? 'at least ' : ''}${pauseMs} ms after its first attempt for 'in the second cut', and for only ` +
+      `${first.pausesMs[0]} ms in the first cut. In between, p2 confirmed ${TEXTS_BETWEEN_CUTS} texts, and only the link to p3 was cut`,
+    attempt,
+    BEGIN_SHORT,
+  );
+}
+
+interface Retries {
+  /** The first attempt. */
+  readonly attempt: Act<FifoLinks> | undefined;
+  /** The last pause lasts until the end of the cut. */
+  readonly pausesMs: readonly number[];
 }
 
 /** Cuts p1 off while it has one text for p2. So each message to p2 is an attempt for that text. */
-async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Promise<void> {
+async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Promise<Retries> {
   const beganMs = cluster.nowMs;
   cluster.partition(['p1'], ['p2', 'p3']);
   transmit(cluster, 'p1', 'p2', text);
@@ -73,9 +97,12 @@ async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Pr
   const timesMs = [...new Set(attempts.map(({ atMs }) => atMs)), cluster.nowMs];
   const pausesMs = timesMs.slice(1).map((atMs, at) => Math.round(atMs - (timesMs[at] ?? 0)));
   const firstMs = Math.max(pausesMs[0] ?? 0, 2 * ROUND_TRIP_MS);
-  const long = pausesMs.findIndex(
-    (pauseMs, at) => pauseMs > Math.max(SHORT_MS, LEEWAY * firstMs * 2 ** at),
-  );
+  let longestMs = firstMs;
+  const long = pausesMs.findIndex((pauseMs, at) => {
+    const doubledMs = Math.min(firstMs * 2 ** at, 2 * longestMs);
+    longestMs = Math.max(longestMs, pauseMs);
+    return pauseMs > Math.max(SHORT_MS, LEEWAY * doubledMs);
+  });
   const isLast = long === pausesMs.length - 1;
   cluster.expect(
     long === -1,
@@ -87,4 +114,5 @@ async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Pr
       : AT_MOST_DOUBLE,
   );
   cluster.heal();
+  return { attempt: attempts[0], pausesMs };
 }
