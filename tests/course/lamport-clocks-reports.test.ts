@@ -336,6 +336,87 @@ test.each<readonly [id: string, says: string, edits: readonly Edit[]]>([
   expect(failure?.text.replaceAll(/\s+/g, ' ')).toContain(says);
 });
 
+test.each([
+  [
+    'A2',
+    'process',
+    "this.tick('receive');",
+    "this.tick('receive'); this.time = 1;",
+    /store in the clock the same time/,
+  ],
+  [
+    'B1',
+    'endpoint',
+    'this.cancelTimer(to);',
+    '{ this.cancelTimer(to); this.sentTo.delete(to); }',
+    /Keep it also when all texts are confirmed/,
+  ],
+  [
+    'B2',
+    'endpoint',
+    'const isDue =',
+    'this.cancelTimer(from); const isDue =',
+    /No timer of p1 has fired.*Leave the timer alone/,
+  ],
+  [
+    'B5',
+    'endpoint',
+    'this.send(to, data);',
+    'for (const one of waiting) this.send(to, one);',
+    /when it was given a text.*send only the new text/,
+  ],
+  [
+    'B5',
+    'endpoint',
+    'this.unconfirmed.set(to, left);',
+    'this.unconfirmed.set(to, left); for (const one of left) this.send(to, one);',
+    /when a reply arrived.*leave the retries to the timer/,
+  ],
+  [
+    'B5',
+    'endpoint',
+    'of this.waitingFor(to))',
+    'of [...this.waitingFor(to), ...this.waitingFor(to)])',
+    /more than one message in one event/,
+  ],
+  [
+    'F1',
+    'hybrid-process',
+    'counts.length === 0',
+    'counts.length === 0 || this.now() > l',
+    /Round the wall down before you compare/,
+  ],
+  [
+    'F2',
+    'hybrid-process',
+    '{ event, physical, l, c }',
+    "{ event, physical: event === 'receive' ? l : physical, l, c }",
+    /its wall showed 1010 at 15 ms, and it showed 15/,
+  ],
+  [
+    'G3',
+    'branch',
+    'channels.get(from)?.push(amount)',
+    'channels.get(from)?.push(amount + (channels.get(from).pop() ?? 0))',
+    /not a sum or a Set/,
+  ],
+])('%s names the wrong step in %s.ts, case %#', async (id, file, was, now, said) => {
+  expect((await reportOf(id, file, was, now)).replaceAll(/\s+/g, ' ')).toMatch(said);
+});
+
+test('B2 blames a reply that confirms too much, also if an idle timer fires', async () => {
+  const edits: Edit[] = [
+    ['endpoint.ts', '(isDue ? number : delivered) + 1', 'number + 1'],
+    [
+      'endpoint.ts',
+      'if (waiting.length === 1)',
+      "if (number === 1) this.setTimer('idle', 50); if (waiting.length === 1)",
+    ],
+  ];
+  const [failure] = await failuresWith('lamport-clocks', edits, 'B2');
+  expect(failure?.advice).toContain('the reply confirmed too much');
+});
+
 test('C6 says how long a request had waited when a process passed it over', async () => {
   const heard = 'this.heard.set(from, time);';
   const expire =
@@ -355,6 +436,11 @@ test.each([
   ['B16', 'deadline-after-an-acknowledgement', /since #\d+ its timer 'p2' is set for 100\d\d ms/],
   ['B16', 'one-pause-for-all-links', /more than double.*keep one for each receiver/],
   ['C12', 'release-by-part-of-a-name', /one process is p1 and another p11/],
+  ['A9', 'ties-by-the-number-in-a-name', /need not have a number in it/],
+  ['B16', 'long-pause-for-a-new-text', /for only 40 ms in the first cut.*set it back/],
+  ['C12', 'request-key-runs-together', /put a separator into a key/],
+  ['E10', 'broadcasts-tie-by-a-number', /need not have a number in it/],
+  ['G8', 'second-request-empties-channels', /asked for the snapshot again/],
   ['D10', 'sender-by-part-of-a-name', /one process is p1 and another p11/],
   ['E10', 'needs-no-word-of-a-similar-name', /one process is p1 and another p11/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {

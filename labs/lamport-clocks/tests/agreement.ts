@@ -4,6 +4,7 @@ import type { Cluster, Operation } from '@netsplit/harness';
 import type { LamportClocks } from '../contract.ts';
 import type { Stamp } from '../given.ts';
 import { listed } from './clock-condition.ts';
+import { NAMES_ARE_TEXTS } from './many-peers.ts';
 
 const BREAK_TIES =
   'Where times are equal, let the names of the processes decide. Compare names with < and >: to subtract them gives NaN. For two different stamps, compare must never return 0: it returns a negative number one way round, and a positive number the other way round.';
@@ -66,10 +67,11 @@ export async function agreedOrder(
   return order;
 }
 
-/** If only names with the same beginning change places, the code does break ties, but by a part of the name. */
+/** If only names without a number, or with the same beginning, change places, the code does break ties, but by a part of the name. */
 function adviceOnTies(one: readonly Stamp[], other: readonly Stamp[]): string {
   const moved = one.filter(({ process }, at) => process !== other[at]?.process);
   const names = [...new Set(moved.map(({ process }) => process))].sort();
+  if (!names.some((name) => /\d/.test(name))) return NAMES_ARE_TEXTS;
   if (new Set(names.map((name) => name.slice(0, 2))).size !== 1) return BREAK_TIES;
   return `Only ${names.join(', ')} change places, and these names begin alike. Compare whole names with < and >, not one digit of each.`;
 }

@@ -117,7 +117,7 @@ export function expectReadings(
       told.data.physical === reading,
       `${node} says that its wall showed ${told.data.physical} at ${told.atMs} ms, and it showed ${reading}`,
       told,
-      'physical is Math.floor(this.now()) of this very event, also if that is less than before. Only l never goes back. Do not round with `| 0`: that keeps only 32 bits.',
+      'physical is Math.floor(this.now()) of this very event, also if that is less than l or than the reading before. Only l never goes back. Do not round with `| 0`: that keeps only 32 bits.',
     );
   }
 }
@@ -135,6 +135,7 @@ function ruleOfL({ data }: HybridStamped): string {
 }
 
 function ruleOfC({ data }: HybridStamped): string {
+  if (data.l < 0) return 'The clock begins at (0, 0) and never goes back, so l is never below 0.';
   return data.event === 'receive'
     ? 'Compare the new l with l of the event before and l of the message: so save the old l before you overwrite it. If it equals both, c is the greater of their counters plus 1. If it equals one, c is that counter plus 1. Only if the wall is greater than both is c 0.'
     : 'If l stays as it was, c grows by 1, also if the wall shows exactly l. Only if the wall makes l greater is c 0. If your code does that, check that the event before stored its c in the clock, also if it was a receipt.';

@@ -1,4 +1,4 @@
-// Clusters in which a process has more peers than a small table holds.
+// Clusters in which a process has more peers than a small table holds, or peers with other names than p1 and p2.
 
 import type { Cluster } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
@@ -9,6 +9,14 @@ import type { Clocks } from './event-outputs.ts';
 export function numbered(count: number, role: string): Record<NodeId, string> {
   return Object.fromEntries(Array.from({ length: count }, (_, index) => [`p${index + 1}`, role]));
 }
+
+/** The nodes P, Q and R of the paper's figure, all with one role. Their names have no number. */
+export function lettered(role: string): Record<NodeId, string> {
+  return { P: role, Q: role, R: role };
+}
+
+export const NAMES_ARE_TEXTS =
+  'A name is a text, and need not have a number in it. Break a tie by comparing the whole names with < and >.';
 
 /** All peers tell p1 something, and then p1 tells each of them. Expects every message, and a stamp for every event. */
 export async function talkWithEveryPeer<P extends Clocks>(cluster: Cluster<P>): Promise<void> {

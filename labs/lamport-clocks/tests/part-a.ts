@@ -66,6 +66,15 @@ const aReceiptIsLaterThanTheSending = labTest<LamportClocks>({
         ? 'That time is too great. The message carries exactly the time of its sending. The receiver takes the greater of that time and its own, and adds 1, once. A logical clock never reads this.now().'
         : undefined,
     );
+    cluster.request('p2', act('afterwards'));
+    await cluster.runFor(1);
+    expectTimes(
+      cluster,
+      'p2',
+      [6, 7],
+      'it received what p1 had sent at time 5, and then acted',
+      'The next event counts on from the receipt. In onMessage, store in the clock the same time that you output.',
+    );
     expectEveryEventStamped(cluster);
     const far = subject.cluster({ nodes: TWO });
     for (let count = 1; count < FAR_AHEAD; count++) far.request('p1', act('something'));

@@ -4,6 +4,7 @@ import type { Cluster, ClusterSpec, LabTest, Need, Subject } from '@netsplit/har
 import type { NodeId } from '@netsplit/simulator';
 import fc from 'fast-check';
 import type { Act, HybridClocks, Tell } from '../contract.ts';
+import { expectEmptyTextsStamped } from './empty-texts.ts';
 import { expectEveryEventStamped } from './event-outputs.ts';
 import { expectHybridStamps, expectHybridTimes } from './hybrid.ts';
 import { expectReadings } from './hybrid.ts';
@@ -36,8 +37,22 @@ const theWallMovesTheClock = labTest<HybridClocks>({
       [time(10, 0), time(10, 1), time(10, 2), time(25, 0)],
       'it acted three times at 10 ms, and once at 25.6 ms',
     );
+    await expectAFractionIgnored(subject);
   },
 });
+
+async function expectAFractionIgnored(subject: Subject<HybridClocks>): Promise<void> {
+  const cluster = processes(subject, {});
+  for (const atMs of [10.2, 10.4]) cluster.request('p1', act('something'), { atMs });
+  await cluster.runFor(50);
+  const [, second] = cluster.outputs('stamped');
+  cluster.expect(
+    second?.data.l === 10 && second.data.c === 1,
+    `p1 acted at 10.2 ms and at 10.4 ms. By the algorithm its second act has the time (10, 1), and it got (${second?.data.l}, ${second?.data.c})`,
+    second,
+    'Round the wall down before you compare it with l. A fraction of a millisecond does not make l greater, so c has to count on.',
+  );
+}
 
 const aReceiptIsLater = labTest<HybridClocks>({
   id: 'F2',
@@ -67,6 +82,7 @@ const aReceiptIsLater = labTest<HybridClocks>({
       [time(1010, 3), time(1010, 4)],
       'its wall showed 15, then 20, and it received what p1 had sent at (1010, 2)',
     );
+    expectReadings(cluster, 'p2', [15, 20]);
     // p2 passes on a time that its own physical clock has not reached.
     cluster.request('p2', tell('p1', 'answer'));
     await cluster.runFor(20);
@@ -79,6 +95,7 @@ const aReceiptIsLater = labTest<HybridClocks>({
     });
     await talkWithEveryPeer(many);
     expectHybridTimes(many);
+    await expectEmptyTextsStamped(subject, 'hybrid');
   },
 });
 

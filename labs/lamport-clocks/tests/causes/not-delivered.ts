@@ -26,7 +26,7 @@ export function ownNotDelivered({
       sentence: `${act.node} made its broadcast no. ${number} at #${act.event}, and has not delivered it itself`,
       at: act,
       advice:
-        "transmitToAll sends to the others only. Deliver your own broadcast in onRequest, with output('delivered', { from: this.id, number, text }).",
+        "transmitToAll sends to the others only. Deliver your own broadcast in onRequest, with output('delivered', { from: this.id, number, text }). Do so at once, also while broadcasts of others are held back.",
     };
   }
   return undefined;

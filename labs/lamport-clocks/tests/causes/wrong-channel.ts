@@ -24,6 +24,7 @@ export function whyWrongChannel(
   const why =
     channel &&
     (inAnotherOrder(channel, was) ??
+      mergedAmounts(channel, was) ??
       ofAnotherChannel(cluster, channel, was) ??
       inAnotherSnapshot(cluster, channel, was));
   return why ?? { sentence: '', advice: IN_GENERAL };
@@ -35,6 +36,17 @@ function inAnotherOrder({ data: { amounts } }: Channel, was: readonly number[]):
   return {
     sentence: '. The amounts are right, and only their order is wrong',
     advice: `${THE_STATE} Add each amount at the end of its list, and do not sort the list.`,
+  };
+}
+
+/** Finds a list that has the sum of the amounts, or each of them only once. */
+function mergedAmounts({ data: { amounts } }: Channel, was: readonly number[]): Why | undefined {
+  if (amounts.length >= was.length) return undefined;
+  const merged = [[was.reduce((sum, amount) => sum + amount, 0)], [...new Set(was)]];
+  if (!merged.some((list) => list.join() === amounts.join())) return undefined;
+  return {
+    sentence: `. The list has ${amounts.length} of ${was.length} entries`,
+    advice: `${THE_STATE} Each payment has an entry of its own, also if an earlier one had the same amount: keep a list, not a sum or a Set. If you do, see whether each payment reaches the list of every open snapshot.`,
   };
 }
 

@@ -1,11 +1,12 @@
-// Part A: the total order among more than nine processes.
+// Part A: the total order among more than nine processes, and with any names, times and lists.
 
 import { labTest, type Subject } from '@netsplit/harness';
 import type { LamportClocks } from '../../contract.ts';
 import type { Stamp } from '../../given.ts';
 import { agreedOrder } from '../agreement.ts';
 import { clockCondition, listed } from '../clock-condition.ts';
-import { numbered, talkWithEveryPeer } from '../many-peers.ts';
+import { expectEmptyTextsStamped } from '../empty-texts.ts';
+import { lettered, numbered, talkWithEveryPeer } from '../many-peers.ts';
 
 /** The times on both sides of each step to one more digit, as far as an integer of 32 bits goes. */
 const LARGE_TIMES = Array.from({ length: 9 }, (_, at) => [
@@ -35,8 +36,33 @@ export const twelveProcessesAgree = labTest<LamportClocks>({
     );
     await expectLargeTimesInOrder(subject);
     await talkWithEveryPeer(subject.cluster({ nodes, invariants: [clockCondition] }));
+    await expectAnyNamesInOrder(subject);
+    await expectShortListsAnswered(subject);
+    await expectEmptyTextsStamped(subject, 'process');
   },
 });
+
+async function expectAnyNamesInOrder(subject: Subject<LamportClocks>): Promise<void> {
+  const cluster = subject.cluster({ nodes: lettered('process') });
+  await agreedOrder(
+    cluster,
+    cluster.nodes.map((process) => ({ time: 1, process })),
+  );
+}
+
+async function expectShortListsAnswered(subject: Subject<LamportClocks>): Promise<void> {
+  const cluster = subject.cluster({ nodes: numbered(2, 'process') });
+  for (const stamps of [[{ time: 1, process: 'p2' }], []]) {
+    const asked = cluster.request('p1', { kind: 'arrange', stamps });
+    await cluster.runFor(1000);
+    cluster.expect(
+      asked.answered && Array.isArray(asked.response) && listed(asked.response) === listed(stamps),
+      `p1 was asked for the order of ${stamps.length === 0 ? 'no events' : 'one event'}, and has not answered with that list`,
+      asked,
+      "Respond to every 'arrange', also if there is nothing to sort.",
+    );
+  }
+}
 
 async function expectLargeTimesInOrder(subject: Subject<LamportClocks>): Promise<void> {
   const cluster = subject.cluster({ nodes: numbered(2, 'process') });

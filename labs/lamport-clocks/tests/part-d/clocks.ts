@@ -6,6 +6,7 @@ import type { LamportClocks, VectorClocks, VectorRequest } from '../../contract.
 import type { Vector } from '../../given.ts';
 import { EXERCISE, EXERCISE_MS, EXERCISE_NETWORK } from '../../scenarios/exercise.ts';
 import { EXERCISE_REQUESTS, EXERCISE_TABLE } from '../../scenarios/exercise.ts';
+import { expectEmptyTextsStamped } from '../empty-texts.ts';
 import { expectEveryEventStamped } from '../event-outputs.ts';
 import { numbered, talkWithEveryPeer } from '../many-peers.ts';
 import { expectTimes } from '../stamping.ts';
@@ -20,7 +21,7 @@ const THREE = { p1: 'vector', p2: 'vector', p3: 'vector' };
 const CALM = { delayMs: 5 };
 const RELATING =
   'a is before b if no entry of a is greater than that of b, and they are not the same. Go through the names ' +
-  'of both vectors: an entry that is not there is 0. Neither sums nor the first difference tell it. Compare entries as numbers: as texts, 10 is smaller than 9.';
+  'of both vectors: an entry that is not there is 0. The number of names and their order say nothing. Neither sums nor the first difference tell it. Compare entries as numbers: as texts, 10 is smaller than 9.';
 
 const eachEventIsCounted = labTest<VectorClocks>({
   id: 'D1',
@@ -97,6 +98,7 @@ const vectorsAreMerged = labTest<VectorClocks>({
     const many = subject.cluster({ nodes: numbered(12, 'vector'), network: CALM });
     await talkWithEveryPeer(many);
     expectVectorsTellCausality(many);
+    await expectEmptyTextsStamped(subject, 'vector');
   },
 });
 
@@ -160,7 +162,7 @@ const vectorsAreCompared = labTest<VectorClocks>({
   guide: RELATING,
   run: async (subject) => {
     const cluster = subject.cluster({ nodes: THREE, network: CALM });
-    const pairs: readonly (readonly [Vector, Vector])[] = [
+    const oneWay: readonly (readonly [Vector, Vector])[] = [
       [{ p1: 1 }, { p1: 2 }],
       [
         { p1: 1, p2: 3 },
@@ -168,13 +170,23 @@ const vectorsAreCompared = labTest<VectorClocks>({
       ],
       [{ p1: 5, p2: 1 }, { p2: 2 }],
       [{ p1: 1 }, { p1: 1, p3: 1 }],
-      [{ p1: 1, p3: 1 }, { p1: 1 }],
       [{ p1: 1, p2: 0 }, { p1: 1 }],
       [{ p2: 1 }, { p1: 1 }],
       [{}, { p3: 1 }],
       [{ p3: 0 }, {}],
       [{ p1: 9 }, { p1: 10 }],
+      [{}, {}],
+      [{ p1: 1, p2: 0, p3: 0 }, { p1: 2 }],
+      [
+        { p1: 1, p2: 2 },
+        { p2: 2, p1: 1 },
+      ],
+      [
+        { p1: 1, p2: 2 },
+        { p2: 1, p1: 2 },
+      ],
     ];
+    const pairs = [...oneWay, ...oneWay.map(([a, b]) => [b, a] as const)];
     const answers = await askedRelation(cluster, 'p1', pairs);
     for (const [at, [a, b]] of pairs.entries()) {
       cluster.expect(

@@ -77,6 +77,7 @@ async function expectAReceiptFromFarBehind(subject: Subject<HybridClocks>): Prom
     receipt,
     "In onMessage, say output('stamped', …) however old the time in the message is: a message may be under way for any time.",
   );
+  expectReadings(cluster, 'p1', [A_YEAR_MS + 10, A_YEAR_MS + 15]);
 }
 
 const theCounterGrowsLarge = labTest<HybridClocks>({

@@ -2,7 +2,7 @@
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { HybridClocks } from '../../contract.ts';
-import { stampText } from '../hybrid.ts';
+import { expectReadings, stampText } from '../hybrid.ts';
 import { act, ALGORITHM, processes, tell } from '../part-f.ts';
 
 interface Meeting {
@@ -27,6 +27,7 @@ const MEETINGS: readonly Meeting[] = [
 ];
 
 const AT_MS = 100;
+const SET_BACK_MS = 20;
 
 async function meet(
   subject: Subject<HybridClocks>,
@@ -34,7 +35,7 @@ async function meet(
 ): Promise<void> {
   // The receiver's wall is set back, so that it does not decide.
   const cluster = processes(subject, {
-    faults: [{ kind: 'clock', atMs: AT_MS + 2, node: 'p2', jumpMs: -20 }],
+    faults: [{ kind: 'clock', atMs: AT_MS + 2, node: 'p2', jumpMs: -SET_BACK_MS }],
   });
   const sentAtMs = AT_MS + aheadMs;
   for (let c = 0; c <= own; c++) cluster.request('p2', act('something'), { atMs: AT_MS });
@@ -59,6 +60,8 @@ async function meet(
     `${receipt && stampText(receipt)} must have the time (${l}, ${due}). By the algorithm, p2 was at (${AT_MS}, ${own}), and p1 sent ${messages}. The wall of p2 is behind both`,
     receipt,
   );
+  const readings = stamps.map(({ atMs }) => (atMs > AT_MS ? atMs - SET_BACK_MS : atMs));
+  expectReadings(cluster, 'p2', readings);
 }
 
 export const hybridReceipts: LabTest = labTest<HybridClocks>({

@@ -12,7 +12,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex, TotalOrderBroadcast } from '../../contract.ts';
 import { deliveredOnAGuess } from '../causes/early-delivery.ts';
 import { blameEntryInACut } from '../causes/entry-in-a-cut.ts';
-import { numbered } from '../many-peers.ts';
+import { lettered, NAMES_ARE_TEXTS, numbered } from '../many-peers.ts';
 import { contenders, everyoneIsServed } from '../part-c.ts';
 import { everythingIsDelivered, processes } from '../part-e.ts';
 import {
@@ -29,6 +29,17 @@ const TIED = ['p11', 'p10', 'p2', 'p1'];
 const ASKED = [...TIED, 'p1'];
 /** Late among the peers of p1, whether they are sorted as texts or as numbers. */
 const SILENT = 'p9';
+
+/** (11, p1) and (1, p11) wait together. Without a separator, both are named p111. */
+const RUN_TOGETHER = [...Array.from({ length: 12 }, () => 'p1'), 'p11'];
+
+/** Clusters, and which of their processes ask at once: ties of names without a number, and stamps that read alike. */
+function oddNames(role: string): readonly (readonly [Record<NodeId, string>, readonly NodeId[]])[] {
+  return [
+    [lettered(role), ['R', 'Q', 'P']],
+    [similarlyNamed(role), RUN_TOGETHER],
+  ];
+}
 
 function wholeNames(simplerTest: string): string {
   return (
@@ -57,6 +68,11 @@ const elevenContenders = labTest<Mutex>({
       );
     }
     await expectReleasesKeptApart(subject);
+    for (const [nodes, askers] of oddNames('contender')) {
+      const odd = contenders(subject, { nodes });
+      for (const node of askers) odd.request(node, { kind: 'use', forMs: 20 });
+      await everyoneIsServed(odd, 5000);
+    }
   },
 });
 
@@ -85,6 +101,13 @@ const elevenBroadcasters = labTest<TotalOrderBroadcast>({
     for (const [sender, silent] of SIMILAR_PAIRS) {
       await expectNoGuess(processes(subject, { nodes: similarlyNamed('total') }), sender, silent);
     }
+    for (const [nodes, senders] of oddNames('total')) {
+      const odd = processes(subject, { nodes });
+      for (const [at, node] of senders.entries()) {
+        odd.request(node, { kind: 'broadcast', text: `text ${at + 1}` });
+      }
+      await everythingIsDelivered(odd, 5000);
+    }
   },
 });
 
@@ -103,9 +126,16 @@ async function expectNoGuess(
 
 /** Gives the advice about names only in a run with ties. */
 function aboutTies<P extends Protocol>(
-  { operations }: Cluster<P>,
+  { operations, nodes }: Cluster<P>,
   simplerTest: string,
 ): Finding<P> | undefined {
+  const lookAtNames = `If ${simplerTest} passes, look at the names`;
+  if (nodes.includes('P')) return { advice: `${lookAtNames}: P, Q and R. ${NAMES_ARE_TEXTS}` };
+  if (operations.length === RUN_TOGETHER.length) {
+    return {
+      advice: `${lookAtNames}: here p1 asks twelve times and p11 once. 'p1' + 11 is the same text as 'p11' + 1, so put a separator into a key of name and time. Compare times as numbers.`,
+    };
+  }
   return operations.length === ASKED.length ? { advice: wholeNames(simplerTest) } : undefined;
 }
 
