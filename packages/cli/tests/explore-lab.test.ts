@@ -86,6 +86,13 @@ describe('netsplit explore of a lab', () => {
       'These steps still violate "at most two words under way": 4 are',
     );
 
+    lab.write(
+      'src/index.ts',
+      twice.replace("this.send('s1', word);", "this.send('s1', `${word}!`);"),
+    );
+    const renamed = await typed(lab, 'replay', `${lab.dir}/${trace}`);
+    expect(renamed.stdout).toContain('One run does not show');
+
     lab.write('src/index.ts', works);
     const mended = await typed(lab, 'replay', `${lab.dir}/${trace}`);
     expect(mended.stdout).toContain('It goes another way at event #4');

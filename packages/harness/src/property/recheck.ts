@@ -32,8 +32,9 @@ export function recheck(
   const property = cluster?.properties.find((one) => one.name === name);
   if (kind !== 'always' || cluster === undefined || property === undefined) return unknown;
   const actions = (run?.steps ?? []).flatMap(({ action }) => action ?? []);
+  const untaken = new Set(actions.map(kindOfStep));
   const narrowed = {
-    ...limitedTo(actions, cluster),
+    ...limitedTo(actions, cluster, (kind) => untaken.delete(kind)),
     network: played.network,
     properties: [property],
   };
@@ -43,7 +44,9 @@ export function recheck(
     const { properties, bound } = search.result();
     const found = properties.find(({ verdict }) => verdict === 'violated');
     if (found === undefined) {
-      return bound === undefined || bound === 'depth' ? { ...unknown, verdict: 'mended' } : unknown;
+      // Code that has only renamed a message cannot take the steps, and may still have the mistake.
+      const isWhole = untaken.size === 0 && (bound === undefined || bound === 'depth');
+      return isWhole ? { ...unknown, verdict: 'mended' } : unknown;
     }
     // A handler that throws ends the search, too.
     if (found.name !== name) return unknown;
@@ -56,7 +59,11 @@ export function recheck(
 }
 
 /** An exploration with the faults, the timers and the kinds of step of one run. */
-function limitedTo(actions: readonly ClusterAction[], cluster: Exploration): Exploration {
+function limitedTo(
+  actions: readonly ClusterAction[],
+  cluster: Exploration,
+  onStep: (kind: string) => void,
+): Exploration {
   const count = (kind: ClusterAction['kind']): number =>
     actions.filter((action) => action.kind === kind).length;
   const inside = actions.filter((action) => 'crashAfter' in action).length;
@@ -73,8 +80,12 @@ function limitedTo(actions: readonly ClusterAction[], cluster: Exploration): Exp
     },
     timers: count('timer'),
     keepsOrder: true,
-    allows: (action, before) =>
-      taken.has(kindOfStep(action)) && (cluster.allows?.(action, before) ?? true),
+    allows: (action, before) => {
+      const kind = kindOfStep(action);
+      const isAllowed = taken.has(kind) && (cluster.allows?.(action, before) ?? true);
+      if (isAllowed) onStep(kind);
+      return isAllowed;
+    },
   };
 }
 
