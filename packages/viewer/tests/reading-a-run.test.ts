@@ -42,6 +42,15 @@ it('names the output that broke a law, not the first', () => {
   expect(event && rowWords(event, trace).text).toBe('s1 applied index 2, b');
 });
 
+it('shows the last of an event’s outputs of one kind', () => {
+  const effects = [0, 1].map((data) => ({ do: 'output', kind: 'remembers', data }));
+  const trace = new TraceLines(['s1'])
+    .event({ node: 's1', kind: 'start', incarnation: 0, effects })
+    .read();
+  const [event] = trace.events;
+  expect(event && rowWords(event, trace).text).toBe('s1 remembers 1');
+});
+
 it('says in the row of an event that its node crashed in it', () => {
   const start = { node: 's1', kind: 'start', incarnation: 1, crashedAfter: 0 };
   const trace = new TraceLines(['s1']).event(start).read();

@@ -38,6 +38,17 @@ describe('the search', () => {
     expect(found(asking().text, query)).toEqual(expected);
   });
 
+  it('finds a field within a new value', () => {
+    const state = [[['sessions'], { $map: [['c1', { seen: 1 }]] }]];
+    const { text } = new TraceLines(['n1']).event({
+      node: 'n1',
+      kind: 'start',
+      incarnation: 0,
+      state,
+    });
+    expect(found(text, 'field:seen')).toEqual([0]);
+  });
+
   it.each(['becomes leader', 'got here'])(
     'finds the words of a row, and printed text: %s',
     (query) => {

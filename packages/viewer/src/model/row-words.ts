@@ -68,15 +68,16 @@ function newRole(event: TraceEvent, trace: Trace): string | undefined {
 }
 
 /**
- * The event's first output. If the event violated a property, the output that best matches the violation's
+ * The event's last output of the kind that it begins with: an earlier one may describe a state that is over. If the event violated a property, the output that best matches the violation's
  * message.
  */
 function outputOf({ n, node, effects }: TraceEvent, { violations }: Trace): string | undefined {
   const outputs = effects.filter((effect) => effect.do === 'output');
   const blame = violations.find((violation) => violation.n === n)?.message ?? '';
-  const [output] = outputs
+  const [best] = outputs
     .map((one) => ({ ...one, share: shareIn(blame, [one.kind, ...leavesOf(one.data)]) }))
     .toSorted((one, other) => other.share - one.share);
+  const output = best?.share === 0 ? outputs.findLast(({ kind }) => kind === best.kind) : best;
   return output && `${node} ${outputWords(output)}`;
 }
 

@@ -96,10 +96,23 @@ export class Search {
   #fieldsOf(at: number): string {
     const changes = this.#model.eventAt(at)?.state ?? [];
     return changes
-      .map(([path]) => fieldLabel(path))
+      .flatMap(([path, value]) => [fieldLabel(path), ...namesIn(value, NESTED)])
       .join(' ')
       .toLowerCase();
   }
+}
+
+/** Levels of a new value whose fields count as written. */
+const NESTED = 3;
+
+/** The names of the fields in a value. Of a list, only the first items count: a log may be long. */
+function namesIn(value: unknown, depth: number): string[] {
+  if (typeof value !== 'object' || value === null || depth === 0) return [];
+  if (Array.isArray(value)) return value.slice(0, 2).flatMap((item) => namesIn(item, depth));
+  return Object.entries(value).flatMap(([name, part]) => [
+    ...(name.startsWith('$') ? [] : [name]),
+    ...namesIn(part, depth - 1),
+  ]);
 }
 
 function termsOf(query: string): readonly Term[] {
