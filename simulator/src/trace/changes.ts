@@ -153,8 +153,11 @@ function withField(label: string, name: string): string {
 /** A short description: `count 4 → 5`. */
 export function changeSentence({ label, kind, before, after }: StateChange): string {
   switch (kind) {
-    case 'changed':
-      return `${label} ${briefState(before, 1)} → ${briefState(after, 1)}`;
+    case 'changed': {
+      const [was, is] = [briefState(before, 1), briefState(after, 1)];
+      // The short forms may hide the difference.
+      return was === is ? `${label} changed (${is})` : `${label} ${was} → ${is}`;
+    }
     case 'resized':
       return `${label} ${String(before)} → ${String(after)} items`;
     case 'added':

@@ -163,6 +163,14 @@ describe('a sentence', () => {
     expect(say(lines, 2)).toBe("n1's timer t fired: log 2 → 4 items, acks + n2, votes 0 → 2 items");
   });
 
+  it('says that a value changed if its short form did not', () => {
+    const state = (last: string) => [[['text'], `${'x'.repeat(40)}${last}`]];
+    const lines = new TraceLines(['n1'])
+      .event({ node: 'n1', kind: 'start', incarnation: 0, state: state('a') })
+      .event({ node: 'n1', kind: 'timer', timer: 't', state: state('b') });
+    expect(say(lines, 2)).toContain('text changed (');
+  });
+
   it('shows a change of each field before a second change of one field', () => {
     const links = { a: 0, b: 0, c: 0 };
     const lines = new TraceLines(['n1'])
