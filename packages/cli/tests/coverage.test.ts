@@ -31,6 +31,13 @@ test('--coverage shows a limit with the highest value, and leaves the verdict al
   expect(exitCode).toBe(0);
 });
 
+test('--coverage says how far the code after an early return reaches', async () => {
+  const code = 'if (word) return this.send(from, word);\nif (from) {\nthis.now();\n}';
+  expect((await typed(labWith(code), ...COVER)).stdout).toMatch(
+    /:25 .* nothing from here to line 28/,
+  );
+});
+
 test('--coverage tells a reached limit from an unreached one, to the number', async () => {
   const unreached = [
     'n > 5',

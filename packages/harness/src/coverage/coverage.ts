@@ -1,6 +1,11 @@
 import { loadRewritten, type ProbedCode } from '../lines/probed-code.ts';
 import type { Subject } from '../subject/subject.ts';
-import { CoveredSource, type ProbedBound, type SourceText } from './covered-source.ts';
+import {
+  type BranchText,
+  CoveredSource,
+  type ProbedBound,
+  type SourceText,
+} from './covered-source.ts';
 import { merged, type Observations, observe } from './observations.ts';
 
 /** An expression whose value stayed below a constant in all runs. */
@@ -17,7 +22,7 @@ export interface CoverageGaps {
   /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result, such as a countdown or a deadline. */
   readonly oneSided: readonly (SourceText & { readonly result: boolean })[];
   /** Of code that never ran, only the first statement or the outermost body is listed. */
-  readonly neverRun: readonly SourceText[];
+  readonly neverRun: readonly BranchText[];
   /** Files that could not be measured. */
   readonly unreadFiles: readonly string[];
 }

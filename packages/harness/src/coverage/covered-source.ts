@@ -18,12 +18,18 @@ export interface SourceText {
   readonly text: string;
 }
 
+/** The beginning of a piece of code. */
+export interface BranchText extends SourceText {
+  /** Of a statement in a block: the last line of that block's statements, if that is a later one. */
+  readonly lastLine?: number;
+}
+
 /** Code that control may or may not reach. */
 export interface Branch {
   readonly slot: number;
   /** The slot of the statement before it, or of the code around it. It cannot run unless that has. */
   readonly after: number | undefined;
-  readonly source: SourceText;
+  readonly source: BranchText;
 }
 
 export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
@@ -140,13 +146,17 @@ function branchText(
   node: SyntaxNode,
   { parent = node, property }: TreePosition,
   head = parent,
-): SourceText {
+): BranchText {
   const own = textOf(file, node);
   if (parent.type === 'IfStatement' && property === 'alternate')
     return { ...own, text: `else ${own.text}` };
   if (parent.type === 'ConditionalExpression')
     return { ...own, text: `… ${property === 'alternate' ? ':' : '?'} ${own.text}` };
-  if (Array.isArray(parent[property])) return own;
+  const siblings = parent[property];
+  if (Array.isArray(siblings)) {
+    const lastLine = (siblings as readonly SyntaxNode[]).at(-1)?.loc.end.line ?? own.line;
+    return lastLine > own.line ? { ...own, lastLine } : own;
+  }
   return textOf(file, head, node);
 }
 

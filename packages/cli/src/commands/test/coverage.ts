@@ -83,7 +83,10 @@ function sayGaps(
   for (const gap of oneSided) terminal.say(`${lineOf(gap)}  ${cyan(`// always ${gap.result}`)}`);
   if (neverRun.length > 0)
     terminal.say(bold('Code that these tests never ran (of an if or a loop: its body)'));
-  for (const gap of neverRun) terminal.say(lineOf(gap));
+  for (const gap of neverRun) {
+    const rest = gap.lastLine === undefined ? '' : `  // nothing from here to line ${gap.lastLine}`;
+    terminal.say(`${lineOf(gap)}${cyan(rest)}`);
+  }
   if (width > 0)
     terminal.say(
       'The tests say nothing about these places. Could a longer or larger run get there, and is the code right then?',

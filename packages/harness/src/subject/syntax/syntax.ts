@@ -4,7 +4,7 @@ import { tsPlugin } from '@sveltejs/acorn-typescript';
 /** A node of the tree that acorn makes of TypeScript: its own nodes and the plugin's `TS…` ones. */
 export interface SyntaxNode {
   readonly type: string;
-  readonly loc: { readonly start: Position };
+  readonly loc: { readonly start: Position; readonly end: Position };
   readonly [property: string]: unknown;
 }
 
