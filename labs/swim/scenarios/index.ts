@@ -120,11 +120,11 @@ const falseSuspicion = scenario<Swim>({
         act.kind === 'delivered' &&
         act.node === 'm2' &&
         act.message.updates.some(({ member, state }) => member === 'm2' && state === 'suspect'),
-      say: 'm2 hears what is said of it. To repeat that it is alive with incarnation 0 would not help: whoever suspects it knew that.',
+      say: 'm2 hears what is said of it. To repeat that it is alive with its old incarnation would not help: whoever suspects it knew that.',
     },
     {
       when: believes('alive', 'm2', 'm2'),
-      say: 'So it raises its incarnation to 1: a word later than the suspicion, which only m2 itself can speak.',
+      say: 'So it raises its incarnation by 1: a word later than the suspicion, which only m2 itself can speak.',
     },
     {
       when: (act) => believes('alive', 'm2')(act) && act.node !== 'm2',
