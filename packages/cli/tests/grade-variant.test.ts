@@ -97,3 +97,28 @@ export const tests = [labTest({ id: 'H1', part: 'A', title: 'ours', reading: { w
   const { stdout } = await lab.netsplit(['grade', '--one', 'solution', ...options]);
   expect(stdout).toContain('2 of 2 tests pass');
 });
+
+test('a staff’s copy of another secret refuses a hand-in of the same term', async () => {
+  const lab = new LoneLab();
+  const mark = (variantKey?: string) =>
+    lab.write(
+      'netsplit-handout.json',
+      JSON.stringify({
+        netsplitHandout: 1,
+        labs: ['echo'],
+        staff: true,
+        variant: 'spring',
+        variantKey,
+      }),
+    );
+  const graded = () =>
+    typed(lab, 'grade', '--one', 'mine.tar.gz', '--lab', '.', '--unsafe-no-jail');
+  lab.solve();
+  mark('ours');
+  await typed(lab, 'submit', '.', '--out', 'mine.tar.gz');
+  expect((await graded()).exitCode).toBe(0);
+  mark('theirs');
+  expect((await graded()).trouble?.message).toContain('of another secret');
+  mark();
+  expect((await graded()).exitCode).toBe(0);
+});

@@ -13,6 +13,8 @@ const markerSchema = z.strictObject({
   staff: z.boolean(),
   /** The term whose variant of the labs the handout contains. */
   variant: z.string().optional(),
+  /** Tells apart the variants that different secrets give for one term. */
+  variantKey: z.string().optional(),
 });
 
 /** A handout for a class: some labs of the course, usually without their solutions. */

@@ -11,7 +11,7 @@ import { writeAtomically, refuseToOverwrite, writeFiles } from './output-folder.
 import { HandoutRefused } from './handout-refused.ts';
 import { picturesOf } from './pictures.ts';
 import { readmeOf } from './readme.ts';
-import { drawVariant } from './variant/draw-variant.ts';
+import { drawVariant, keyOfVariant } from './variant/draw-variant.ts';
 import { pointsOf } from './variant/variation-points.ts';
 import { applyVariant, type VariedLab } from './variant/apply-variant.ts';
 
@@ -95,7 +95,8 @@ export async function makeHandout(options: HandoutOptions): Promise<Handout> {
         lostMutants: varied.lostMutants,
       };
     }
-    return { ...(await makeOf({ ...options, labs }, term, options.labs)), variants };
+    const variant = { variant: term, variantKey: keyOfVariant(term, secret) };
+    return { ...(await makeOf({ ...options, labs }, variant, options.labs)), variants };
   } finally {
     for (const varied of made) varied.clear();
   }
@@ -104,7 +105,7 @@ export async function makeHandout(options: HandoutOptions): Promise<Handout> {
 /** @param published the labs before a variant was made of them */
 async function makeOf(
   options: HandoutOptions,
-  term?: string,
+  variant: Pick<HandoutMarker, 'variant' | 'variantKey'> = {},
   published = options.labs,
 ): Promise<Handout> {
   const { course, labs, out, staff = false, onStep = () => {} } = options;
@@ -112,7 +113,7 @@ async function makeOf(
     netsplitHandout: 1,
     labs: labs.map(({ name }) => name),
     staff,
-    ...(term === undefined ? {} : { variant: term }),
+    ...variant,
   };
   const files = new Map(await courseFiles({ course, labs, staff }));
   files.set('README.md', readmeOf(labs, { offline: options.offline !== undefined, staff }));

@@ -58,7 +58,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
     options.out === undefined
       ? join(homeOf(lab), '.netsplit', 'submissions', `${lab.name}.tar.gz`)
       : resolve(desk.cwd, options.out);
-  const packed = await pack(lab, archive, desk.handout?.variant, program);
+  const packed = await pack(lab, archive, desk.handout, program);
   const loaded = await load(lab, source);
 
   const progress = desk.progressOf(lab).read();

@@ -1,5 +1,5 @@
-// `grade` shares its options with its subcommands. An option without effect must not pass for one with it.
-import type { Terminal } from '../../terminal/terminal.ts';
+// An option without effect must not pass for one with it.
+import type { Terminal } from './terminal.ts';
 
 /** Warns of those of `names` that were given. */
 export function warnOfUnused(

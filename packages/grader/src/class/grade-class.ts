@@ -33,6 +33,8 @@ export interface GradeClassOptions {
   readonly labDir: string;
   /** The term whose variant of the lab is graded. */
   readonly variant?: string | undefined;
+  /** The `variantKey` of the staff's handout. */
+  readonly variantKey?: string | undefined;
   /** Submissions graded at once: each has a process of its own. */
   readonly jobs: number;
   /** The titles of readings by their ids. Without them, a story cites a reading by its id. */
@@ -89,7 +91,16 @@ export async function gradeClass(options: GradeClassOptions): Promise<GradedClas
 
 /** Takes in all hand-ins, and reports those made for other tests before anything runs. */
 async function takeInClass(
-  { store, round, paths, labDir, variant, signal, onEvent = () => {} }: GradeClassOptions,
+  {
+    store,
+    round,
+    paths,
+    labDir,
+    variant,
+    variantKey,
+    signal,
+    onEvent = () => {},
+  }: GradeClassOptions,
   queue: GradingQueue,
 ): Promise<void> {
   const { lab } = round.round;
@@ -108,7 +119,7 @@ async function takeInClass(
     const hadOtherTests = otherTestsCheck(labDir);
     for (const handedIn of found.submissions) {
       if (signal?.aborted === true) break;
-      const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant);
+      const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant, variantKey);
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
       let handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
       kept.set(handIn.id, handIn);
@@ -159,8 +170,12 @@ function isNamedAfterFile({ path, student }: KeptHandIn): boolean {
   return basename(path).startsWith(student);
 }
 
-function refuseOtherVariant(taken: FoundHandIn, variant: string | undefined): FoundHandIn {
-  const problem = variantProblem(taken.submission, variant);
+function refuseOtherVariant(
+  taken: FoundHandIn,
+  variant?: string,
+  variantKey?: string,
+): FoundHandIn {
+  const problem = variantProblem(taken.submission, variant, variantKey);
   return problem === undefined ? taken : { ...taken, submission: undefined, problem };
 }
 

@@ -8,6 +8,8 @@ const manifestSchema = z.object({
   lab: z.string().max(100),
   /** The term's variant of the lab, if there is one. */
   variant: z.string().max(100).optional(),
+  /** Tells apart the variants that different secrets give for one term. */
+  variantKey: z.string().max(100).optional(),
   /** SHA-256 of the tests that the student had. */
   labHash: z.string().max(64).optional(),
 });
@@ -15,7 +17,7 @@ const manifestSchema = z.object({
 export type SubmissionManifest = z.infer<typeof manifestSchema>;
 
 /** The part of a handout's marker that names its variant. */
-const handoutSchema = manifestSchema.pick({ variant: true });
+const handoutSchema = manifestSchema.pick({ variant: true, variantKey: true });
 
 export type SubmittedHandout = z.infer<typeof handoutSchema>;
 

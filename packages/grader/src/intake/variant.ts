@@ -8,15 +8,22 @@ const REMEDY = 'Grade it with the course that was handed out.';
  * it was made for that variant, or does not say.
  *
  * @param variant undefined for the lab without a variant
+ * @param variantKey that of the staff's handout. Older handouts have none
  */
 export function variantProblem(
   submission: Pick<Submission, 'manifest' | 'handout'> | undefined,
   variant: string | undefined,
+  variantKey?: string,
 ): string | undefined {
   const { manifest, handout } = submission ?? {};
   // A manifest without the hash of the tests does not name its variant either.
   const origin = manifest?.labHash === undefined ? handout : manifest;
-  if (origin === undefined || origin.variant === variant) return undefined;
+  if (origin === undefined) return undefined;
+  if (origin.variant === variant) {
+    const keys = [origin.variantKey, variantKey];
+    if (keys.includes(undefined) || keys[0] === keys[1]) return undefined;
+    return `This was made for ${variantName(variant)} of another secret: make the staff's copy with the --secret-file of the students' copy. ${REMEDY}`;
+  }
   return `This was made for ${variantName(origin.variant)}, and ${variantName(variant)} is graded. ${REMEDY}`;
 }
 

@@ -43,6 +43,14 @@ export function drawVariant(lab: string, points: Points, term: string, secret: B
   return { names: new Map(names), behaviours };
 }
 
+/** Differs between secrets, and tells nothing about them. */
+export function keyOfVariant(term: string, secret: Buffer): string {
+  return createHmac('sha256', secret)
+    .update(JSON.stringify([term]))
+    .digest('hex')
+    .slice(0, 16);
+}
+
 /** Replaces the placeholders `«number»`, `«number+1»` and `«number-1»`. */
 export function withNumber(text: string, number: number | undefined): string {
   if (number === undefined) return text;

@@ -110,6 +110,7 @@ export async function gradeTheClass(
       labDir: lab.dir,
       workTitles: workTitles(desk.catalogue()),
       variant: desk.handout?.variant,
+      variantKey: desk.handout?.variantKey,
       jobs: options.jobs ?? availableParallelism(),
       signal,
       onEvent: (event) => progress.show(event),

@@ -30,7 +30,11 @@ export async function dryRun(
   const inside = await findClass(paths, wanted.lab);
   for (const one of inside.submissions) {
     const taken = await takeInHandIn(one, wanted.lab);
-    const problem = variantProblem(taken.submission, desk.handout?.variant);
+    const problem = variantProblem(
+      taken.submission,
+      desk.handout?.variant,
+      desk.handout?.variantKey,
+    );
     found.push(problem === undefined ? taken : { ...taken, submission: undefined, problem });
     terminal.status(`reading hand-ins: ${found.length}`);
   }

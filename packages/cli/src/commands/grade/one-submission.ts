@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { workTitles } from '@netsplit/course';
+import { type HandoutMarker, workTitles } from '@netsplit/course';
 import type { GradeOptions, Graded, Story } from '@netsplit/grader';
 import type { LabTest } from '@netsplit/harness';
 import type { Language } from '@netsplit/languages/language';
@@ -13,7 +13,7 @@ import { writeResult } from '../../workspace/write-result.ts';
 import { type Format, formatted, type OneRulesOptions, rulesOfOne } from './format.ts';
 import { expectJail } from './jail.ts';
 import { keepStory, type KeptStory } from './stories.ts';
-import { warnOfUnused } from './unused-options.ts';
+import { warnOfUnused } from '../../terminal/unused-options.ts';
 
 export interface OneOptions extends OneRulesOptions {
   readonly one: string;
@@ -60,7 +60,7 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
     warnOfUnused(options, ['to', 'metadata'], 'Add --format.', terminal);
   if (rules.metadata !== undefined && rules.rubric.counts === 'best')
     terminal.aside('"counts": "best" has no effect here: Gradescope counts the active submission.');
-  const handedIn = await ofThisVariant(path, lab.name, desk.handout?.variant);
+  const handedIn = await ofThisVariant(path, lab.name, desk.handout);
   if (!unsafeNoJail) await expectJail(options.languages);
   terminal.status(`${lab.name}: grading ${one}`);
   const stories: Story[] = [];
@@ -160,11 +160,12 @@ export function chosen<Test extends { readonly id: string }>(
 async function ofThisVariant(
   path: string,
   lab: string,
-  variant: string | undefined,
+  handout: HandoutMarker | undefined,
 ): Promise<GradeOptions['submission']> {
   const { takeIn, variantProblem } = await import('@netsplit/grader');
   const submission = await takeIn(path, lab).catch(() => undefined);
-  const problem = variantProblem(submission, variant);
-  if (problem !== undefined) throw new InputError(problem);
+  const problem = variantProblem(submission, handout?.variant, handout?.variantKey);
+  if (problem !== undefined)
+    throw new InputError(problem, 'Run the command in the folder of the staff’s copy.');
   return submission ?? path;
 }

@@ -15,7 +15,7 @@ import { ClassProgress } from './progress.ts';
 import { labOfRound } from './round-lab.ts';
 import { writeRoundReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
-import { warnOfUnused } from './unused-options.ts';
+import { warnOfUnused } from '../../terminal/unused-options.ts';
 
 interface RegradeOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;

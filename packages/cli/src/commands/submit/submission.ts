@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import type { Lab } from '@netsplit/course';
+import type { HandoutMarker, Lab } from '@netsplit/course';
 import { ownCode } from '../../workspace/own-code.ts';
 import { InputError } from '../../errors.ts';
 import { refuseToOverwrite } from './mix-ups.ts';
@@ -30,6 +30,7 @@ export interface SubmissionManifest {
   readonly lab: string;
   /** The term whose variant of the lab it was written for. */
   readonly variant?: string;
+  readonly variantKey?: string;
   /** SHA-256 of the lab's tests, contract and given files, as the student had them. */
   readonly labHash: string;
   readonly files: readonly SubmittedFile[];
@@ -48,13 +49,13 @@ const MAX_BYTES = 1_000_000;
  * Packs the student's code of a lab: `submission.json`, then `src/…` in the order of its names. The same code gives the
  * same bytes on every machine and day, so that a receipt's hash says which code was handed in.
  *
- * @param variant the term whose variant of the lab this course has
+ * @param handout names the variant of the lab that this course has
  * @param program the folder of a program in another language, whose sources are packed instead
  */
 export async function pack(
   lab: Lab,
   archive: string,
-  variant: string | undefined,
+  handout: HandoutMarker | undefined,
   program?: string,
 ): Promise<Packed> {
   const { labHash } = await import('@netsplit/harness');
@@ -69,10 +70,12 @@ export async function pack(
   refuseTooLarge(found);
   // Read once: an editor may save while the archive is written, and its files must match their hashes.
   const files = found.map(({ path, file }) => ({ path, content: readFileSync(file) }));
+  const { variant, variantKey } = handout ?? {};
   const manifest: SubmissionManifest = {
     netsplitSubmission: 1,
     lab: lab.name,
     ...(variant === undefined ? {} : { variant }),
+    ...(variantKey === undefined ? {} : { variantKey }),
     labHash: labHash(lab.dir),
     files: files.map(({ path, content }) => ({
       path,
