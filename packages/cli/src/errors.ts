@@ -62,6 +62,14 @@ export function troubleOf(error: unknown): Trouble {
     case 'ProgramFailed':
     case 'SubjectError':
       return { kind: 'code', message: error.message, hint, exitCode: ExitCode.badInput };
+    case 'Violated':
+      // A test turns each failure of a run into its verdict, unless it did not wait for that run.
+      return {
+        kind: 'input',
+        message: `A run failed, and its test did not notice: ${error.message}`,
+        hint: 'A runUntil or runFor in the lab’s tests probably lacks its await. That test’s verdict means nothing.',
+        exitCode: ExitCode.badInput,
+      };
     case 'PlotFailed':
       return { kind: 'code', message: error.message, hint, exitCode: ExitCode.failures };
     default:

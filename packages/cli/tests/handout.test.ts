@@ -39,6 +39,12 @@ describe('the labs to hand out', () => {
     expect(trouble?.message).toContain('There is no lab "leases"');
   });
 
+  it('need tests that agree with lab.json', async () => {
+    const lab = new LoneLab();
+    lab.write('tests/index.ts', lab.read('tests/index.ts').replace("id: 'B1'", "id: 'B2'"));
+    expect((await typed(lab, 'handout', '.', '--out', 'x')).trouble?.message).toContain('B2');
+  });
+
   it('cannot share a name', async () => {
     const { trouble } = await typed(new LoneLab(), 'handout', '.', new LoneLab().dir, '--out', 'x');
     expect(trouble?.message).toContain('Two labs have the name echo');

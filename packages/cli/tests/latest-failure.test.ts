@@ -51,6 +51,27 @@ test('step says that the test of its failure has passed since', async () => {
   expect((await typed(lab, 'step', 'B1')).stderr).not.toContain('has passed since');
 });
 
+test('a pass of the same code with another seed does not mend a failure', async () => {
+  const lab = new LoneLab();
+  const tests = lab.read('tests/index.ts');
+  lab.write(
+    'tests/index.ts',
+    tests.replace(
+      'run: async (subject) => {',
+      'run: async (subject, { seed }) => { if (seed === 2) return;',
+    ),
+  );
+  await typed(lab, 'test', 'A1');
+  expect((await typed(lab, 'test', 'A1', '--seed', '2')).exitCode).toBe(0);
+  expect((await typed(lab, 'step', 'A1')).stderr).not.toContain('has passed since');
+});
+
+test('step says that --at is beyond the run, and --test stands beside a named test', async () => {
+  const lab = await failed();
+  expect((await typed(lab, 'step', '--at', '99')).stderr).toContain('There is no event #99');
+  expect((await asked(lab, 'test', 'A1', '--test', 'B1'))['tests']).toHaveLength(2);
+});
+
 test.each(['step', 'step B1', 'step .netsplit/failures/echo-B1.trace.ndjson'])(
   '%s says that the code has changed since the failure',
   async (line) => {

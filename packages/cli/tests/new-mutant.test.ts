@@ -36,6 +36,17 @@ test('a mistake made in a copy of the solution becomes a mutant, with the tests 
   expect(verified).toMatchObject({ labs: [{ mutants: { caught: 2, total: 2 } }] });
 });
 
+test('a misspelled name is no mutant', async () => {
+  const lab = new LoneLab();
+  await typed(lab, 'new', 'mutant', '.', NAME);
+  lab.write(
+    'mistake/index.ts',
+    lab.read('mistake/index.ts').replace('send(from, word)', 'send(from, wrd)'),
+  );
+  const { trouble } = await typed(lab, 'new', 'mutant', '.', NAME, '--mistake', SENTENCE);
+  expect(trouble?.message).toMatch(/mistake\/index.ts:\d+ Cannot find name 'wrd'/);
+});
+
 test('a mistake that no test catches is not saved, and not lost', async () => {
   const lab = new LoneLab();
   await typed(lab, 'new', 'mutant', '.', NAME);

@@ -149,3 +149,14 @@ test('verify --habits refuses options that it would ignore', async () => {
   const { trouble } = await typed(new LoneLab(), 'verify', '.', '--habits', '--seeds', '3');
   expect(trouble?.message).toContain('--seeds');
 });
+
+test('a test without its await is named as the cause', async () => {
+  const lab = new LoneLab();
+  lab.write(
+    'tests/index.ts',
+    lab.read('tests/index.ts').replace('await cluster.runUntil', 'cluster.runUntil'),
+  );
+  const { stderr, exitCode } = await lab.netsplit(['test', '.', 'A1']);
+  expect(stderr).toContain('lacks its await');
+  expect(exitCode).toBe(3);
+});

@@ -24,6 +24,7 @@ import { sayTraces } from '../runs/kept-trace.ts';
 import { loadModel } from './explore/model-file.ts';
 import { keepModelTraces } from './explore/model-trace.ts';
 import { wrap } from '../terminal/wrap.ts';
+import { warnOfUnused } from '../terminal/unused-options.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import {
   binProgram,
@@ -128,6 +129,8 @@ function explore(
   options: ExploreOptions,
   context: Context,
 ): Promise<ExitCode> {
+  if (options.strategy !== 'random')
+    warnOfUnused(options, ['seed', 'walks'], 'Add --strategy random.', context.terminal);
   if (what === undefined) return exploreLab(what, options, context);
   const path = resolve(context.desk.cwd, what);
   const isFile = existsSync(path) && statSync(path).isFile();

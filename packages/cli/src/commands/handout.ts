@@ -7,6 +7,7 @@ import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { recordReference } from '../runs/recorded-scenario.ts';
+import { loadTests } from '../workspace/lab-code.ts';
 import { InputError, UsageError } from '../errors.ts';
 
 interface HandoutOptions {
@@ -68,6 +69,8 @@ async function handout(
   const { makeHandout, PLATFORMS } = await import('@netsplit/handout');
   const platforms = platformsOf(options.platforms, PLATFORMS);
   const labs = chosen(names, desk);
+  // A lab whose tests do not load would stop at each student.
+  for (const lab of labs) await loadTests(lab);
   const made = await makeHandout({
     course,
     labs,

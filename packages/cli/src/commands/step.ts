@@ -66,6 +66,9 @@ async function step(
   // Reading the catalogue takes time, and most runs cite nothing.
   const cites = trace.violations.some(({ reading }) => reading !== undefined);
   const titles = cites ? workTitles(context.desk.catalogue()) : {};
+  const lastEvent = trace.events.at(-1)?.n ?? 0;
+  if ((options.at ?? 0) > lastEvent)
+    terminal.aside(`There is no event #${options.at}: the run ends at #${lastEvent}.`);
   const stepper = new Stepper(withFailedHandler(trace), options.at, titles);
   if (terminal.interactive) {
     await stepBy(stepper, terminal);

@@ -159,7 +159,10 @@ async function test(
   const { terminal, desk } = context;
   const named = targetsOf(desk, words);
   const [{ lab }] = named;
-  const targets = options.test === undefined ? named : ([targetIn(lab, options.test)] as const);
+  // --test narrows a lab or a part, and stands beside other tests.
+  const others = named.filter(({ test }) => test !== undefined);
+  const targets =
+    options.test === undefined ? named : ([targetIn(lab, options.test), ...others] as const);
   const source = codeSource(options, desk.cwd);
   for (const option of ['lines', 'coverage', 'locate'] as const) {
     if (options[option] !== undefined && isProgram(source))

@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { UsageError } from '../errors.ts';
 import { ExitCode } from '../exit-code.ts';
+import { warnOfUnused } from '../terminal/unused-options.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
 import { lacksReference, noReference } from '../runs/recorded-scenario.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -128,6 +129,8 @@ async function verify(
     return verifySurvivors(labs, how, terminal);
   }
   if (record) return recordAll(labs, { jobs, again: options.only?.split(',') ?? [] }, terminal);
+  const unused = ['only', 'mistakes', ...(sample === undefined ? ['seed'] : [])];
+  warnOfUnused(options, unused, 'See npx netsplit verify --help.', terminal);
   const catalogue = desk.soundReadings().works;
   const found: Verification[] = [];
   const onStep = (what: string): void => terminal.status(what);
@@ -164,7 +167,10 @@ function say(verification: Verification, word: string, terminal: Terminal): void
     const sample = run < tests ? `, drawn from all ${tests}` : '';
     line(result.failed === 0, `${name} passes ${result.passed} of ${run} tests${sample}`);
     if (result.problem !== undefined) terminal.say(indent(result.problem));
-    for (const { failure } of result.failures) terminal.say(indent(failure?.text ?? ''));
+    for (const { failure, failedSeed } of result.failures) {
+      terminal.say(indent(failure?.text ?? ''));
+      if (failedSeed !== undefined) terminal.say(indent(`That was with seed ${failedSeed}.`));
+    }
   };
   solution('the reference', reference);
   if (verification.anotherSolution) solution('the second solution', verification.anotherSolution);

@@ -28,8 +28,10 @@ function isOfLongerName(lab: Lab, folder: string, name: string): boolean {
 export function mendedFailures(lab: Lab, desk: Desk): ReadonlySet<string> {
   const results = desk.progressOf(lab).read().labs[lab.name]?.tests ?? {};
   const mended = new Set<string>();
-  for (const [test, { status, at }] of Object.entries(results)) {
+  for (const [test, { status, at, seeds = {} }] of Object.entries(results)) {
     const file = failureFile(lab, test);
+    // The same code may have failed with another seed.
+    if (Object.values(seeds).some((seed) => seed.status === 'failed')) continue;
     if (status === 'passed' && existsSync(file) && Date.parse(at) > statSync(file).mtimeMs)
       mended.add(file);
   }

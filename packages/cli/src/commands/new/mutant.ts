@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { LabTest } from '@netsplit/harness';
 import { shellWord } from '@netsplit/harness/shell-word';
@@ -103,6 +103,7 @@ async function save(
       "For one: --mistake 'a copy of a request is performed again'",
     );
   }
+  await refuseUnknownNames(lab, workshop);
   const catching = await catchersOf(lab, workshop.texts(), context);
   const [first] = catching;
   const { bold, green, red } = terminal.colours;
@@ -133,6 +134,22 @@ async function save(
   }
   terminal.say(`Next: npx netsplit verify ${shellWord(typedLab)} --record`);
   return ExitCode.ok;
+}
+
+/** TypeScript's codes for "Cannot find name". */
+const UNKNOWN_NAME = /^TS(2304|2552|2662|2663)$/;
+
+/** A misspelled name throws in every test, which proves nothing about them. Other errors of types may be the mistake itself. */
+async function refuseUnknownNames(lab: Lab, workshop: Workshop): Promise<void> {
+  const { typeCheck } = await import('@netsplit/harness');
+  const checked = await typeCheck(lab.dir, basename(workshop.dir));
+  const problems = checked.kind === 'checked' ? checked.problems : [];
+  const slip = problems.find(({ code }) => UNKNOWN_NAME.test(code));
+  if (slip === undefined) return;
+  throw new InputError(
+    `${slip.file}:${slip.line} ${slip.message}`,
+    'Every test would fail on that error, and not on the mistake. Correct it, and type this again.',
+  );
 }
 
 /** Runs the tests on the solution with the mistake, and returns those that fail. */
