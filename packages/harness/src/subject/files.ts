@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join, relative, resolve, sep } from 'node:path';
-import { checkFile, type CheckedFile, type SourceFile } from './check.ts';
+import { checkFile, NO_JSON, type CheckedFile, type SourceFile } from './check.ts';
 import { filesNamedBy } from './import-endings.ts';
 import { spellingOnDisk } from './letter-case.ts';
 import { type Problem, SubjectError } from './problem.ts';
@@ -51,6 +51,14 @@ export async function collectFiles(
     const { path, text } = found;
     const file = { path, name: shownName(folders.labDir, path), text };
     files.set(path, file);
+    if (path.endsWith('.json')) {
+      // A list also reads as TypeScript, and has always loaded here.
+      if (!text.trimStart().startsWith('[')) {
+        problems.push(at);
+        continue;
+      }
+      warnings.push(`${at.file} ${NO_JSON.join(': ')}`);
+    }
     const last = cache.get(path);
     const checked = last?.text === text ? last.checked : await checkFile(file, folders);
     // The next mutant needs the solution's own file again.

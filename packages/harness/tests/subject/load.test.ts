@@ -27,6 +27,12 @@ describe('a subject that is not there', () => {
   });
 });
 
+test('an import of JSON is refused at its line', async () => {
+  const index = "import settings from './settings.json';\nexport class Server { x = settings; }";
+  const { message } = await refusalOf(load(index, { 'src/settings.json': '{ "a": 1 }' }));
+  expect(message).toMatch(/src\/index.ts:1.*imports JSON.*export the data from a .ts file/s);
+});
+
 describe('a class that the contract asks for', () => {
   const refusal = async (index: string, others = {}): Promise<string> =>
     (await refusalOf(load(index, others))).message;
