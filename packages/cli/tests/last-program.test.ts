@@ -66,6 +66,10 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
     expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(
       'Not packed: config.json.',
     );
+    lab.write('mine/node.py', `import logging; logging.basicConfig(filename="x.log")\n${SOLUTION}`);
+    expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(
+      'node.py:1 opens a file',
+    );
     lab.solve();
     expect((await typed(lab, 'submit', '.')).exitCode).toBe(0);
   });

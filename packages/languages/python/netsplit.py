@@ -246,11 +246,25 @@ def _number_text(number):
     return format(decimal.Decimal(repr(float(number))).normalize(), "f" if 1e-6 <= abs(number) < 1e21 else "e")
 
 
+class _OutputBytes(io.RawIOBase):
+    """For programs that wrap `sys.stdout.buffer` to choose its encoding."""
+
+    def writable(self):
+        return True
+
+    def write(self, data):
+        _output.write(bytes(data).decode(errors="replace"))
+        return len(data)
+
+
 class _Output:
     """Takes what the program prints: its standard output belongs to Netsplit."""
 
+    encoding = "utf-8"
+
     def __init__(self):
         self.node = None
+        self.buffer = _OutputBytes()
         self._line = ""
 
     def write(self, text):
@@ -272,6 +286,8 @@ class _Output:
         pass
 
     def end_line(self):
+        if isinstance(sys.stdout, io.TextIOWrapper):
+            sys.stdout.flush()
         if self._line:
             self.write("\n")
 

@@ -61,6 +61,7 @@ export function languageOf(paths: readonly string[]): Language | undefined {
 export function isSourceOf(language: Language, path: string): boolean {
   return (
     LANGUAGES[language].sources.test(path) &&
-    !/^(target|venv)\/|(^|\/)(\.|site-packages\/)/.test(path)
+    !(language === 'rust' && path.startsWith('target/')) &&
+    !/^venv\/|(^|\/)(\.|site-packages\/)/.test(path)
   );
 }

@@ -17,7 +17,7 @@ export interface NodeSettings {
   readonly search?: { readonly hasDraws: boolean; readonly check: StateCheck } | undefined;
   /** Whether to drop the lines that the node prints. */
   readonly isMuted?: boolean | undefined;
-  /** Gets the length of each answer before its effects are performed. It may throw to refuse them. */
+  /** Gets the weight of each answer, in characters, before its effects are performed. It may throw to refuse them. */
   readonly onEffects?: ((context: NodeContext, characters: number) => void) | undefined;
 }
 
@@ -25,6 +25,9 @@ type EventExchange = Exchange<'event' | 'eventWithDraws'>;
 
 /** A search offers few values, so a loop that draws until it gets another one may never end. */
 const MOST_DRAWS = 10_000;
+
+/** Printed text that is dropped takes no memory, so a forgotten `print` counts little. It still takes time to read. */
+const COST_OF_DROPPED_TEXT = 1 / 32;
 
 /** The nodes that a program hosts. */
 export class ProgramNodes {
@@ -218,13 +221,18 @@ export class ProgramNode implements HostedNode {
     // A search without random numbers refuses this draw. It comes last, so that the program has finished its handler.
     if (exchange !== first && search?.hasDraws === false) this.#context.draw();
     const { effects, error }: Answer<'event'> = program.answerOf(exchange);
-    onEffects?.(this.#context, exchange.answerLength);
+    const dropped = isMuted === true ? printedIn(effects) : 0;
+    onEffects?.(this.#context, exchange.answerLength - dropped * (1 - COST_OF_DROPPED_TEXT));
     for (const text of exchange.printed ?? []) this.#context.log(text);
     for (const effect of effects) {
       if (effect.do !== 'log' || isMuted !== true) perform(effect, this.#context);
     }
     if (error !== undefined) throw new ThrownByProgram(error.message, error.trace);
   }
+}
+
+function printedIn(effects: Answer<'event'>['effects']): number {
+  return effects.reduce((sum, effect) => sum + (effect.do === 'log' ? effect.text.length : 0), 0);
 }
 
 /** A program gets its whole disk at once. A damaged value must not stop it, because it may do without that one. */

@@ -36,6 +36,11 @@ describe.skipIf(!isInstalled('python'))('a folder in Python', () => {
     await expect(responseOf('import pip', '1')).rejects.toThrow('only the standard library');
   });
 
+  test('may wrap its output to choose the encoding', async () => {
+    const top = 'import io; sys.stdout = io.TextIOWrapper(sys.stdout.buffer, encoding="utf-8")';
+    expect(await responseOf(top, 'print("é") or 1')).toBe(1);
+  });
+
   test('is told to call run if it ends without a word', async () => {
     await expect(responseOf('sys.exit()', '1')).rejects.toThrow('call its function run');
   });

@@ -14,7 +14,7 @@ import { homeOf } from '../workspace/desk.ts';
 import { ExitCode } from '../exit-code.ts';
 import { hasOwnCode } from '../workspace/own-code.ts';
 import { doubtsOf } from './course/lab-lines.ts';
-import { dataFilesIn, refuseForgottenProgram } from './submit/mix-ups.ts';
+import { fileWarnings, refuseForgottenProgram } from './submit/mix-ups.ts';
 import { pack } from './submit/submission.ts';
 import { InputError, troubleOf } from '../errors.ts';
 
@@ -95,14 +95,8 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   terminal.say(`  archive  ${bold(desk.shown(archive))}`);
   terminal.say(`  receipt  ${desk.shown(receiptFile)}`);
   terminal.say(`  sha256   ${packed.sha256}`);
-  const leftOut = program === undefined ? [] : dataFilesIn(program);
-  if (leftOut.length > 0) {
-    terminal.say(
-      yellow(
-        `Not packed: ${leftOut.join(', ')}. In grading your program can read no file, so put their data into its code.`,
-      ),
-    );
-  }
+  for (const warning of program === undefined ? [] : await fileWarnings(program))
+    terminal.say(yellow(warning));
   if (loaded.problem !== undefined) {
     terminal.say(red('This code cannot be loaded, so every test would fail:'));
     terminal.say(loaded.problem);

@@ -104,6 +104,11 @@ describe('the intake', () => {
     expect(ignored.toSorted()).toEqual([`${lab}-go/plot.py`, 'raft-go/node.go']);
   });
 
+  test('takes a package of Python with the name of Rust’s builds', async () => {
+    const folder = folderWith({ 'node.py': '', 'target/host.py': '' });
+    expect((await takeIn(folder, lab)).files).toHaveLength(2);
+  });
+
   test('leaves out the packages of a virtual environment with any name', async () => {
     const folder = folderWith({ 'node.py': '', 'env/lib/python3.11/site-packages/six.py': '' });
     expect((await takeIn(folder, lab)).files).toEqual([{ path: 'node.py', text: '' }]);
@@ -152,6 +157,15 @@ describe.skipIf(!canGrade('python'))('a program in the jail', () => {
     const { status, message } = await grade(folder, { tests: [search] });
     expect(status).toBe('failed');
     expect(message).toContain('cannot copy its nodes');
+  });
+
+  test.each([
+    ['prints more than it may send', 'print("x" * 2_000_000) or 1'],
+    ['writes to the null device', 'open(os.devnull, "w").write("x")'],
+    ['reads its own line', '__import__("inspect").stack()[0].code_context[0].count("respond(")-1'],
+  ])('that %s passes, as it does at home', async (_, expression) => {
+    const verdict = await grade(await responding(expression), { limits: { clusterMiB: 1 } });
+    expect(verdict).toMatchObject({ status: 'passed', responses: [1, 1, 1] });
   });
 
   test('that ends at its start is shown its error', async () => {

@@ -36,7 +36,19 @@ const DATA = /^[^.].*\.(json|ya?ml|toml|ini|cfg|conf|csv|txt)$/i;
 const OF_TOOLS =
   /^(Cargo\.toml|pyproject\.toml|requirements.*\.txt|pyrightconfig\.json)$|\.receipt\.json$/;
 
-/** The files of data beside a program's sources. The grader does not get them. */
-export function dataFilesIn(folder: string): readonly string[] {
-  return readdirSync(folder).filter((name) => DATA.test(name) && !OF_TOOLS.test(name));
+/** In grading a program has no files. Warns of data beside its sources, and of a line that opens a file. */
+export async function fileWarnings(folder: string): Promise<readonly string[]> {
+  const { placeOfFileUse } = await import('@netsplit/languages');
+  const data = readdirSync(folder).filter((name) => DATA.test(name) && !OF_TOOLS.test(name));
+  const place = placeOfFileUse(folder);
+  return [
+    ...(data.length === 0
+      ? []
+      : [`Not packed: ${data.join(', ')}. Put data that your program needs into its code.`]),
+    ...(place === undefined
+      ? []
+      : [
+          `${place} opens a file. In grading that fails: remove the line, or make sure that it never runs.`,
+        ]),
+  ];
 }

@@ -79,7 +79,11 @@ const PACK_PYTHON = `
 import compileall, pathlib, sys, zipapp
 if not compileall.compile_file("node.py", quiet=1):
     sys.exit(1)
-pathlib.Path("__main__.py").write_text("import runpy; runpy.run_module('node', run_name='__main__', alter_sys=True)")
+pathlib.Path("__main__.py").write_text('''import linecache, runpy
+# Tracebacks and inspect would not find the lines of node.py in the archive.
+linecache.cache["/program/node.py"] = (lambda: __loader__.get_data("node.py").decode(errors="replace"),)
+runpy.run_module("node", run_name="__main__", alter_sys=True)
+''')
 zipapp.create_archive(".", "${OUT}")
 `;
 

@@ -14,6 +14,8 @@ export function launchOf({ toolchain, content }: BuiltProgram, limits: JailLimit
     ...jailCommand({ ...limits, fileMiB: PROGRAM_MIB }, [
       ...mountsOf(toolchain),
       ...environment({ PYTHONHASHSEED: '0', GOMAXPROCS: '1' }),
+      // Programs switch their debug output off by writing it there.
+      ...'--dev-bind /dev/null /dev/null'.split(' '),
       ...'--seccomp 3 --perms 0555 --ro-bind-data 4 /program --remount-ro / --chdir /'.split(' '),
       // -S leaves out installed packages, so that a verdict does not depend on the machine.
       ...(toolchain.language === 'python' ? [toolchain.tool, '-S', '-B'] : []),

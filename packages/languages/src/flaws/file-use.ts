@@ -1,0 +1,15 @@
+import type { Language } from '../language.ts';
+import { searchOwnCode } from './own-code.ts';
+
+const FILE_USE: Readonly<Record<Language, RegExp>> = {
+  python:
+    /(?<![.\w]|def )open\((?!os\.devnull)|\bbasicConfig\(.*\bfilename\s*=|FileHandler\(|\.(read|write)_(text|bytes)\(/,
+  go: /\b(os|ioutil)\.(Create|Open|OpenFile|ReadFile|WriteFile)\((?!os\.DevNull)/,
+  rust: /\b(File::(create|open)|OpenOptions::new|fs::(read|read_to_string|write))\(/,
+};
+
+/** The first line of a folder's program that opens a file: `node.py:12`. That fails in grading. */
+export function placeOfFileUse(folder: string): string | undefined {
+  const { language, placeOf } = searchOwnCode(folder);
+  return placeOf(FILE_USE[language]);
+}
