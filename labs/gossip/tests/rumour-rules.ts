@@ -138,9 +138,7 @@ export const interestIsLostByTheRule = invariant<Gossip>(
           report(
             `${act.node} spread "${rumour}" once more after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
             act,
-            manner.counts === 'blind'
-              ? 'With blind, every contact counts, and no answer sets the counter back. When a cycle begins, first count the last contact. Then lose interest if the counter of this rumour has reached its k.'
-              : undefined,
+            adviceIfTooLate(interest),
           );
         }
         interest.contactIn = cycle;
@@ -160,7 +158,18 @@ export const interestIsLostByTheRule = invariant<Gossip>(
       }
       judge(interest);
       interest.isOver = true;
-      const { manner, counter } = interest;
+      const { manner, counter, spread } = interest;
+      if (
+        spread !== undefined &&
+        cycleAt(act.atMs) > spread.cycle + 1 &&
+        !learnedAsItBegan(cluster, act.node, spread.cycle + 1)
+      ) {
+        report(
+          `${act.node} spread "${act.data.rumour}" in cycle ${spread.cycle} (#${spread.event}) but not in cycle ${spread.cycle + 1}, and output tired only in cycle ${cycleAt(act.atMs)}`,
+          act,
+          'When a cycle begins, judge every hot rumour: spread it, or output tired at once. If you lose interest in one rumour, go on with the others, and set the timer again as long as any is hot.',
+        );
+      }
       if (counter < (manner.by === 'counter' ? manner.k : 1)) {
         report(
           `${act.node} lost interest in "${act.data.rumour}" after ${countedContacts(counter)} (${mannerText(manner)})${lastContact(interest)}`,
@@ -177,10 +186,24 @@ export const interestIsLostByTheRule = invariant<Gossip>(
   },
 );
 
+function adviceIfTooLate({ manner, answer }: Interest): string {
+  const judging =
+    'When a cycle begins, first count the last contact. Keep a counter for each rumour, and lose interest as soon as it has reached k.';
+  if (manner.counts === 'blind')
+    return `With blind, every contact counts, and no answer sets the counter back. ${judging}`;
+  const reset =
+    'Only knew: false, for the present contact and in its cycle, sets the counter back. A late answer does not, and to hear the rumour again changes nothing.';
+  return answer === undefined
+    ? `A contact without an answer in its cycle counts like a useless one. So forget the last answer when you make a new contact. ${judging} ${reset}`
+    : `${judging} ${reset}`;
+}
+
 function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {
   if (manner.by === 'coin')
     return 'Throw the coin only after a contact that counts. With feedback, a useful contact does not count.';
-  if (manner.counts === 'blind' || answer?.knew !== false) return undefined;
+  if (manner.counts === 'blind') return undefined;
+  if (answer?.knew !== false)
+    return 'Keep a counter and the last answer for each rumour. A useful contact sets the counter back to 0. Each other contact adds 1, once, whether it got an answer or not. A late answer adds nothing, and neither does a rumour that you hear again. Lose interest only when the counter has reached k.';
   return 'Store that answer with its rumour, and let no answer to an earlier contact replace it. When the next cycle begins, knew: false sets the counter back to 0. Only knew: true or a missing answer counts: do not take false for missing.';
 }
 

@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { Gossip } from '../../contract.ts';
 import type { Manner } from '../../given.ts';
 import { cycles, isRumour, mannerText, sites } from '../sites.ts';
+import { countSilentContacts } from './long-silence.ts';
 
 /** With right code, all sites lose interest at once with a probability of 1/4 to this power: 1e-12. */
 const SITES = 20;
@@ -11,7 +12,7 @@ const manner: Manner = { counts: 'feedback', by: 'coin', k: 4 };
 
 export const unansweredCoin = labTest<Gossip>({
   id: 'A11',
-  title: 'a site throws its coin after a contact without an answer, too',
+  title: 'a contact without an answer counts like a useless one, for a coin and for a counter',
   reading: { work: 'demers-1987', section: 'Complex Epidemics' },
   guide:
     'A contact without an answer in its cycle counts like a useless one. When the next cycle begins, throw the coin once: the site loses interest with probability 1/k.',
@@ -36,5 +37,6 @@ export const unansweredCoin = labTest<Gossip>({
       `after one contact without an answer, all ${SITES} sites lost interest. About ${SITES / manner.k} should (${mannerText(manner)})`,
       tired[0],
     );
+    await countSilentContacts(subject);
   },
 });
