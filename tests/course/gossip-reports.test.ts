@@ -711,6 +711,84 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a transfer that is added without an output',
+    'D1',
+    /got its first transfer at #\d+, and output nothing then/,
+    ['aggregator.ts', 'this.weight += weight;\n      this.show();', 'this.weight += weight;'],
+  ],
+  [
+    'a round that halves without a partner',
+    'D3',
+    /made no new transfer.*Halve only if you find one/,
+    [
+      'aggregator.ts',
+      'if (to === undefined) return;',
+      'if (to === undefined) { this.sum /= 2; this.weight /= 2; return; }',
+    ],
+  ],
+  [
+    'no retry at all',
+    'D3',
+    /n1 has no receipt for its transfer 1 to n2, and last sent it at 1000 ms/,
+    [
+      'aggregator.ts',
+      'for (const [to, transfer] of this.unacknowledged) this.send(to, transfer);',
+      '',
+    ],
+  ],
+  [
+    'a text that its own node does not deliver',
+    'C1',
+    /Others have delivered it, and b25 has not/,
+    [
+      'broadcaster.ts',
+      'for (const { text } of news) this.output',
+      'if (from !== this.id) for (const { text } of news) this.output',
+    ],
+  ],
+  [
+    'a loop that stops at the first new text',
+    'C4',
+    /new texts from b\d+ in one message, and delivered only the first/,
+    [
+      'broadcaster.ts',
+      'texts.filter((text) => keep(this.texts, text))',
+      '[texts.find((text) => keep(this.texts, text)) ?? []].flat()',
+    ],
+  ],
+  [
+    'a prune that is not sent',
+    'C8',
+    /got a copy of "the first" from b\d+, and did not answer.*at both ends/,
+    ['broadcaster.ts', "this.send(from, { kind: 'prune' });", ''],
+  ],
+  [
+    'an empty batch',
+    'C8',
+    /a message with an empty list of texts.*its receiver prunes the link/,
+    ['thrifty-broadcaster.ts', 'if (texts.length > 0) ', ''],
+  ],
+  [
+    'an activation that is the number of a cycle',
+    'B6',
+    /with an activation far behind the clock/,
+    [
+      'replica.ts',
+      'this.keep(activate(certificate, this.now()));',
+      'this.dormant.delete(key); this.entries.set(key, activate(certificate, Math.floor(this.now() / 1000)));',
+    ],
+  ],
+  [
+    'an answer that outlives its contact',
+    'A11',
+    /got no answer in its cycle.*forget the last answer/,
+    [
+      'rumour-site.ts',
+      "state.contact = 'unanswered';",
+      "if (state.contact !== 'useful') state.contact = 'unanswered';",
+    ],
+  ],
+  [
     'an epoch that is joined without an output',
     'D5',
     /It outputs what it holds now/,

@@ -17,10 +17,15 @@ import {
   wrongDirection,
 } from './entries.ts';
 import { idleNode } from './idle-node.ts';
+import { missingRetry } from './missing-retry.ts';
+import { undeliveredOwnText } from './own-text.ts';
+import { emptyBatch, unprunedLink } from './pruning.ts';
 import { sleepingSite, tiredBeforeAContact, unlearnedRumour, wrongInterest } from './rumours.ts';
+import { onlyOneTaken } from './skipped-text.ts';
 import { stoppedFlood } from './stopped-flood.ts';
 import { stoppedTimer } from './stopped-timer.ts';
 import { ignoredReceipt } from './waiting-transfer.ts';
+import { halvedInVain, unshownTransfer } from './wrong-mass.ts';
 
 /** Half-built code fails these examples first. Each explainer relies on the scenes of its tests. */
 export function withCauses(test: LabTest): readonly LabTest[] {
@@ -53,7 +58,17 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'B13':
       return explained([test], uncountedCertificate);
     case 'C1':
-      return explained([test], stoppedFlood);
+      return explained([test], stoppedFlood, undeliveredOwnText);
+    case 'C4':
+      return explained([test], onlyOneTaken);
+    case 'C8':
+      return explained([test], emptyBatch, unprunedLink);
+    case 'D1':
+      return explained([test], unshownTransfer);
+    case 'D3':
+      return explained([test], halvedInVain, (cluster, { kind }) =>
+        kind === 'stalled' ? missingRetry(cluster) : undefined,
+      );
     case 'D4':
       return explained(explained([test], ignoredReceipt, idleNode), stoppedTimer);
     case 'D5':

@@ -62,8 +62,10 @@ export const shortAwakening: Explainer<AntiEntropy> = (cluster) => {
   const advice =
     'When a certificate awakens, set its activatedMs to this.now(), and keep its stamp.';
   if (stale !== undefined) {
+    const deletedMs = changes(cluster).find(({ data }) => data.value === null)?.atMs;
+    const isOld = versionsIn(stale.message).some(({ activatedMs }) => activatedMs === deletedMs);
     return {
-      sentence: `${node} awakened the certificate at #${event}, and sent it with its old activation`,
+      sentence: `${node} awakened the certificate at #${event}, and sent it with ${isOld ? 'its old activation' : `an activation far behind the clock, which showed ${atMs} ms`}`,
       at: stale,
       advice,
     };

@@ -1,13 +1,15 @@
 // Part D: finds a transfer without a receipt that its sender left out of a round.
 
-import type { StallCause } from '@netsplit/harness';
+import type { Finding, StallCause } from '@netsplit/harness';
 import type { Aggregation } from '../../contract.ts';
 import { CYCLE_MS } from '../../given.ts';
 import { newTransfers, transfers, type Aggregators } from '../aggregators.ts';
 import { nodesWithTimers } from './stopped-timer.ts';
 
 /** For runs with one epoch. A node without a timer has another explainer. */
-export function missingRetry(cluster: Aggregators): StallCause<Aggregation> | undefined {
+export function missingRetry(
+  cluster: Aggregators,
+): (Finding<Aggregation> & StallCause<Aggregation>) | undefined {
   const ticking = nodesWithTimers(cluster);
   for (const { node, to, message } of newTransfers(cluster)) {
     const { number } = message;
