@@ -322,6 +322,38 @@ const FILES: Record<string, [ModelName, (isRight: boolean) => string]> = {
     'register',
     (isRight) => trace({ kind: 'read' }, { result: isRight ? null : 7 }),
   ],
+  'a compare-and-set that answers false without success': [
+    'cas-register',
+    (isRight) =>
+      timed({
+        input: { kind: 'cas', from: isRight ? 1 : null, to: 2 },
+        output: false,
+        success: false,
+      }),
+  ],
+  'a read of the word done beside an empty value': [
+    'register',
+    (isRight) =>
+      json(
+        { type: 'invoke', f: 'write', value: 'done' },
+        { type: 'ok', f: 'write', value: 'done' },
+        { type: 'invoke', f: 'read' },
+        { type: 'ok', f: 'read', value: null, output: isRight ? 'done' : 'ok' },
+      ),
+  ],
+  'a response that leaves out its empty value': [
+    'register',
+    (isRight) =>
+      timed(
+        { op: 'read', result: { revision: 0 } },
+        { op: 'write', value: 1 },
+        { op: 'read', result: { value: isRight ? 1 : 2, revision: 1 } },
+      ),
+  ],
+  'a lock whose result is always 0': [
+    'lock',
+    (isRight) => table('client,op,result', 'a,acquire,0', `a,${isRight ? 'release' : 'acquire'},0`),
+  ],
   'the logger jepsen.print': [
     'register',
     (isRight) =>
@@ -355,6 +387,10 @@ test.each([
     'times cannot be read',
     events(true, 'time', (at) => (at < 3 ? `23:59:5${at}` : `00:00:0${at}`)),
   ],
+  [
+    'times cannot be read',
+    events(true, 'time', (at) => (at < 3 ? `12:59:5${at}` : `01:00:0${at}`)),
+  ],
   ['an answer and without an end', 'client,op,value,start,end\na,read,7,1,n/a'],
   ['a result that is not understood', table('client,op,value,result', 'a,write,1,denied')],
   ['a spreadsheet has rounded', 'client,op,value,start,end\na,write,1,1.7E+12,1.7E+12'],
@@ -368,9 +404,9 @@ test('results that are revisions, values or true need no note', () => {
   expect(readHistoryFile(text, 'register').notes).toEqual([]);
 });
 
-test('a model of the user gets kinds with capitals, from JSON as from a table', () => {
+test('a model of the user gets the same rows from JSON as from a table', () => {
   for (const text of [table('client,op', 'a,getBalance'), timed({ op: 'getBalance' })])
-    expect(readHistoryFile(text, 'own').history[0]?.input).toMatchObject({ kind: 'getBalance' });
+    expect(readHistoryFile(text, 'own').history[0]?.input).toMatchObject({ kind: 'getbalance' });
 });
 
 test('a note says that no transaction committed', () => {

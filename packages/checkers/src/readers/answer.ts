@@ -11,10 +11,7 @@ import { type Fields, returnsValue, type Vocabulary } from './vocabulary.ts';
  */
 export function answerOf(line: number, kind: string, fields: Fields): unknown {
   const { output, value, isFound } = fields;
-  if (returnsValue(kind)) {
-    if (truthIn(isFound) === false) return null;
-    return (isOk(output) && value !== undefined ? value : (output ?? value)) ?? null;
-  }
+  if (returnsValue(kind)) return truthIn(isFound) === false ? null : (output ?? value ?? null);
   const answer = truthIn(output) ?? (isOk(output) ? undefined : output);
   if (kind !== 'contains') return answer ?? (kind === 'cas' ? true : null);
   const isIn = truthIn(answer ?? isFound);
@@ -36,9 +33,20 @@ export function answersTruth(kind: string, model: Vocabulary): boolean {
 
 /** Whether a field such as `ok` or `error` says that an operation went wrong. */
 export function hasTrouble(kind: string, fields: Fields): boolean {
-  const error = String(fieldLike(fields, /^err(or)?$/i) ?? '');
-  if (returnsValue(kind) && MISSING_KEY.test(error)) return false;
-  return !NO_ERROR.test(error) || flagIn(fieldLike(fields, /^(ok|success)$/i)) === false;
+  if (isMissingKey(kind, fields)) return false;
+  return hasError(kind, fields) || flagIn(fieldLike(fields, /^(ok|success)$/i)) === false;
+}
+
+export function hasError(kind: string, fields: Fields): boolean {
+  return !NO_ERROR.test(errorIn(fields)) && !isMissingKey(kind, fields);
+}
+
+function isMissingKey(kind: string, fields: Fields): boolean {
+  return returnsValue(kind) && MISSING_KEY.test(errorIn(fields));
+}
+
+function errorIn(fields: Fields): string {
+  return String(fieldLike(fields, /^err(or)?$/i) ?? '');
 }
 
 const NO_ERROR = /^(|-|0|ok|no|false|none|null|nil|<nil>)$/i;

@@ -136,9 +136,9 @@ export function withTimes(log: EventLog): EventLog {
   return { ...log, times };
 }
 
-const HALF_A_DAY_MS = 12 * 3_600_000;
+const SIX_HOURS_MS = 6 * 3_600_000;
 
-/** Times of day, `10:00:01`, count unless they are so far apart that midnight may lie between them. */
+/** Times of day, `10:00:01`, count unless they are so far apart that midnight, or one o'clock of a 12-hour clock, may lie between them. */
 function timesOf(events: readonly LogEvent[]): readonly (number | undefined)[] {
   const written = events.map(({ fields }) => fields['time']);
   if (!written.every((time) => typeof time === 'string' && /^\d\d?:\d\d:\d\d/.test(time)))
@@ -147,7 +147,7 @@ function timesOf(events: readonly LogEvent[]): readonly (number | undefined)[] {
     timeIn(`1970-01-01T${String(time).replace(/^\d:/, '0$&').replace(',', '.')}Z`),
   );
   const first = times[0] ?? 0;
-  const isOneDay = times.every((time) => Math.abs((time ?? Infinity) - first) < HALF_A_DAY_MS);
+  const isOneDay = times.every((time) => Math.abs((time ?? Infinity) - first) < SIX_HOURS_MS);
   return isOneDay ? times : [];
 }
 

@@ -1,5 +1,12 @@
 import { HistoryError, type Operation, validateHistory } from '../history.ts';
-import { answerOf, fieldLike, hasTrouble, withFoundDecided } from './answer.ts';
+import {
+  answerOf,
+  answersTruth,
+  fieldLike,
+  hasError,
+  hasTrouble,
+  withFoundDecided,
+} from './answer.ts';
 import { elementsOf } from './json-elements.ts';
 import { type EventLog, eventOf, inOrder, timeIn } from './event.ts';
 import { fieldNames } from './field-names.ts';
@@ -59,7 +66,13 @@ export function readJson(text: string, model: Vocabulary): EventLog | WholeOpera
     return { ...inOrder(events, { byTime: true }), isJepsen };
   }
   if (isFlat && renamed.every(({ record }) => 'f' in record && 'invokedAt' in record)) {
-    const rows = renamed.map(({ line, record }) => ({ line, fields: withPlainValues(record) }));
+    const areWrapped = renamed.some(
+      ({ record: { output } }) => isRecord(output) && hasValue(output),
+    );
+    const rows = renamed.map(({ line, record }) => ({
+      line,
+      fields: withPlainValues(record, areWrapped),
+    }));
     return wholeOperations(rows, model);
   }
   const isKeyed = areKeyed(
@@ -93,10 +106,10 @@ function withKnownNames({ line, record }: Located, isFoundAFlag = false): Locate
   return { line, record: Object.fromEntries(fields) as Fields };
 }
 
-/** Unwraps the requests and responses of rows. An object without a `value` may be a value itself. */
-function withPlainValues(record: Fields): Fields {
+/** Unwraps the requests and responses of rows. An object without a `value` is a value itself, unless other responses have one. */
+function withPlainValues(record: Fields, areWrapped: boolean): Fields {
   const { value, output, ...rest } = record;
-  const isWrapped = isWrapper(output) || (isRecord(output) && hasValue(output));
+  const isWrapped = isWrapper(output) || (isRecord(output) && areWrapped);
   const { output: answer = null, ...said } = isWrapped
     ? unwrapped(kindIn(record), output)
     : { output };
@@ -134,9 +147,15 @@ function kindOfInput(input: Fields): string {
 
 /** Whether an operation has no outcome, and an error. */
 function isUnsure(record: Fields, model: Vocabulary): boolean {
-  const { outcome, status, input } = record;
+  const { outcome, status, input, output } = record;
   if (model === 'own' || outcome !== undefined || statusIn(status) !== undefined) return false;
-  return isRecord(input) && hasTrouble(kindOfInput(input), record);
+  if (!isRecord(input)) return false;
+  const kind = kindOfInput(input);
+  // A compare-and-set that answers false has an answer, whatever its field `success` says.
+  return (
+    !(answersTruth(kind, model) && output === false && !hasError(kind, record)) &&
+    hasTrouble(kind, record)
+  );
 }
 
 /** A `status` may also be a number of HTTP, which says no outcome. */

@@ -1,7 +1,7 @@
 import type { History } from '../history.ts';
 import type { ModelName } from '../models/index.ts';
 import { textOf } from '../value.ts';
-import { answerOf } from './answer.ts';
+import { answerOf, isOk } from './answer.ts';
 import type { EventLog, LogEvent } from './event.ts';
 import { quoted } from './lines.ts';
 import { type Ending, type Entry, pair } from './pairing.ts';
@@ -52,7 +52,7 @@ export function historyOfLog(
   const isKeyed = hasField || isPaired;
   const failedCas = asked ?? (log.isJepsen ? 'not-done' : 'mismatch');
   const reading = { model, isKeyed, isPaired, failedCas, isJepsen: log.isJepsen };
-  const events = withNamedEnds(log.events);
+  const events = withoutStatuses(withNamedEnds(log.events), model);
   const entries = events.map((event) => entryOf(event, reading));
   const hasFailed = events.some(({ f, type }) => f === 'cas' && type === 'fail');
   const history = pair(entries, log.times);
@@ -71,6 +71,22 @@ function withNamedEnds(events: readonly LogEvent[]): readonly NamedEvent[] {
     if (event.type === 'invoke') begun.set(event.process, event.f);
     return event.f === '' ? { ...event, f: begun.get(event.process) ?? '', isBare: true } : event;
   });
+}
+
+/** A read may end with the output `ok` beside its value. That is no value, unless an operation wrote it. */
+function withoutStatuses(events: readonly NamedEvent[], model: Vocabulary): readonly NamedEvent[] {
+  const isStatus = ({ f, fields }: LogEvent): boolean => returnsValue(f) && isOk(fields['output']);
+  if (model === 'own' || !events.some(isStatus)) return events;
+  const written = new Set(
+    events.flatMap(({ f, fields }) =>
+      returnsValue(f) ? [] : [fields['value'], fields['to']].flat(2),
+    ),
+  );
+  return events.map((event) =>
+    isStatus(event) && !written.has(event.fields['output'])
+      ? { ...event, fields: { ...event.fields, output: undefined } }
+      : event,
+  );
 }
 
 /**

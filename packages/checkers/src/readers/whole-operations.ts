@@ -41,9 +41,11 @@ export function wholeOperations(rows: readonly Row[], model: Vocabulary): WholeO
 /** Reads a count in quotes as a number, and 1 and 0 as true and false unless other numbers stand in their place. */
 function withPlainAnswers(rows: readonly Row[], model: Vocabulary): readonly Row[] {
   const isAsked = ({ fields }: Row) => answersTruth(kindIn(fields), model);
-  const areFlags = rows
-    .filter(isAsked)
-    .every(({ fields: { output } }) => typeof output !== 'number' || flagIn(output) !== undefined);
+  const codes = rows.filter(isAsked).map(({ fields }) => fields['output']);
+  // Without any 1, a 0 may mean success, as in C.
+  const areFlags =
+    codes.some((code) => String(code) === '1') &&
+    codes.every((code) => typeof code !== 'number' || flagIn(code) !== undefined);
   return rows.map((row) => {
     const { output } = row.fields;
     const isCount = model === 'counter' && typeof output === 'string' && /^-?\d+$/.test(output);
@@ -118,9 +120,7 @@ function operationOf(
   if (typeof process !== 'string' && typeof process !== 'number') {
     throw new HistoryFileError(line, 'it does not say its process, or client');
   }
-  // A user's own model may have kinds such as getBalance.
-  const name = String(fields['f'] ?? fields['kind']);
-  const kind = model === 'own' && /[a-z][A-Z]/.test(name) ? name : kindIn(fields);
+  const kind = kindIn(fields);
   const meaning = inputOf(model, { owner: process, ...fields, kind });
   if ('wrong' in meaning) throw new HistoryFileError(line, meaning.wrong);
   const input = isKeyed ? { ...meaning.input, key: String(key) } : meaning.input;
