@@ -19,6 +19,13 @@ export class ServiceError extends Error {
   override readonly name = 'ServiceError';
 }
 
+// `keepNames` puts calls of this helper into functions. `new Function` with the text of one looks for it among the globals.
+if (!('__name' in globalThis)) {
+  const named = (target: object, value: string): object =>
+    Object.defineProperty(target, 'name', { value, configurable: true });
+  Object.defineProperty(globalThis, '__name', { value: named, writable: true, configurable: true });
+}
+
 /** The name that holds the replacements of global names. */
 const GIVEN = '$netsplit';
 

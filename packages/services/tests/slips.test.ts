@@ -26,12 +26,12 @@ test('a misspelled option is refused', async () => {
   await expect(serviceOf('', { envs: () => ({}) } as object)).rejects.toThrow('no option "envs"');
 });
 
-test.each([
-  ['JSON.stringify', { path: '/', body: { item: 1 } }],
-  ['no option "methd"', { path: '/', methd: 'POST' }],
-])('a request that is no HTTP is refused: %s', async (words, request) => {
+test('a request gets a warning for an unknown field, and is refused for a body that is no text', async () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
   const { ask } = running(await serviceOf(SERVER));
-  expect(() => ask('n1', request)).toThrow(words);
+  expect(ask('n1', { path: '/', methd: 'POST' })).toMatchObject({ status: 200 });
+  expect(warn.mock.calls.join()).toContain('the field "methd"');
+  expect(() => ask('n1', { path: '/', body: { item: 1 } })).toThrow('JSON.stringify');
 });
 
 test.each([

@@ -38,11 +38,7 @@ export function processOf(context: NodeContext, { path, env }: Launch): object {
     },
   };
   return Object.assign(new EventEmitter(), usageMembers, {
-    // Node.js turns each value into a text.
-    env: new Proxy(
-      { ...env },
-      { set: (own, name, value) => Reflect.set(own, name, String(value)) },
-    ),
+    env: { ...env },
     argv: ['node', path],
     execArgv: [],
     pid: 1,

@@ -7,7 +7,12 @@ export const MODULES: readonly Habit[] = [
      return [Busy.of().constructor.name, function named() {}.name];`,
     ['Busy', 'named'],
   ],
-  ['the environment holds texts', `process.env.HABIT = 1; return process.env.HABIT;`, '1'],
+  [
+    'a function can be made again from its text',
+    `function outer() { const inner = () => 1; return inner(); }
+     return new Function('return ' + outer)()();`,
+    1,
+  ],
   [
     'a request knows that it uses a connection again',
     `const url = await serve((_, response) => response.end());

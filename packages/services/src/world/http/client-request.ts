@@ -1,10 +1,12 @@
-import { expectOptions } from '@netsplit/simulator/parts';
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { HttpRequest } from './http-data.ts';
 
 /** A request that a test's client makes of a service. */
 export type ClientRequest = HttpRequest & { readonly port?: number };
 
-/** @throws {TypeError} for a request that is no HTTP, and {RangeError} for a misspelled field */
+const FIELDS = ['method', 'path', 'headers', 'body', 'port'];
+
+/** Warns of unknown fields. @throws {TypeError} for a request that is no HTTP */
 export function clientRequestOf(request: unknown): ClientRequest {
   const { path, body = '' } = Object(request) as {
     readonly path?: unknown;
@@ -18,7 +20,11 @@ export function clientRequestOf(request: unknown): ClientRequest {
   if (typeof body !== 'string' && !('base64' in Object(body))) {
     throw new TypeError('the body of a client’s request is no text: send body: JSON.stringify(…)');
   }
-  const fields = { method: true, path: true, headers: true, body: true, port: true } as const;
-  expectOptions('a client’s request', request as ClientRequest, fields);
+  for (const name of Object.keys(request as object)) {
+    if (!FIELDS.includes(name))
+      warnOnce(
+        `a service does not get the field "${name}" of a request: it gets ${FIELDS.join(', ')}`,
+      );
+  }
   return request as ClientRequest;
 }
