@@ -120,25 +120,42 @@ function anonymousComment(comment: Comment, secret: string, redactAll: Redact): 
 
 const BETWEEN_WORDS = /[\s_,]+/g;
 
-/** Replaces names that are whole words with pseudonyms, in any letter case, and as file names spell them: `Li_Wu`. */
+/** Replaces names that are whole words with pseudonyms, also in capitals, and as names of files spell them: `li_wu`. */
 function redactor(students: readonly Student[], secret: string): Redact {
-  const keyOf = (name: string): string => name.toLowerCase().replace(BETWEEN_WORDS, ' ').trim();
   const names = new Map<string, string>();
+  const spellings = new Set<string>();
   for (const student of students) {
     const { id, name, email, login, github, group } = student;
     const pseudonym = pseudonymOf(secret, id);
-    const words = keyOf(name).split(' ');
+    const words = name.split(BETWEEN_WORDS);
     const turned = words.toReversed().join(' ');
     for (const spelling of [id, name, turned, ...words, email, login, github, group]) {
       // Names of two letters are often ordinary words.
-      if (keyOf(spelling ?? '').length > 2) names.set(keyOf(spelling ?? ''), pseudonym);
+      if (spelling === undefined || keyOf(spelling).length <= 2) continue;
+      names.set(keyOf(spelling), pseudonym);
+      spellings.add(spelling.trim());
     }
   }
   if (names.size === 0) return (text) => text;
-  const longestFirst = [...names.keys()].toSorted((one, other) => other.length - one.length);
+  const longestFirst = [...spellings].toSorted((one, other) => other.length - one.length);
   const escaped = longestFirst.map((name) =>
-    name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' ', BETWEEN_WORDS.source),
+    name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(BETWEEN_WORDS, BETWEEN_WORDS.source),
   );
-  const any = new RegExp(`(?<![\\p{L}\\p{N}])(${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
-  return (text) => text.replace(any, (name) => names.get(keyOf(name)) ?? 'a student');
+  const any = new RegExp(`(?<![\\p{L}\\p{N}])(?:${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
+  return (text) =>
+    text.replace(any, (found, at: number) => {
+      const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + found.length);
+      return isName ? (names.get(keyOf(found)) ?? 'a student') : found;
+    });
+}
+
+function keyOf(name: string): string {
+  return name.toLowerCase().replace(BETWEEN_WORDS, ' ').trim();
+}
+
+/** One word in small letters, such as "may" or "long", is no name unless it is part of a file's. */
+function isOrdinaryWord(text: string, from: number, to: number): boolean {
+  const isInFileName =
+    /[_/]/.test(text.charAt(from - 1)) || /^(_|\.\w)/.test(text.slice(to, to + 2));
+  return /^\p{Ll}+$/u.test(text.slice(from, to)) && !isInFileName;
 }

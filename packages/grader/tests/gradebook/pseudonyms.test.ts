@@ -72,6 +72,19 @@ describe('an anonymous gradebook', () => {
     expect(JSON.stringify(anonymised(spelled, SECRET))).not.toMatch(/hopper|\bli\b|wu_/i);
   });
 
+  it('keeps ordinary words that are also names, and hides a name with a dotted capital', () => {
+    const said = 'A long timer may fire, and Math.max will hide it';
+    const roster = ['Will Long', 'Max May', 'İlker İnan'].map((name, at) => ({
+      id: `s${at}`,
+      name,
+    }));
+    const decisions = [
+      decision(1, { kind: 'comment', student: 's1', data: { text: `${said}, İnan.` } }),
+    ];
+    const [comment] = anonymised(book({ roster, decisions }), SECRET).rulings.comments;
+    expect(comment?.text).toBe(`${said}, ${pseudonymOf(SECRET, 's2')}.`);
+  });
+
   it('does not reveal the order of the roster', () => {
     const roster = ['a', 'b', 'c', 'd'].map((id) => ({ id, name: id }));
     const lines = (order: typeof roster) => jsonLines(anonymised(book({ roster: order }), SECRET));
