@@ -1,5 +1,6 @@
 // A student who writes in Python names the folder to `test`. The other commands must speak of that code.
 import { spawnSync } from 'node:child_process';
+import { symlinkSync } from 'node:fs';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { typed } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
@@ -61,6 +62,7 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
   test('submit does not pack the starter in its place, and names files of data', async () => {
     const { lab } = await tested(SOLUTION);
     await typed(lab, 'reset', '.', '--yes');
+    symlinkSync('nowhere', `${lab.dir}/src/.#index.ts`);
     expect((await typed(lab, 'submit', '.')).trouble?.hint).toContain('--bin mine');
     lab.write('mine/config.json', '{}');
     expect((await typed(lab, 'submit', '.', '--bin', 'mine')).stdout).toContain(

@@ -11,7 +11,7 @@ import {
   rmSync,
   unlinkSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import { homeOf } from './desk.ts';
 import { InputError } from '../errors.ts';
@@ -32,7 +32,7 @@ export function isStarter(lab: Lab): boolean {
   const contentsOf = (folder: string): string =>
     JSON.stringify(
       readdirSync(folder, { recursive: true, encoding: 'utf8' })
-        .filter((path) => path.endsWith('.ts'))
+        .filter((path) => path.endsWith('.ts') && !basename(path).startsWith('.'))
         .sort()
         .map((path) => [path, readFileSync(join(folder, path), 'utf8')]),
     );
