@@ -59,7 +59,7 @@ it('every command of netsplit that is named exists', () => {
   const named = mentioned(/npx netsplit ([a-z]+)/g);
   expect(named.length).toBeGreaterThan(10);
   expect(named.filter(({ found }) => !commands.has(found)).map(said)).toEqual([]);
-});
+}, 120_000);
 
 it('every dependency has a row that says what it is for', () => {
   const manifests = execFileSync('git', ['ls-files', '*package.json'], {

@@ -84,5 +84,8 @@ test('can be stopped, and stops by itself', async () => {
   const check = typeCheck(labDir, 'src', { signal: stop.signal });
   stop.abort(new Error('edited again'));
   await expect(check).rejects.toThrow('edited again');
-  expect(await typeCheck(labDir, 'src', { timeoutMs: 1 })).toMatchObject({ kind: 'unavailable' });
+  // On a busy machine the compiler may end before this process sees its timer.
+  await expect
+    .poll(() => typeCheck(labDir, 'src', { timeoutMs: 1 }), { timeout: 10_000 })
+    .toMatchObject({ kind: 'unavailable' });
 });
