@@ -304,6 +304,9 @@ INFO  jepsen.util - 1	:ok	:read	1
     expect((await typed(lab, ...args)).stdout).toContain('may hide');
     const { trouble } = await typed(lab, ...args, '--consistency', 'linearizable');
     expect(trouble?.message).toBe('--isolation takes no --consistency.');
+    expect((await typed(lab, ...args, '--max-bytes', '9')).stderr).toContain(
+      'Without effect: --max-bytes.',
+    );
   });
 
   test('--isolation names a value that it takes for the initial one, and obeys --initial', async () => {

@@ -28,3 +28,11 @@ test('submit does not write its archive over another file', async () => {
   expect((await typed(lab, 'submit', '.', '--out', 'notes.md')).exitCode).toBe(3);
   expect(lab.read('notes.md')).toBe('mine');
 });
+
+test('submit refuses the program of another lab', async () => {
+  const lab = new LoneLab();
+  await typed(lab, 'new', 'python', '.', '--dir', 'mine');
+  lab.write('mine/contract.py', lab.read('mine/contract.py').replace('lab echo', 'lab raft'));
+  const { trouble } = await typed(lab, 'submit', '.', '--bin', 'mine');
+  expect(trouble?.message).toContain('is a program for raft');
+});

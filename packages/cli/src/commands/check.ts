@@ -31,6 +31,7 @@ import { sayVerdict } from './check/story.ts';
 import { type Context, examples, type Finish } from '../command.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
+import { warnOfUnused } from '../terminal/unused-options.ts';
 import { UsageError } from '../errors.ts';
 import { writeResult } from '../workspace/write-result.ts';
 
@@ -152,6 +153,7 @@ async function check(
     if (options.model !== undefined) {
       throw new UsageError('--isolation takes no --model.', 'Leave one of them out.');
     }
+    warnOfUnused(options, ['maxBytes', 'failedCas'], 'They are for checks with --model.', terminal);
     const initial = options.initial === undefined ? undefined : valueOf(options.initial);
     return checkIsolationOf(files, { ...options, initial }, terminal);
   }

@@ -14,7 +14,7 @@ import { homeOf } from '../workspace/desk.ts';
 import { ExitCode } from '../exit-code.ts';
 import { hasOwnCode } from '../workspace/own-code.ts';
 import { doubtsOf } from './course/lab-lines.ts';
-import { fileWarnings, refuseForgottenProgram } from './submit/mix-ups.ts';
+import { fileWarnings, refuseForgottenProgram, refuseOtherLab } from './submit/mix-ups.ts';
 import { pack } from './submit/submission.ts';
 import { InputError, troubleOf } from '../errors.ts';
 
@@ -48,6 +48,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   const word = desk.wordFor(lab);
   const typed = isProgram(source) ? `${word} ${binOption(source)}` : word;
   if (program === undefined) refuseForgottenProgram(lab, desk);
+  else await refuseOtherLab(lab, program);
   if (program === undefined && !hasOwnCode(lab)) {
     throw new InputError(
       `There is no code of yours in ${lab.name} yet.`,

@@ -10,6 +10,6 @@ export function warnOfUnused(
 ): void {
   const given = names.filter((name) => Reflect.get(options, name) !== undefined);
   if (given.length === 0) return;
-  const typed = given.map((name) => `--${name}`).join(', ');
+  const typed = given.map((name) => `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`).join(', ');
   terminal.aside(terminal.asideColours.yellow(`Without effect: ${typed}. ${why}`));
 }

@@ -1,11 +1,14 @@
 // Finds the slips with which a student would hand in other code, or lose a file.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
+import { LANGUAGES } from '@netsplit/languages/language';
 import { InputError } from '../../errors.ts';
 import { binOption } from '../../workspace/code-under-test.ts';
 import type { Desk } from '../../workspace/desk.ts';
 import { lastProgram, sourceOf } from '../../workspace/last-program.ts';
 import { hasOwnCode, isStarter } from '../../workspace/own-code.ts';
+import { textIfThere } from '../../workspace/text-if-there.ts';
 
 /** @throws {InputError} if the student has tested a program last, and has written no TypeScript */
 export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
@@ -15,6 +18,18 @@ export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
   throw new InputError(
     `You have written no TypeScript in ${lab.name}, and you last tested ${source.bin}.`,
     `To hand that in: npx netsplit submit ${desk.wordFor(lab)} ${binOption(source)}`,
+  );
+}
+
+/** @throws {InputError} if `netsplit new` made the folder for another lab */
+export async function refuseOtherLab(lab: Lab, folder: string): Promise<void> {
+  const { programIn } = await import('@netsplit/languages');
+  const types = textIfThere(join(folder, LANGUAGES[programIn(folder).language].contract));
+  const [, named = lab.name] = /constants and types of lab ([\w-]+)\./.exec(types ?? '') ?? [];
+  if (named === lab.name) return;
+  throw new InputError(
+    `${folder} is a program for ${named}, and not for ${lab.name}.`,
+    'Name the lab of that program, or the folder of this lab’s.',
   );
 }
 
