@@ -133,7 +133,9 @@ export const validity = invariant<Transactions>(
           report(
             `${node} committed ${transaction} after a message of ${voter} in #${reply.event}, but ${voter} has not output 'prepared' for it`,
             act,
-            OUTPUT_FIRST,
+            changes.has(`${voter} ${transaction}`)
+              ? OUTPUT_FIRST
+              : `${voter} has no work for ${transaction}, so it must not vote yes. The coordinator commits only with a yes from every participant, and a no is none.`,
           );
         if (vote !== undefined && cluster.happenedBefore(vote, act)) continue;
         const hidden = sentInCrash(cluster, voter, transaction);

@@ -1,11 +1,4 @@
-import {
-  clusterProperty,
-  crashes,
-  type Invariant,
-  labTest,
-  type LabTest,
-  scene,
-} from '@netsplit/harness';
+import { clusterProperty, crashes, labTest, type LabTest, scene } from '@netsplit/harness';
 import type { Outputs, Transactions } from '../contract.ts';
 import { PATIENCE_MS, RETRY_MS } from '../given.ts';
 import { nodesOf, TWO_PHASE } from '../scenarios/clusters.ts';
@@ -26,6 +19,7 @@ import {
 } from './commit-rules.ts';
 import { A_DEADLINE_PASSES, answersOf, eventsOf, everyRun } from './every-run.ts';
 import { decisionsNameTransactions, whyUndecided } from './causes/missing-decision.ts';
+import { withCauses } from './causes/watched-search.ts';
 import { commitWithMany } from './part-a/many-participants.ts';
 import { answered, type Asked, crashPoints, ends, isolate, type Run, spread } from './run.ts';
 import { aMessageWasCut, networkFaults, someEnded, unreliable } from './weather.ts';
@@ -41,26 +35,6 @@ const GIVEN_UP_MS = 2 * PATIENCE_MS + 2 * RETRY_MS;
 
 const ONLY_ORDER =
   'This test knows no time, only order: a timer may fire while a message is still under way.';
-
-/**
- * A search sees only that two decisions differ. These rules watch the run that it has found, and name the first wrong step in it.
- */
-function withCauses(search: LabTest): LabTest {
-  const rules = [decisionsNameTransactions, validity, agreement(`${TO_AGREE} ${ONLY_ORDER}`)];
-  // A test of any lab gets a subject without a protocol.
-  const untyped = rules as unknown as readonly Invariant[];
-  return {
-    ...search,
-    run: (subject, options) =>
-      search.run(
-        {
-          ...subject,
-          cluster: (played, place) => subject.cluster({ ...played, invariants: untyped }, place),
-        },
-        options,
-      ),
-  };
-}
 
 function abortedAfterBackoff(cluster: Run, { response, invokedAtMs: fromMs }: Asked): boolean {
   const untilMs = cluster.outputs('decided')[0]?.atMs ?? cluster.nowMs;
@@ -236,6 +210,7 @@ export const partA: readonly LabTest[] = [
     needs: [aMessageWasCut, someEnded('committed'), someEnded('aborted')],
   }),
   withCauses(
+    [decisionsNameTransactions, validity, agreement(`${TO_AGREE} ${ONLY_ORDER}`)],
     everyRun({
       id: 'A8',
       title: 'in every run with two participants, a timeout and a crash, the decisions agree',

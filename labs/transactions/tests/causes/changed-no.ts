@@ -3,6 +3,34 @@
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 
+export const yesAfterAnAbort: Explainer<Transactions> = (cluster, { sentence }) => {
+  const [, transaction, voter] =
+    /^\w+ committed (\w+), but (p\d) had aborted it/.exec(sentence) ?? [];
+  const [abort, yes] = (['decided', 'prepared'] as const).map((kind) =>
+    cluster
+      .outputs(kind)
+      .find(({ node, data }) => node === voter && data?.transaction === transaction),
+  );
+  if (abort === undefined || yes === undefined || yes.event < abort.event) return undefined;
+  const between = cluster.acts.filter(
+    ({ node, event }) => node === voter && event >= abort.event && event < yes.event,
+  );
+  // After a crash, the journal is the suspect, and the rule itself names that crash.
+  if (between.some(({ kind }) => kind === 'crashed')) return undefined;
+  const work = between.find(
+    (act) =>
+      act.kind === 'requested' &&
+      act.request.kind === 'work' &&
+      act.request.transaction === transaction,
+  );
+  return {
+    sentence: `${work === undefined ? '' : `Its work came in #${work.event}. `}${voter} then voted yes in #${yes.event}`,
+    at: yes,
+    advice:
+      'A participant that has aborted keeps to that, and votes no on every later request for its vote. Work that comes after the abort changes nothing.',
+  };
+};
+
 export const changedNo: Explainer<Transactions> = (cluster, { sentence }) => {
   const [, transaction, voter] =
     /^\w+ committed (\w+) after a message of (\w+) in #\d+, but/.exec(sentence) ?? [];

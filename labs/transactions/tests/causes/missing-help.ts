@@ -4,6 +4,7 @@ import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { participantsOf } from '../../given.ts';
 import { owedDecisions } from '../owed-decisions.ts';
+import { unheardHelp } from './unheard-help.ts';
 
 /** B1 has one transaction, and no fault between participants. */
 export const missingHelp: Explainer<Transactions> = (cluster, violation, { id }) => {
@@ -35,7 +36,12 @@ export const missingHelp: Explainer<Transactions> = (cluster, violation, { id })
       ({ from, node, event }) => from === owed.node && node === helper && event >= decidedAt,
     )
     .at(-1);
-  if (question === undefined || hasSent(helper, owed.node, decidedAt)) return undefined;
+  if (question === undefined) return undefined;
+  if (hasSent(helper, owed.node, decidedAt)) {
+    if (!has(helper, 'decided')) return undefined;
+    const help = unheardHelp(cluster, owed.node, helper, owed.transaction);
+    return help && { ...help, sentence: `${state}. ${help.sentence}` };
+  }
   return {
     sentence: `${state}. It got a message from ${owed.node} in #${question.event}, and never replied`,
     at: question,

@@ -46,7 +46,7 @@ const WITH_MOVES: Advice = {
   overwritten:
     'The data changed after the first two transactions had their answers. A shard remembers its finished transactions, so that a repeated prepare or commit changes nothing. That record and all writes move with the shard.',
   rivalWaits:
-    'The shard of y has not arrived, or y is still locked. Repeat a decision until the group that has the shard now acknowledges it. A group without the shard acknowledges nothing. If a move does not wait for open transactions, those that the shard coordinates move with it.',
+    'The shard of y has not arrived, or y is still locked. Repeat a decision until the group that has the shard now acknowledges it. A group acknowledges only what it has applied from its log, so one without the shard acknowledges nothing. An entry may be lost or come too late: append each copy of a message that is not applied yet. If a move does not wait for open transactions, those that the shard coordinates move with it.',
   firstWaits:
     'The client must find the new group, and repeats its request there. That group has to finish the transaction or know its answer, so both move with the shard.',
 };
