@@ -7,6 +7,74 @@ type Case = readonly [mistake: string, id: string, edit: Edit, sentence: RegExp,
 
 const CASES: readonly Case[] = [
   [
+    'late work that turns a no into a yes',
+    'A2',
+    ['two-phase.ts', 'if (!this.shares.has(transaction)) this.enter', 'this.enter'],
+    /Its work came in #\d+\. p3 then voted yes/,
+    /Work that comes after the abort changes nothing/,
+  ],
+  [
+    'a commit that only the coordinator may tell',
+    'B1',
+    ['two-phase.ts', "kind !== 'yes' &&", "$& (from === COORDINATOR || kind === 'aborted') &&"],
+    /p2 still gets messages about t1 from p\d/,
+    /another participant may tell a commit/,
+  ],
+  [
+    'a yes without work in three-phase commit',
+    'B3',
+    [
+      'three-phase.ts',
+      '// Silence is a no.',
+      "if (share === undefined && kind === 'prepare') this.send(from, { kind: 'yes', transaction });",
+    ],
+    /p2 has not output 'prepared'/,
+    /^p2 has no work for t2/,
+  ],
+  [
+    'a timeout that is shorter than the slowest vote',
+    'B3',
+    ['three-phase.ts', 'message.transaction, RETRY_MS', 'message.transaction, 19.9'],
+    /each message took 10 ms/,
+    /may take 20 ms together/,
+  ],
+  [
+    'waiters that are all checked before the first one gets its lock',
+    'C5',
+    [
+      'locks.ts',
+      'of this.waiting.values()) {\n      if (this.blockersOf(lock).length === 0)',
+      'of [...this.waiting.values()].filter((one) => this.blockersOf(one).length === 0)) {',
+    ],
+    /in (#\d+), and the append of r\d+ in \1,/,
+    /One handler let two conflicting statements go on/,
+  ],
+  [
+    'the end of a saga that is not synced',
+    'E4',
+    ['saga.ts', 'this.disk.delete(saga);\n    this.disk.sync();', 'this.disk.delete(saga);'],
+    /answered already/,
+    /c1 answered r1 there, and crashed.*A delete needs a sync too/,
+  ],
+  [
+    'a compensation that its service does not sync',
+    'E6',
+    ['saga.ts', 'this.disk.sync();\n      if (after', "if (before !== 'in-effect') $&"],
+    /compensated its step of r1 a second time/,
+    /A service syncs the state of its step/,
+  ],
+  [
+    'a read-only transaction of part G that passes locks',
+    'G8',
+    [
+      'shard.ts',
+      'holder?.id !== transaction.id',
+      "$& && transaction.steps.some(({ kind }) => kind === 'append')",
+    ],
+    /G-single/,
+    /^r\d+ only reads \w+, and ran at the same time/,
+  ],
+  [
     "a yes without the output 'prepared'",
     'A1',
     ['two-phase.ts', "this.output('prepared', { transaction });", ';'],
@@ -473,6 +541,17 @@ test.each([
 );
 
 test.each<Case>([
+  [
+    'a helper that replies only once',
+    'B7',
+    [
+      'two-phase.ts',
+      "if (state === 'prepared') return;",
+      '$& if ((this.told ??= new Set()).has(asker + transaction)) return; this.told.add(asker + transaction);',
+    ],
+    /has sent it nothing about t\d/,
+    /tells it on every question/,
+  ],
   [
     'a deadlock',
     'G9',

@@ -81,8 +81,10 @@ const WAIT_DIE: Edit = [
   }`,
 ];
 
-test('G3, G33, G40 and G43 accept wait-die', async () => {
-  expect(sentencesOf(await failuresWith('transactions', [WAIT_DIE], 'G3 G33 G40 G43'))).toEqual([]);
+test('G3, G33, G40, G43 and G46 to G48 accept wait-die', async () => {
+  expect(
+    sentencesOf(await failuresWith('transactions', [WAIT_DIE], 'G3 G33 G40 G43 G46 G47 G48')),
+  ).toEqual([]);
 });
 
 test.each([

@@ -130,6 +130,15 @@ export const partB: readonly LabTest[] = [
       );
       await ends(cluster, partial, 'aborted', 'p2 had no work');
       await settle(cluster);
+      const slow = subject.cluster({ ...threePhase, network: { delayMs: 10 } });
+      await ends(
+        slow,
+        begin(slow),
+        'committed',
+        'all participants had their work, and each message took 10 ms',
+        'A question and its reply may take 20 ms together. Take a node for crashed only after a longer silence.',
+      );
+      await settle(slow);
     },
   }),
   labTest<Transactions>({

@@ -11,6 +11,7 @@ import type { Transactions } from '../contract.ts';
 import { PATIENCE_MS } from '../given.ts';
 import { SAGA } from '../scenarios/clusters.ts';
 import { SHORT_SILENCE_MS, waitedAndRepeated } from './backoff.ts';
+import { withCauses } from './causes/watched-search.ts';
 import { A_DEADLINE_PASSES, answersOf, everyRun } from './every-run.ts';
 import { answered, crashPoints, ends, type Run, spread, WITHIN_MS } from './run.ts';
 import { noneIsHalfDone, sagaOrder } from './part-e/saga-rules.ts';
@@ -142,6 +143,23 @@ export const partE: readonly LabTest[] = [
         );
         await settle(cluster);
       }
+      // The silent step is the first one, the last one, or the only one.
+      for (const [silent, services] of [
+        ['s1', SERVICES],
+        ['s3', SERVICES],
+        ['s1', ['s1']],
+      ] as const) {
+        for (const fault of [late(silent, 'c1'), late('c1', silent)]) {
+          const cluster = subject.cluster({ ...spec, faults: [fault] });
+          await ends(
+            cluster,
+            cluster.request('c1', saga(undefined, [...services])),
+            'aborted',
+            `${silent} was silent for ${forMs} ms`,
+          );
+          await settle(cluster);
+        }
+      }
     },
   }),
   labTest<Transactions>({
@@ -197,35 +215,38 @@ export const partE: readonly LabTest[] = [
     check: settle,
     needs: [aMessageWasCut, someEnded('committed'), someEnded('aborted')],
   }),
-  everyRun({
-    id: 'E6',
-    title: 'in every run with two timeouts and a crash, the effects fit the answer',
-    reading,
-    violates: sagaOrder.rule,
-    guide:
-      'This test knows no time, only order: a compensation may overtake its step, and a node may crash. The coordinator syncs its turn to compensation before it sends one, and a service syncs each change of a step. First make E3, E4 and E7 pass.',
-    space: {
-      nodes: SAGA,
-      requests: [{ node: 'c1', request: saga(undefined, ['s1', 's2']) }],
-      faults: { crashes: 1, restarts: 'at once' },
-      timers: 2,
-      ...A_DEADLINE_PASSES,
-      outputs: EFFECTS,
-    },
-    wrong: (state) => {
-      const [answer] = answersOf(state);
-      const allowed = [
-        ...(answer === 'aborted' ? [] : ['performed']),
-        ...(answer === 'committed' ? [] : ['', EFFECTS.join(', ')]),
-      ];
-      for (const service of ['s1', 's2']) {
-        const effects = (state.histories[service] ?? [])
-          .flatMap((event) => (event.kind === 'output' ? [event.output] : []))
-          .join(', ');
-        if (!allowed.includes(effects))
-          return `the outputs of ${service} are [${effects}], and the saga is ${String(answer ?? 'unanswered')}`;
-      }
-      return undefined;
-    },
-  }),
+  withCauses(
+    [sagaOrder],
+    everyRun({
+      id: 'E6',
+      title: 'in every run with two timeouts and a crash, the effects fit the answer',
+      reading,
+      violates: sagaOrder.rule,
+      guide:
+        'This test knows no time, only order: a compensation may overtake its step, and a node may crash. The coordinator syncs its turn to compensation before it sends one, and a service syncs each change of a step. First make E3, E4 and E7 pass.',
+      space: {
+        nodes: SAGA,
+        requests: [{ node: 'c1', request: saga(undefined, ['s1', 's2']) }],
+        faults: { crashes: 1, restarts: 'at once' },
+        timers: 2,
+        ...A_DEADLINE_PASSES,
+        outputs: EFFECTS,
+      },
+      wrong: (state) => {
+        const [answer] = answersOf(state);
+        const allowed = [
+          ...(answer === 'aborted' ? [] : ['performed']),
+          ...(answer === 'committed' ? [] : ['', EFFECTS.join(', ')]),
+        ];
+        for (const service of ['s1', 's2']) {
+          const effects = (state.histories[service] ?? [])
+            .flatMap((event) => (event.kind === 'output' ? [event.output] : []))
+            .join(', ');
+          if (!allowed.includes(effects))
+            return `the outputs of ${service} are [${effects}], and the saga is ${String(answer ?? 'unanswered')}`;
+        }
+        return undefined;
+      },
+    }),
+  ),
 ];

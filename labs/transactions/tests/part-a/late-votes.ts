@@ -12,6 +12,7 @@ import {
   untilPrepared,
   validity,
 } from '../commit-rules.ts';
+import { abortsAndRestarts } from './unsynced-abort.ts';
 
 const guide =
   'A repeated commit request must not open the voting again, or old votes commit it. Check two places. onRequest answers with the stored decision, if there is one. And a restarted coordinator without a record syncs an abort before it tells one.';
@@ -94,6 +95,7 @@ const test = labTest<Transactions>({
     }
     await repeatedBeforeTheSync(subject);
     await copyBeforeTheSync(subject);
+    await abortsAndRestarts(subject);
   },
 });
 

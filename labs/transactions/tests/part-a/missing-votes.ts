@@ -2,12 +2,13 @@
 
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { PATIENCE_MS } from '../../given.ts';
+import { participantsOf, PATIENCE_MS } from '../../given.ts';
 import { nodesOf, TWO_PHASE } from '../../scenarios/clusters.ts';
 import { ATOMIC_COMMITMENT as reading, begin, twoPhaseRules } from '../commit-rules.ts';
 import { isolate } from '../run.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
+const NINE = nodesOf({ coordinator: 1, participant: 9 });
 
 /** Each vote comes before a patience that began with the last vote would end. */
 const BETWEEN_VOTES_MS = 0.8 * PATIENCE_MS;
@@ -34,6 +35,18 @@ export const missingVotes: readonly LabTest[] = [
           'One no decides the transaction. A participant without work sends its no, and the coordinator then aborts without the other votes.',
         );
       }
+      for (const refuser of ['p1', 'p5', 'p9']) {
+        const cluster = subject.cluster({ ...spec, nodes: NINE });
+        isolate(cluster, 'c1', refuser);
+        const asked = begin(cluster, 't1', refuser);
+        await cluster.runFor(PATIENCE_MS);
+        cluster.expect(
+          asked.answered,
+          `c1 has not answered ${asked.id} at ${PATIENCE_MS} ms, although ${refuser} has no work and must vote no. The other eight participants are silent`,
+          asked,
+          'The coordinator asks all participants at once, however many there are. One no decides the transaction.',
+        );
+      }
     },
   }),
   labTest<Transactions>({
@@ -56,6 +69,16 @@ export const missingVotes: readonly LabTest[] = [
         `c1 has not answered ${asked.id} after three times PATIENCE_MS without a vote of p5. The other votes come ${BETWEEN_VOTES_MS} ms apart`,
         asked,
         'Set the deadline once, when you first ask for the votes. The vote of another participant does not move it.',
+      );
+      const many = subject.cluster({ ...spec, nodes: NINE });
+      isolate(many, ...participantsOf(many.nodes));
+      const unheard = begin(many);
+      await many.runFor(3 * PATIENCE_MS);
+      many.expect(
+        unheard.answered,
+        `c1 has not answered ${unheard.id} after three times PATIENCE_MS. All nine participants are silent`,
+        unheard,
+        'A transaction has one deadline. It does not grow with the number of participants.',
       );
     },
   }),

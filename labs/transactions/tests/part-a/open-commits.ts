@@ -73,12 +73,13 @@ async function outlastsOtherRequests(subject: Subject<Transactions>): Promise<vo
   const repeated = withSilence();
   const first = begin(repeated);
   const again = repeated.request('c1', first.request, { atMs: SILENCE_MS / 2 });
-  for (const asked of [again, first])
+  const third = repeated.request('c1', first.request, { atMs: SILENCE_MS / 2 + 1 });
+  for (const asked of [third, again, first])
     await ends(
       repeated,
       asked,
       'committed',
-      `${although}. ${again.id} repeats ${first.id} while the votes are open`,
+      `${although}. ${again.id} and ${third.id} repeat ${first.id} while the votes are open`,
       'A repeated request joins the open voting, and gets its outcome. Only a no or the end of PATIENCE_MS aborts.',
     );
 }

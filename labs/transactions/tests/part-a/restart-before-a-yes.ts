@@ -13,7 +13,12 @@ import {
 } from '../commit-rules.ts';
 import { answered, ends } from '../run.ts';
 import { splitText } from '../several-parts/punctuation.ts';
-import { keepsUnusualTexts, lostEmptyChange, nameTakenForAnother } from './unusual-texts.ts';
+import {
+  keepsUnusualTexts,
+  lostEmptyChange,
+  nameTakenForAnother,
+  splitChange,
+} from './unusual-texts.ts';
 
 const test = labTest<Transactions>({
   id: 'A18',
@@ -70,5 +75,6 @@ export const restartBeforeAYes = explainedTest<Transactions>(
   test,
   splitText,
   lostEmptyChange,
+  splitChange,
   nameTakenForAnother,
 );

@@ -8,6 +8,8 @@ import { answered } from '../run.ts';
 import { PUNCTUATED_NAME } from '../several-parts/punctuation.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
+/** A variant of the lab allows only 20 characters. */
+const PUNCTUATED_CHANGE = 'pay: 5/6|7,8;9#@=.-_';
 
 /** c1 gets no vote of p3, and p3 is never asked. Both have to give up. */
 async function timeOut(subject: Subject<Transactions>, transaction: string): Promise<void> {
@@ -62,6 +64,7 @@ export async function keepsUnusualTexts(subject: Subject<Transactions>): Promise
     await restart(subject, transaction, 'pay 5');
   }
   await restart(subject, 't1', '');
+  await restart(subject, 't1', PUNCTUATED_CHANGE);
   await oneAfterAnother(subject, 't2', 't1');
   await oneAfterAnother(subject, 't10', 't1');
   await oneAfterAnother(subject, 't1', 't10');
@@ -73,6 +76,15 @@ export const lostEmptyChange: Explainer<Transactions> = ({ operations }) =>
         sentence: 'Your code has passed the same scene with a change that is not empty',
         advice:
           "An empty change is work too, also when it goes to the journal or comes back from it. `if (change)` and `change || null` take '' for none.",
+      }
+    : undefined;
+
+export const splitChange: Explainer<Transactions> = ({ operations }) =>
+  operations.some(({ request }) => request.kind === 'work' && request.change === PUNCTUATED_CHANGE)
+    ? {
+        sentence: "Your code has passed the same scene with the change 'pay 5'",
+        advice:
+          'A change may contain spaces and punctuation. If you join it into a text, split() cuts it apart. Write an object to the disk, with the change in a field of its own.',
       }
     : undefined;
 

@@ -37,6 +37,20 @@ export const longSchedules: readonly LabTest[] = [
       const line = await play(subject, LOCKS, ...planned(RIVALS, (at) => ['append x', 2 * at, 50]));
       for (const one of line.asked)
         await ends(line.cluster, one, 'committed', 'there was no deadlock');
+      // Each transaction finds all earlier ones waiting, so the last search follows the whole chain.
+      const chain = await play(
+        subject,
+        LOCKS,
+        ['append x0', 0, 500],
+        ...planned(RIVALS, (at) => [`append x${at + 1}, append x${at}`, 2 * (at + 1), 50]),
+      );
+      for (const one of chain.asked)
+        await ends(
+          chain.cluster,
+          one,
+          'committed',
+          `there was no deadlock. ${RIVALS} transactions each waited for the one before, and r1 waited for none`,
+        );
     },
   }),
   labTest<Transactions>({

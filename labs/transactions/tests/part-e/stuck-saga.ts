@@ -9,6 +9,7 @@ import { answeredIn } from '../stalls.ts';
 import { followsALongerName, givesUpLateInARun, outlivesARefusal } from './other-sagas.ts';
 import { sagaOrder } from './saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from './sagas.ts';
+import { recoversSideBySide } from './stuck-recovery.ts';
 
 const SILENCE_MS = 3 * PATIENCE_MS;
 
@@ -34,5 +35,6 @@ export const stuckSaga = labTest<Transactions>({
     await outlivesARefusal(subject);
     await followsALongerName(subject);
     await givesUpLateInARun(subject);
+    await recoversSideBySide(subject);
   },
 });

@@ -14,6 +14,7 @@ import {
 } from '../commit-rules.ts';
 import { longCluster } from '../long-cluster.ts';
 import { owedDecisions } from '../owed-decisions.ts';
+import { staysInDoubt } from '../part-a/long-doubt.ts';
 import { lateRestart, stuckCompensation } from '../part-e/old-saga.ts';
 import { sagaOrder } from '../part-e/saga-rules.ts';
 import { BACKWARD_RECOVERY, saga } from '../part-e/sagas.ts';
@@ -82,6 +83,7 @@ export const silentParticipant: LabTest = labTest<Transactions>({
       termination.what,
       () => allAnswered(cluster) && owedDecisions(cluster).length === 0,
     );
+    await staysInDoubt(subject);
   },
 });
 
