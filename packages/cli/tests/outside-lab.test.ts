@@ -1,5 +1,6 @@
 // An author names a lab by its path, from another folder. The path has a space in it.
 import { execFileSync, spawnSync } from 'node:child_process';
+import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
@@ -55,6 +56,17 @@ test('new lab quotes the path in the next commands', async () => {
     'my labs/mine',
   );
   expect(stdout).toContain('npx netsplit verify "my labs/mine"');
+});
+
+test('a new lab can be recorded from its own folder', async () => {
+  const lab = new LoneLab();
+  const dir = join(above(lab).dir, 'mine');
+  makeLab({ name: 'mine', dir, order: 1, isInCourse: false });
+  rmSync(join(dir, 'mutants/failures.json'), { force: true });
+  const { stderr, exitCode } = await lab.netsplit(['verify', '.', '--record', '-j', '1'], {
+    cwd: dir,
+  });
+  expect(exitCode, stderr).toBe(0);
 });
 
 test('a new lab of the course passes the check of its format', () => {

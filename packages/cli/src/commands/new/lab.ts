@@ -116,7 +116,7 @@ function outside(dir: string): object {
         '@netsplit/simulator': [to('simulator/src/index.ts')],
         '@netsplit/harness': [to('packages/harness/src/index.ts')],
         '@netsplit/checkers': [to('packages/checkers/src/index.ts')],
-        'fast-check': [to('node_modules/fast-check/lib/fast-check.js')],
+        'fast-check': [to('node_modules/fast-check/lib/fast-check.d.ts')],
       },
     },
     include: ['**/*.ts'],
