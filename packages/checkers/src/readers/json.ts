@@ -1,12 +1,5 @@
 import { HistoryError, type Operation, validateHistory } from '../history.ts';
-import {
-  answerOf,
-  answersTruth,
-  fieldLike,
-  hasError,
-  hasTrouble,
-  withFoundDecided,
-} from './answer.ts';
+import { answerOf, answersTruth, hasError, hasTrouble, withFoundDecided } from './answer.ts';
 import { elementsOf } from './json-elements.ts';
 import { type EventLog, eventOf, inOrder, timeIn } from './event.ts';
 import { fieldNames } from './field-names.ts';
@@ -22,7 +15,7 @@ import {
   type Vocabulary,
 } from './vocabulary.ts';
 import { areKeyed, type WholeOperations, wholeOperations } from './whole-operations.ts';
-import { isWrapper, unwrapped } from './wrapped.ts';
+import { isWrapper, unwrapped, withPlainValues } from './wrapped.ts';
 
 /**
  * Reads a history in JSON: an array, or one document after the other. Either of operations,
@@ -66,13 +59,8 @@ export function readJson(text: string, model: Vocabulary): EventLog | WholeOpera
     return { ...inOrder(events, { byTime: true }), isJepsen };
   }
   if (isFlat && renamed.every(({ record }) => 'f' in record && 'invokedAt' in record)) {
-    const areWrapped = renamed.some(
-      ({ record: { output } }) => isRecord(output) && hasValue(output),
-    );
-    const rows = renamed.map(({ line, record }) => ({
-      line,
-      fields: withPlainValues(record, areWrapped),
-    }));
+    const plain = withPlainValues(renamed.map(({ record }) => record));
+    const rows = renamed.map(({ line }, at) => ({ line, fields: plain[at] ?? {} }));
     return wholeOperations(rows, model);
   }
   const isKeyed = areKeyed(
@@ -104,27 +92,6 @@ function withKnownNames({ line, record }: Located, isFoundAFlag = false): Locate
   const names = fieldNames(Object.keys(record), isFoundAFlag);
   const fields = Object.values(record).map((value, at) => [names[at], value]);
   return { line, record: Object.fromEntries(fields) as Fields };
-}
-
-/** Unwraps the requests and responses of rows. An object without a `value` is a value itself, unless other responses have one. */
-function withPlainValues(record: Fields, areWrapped: boolean): Fields {
-  const { value, output, ...rest } = record;
-  const isWrapped = isWrapper(output) || (isRecord(output) && areWrapped);
-  const { output: answer = null, ...said } = isWrapped
-    ? unwrapped(kindIn(record), output)
-    : { output };
-  const isAsking = 'output' in record && returnsValue(kindIn(record));
-  const isRequest = isRecord(value) && (isAsking || isWrapper(value) || hasValue(value));
-  return {
-    ...said,
-    ...rest,
-    ...('value' in record && { value: isRequest ? fieldLike(value, /^value$/i) : value }),
-    ...(answer !== null && { output: answer }),
-  };
-}
-
-function hasValue(record: Fields): boolean {
-  return fieldLike(record, /^value$/i) !== undefined;
 }
 
 /** Unwraps outputs such as `{"Value": 1}`, unless the operations write objects. */

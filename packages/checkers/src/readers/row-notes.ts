@@ -1,4 +1,11 @@
-/** A note on the rows that were read with a doubt; none if there are no such rows. */
+// Notes on rows that were read with a doubt.
+
+import type { Operation } from '../history.ts';
+import { answersTruth, isAnswer, isOk } from './answer.ts';
+import type { RowOutcomes } from './row-outcome.ts';
+import { type Fields, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
+
+/** One note for all rows with a doubt, or none if there are no such rows. */
 export function noteOn(
   rows: readonly { readonly line: number }[],
   doubt: string,
@@ -15,4 +22,42 @@ export function noteOnUnsure(rows: readonly { readonly line: number }[]): string
     'an operation with an error or without success counts as unknown',
     'a field outcome can say ok or fail',
   );
+}
+
+/** Names the rows that the verdict may not follow. */
+export function notesOnRows(
+  rows: readonly { readonly line: number; readonly fields: Fields }[],
+  history: readonly Operation[],
+  model: Vocabulary,
+  outcomes: RowOutcomes,
+): string[] {
+  const unsure = rows.filter(({ fields }) => outcomes.isUnsure(fields));
+  const endless = rows.filter(({ fields }, at) => {
+    const answer = fields['output'] ?? (returnsValue(kindIn(fields)) ? fields['value'] : undefined);
+    const isSaid = (fields['outcome'] ?? outcomes.inOutput(fields)) !== undefined;
+    const isUnknown = history[at]?.outcome === 'info';
+    return isUnknown && (answer ?? null) !== null && !isSaid && !outcomes.isUnsure(fields);
+  });
+  const unread = rows.filter(({ fields }, at) => {
+    const { output = null } = fields;
+    const kind = kindIn(fields);
+    if (model === 'own' || history[at]?.outcome !== 'ok' || output === null) return false;
+    if (outcomes.inOutput(fields) !== undefined || isAnswer(output, kind, model)) return false;
+    // A write may return its revision, its value, or true.
+    const isHarmless = /^(|true|-?\d+)$/i.test(String(output)) || output === fields['value'];
+    return !isOk(output) && (answersTruth(kind, model) || !isHarmless);
+  });
+  return [
+    ...noteOnUnsure(unsure),
+    ...noteOn(
+      endless,
+      'an operation with an answer and without an end counts as unknown',
+      'give it an end, or its answer is not checked',
+    ),
+    ...noteOn(
+      unread,
+      'a result that is not understood counts as success',
+      'a field outcome can say ok, fail or info',
+    ),
+  ];
 }

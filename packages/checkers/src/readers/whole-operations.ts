@@ -1,10 +1,10 @@
 import type { Operation } from '../history.ts';
-import { answerOf, answersTruth, flagIn, isAnswer, isOk } from './answer.ts';
+import { answerOf, answersTruth, flagIn, isAnswer } from './answer.ts';
 import { timeIn } from './event.ts';
 import { HistoryFileError } from './problem.ts';
-import { noteOn, noteOnUnsure } from './row-notes.ts';
+import { notesOnRows } from './row-notes.ts';
 import { outcomeIn, RowOutcomes } from './row-outcome.ts';
-import { type Fields, inputOf, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
+import { type Fields, inputOf, kindIn, type Vocabulary } from './vocabulary.ts';
 
 /** An operation with its beginning and its end in one record. The fields have the names of `fieldNames`. */
 export interface Row {
@@ -52,44 +52,6 @@ function withPlainAnswers(rows: readonly Row[], model: Vocabulary): readonly Row
     const answer = isCount ? Number(output) : areFlags && isAsked(row) ? flagIn(output) : undefined;
     return answer === undefined ? row : { ...row, fields: { ...row.fields, output: answer } };
   });
-}
-
-/** Names the rows that the verdict may not follow. */
-function notesOnRows(
-  rows: readonly Row[],
-  history: readonly Operation[],
-  model: Vocabulary,
-  outcomes: RowOutcomes,
-): string[] {
-  const unsure = rows.filter(({ fields }) => outcomes.isUnsure(fields));
-  const endless = rows.filter(({ fields }, at) => {
-    const answer = fields['output'] ?? (returnsValue(kindIn(fields)) ? fields['value'] : undefined);
-    const isSaid = (fields['outcome'] ?? outcomes.inOutput(fields)) !== undefined;
-    const isUnknown = history[at]?.outcome === 'info';
-    return isUnknown && (answer ?? null) !== null && !isSaid && !outcomes.isUnsure(fields);
-  });
-  const unread = rows.filter(({ fields }, at) => {
-    const { output = null } = fields;
-    const kind = kindIn(fields);
-    if (model === 'own' || history[at]?.outcome !== 'ok' || output === null) return false;
-    if (outcomes.inOutput(fields) !== undefined || isAnswer(output, kind, model)) return false;
-    // A write may return its revision, its value, or true.
-    const isHarmless = /^(|true|-?\d+)$/i.test(String(output)) || output === fields['value'];
-    return !isOk(output) && (answersTruth(kind, model) || !isHarmless);
-  });
-  return [
-    ...noteOnUnsure(unsure),
-    ...noteOn(
-      endless,
-      'an operation with an answer and without an end counts as unknown',
-      'give it an end, or its answer is not checked',
-    ),
-    ...noteOn(
-      unread,
-      'a result that is not understood counts as success',
-      'a field outcome can say ok, fail or info',
-    ),
-  ];
 }
 
 /**

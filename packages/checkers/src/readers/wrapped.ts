@@ -1,7 +1,7 @@
 // Unwraps requests and responses that are objects, as Go writes a struct: {"Value": 1, "Err": ""}.
 
 import { fieldLike } from './answer.ts';
-import { type Fields, isRecord } from './vocabulary.ts';
+import { type Fields, isRecord, kindIn, returnsValue } from './vocabulary.ts';
 
 /** Operations that answer whether they took effect. */
 const DECIDING = /^(cas|acquire|release|contains)$/;
@@ -23,4 +23,30 @@ export function unwrapped(kind: string, response: Fields): Fields {
     ...(isFound !== undefined && { isFound }),
     ...(error !== undefined && { error }),
   };
+}
+
+/** Unwraps the requests and responses of rows. An object without a `value` is a value itself, unless other responses have one. */
+export function withPlainValues(records: readonly Fields[]): readonly Fields[] {
+  const areWrapped = records.some(({ output }) => isRecord(output) && hasValue(output));
+  return records.map((record) => plainRow(record, areWrapped));
+}
+
+function plainRow(record: Fields, areWrapped: boolean): Fields {
+  const { value, output, ...rest } = record;
+  const isWrapped = isWrapper(output) || (isRecord(output) && areWrapped);
+  const { output: answer = null, ...said } = isWrapped
+    ? unwrapped(kindIn(record), output)
+    : { output };
+  const isAsking = 'output' in record && returnsValue(kindIn(record));
+  const isRequest = isRecord(value) && (isAsking || isWrapper(value) || hasValue(value));
+  return {
+    ...said,
+    ...rest,
+    ...('value' in record && { value: isRequest ? fieldLike(value, /^value$/i) : value }),
+    ...(answer !== null && { output: answer }),
+  };
+}
+
+function hasValue(record: Fields): boolean {
+  return fieldLike(record, /^value$/i) !== undefined;
 }
