@@ -45,6 +45,8 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
     expect(lab.has('src')).toBe(false);
     lab.write('lab.json', lab.read('lab.json').replace('Send it.', 'Call this.setTimer.'));
     expect((await typed(lab, 'hint', '.', 'A1')).stdout).toContain('self.set_timer');
+    lab.remove('mine');
+    expect((await typed(lab)).stdout).toMatch(/Your code: \S*src\./);
   });
 
   test('a reset keeps its results, and a change puts them in doubt', async () => {

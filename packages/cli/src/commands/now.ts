@@ -1,12 +1,12 @@
-import type { NextStep } from '@netsplit/course';
+import type { Lab, NextStep } from '@netsplit/course';
 import type { TestResult } from '@netsplit/harness';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { lastLab, sayFinish, sayIdeaFor } from './course/finished.ts';
 import { isAllSolved, sayChangedLabs } from './course/changed-labs.ts';
-import { binOption, type CodeSource, loadCode } from '../workspace/code-under-test.ts';
-import { lastProgram, latestResult, sourceOf } from '../workspace/last-program.ts';
+import { binOption, type CodeSource, isProgram, loadCode } from '../workspace/code-under-test.ts';
+import { lastSource } from '../workspace/last-program.ts';
 import { loadTests } from '../workspace/lab-code.ts';
 import { sayLab, sayLabInShort } from './course/lab-lines.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
@@ -99,16 +99,14 @@ async function tryNext(context: Context): Promise<Attempt | undefined> {
     const place = `${lab.name} ${tests[0].id}`;
     if (place === last || performance.now() - began > PATIENCE_MS) return { step };
     last = place;
-    const progress = desk.progressOf(lab).read();
-    const program = lastProgram(lab, progress);
-    // A command is run only when it is typed, and the starter's failure would not be this student's.
-    if (program === undefined && latestResult(lab, progress)?.isOfSrc === false) return { step };
-    if (program === undefined && ensureOwnCode(lab)) {
+    const source = lastSource(lab, desk);
+    // The starter's failure would not be this student's.
+    if (source === undefined) return { step };
+    if (source === 'src' && ensureOwnCode(lab)) {
       terminal.say(`Made ${desk.shown(ownCode(lab))} from the starter: this is yours to write in.`);
       terminal.say();
     }
     try {
-      const source = program === undefined ? 'src' : sourceOf(program, desk.cwd);
       const failure = await firstFailure(step, source, began + PATIENCE_MS, context);
       if (failure !== undefined) return { step, failure };
     } catch (error) {
@@ -143,24 +141,23 @@ async function firstFailure(
   }
 }
 
+/** The name of the student's code, and the option that other commands need for it. */
+function wordsFor(
+  source: CodeSource | undefined,
+  lab: Lab,
+  desk: Context['desk'],
+): { readonly code: string; readonly bin: string } {
+  if (source === undefined) return { code: 'your program', bin: ' --bin <command>' };
+  if (isProgram(source)) return { code: source.bin, bin: ` ${binOption(source)}` };
+  return { code: desk.shown(ownCode(lab)), bin: '' };
+}
+
 function sayNext({ step, failure, trouble }: Attempt, { desk, terminal }: Context): void {
   const { bold, red, cyan, dim } = terminal.colours;
   const { lab, part, tests } = step;
   const test = failure?.id ?? tests[0].id;
   terminal.say(`${bold('Next:')} ${lab.manifest.title}, part ${part.id}: ${part.title}`);
-  const progress = desk.progressOf(lab).read();
-  const program = lastProgram(lab, progress);
-  const isOfSrc = latestResult(lab, progress)?.isOfSrc !== false;
-  const code = isOfSrc
-    ? desk.shown(ownCode(lab))
-    : program
-      ? desk.shown(program.folder)
-      : 'your program';
-  const bin = isOfSrc
-    ? ''
-    : program
-      ? ` ${binOption(sourceOf(program, desk.cwd))}`
-      : ' --bin <command>';
+  const { code, bin } = wordsFor(lastSource(lab, desk), lab, desk);
   terminal.say(dim(`Your code: ${code}. The handout: ${desk.shown(lab.dir)}/README.md.`));
   if (failure !== undefined) sayFailure(failure, terminal);
   if (trouble !== undefined) {

@@ -4,7 +4,7 @@ import { relative, resolve } from 'node:path';
 import type { Lab, Progress, TestProgress } from '@netsplit/course';
 import { type Language, languageOf } from '@netsplit/languages/language';
 import { type BinSource, type CodeSource, isProgram } from './code-under-test.ts';
-import { homeOf } from './desk.ts';
+import { type Desk, homeOf } from './desk.ts';
 
 /** A folder that holds a program. */
 export interface ProgramFolder {
@@ -29,6 +29,15 @@ export function latestResult(lab: Lab, progress: Progress): TestProgress | undef
 export function lastProgram(lab: Lab, progress: Progress): ProgramFolder | undefined {
   const kept = latestResult(lab, progress)?.program;
   return kept === undefined ? undefined : programAt(resolve(homeOf(lab), kept));
+}
+
+/** The code that a student works on. Undefined for a command of a shell, which runs only when it is typed. */
+export function lastSource(lab: Lab, desk: Desk): CodeSource | undefined {
+  const progress = desk.progressOf(lab).read();
+  const latest = latestResult(lab, progress);
+  if (latest?.isOfSrc === false && latest.program === undefined) return undefined;
+  const program = lastProgram(lab, progress);
+  return program === undefined ? 'src' : sourceOf(program, desk.cwd);
 }
 
 /** A program as a user in `cwd` would name it. */
