@@ -11,6 +11,55 @@ const REPLY = 'this.reply(request.signer);';
 
 const MISTAKES: readonly [name: string, id: string, Edit, sentence: string, advice: string][] = [
   [
+    'the first number is 2, and a view change fills the gap',
+    'C1',
+    [NORMAL, '...this.accepted.keys()) + 1', '...this.accepted.keys(), this.view ? 0 : 1) + 1'],
+    'the sequence number 2, and 1 is due',
+    'from 1',
+  ],
+  [
+    'nothing prepares in view 0',
+    'C1',
+    [NORMAL, 'if (prepares.length <', 'if (!view || prepares.length <'],
+    'no answer in view 0',
+    'Turn off the view timer',
+  ],
+  [
+    'a replica takes f from all its peers',
+    'C20',
+    [NORMAL, '{ f } = this.group()', 'f = Math.floor(this.peers.length / 3)'],
+    'so f is 1',
+    'has the clients too',
+  ],
+  [
+    'a client takes f from all its peers',
+    'C20',
+    ['client.ts', '< f + 1', '< Math.floor(this.peers.length / 3) + 1'],
+    'c2 has replies of all replicas',
+    'has the clients too',
+  ],
+  [
+    'a miner asks for the block that has just come',
+    'E5',
+    ['miner.ts', 'hash: missing }', 'hash }'],
+    'the very block that it had just got',
+    'follow `parent` back',
+  ],
+  [
+    'a miner answers every question with its tip',
+    'E5',
+    ['miner.ts', 'get(message.hash)', 'get(this.tip)'],
+    'with another block',
+    'the block of that hash',
+  ],
+  [
+    'a miner announces its tip once',
+    'E5',
+    ['miner.ts', "block });\n    this.setTimer('announce', ANNOUNCE_MS);", 'block });'],
+    'No miner has sent a block since',
+    'A timer fires once',
+  ],
+  [
     'a replica does not count its own checkpoint',
     'D1',
     ['replica.ts', 'this.onCheckpoint(checkpoint);', ''],

@@ -1,6 +1,7 @@
-import { type Cluster, type LabTest, labTest } from '@netsplit/harness';
+import { type Cluster, explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../contract.ts';
 import type { PbftMessage, Reply } from '../given.ts';
+import { rescuedRequest } from './causes/rescued-request.ts';
 import { CLIENT, NORMAL_CASE } from './readings.ts';
 import { append, replicas, Solo } from './replicas.ts';
 import { expectRepliesReachClients } from './reply-receiver.ts';
@@ -296,7 +297,7 @@ const retries = labTest<Pbft>({
 });
 
 export const partC: readonly LabTest[] = [
-  threePhases,
+  explainedTest(threePhases, rescuedRequest),
   validPrePrepares,
   prepareQuorum,
   commitQuorum,

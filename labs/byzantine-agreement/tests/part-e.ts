@@ -1,6 +1,8 @@
 import {
   clusterExploration,
   clusterProperty,
+  explained,
+  explainedStops,
   type LabTest,
   labTest,
   lies,
@@ -22,6 +24,7 @@ import {
   solve,
 } from '../given.ts';
 import { inAnyOrder } from './any-order.ts';
+import { silentMiners, wrongBlock } from './causes/block-exchange.ts';
 import { followsMostWork, settle } from './part-e/chain-rules.ts';
 import { exactChance, poissonChance } from './part-e/chances.ts';
 import { fixedLotteries } from './part-e/lottery.ts';
@@ -297,7 +300,7 @@ export const partE: readonly LabTest[] = [
   mostWork,
   invalidBlocks,
   everyOrder,
-  reorganisation,
+  ...explainedStops(explained([reorganisation], silentMiners), wrongBlock),
   randomForks,
   formula,
   doubleSpends,

@@ -1,8 +1,9 @@
 // More clients, requests and time than a table with a limit holds.
 
-import { type LabTest, labTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest, LONG_PAUSE, pauseAll } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { RETRY_MS } from '../../given.ts';
+import { clientsInQuorum } from '../causes/many-clients.ts';
 import { CLIENT } from '../readings.ts';
 import { append, NORMAL_MS, replicas } from '../replicas.ts';
 import { A } from '../script.ts';
@@ -64,4 +65,7 @@ const longQueue = labTest<Pbft>({
   },
 });
 
-export const manyRequests: readonly LabTest[] = [oldReply, longQueue];
+export const manyRequests: readonly LabTest[] = [
+  explainedTest(oldReply, clientsInQuorum),
+  longQueue,
+];

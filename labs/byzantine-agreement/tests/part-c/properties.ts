@@ -89,7 +89,7 @@ const faultyBackups = clusterProperty<Pbft>({
   title: 'every request is answered while f backups lie or are cut off',
   reading: NORMAL_CASE,
   guide:
-    'The correct replicas are exactly a quorum, so each of their votes is needed. Was one dropped because it came early, or replaced by a false one?',
+    'The correct replicas are exactly a quorum, so each of their votes is needed. Was one dropped because it came early, or replaced by a false one? Does f come from groupOf()? `this.peers` has the clients too.',
   violates: 'with a correct primary, every request is answered',
   scene: services({
     network: { delayMs: [1, 20], duplicateProbability: [0, 0.2] },

@@ -99,7 +99,7 @@ function expectNoVoteUpTo(low: number, replica: Solo, kind: 'pre-prepare' | 'pre
       act === undefined,
       `s3 sent a ${kind} for number ${sequence}, although its checkpoint ${low} was stable`,
       act,
-      'Propose and vote only above your stable checkpoint h, also if min-s is lower. A backup skips the numbers of O up to h. A primary’s next number is above h.',
+      'Propose and vote only above your stable checkpoint h, also if min-s is lower. A backup skips the numbers of O up to h. A primary’s next number is above h. A checkpoint becomes stable during a view change, too.',
     );
   }
 }
