@@ -46,6 +46,7 @@ import { allReceivers } from './part-d/receivers.ts';
 import { firstPrimary } from './part-d/roles.ts';
 import { bothProofs } from './part-d/both-proofs.ts';
 import { sideBranches } from './part-e/side-branches.ts';
+import { otherBlocks } from './part-e/other-blocks.ts';
 
 export const tests: readonly LabTest[] = [
   ...partA,
@@ -96,4 +97,5 @@ export const tests: readonly LabTest[] = [
   ...crowds,
   oldTip,
   sideBranches,
+  otherBlocks,
 ];

@@ -1,7 +1,7 @@
 import { clusterProperty, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Generals } from '../contract.ts';
-import { DEFAULT_ORDER, type Order, type SignedOrder } from '../given.ts';
+import { DEFAULT_ORDER, type Order, ROUND_MS, type SignedOrder } from '../given.ts';
 import {
   armies,
   armyRules,
@@ -12,6 +12,7 @@ import {
   type Move,
   ORDERS,
 } from './army.ts';
+import { expectNoReturnToSigner } from './part-b/receivers.ts';
 import { SIGNED, TIME_OUTS } from './readings.ts';
 import { signAs } from './signatures.ts';
 import { aCutLostAMessage, aLiarSpoke } from './traitors.ts';
@@ -67,6 +68,7 @@ const loyalArmy = battleTest('general-signed', {
       cluster.expect(!links.has(link), `${link} the same order a second time`, act);
       links.add(link);
     }
+    expectNoReturnToSigner(cluster);
   },
 });
 
@@ -264,6 +266,15 @@ const TEN_GENERALS: readonly Battle[] = [
     [0, 'g1', 'g10', written('attack')],
     'Compare whole names. A message that g1 and g10 have signed has two different signers.',
   ),
+  // A chain of each length comes early in its round.
+  ...CHAIN.map((by, at) =>
+    amongTen('g3', [
+      (at + 1) * ROUND_MS,
+      by,
+      'g2',
+      countersigned(written('attack'), ...CHAIN.slice(0, at + 1)),
+    ]),
+  ),
   amongTen('g3', [785, 'g10', 'g2', countersigned(written('attack'), ...CHAIN)]),
   amongTen('g3', [
     885,
@@ -305,6 +316,7 @@ const longChains = battleTest('general-signed', {
     ),
     ...TEN_GENERALS,
   ],
+  check: expectNoReturnToSigner,
 });
 
 export const partB: readonly LabTest[] = [

@@ -96,6 +96,11 @@ const passedOn = labTest<Pbft>({
       relays().at(-1),
     );
 
+    (await new Solo(subject, 's1').getsFrom('s4', A)).expectSent(
+      { kind: 'pre-prepare' },
+      'it is the primary, and s4 has passed a valid request on to it',
+      'The primary proposes a new request whoever has sent it: the client may be unable to reach the primary. `from` only decides whether a backup passes the request on.',
+    );
     // The rules object if the primary gives this request a number.
     await new Solo(subject, 's1').getsFrom('s4', forged(A));
 

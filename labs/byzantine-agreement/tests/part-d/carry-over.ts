@@ -168,6 +168,20 @@ async function asPrimary(subject: Subject<Pbft>, example: Example): Promise<void
   primary.expectSent({ kind: 'new-view', view }, although, advice);
 }
 
+/** Of seven replicas, the primary has collected six view-changes. Only the last one has a certificate. */
+async function expectLargeNewViewToCount(subject: Subject<Pbft>): Promise<void> {
+  const proof = { prePrepare: FIRST, prepares: prepares(FIRST, 's2', 's4', 's5', 's7') };
+  const five = ['s1', 's2', 's4', 's5', 's6'].map((by) => viewChange(by, 1));
+  const backup = await new Solo(subject, 's3', 7).gets(
+    newView(1, [...five, viewChange('s7', 1, [proof])], [proposal(1, A, 1)]),
+  );
+  backup.expectSent(
+    { kind: 'prepare', view: 1, sequence: 1 },
+    'the new-view is valid: it has six view-changes where five suffice, and O has the request of the sixth',
+    'A new-view may have more than 2f + 1 view-changes. Compare with >=, and compute O from all of them.',
+  );
+}
+
 export const carryOver = labTest<Pbft>({
   id: 'D31',
   title: 'O follows from the view-changes for its view, and from nothing else',
@@ -179,6 +193,7 @@ export const carryOver = labTest<Pbft>({
       await asBackup(subject, example);
       await asPrimary(subject, example);
     }
+    await expectLargeNewViewToCount(subject);
 
     // While s3 waits for a third view-change for view 2, a request comes and a checkpoint becomes stable.
     const primary = await new Solo(subject, 's3').gets(

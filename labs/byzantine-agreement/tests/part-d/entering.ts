@@ -79,6 +79,11 @@ const ahead = labTest<Pbft>({
       { kind: 'reply', result: 'abcdef' },
       'it had executed number 5, and 6 has committed in view 1',
     );
+    backup.expectSent(
+      { kind: 'reply', result: 'abcdef', view: 1 },
+      'it has executed that request in view 1',
+      'Put your present view into a reply. A client may learn the new primary from it.',
+    );
 
     // The rules object to a vote for the other request.
     await new Solo(subject, 's3').gets(
