@@ -58,6 +58,13 @@ beforeEach(() => void vi.stubEnv('NETSPLIT_DIAGNOSIS', ''));
 afterEach(() => void vi.unstubAllEnvs());
 
 describe('netsplit test', () => {
+  test('names no mistake whose mutant a variant has left out', async () => {
+    const lab = await mistaken();
+    lab.remove('mutants/never-asks-again.diff');
+    const { stdout, exitCode } = await typed(lab, 'test');
+    expect([exitCode, stdout.includes('classic mistake')]).toEqual([1, false]);
+  });
+
   test('says which classic mistake a failure looks like, how alike, and where to read of it', async () => {
     const lab = await mistaken();
     const { stdout } = await typed(lab, 'test');

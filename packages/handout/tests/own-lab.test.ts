@@ -1,7 +1,7 @@
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { type Lab, labAt } from '@netsplit/course';
+import { type Lab, labAt, readHandoutMarker } from '@netsplit/course';
 import { makeHandout } from '../src/index.ts';
 import { folderWith } from './scratch.ts';
 
@@ -68,4 +68,16 @@ test("a handout has the pictures of a lab's page, and none that comes from its s
   expect(leftOut).toEqual(
     ['linked/plan.svg', 'solution/plan.svg', 'typo.png'].map((path) => `labs/new-lab/${path}`),
   );
+});
+
+test('the copies of one term have one key only if they have one secret', async () => {
+  const keyOf = async (secret: string, staff: boolean) => {
+    const out = join(folderWith({}), 'handout');
+    const variant = { term: 'spring', secret: Buffer.from(secret.repeat(16)) };
+    await makeHandout({ course, labs: [labWith({})], out, staff, variant });
+    return readHandoutMarker(out)?.variantKey;
+  };
+  const key = await keyOf('a', false);
+  expect(await keyOf('a', true)).toBe(key);
+  expect(await keyOf('b', true)).not.toBe(key);
 });

@@ -28,6 +28,15 @@ test.each([
   expect(await resultOf(body)).toBe(result);
 });
 
+test('a class that mentions itself keeps its name', async () => {
+  const service = await serviceOf(`
+    import { here } from '@netsplit/services/here';
+    class Busy extends Error { static of() { return new Busy(); } }
+    here.onRequest(async () => Busy.of().constructor.name);
+  `);
+  expect(running(service, { count: 1 }).ask('n1', 'go')).toBe('Busy');
+});
+
 test('nothing catches process.exit', async () => {
   await expect(resultOf('process.exit(1);')).rejects.toThrow('process.exit(1)');
 });

@@ -2,12 +2,6 @@ import type { Habit } from './habit.ts';
 
 export const MODULES: readonly Habit[] = [
   [
-    'a class that mentions itself keeps its name',
-    `class Busy extends Error { static of() { return new Busy(); } static all = [Busy]; }
-     return [Busy.of().constructor.name, function named() {}.name];`,
-    ['Busy', 'named'],
-  ],
-  [
     'a function can be made again from its text',
     `function outer() { const inner = () => 1; return inner(); }
      return new Function('return ' + outer)()();`,
