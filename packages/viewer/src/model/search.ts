@@ -103,12 +103,12 @@ export class Search {
 }
 
 /** Levels of a new value whose fields count as written. */
-const NESTED = 3;
+const NESTED = 6;
 
 /** The names of the fields in a value. Of a list, only the first items count: a log may be long. */
 function namesIn(value: unknown, depth: number): string[] {
   if (typeof value !== 'object' || value === null || depth === 0) return [];
-  if (Array.isArray(value)) return value.slice(0, 2).flatMap((item) => namesIn(item, depth));
+  if (Array.isArray(value)) return value.slice(0, 2).flatMap((item) => namesIn(item, depth - 1));
   return Object.entries(value).flatMap(([name, part]) => [
     ...(name.startsWith('$') ? [] : [name]),
     ...namesIn(part, depth - 1),
