@@ -348,7 +348,8 @@ function proofOf({ attempt, tests }: StudentGrade, isAnonymous: boolean): Markup
         ? undefined
         : html`<p>
             Grader ${versions.grader}, Node.js ${versions.node}. The same files with the round’s
-            seeds give the same verdicts again, to the bit.
+            seeds give the same verdicts again, unless the code depends on chance outside the
+            simulation, such as the order of a map in Go.
           </p>`
     }
   </footer>`;
