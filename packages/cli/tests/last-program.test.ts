@@ -75,7 +75,9 @@ describe.runIf(hasPython)('after a test of a folder in Python', () => {
       'node.py:1 opens a file',
     );
     lab.solve();
-    expect((await typed(lab, 'submit', '.')).exitCode).toBe(0);
+    const { exitCode, stdout } = await typed(lab, 'submit', '.');
+    expect(exitCode).toBe(0);
+    expect(stdout).toContain('holds your TypeScript, but you last tested mine');
   });
 
   test('a global variable is no success', async () => {

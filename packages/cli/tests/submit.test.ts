@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
@@ -35,4 +36,26 @@ test('submit refuses the program of another lab', async () => {
   lab.write('mine/contract.py', lab.read('mine/contract.py').replace('lab echo', 'lab raft'));
   const { trouble } = await typed(lab, 'submit', '.', '--bin', 'mine');
   expect(trouble?.message).toContain('is a program for raft');
+});
+
+test('submit says that grading does not use a changed given.ts', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  lab.write('given.ts', 'export const PAUSE_MS = 1;');
+  const git = (line: string) => execFileSync('git', line.split(' '), { cwd: lab.dir });
+  git('init -q');
+  git('add given.ts');
+  git('-c user.name=a -c user.email=a@b.example -c commit.gpgsign=false commit -qm given');
+  expect((await typed(lab, 'submit', '.')).stdout).not.toContain('You have changed');
+  lab.write('given.ts', 'export const PAUSE_MS = 2;');
+  expect((await typed(lab, 'submit', '.')).stdout).toContain('You have changed given.ts.');
+});
+
+test('a result does not replace source code, and a new program does not go into src', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  const { trouble } = await typed(lab, 'view', '.', '--out', join(lab.dir, 'src/index.ts'));
+  expect(trouble?.message).toContain('is source code');
+  await typed({ dir: join(lab.dir, 'src') }, 'new', 'python', 'echo');
+  expect(lab.has('echo-python/node.py')).toBe(true);
 });

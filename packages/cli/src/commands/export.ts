@@ -1,5 +1,5 @@
-import { existsSync, mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { dirname, extname } from 'node:path';
+import { existsSync, realpathSync } from 'node:fs';
+import { extname } from 'node:path';
 import {
   mermaidDiagram,
   shivizLog,
@@ -13,6 +13,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
+import { writeResult } from '../workspace/write-result.ts';
 import { statisticsTable } from './export/statistics-table.ts';
 import { InputError, UsageError } from '../errors.ts';
 
@@ -87,8 +88,7 @@ async function exportTrace(
   const text = await textOf(format, trace, window, terminal.json);
   if (out === undefined) terminal.say(text.trimEnd());
   else {
-    mkdirSync(dirname(out), { recursive: true });
-    writeFileSync(out, text);
+    writeResult(out, text);
     terminal.say(`Written: ${out}`);
   }
   const content = format === 'stats' ? { statistics: statisticsOf(trace, window) } : { text };

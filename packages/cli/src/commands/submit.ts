@@ -14,7 +14,12 @@ import { homeOf } from '../workspace/desk.ts';
 import { ExitCode } from '../exit-code.ts';
 import { hasOwnCode } from '../workspace/own-code.ts';
 import { doubtsOf } from './course/lab-lines.ts';
-import { fileWarnings, refuseForgottenProgram, refuseOtherLab } from './submit/mix-ups.ts';
+import {
+  fileWarnings,
+  refuseForgottenProgram,
+  refuseOtherLab,
+  typeScriptWarnings,
+} from './submit/mix-ups.ts';
 import { pack } from './submit/submission.ts';
 import { InputError, troubleOf } from '../errors.ts';
 
@@ -96,7 +101,9 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   terminal.say(`  archive  ${bold(desk.shown(archive))}`);
   terminal.say(`  receipt  ${desk.shown(receiptFile)}`);
   terminal.say(`  sha256   ${packed.sha256}`);
-  for (const warning of program === undefined ? [] : await fileWarnings(program))
+  for (const warning of program === undefined
+    ? typeScriptWarnings(lab, desk)
+    : await fileWarnings(program))
     terminal.say(yellow(warning));
   if (loaded.problem !== undefined) {
     terminal.say(red('This code cannot be loaded, so every test would fail:'));

@@ -42,7 +42,8 @@ export function lastSource(lab: Lab, desk: Desk): CodeSource | undefined {
 
 /** A program as a user in `cwd` would name it. */
 export function sourceOf({ folder }: ProgramFolder, cwd: string): BinSource {
-  return { bin: relative(cwd, folder) || '.', cwd };
+  // In a sentence, dots alone would read as an ellipsis.
+  return { bin: (relative(cwd, folder) || '.').replace(/\.$/, './'), cwd };
 }
 
 function programAt(folder: string): ProgramFolder | undefined {

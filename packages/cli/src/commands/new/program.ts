@@ -1,8 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { type Language, LANGUAGES } from '@netsplit/languages/language';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
+import { ownCode } from '../../workspace/own-code.ts';
 import { InputError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { binOption } from '../../workspace/code-under-test.ts';
@@ -15,7 +16,12 @@ export async function newProgram(
   { desk, terminal }: Context,
 ): Promise<ExitCode> {
   const lab = desk.lab(labName);
-  const folder = resolve(desk.cwd, dir ?? `${lab.name}-${language}`);
+  // `reset` moves all of src/ away, and `submit` would pack the program as TypeScript.
+  const isInSrc = `${desk.cwd}${sep}`.startsWith(`${ownCode(lab)}${sep}`);
+  const folder =
+    dir === undefined
+      ? join(isInSrc ? lab.dir : desk.cwd, `${lab.name}-${language}`)
+      : resolve(desk.cwd, dir);
   if (existsSync(folder) && (!statSync(folder).isDirectory() || readdirSync(folder).length > 0)) {
     throw new InputError(`${folder} is not empty.`, 'Choose another place with --dir.');
   }

@@ -1,4 +1,5 @@
 // Finds the slips with which a student would hand in other code, or lose a file.
+import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
@@ -19,6 +20,27 @@ export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
     `You have written no TypeScript in ${lab.name}, and you last tested ${source.bin}.`,
     `To hand that in: npx netsplit submit ${desk.wordFor(lab)} ${binOption(source)}`,
   );
+}
+
+/** Warns of TypeScript that is not the code that its student tested last, and of changes to given files that git has not committed. */
+export function typeScriptWarnings(lab: Lab, desk: Desk): readonly string[] {
+  const program = lastProgram(lab, desk.progressOf(lab).read());
+  const source = program && sourceOf(program, desk.cwd);
+  const args = ['diff', '--name-only', '--relative', 'HEAD', '--', 'given.ts', 'given'];
+  const { status, stdout } = spawnSync('git', args, { cwd: lab.dir, encoding: 'utf8' });
+  const changed = status === 0 ? stdout.split('\n').filter(Boolean) : [];
+  return [
+    ...(source === undefined
+      ? []
+      : [
+          `This archive holds your TypeScript, but you last tested ${source.bin}. To hand that in, add ${binOption(source)}`,
+        ]),
+    ...(changed.length === 0
+      ? []
+      : [
+          `You have changed ${changed.join(', ')}. Grading uses the original: move your code into src/.`,
+        ]),
+  ];
 }
 
 /** @throws {InputError} if `netsplit new` made the folder for another lab */
