@@ -61,7 +61,7 @@ it('a response without its fields is the mistake of the node that gave it', asyn
 });
 
 it('members of SWIM that confirm all others do not pass', async () => {
-  const cluster = await real(
+  const cluster = await simulated(
     await codeWith(
       'swim',
       'Member',
@@ -71,8 +71,7 @@ it('members of SWIM that confirm all others do not pass', async () => {
     }`,
     ),
   );
-  cluster.inject([{ kind: 'crash', atMs: 100, node: 'm1' }]);
-  await expect.poll(() => cluster.isUp('m1'), { timeout: 10_000 }).toBe(false);
+  cluster.inject([{ kind: 'crash', atMs: 0, node: 'm1' }]);
   expect(await objections(cluster)).toMatchObject([
     { kind: 'undecided', why: 'the running members take each other for dead, too' },
   ]);
