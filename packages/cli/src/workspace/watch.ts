@@ -1,5 +1,6 @@
 import { existsSync, type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExitCode } from '../exit-code.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { InputError } from '../errors.ts';
@@ -7,6 +8,7 @@ import { InputError } from '../errors.ts';
 // An editor's save is several events (truncate, write, rename): wait for a moment of quiet. Longer would be felt.
 const QUIET_MS = 15;
 const LOOK_EVERY_MS = 250;
+const RETURN_WITHIN_MS = 1000;
 
 /** Runs `work` now and after every change in `folder`, one at a time, until the process is stopped. */
 export async function watchFolder(
@@ -27,6 +29,8 @@ export async function watchFolder(
         changed = false;
         terminal.clearScreen();
         await work();
+        // Git may be about to make the folder anew.
+        if (!existsSync(folder)) await sleep(RETURN_WITHIN_MS);
         // The watcher of a folder ends with the folder, without an event.
         if (!existsSync(folder)) {
           throw new InputError(
