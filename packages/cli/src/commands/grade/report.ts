@@ -8,7 +8,6 @@ import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { UsageError } from '../../errors.ts';
 import { gradebookFor, readRules, type RulesOptions, titlesOf } from './gradebook.ts';
-import { capWarnings } from './cap-warnings.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { labOfRound } from './round-lab.ts';
@@ -103,10 +102,12 @@ export async function writeRoundReports(
 ) {
   const { desk } = context;
   const lab = labOfRound(round, options, desk);
-  const { anonymised, writeReports } = await import('@netsplit/grader');
+  const { anonymised, capWarnings, writeReports } = await import('@netsplit/grader');
   const rules = await readRules(options, context);
   const whose = await storeNamedStudents(store, round, rules, options, context);
   const named = await gradebookFor(store, round, rules, lab, context);
+  for (const warning of capWarnings(named))
+    context.terminal.say(context.terminal.colours.yellow(warning));
   if (rules.facts.length > 0) {
     await store.rememberTimes(
       round,
@@ -173,8 +174,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
     const where = line === undefined ? '' : ` (line ${line})`;
     terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
   }
-  for (const warning of [...timeWarnings(book), ...capWarnings(book)])
-    terminal.say(yellow(warning));
+  for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));
   for (const { decision, student } of book.rulings.overrides) {
     if (ids.has(student.trim().toLowerCase())) continue;
