@@ -38,6 +38,14 @@ test('--coverage says how far the code after an early return reaches', async () 
   );
 });
 
+test('--coverage does not count a hoisted function among the lines that never ran', async () => {
+  const code =
+    'if (word) return this.send(from, same(word));\nthis.now();\nthis.now();\nfunction same(x) { return x; }';
+  expect((await typed(labWith(code), ...COVER)).stdout).toMatch(
+    /:25 .* nothing from here to line 26/,
+  );
+});
+
 test('--coverage tells a reached limit from an unreached one, to the number', async () => {
   const unreached = [
     'n > 5',

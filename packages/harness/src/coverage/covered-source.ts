@@ -20,7 +20,7 @@ export interface SourceText {
 
 /** The beginning of a piece of code. */
 export interface BranchText extends SourceText {
-  /** Of a statement in a block: the last line of that block's statements, if that is a later one. */
+  /** Of a statement in a block: the last line that cannot run without it, if that is a later one. */
   readonly lastLine?: number;
 }
 
@@ -154,7 +154,10 @@ function branchText(
     return { ...own, text: `… ${property === 'alternate' ? ':' : '?'} ${own.text}` };
   const siblings = parent[property];
   if (Array.isArray(siblings)) {
-    const lastLine = (siblings as readonly SyntaxNode[]).at(-1)?.loc.end.line ?? own.line;
+    const rest = (siblings as readonly SyntaxNode[]).slice(siblings.indexOf(node));
+    // A function that is declared further down may have run.
+    const hoisted = rest.findIndex(({ type }) => type === 'FunctionDeclaration');
+    const lastLine = rest.at(hoisted < 0 ? -1 : hoisted - 1)?.loc.end.line ?? own.line;
     return lastLine > own.line ? { ...own, lastLine } : own;
   }
   return textOf(file, head, node);
