@@ -7,20 +7,18 @@ import { hasOwnCode, ownCode } from './own-code.ts';
 
 /** Whether a lab's `src`, or the folder of its program, is no longer the code that its latest test ran on. */
 export async function hasChangedSinceTested(lab: Lab, progress: Progress): Promise<boolean> {
+  const latest = latestResult(lab, progress);
   const program = lastProgram(lab, progress);
   if (program !== undefined) {
     const { hashOfProgram } = await import('@netsplit/languages');
-    return hashOfProgram(program.folder) !== latestResult(lab, progress)?.codeHash;
+    return hashOfProgram(program.folder) !== latest?.codeHash;
   }
-  const verdicts = Object.values(progress.labs[lab.name]?.tests ?? {}).toSorted(
-    (one, other) => Date.parse(one.at) - Date.parse(other.at),
-  );
-  const [first] = verdicts;
-  const latest = verdicts.at(-1);
-  if (first === undefined || latest?.isOfSrc !== true) return false;
+  if (latest?.isOfSrc !== true) return false;
   if (!hasOwnCode(lab)) return true;
+  const results = Object.values(progress.labs[lab.name]?.tests ?? {});
+  const firstMs = Math.min(...results.map(({ at }) => Date.parse(at)));
   // To load the code of every lab would take seconds.
-  if (!isTouchedSince(ownCode(lab), Date.parse(first.at))) return false;
+  if (!isTouchedSince(ownCode(lab), firstMs)) return false;
   const { loadSubject } = await import('@netsplit/harness');
   try {
     return (await loadSubject({ labDir: lab.dir, source: 'src' })).codeHash !== latest.codeHash;
