@@ -128,7 +128,7 @@ function problemAt(file: SourceFile, node: SyntaxNode, what: string, cure: strin
   return { file: file.name, line, column, what, cure, excerpt: codeFrame(file.text, line, column) };
 }
 
-/** What is wrong with an import of JSON, and its cure. */
+/** The refusal of an import of JSON, and its cure. */
 export const NO_JSON = [
   'imports JSON, which the grader does not take',
   'export the data from a .ts file',
