@@ -2,17 +2,10 @@
 
 import { explained, type Cluster, type LabTest, labTest } from '@netsplit/harness';
 import type { Mining } from '../../contract.ts';
-import {
-  ANNOUNCE_MS,
-  type Block,
-  digestOf,
-  GENESIS,
-  type MinerMessage,
-  type Payment,
-  solve,
-} from '../../given.ts';
+import { ANNOUNCE_MS, type Block, digestOf, GENESIS, type Payment, solve } from '../../given.ts';
 import { settle } from './chain-rules.ts';
 import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
+import { tell } from './tell.ts';
 import { DELAY_NOT_TIME } from '../late-start.ts';
 import { NETWORK } from '../readings.ts';
 import { guideForRules } from '../causes/guide-advice.ts';
@@ -20,11 +13,6 @@ import { blockInOwnName } from '../causes/own-name.ts';
 
 const blockOn = (parent: string, payment: Payment | null = null, miner = 'm2'): Block =>
   solve({ parent, miner, work: 1, payment });
-
-async function tell(cluster: Cluster<Mining>, message: MinerMessage): Promise<void> {
-  cluster.request('m2', { kind: 'send', to: ['m1'], message });
-  await cluster.runFor(2);
-}
 
 const OWN_BLOCKS = 34;
 const RIVAL_BLOCKS = 70;

@@ -2,18 +2,11 @@
 
 import { type Cluster, explainedTest, labTest, type Subject } from '@netsplit/harness';
 import type { Mining } from '../../contract.ts';
-import {
-  ANNOUNCE_MS,
-  type Block,
-  digestOf,
-  GENESIS,
-  type MinerMessage,
-  type Payment,
-  solve,
-} from '../../given.ts';
+import { ANNOUNCE_MS, type Block, digestOf, GENESIS, type Payment, solve } from '../../given.ts';
 import { guideForRules } from '../causes/guide-advice.ts';
 import { NETWORK } from '../readings.ts';
 import { mine, miners, payeeAt, TO_SELF, TO_SHOP } from './miners.ts';
+import { tell } from './tell.ts';
 
 function after(parent: Block | undefined, work: number, payment: Payment | null = null): Block {
   return solve({ parent: parent ? digestOf(parent) : GENESIS, miner: 'm2', work, payment });
@@ -21,11 +14,6 @@ function after(parent: Block | undefined, work: number, payment: Payment | null 
 
 const ROOT = after(undefined, 1);
 const CHILD = after(ROOT, 3, TO_SHOP);
-
-async function tell(cluster: Cluster<Mining>, message: MinerMessage): Promise<void> {
-  cluster.request('m2', { kind: 'send', to: ['m1'], message });
-  await cluster.runFor(2);
-}
 
 const show = (cluster: Cluster<Mining>, block: Block) => tell(cluster, { kind: 'block', block });
 
