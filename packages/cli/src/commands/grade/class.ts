@@ -193,7 +193,7 @@ function announce({ round, commitment }: KeptRound, out: string, { terminal }: C
   if (before !== undefined && before !== round.name) {
     terminal.aside(
       terminal.asideColours.yellow(
-        `This round replaces the verdicts and reports of round ${before} in this folder. The class keeps both: grade report --round writes those of either.`,
+        `This round replaces the verdicts and reports of round ${before} in this folder. The class keeps both: grade report --round writes the reports of either.`,
       ),
     );
   }
