@@ -271,6 +271,18 @@ describe.sequential('a class that is graded', () => {
     expect(existsSync(page('bob'))).toBe(true);
   });
 
+  test('keeps the pseudonyms of another secret when it deletes a student', async () => {
+    cpSync(join(dir, 'results'), join(dir, 'hidden'), { recursive: true });
+    const options = ['--out', 'hidden', '--secret', 'term.secret'];
+    const pseudonyms = () => readdirSync(join(dir, 'hidden/anonymous/students'));
+    await typed({ dir }, 'grade', 'report', '--anonymous', ...options);
+    const before = pseudonyms();
+    expect((await typed({ dir }, 'grade', 'forget', 'alice', '--yes', ...options)).exitCode).toBe(
+      0,
+    );
+    expect(pseudonyms()).toEqual(before);
+  });
+
   test('says which override holds again after one is withdrawn', async () => {
     const override = (score: string) =>
       asked({ dir }, 'grade', 'override', 'bob', score, '--out', 'kept', '--why', 'x');

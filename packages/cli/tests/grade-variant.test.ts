@@ -65,6 +65,7 @@ describe.each([
       ...OPTIONS,
     );
     expect(ended.exitCode).toBe(0);
+    expect(ended.stderr.includes('other tests than these')).toBe('labHash' in content);
   });
 });
 

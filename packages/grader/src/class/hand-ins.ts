@@ -151,7 +151,8 @@ export async function takeInHandIn(
     const files = pieces?.filter(({ name }) => !submission.ignored.includes(name));
     const several =
       files === undefined || (pieces?.length ?? 0) < 2 ? {} : { files: pathsOf(files) };
-    return { student, ...found, ...several, submission, digest: submission.hash };
+    const doubts = submission.passedOver && { passedOver: [...submission.passedOver] };
+    return { student, ...found, ...several, ...doubts, submission, digest: submission.hash };
   } catch (error) {
     if (!(error instanceof IntakeRefused)) throw error;
     const { message } = error;

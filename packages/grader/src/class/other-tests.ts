@@ -3,7 +3,9 @@ import { handedOutLabHash } from '@netsplit/harness/host';
 import type { FoundHandIn } from './store.ts';
 
 /** Returns a check whether the student of a hand-in had other tests than this lab has. */
-export function otherTestsCheck(labDir: string): (handIn: FoundHandIn) => boolean {
+export function otherTestsCheck(
+  labDir: string,
+): (handIn: Pick<FoundHandIn, 'submission'>) => boolean {
   const ours = [labHash(labDir), handedOutLabHash(labDir)];
   return ({ submission }) => {
     const theirs = submission?.manifest?.labHash;

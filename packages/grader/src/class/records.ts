@@ -54,6 +54,8 @@ export const handInSchema = z.object({
   path: z.string(),
   /** All files, if there are several. */
   files: z.array(z.string()).optional(),
+  /** Paths within it that are not graded, but may hold the student's solution. */
+  passedOver: z.array(z.string()).optional(),
   /** ISO 8601; undefined if unknown. */
   handedInAt: z.string().optional(),
   /** The platform's time if it names no zone: `2026-10-05T22:10:00`. The rubric's zone applies. */

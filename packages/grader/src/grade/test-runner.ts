@@ -201,9 +201,11 @@ export class TestRunner {
     } catch (error) {
       if (!(error instanceof LabFailure)) return { ...this.#testError(seed, error), ...cost };
       const { fingerprint, runs, events } = error.ran;
+      const explanation = explainFailure(error, test);
+      const message = host.subject.reword?.(explanation.message) ?? explanation.message;
       return {
         verdict: { seed, status: 'failed', fingerprint, runs, events },
-        explanation: explainFailure(error, test),
+        explanation: { ...explanation, message },
         ...cost,
       };
     }

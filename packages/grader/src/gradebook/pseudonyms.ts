@@ -106,7 +106,14 @@ function anonymousGrade(grade: StudentGrade, secret: string, redactAll: Redact):
 }
 
 function anonymousHandIn(handIn: HandIn, student: string, redact: Redact): HandIn {
-  const { problem, who: _who, belongsTo: _belongsTo, ...rest } = handIn;
+  const {
+    problem,
+    who: _who,
+    belongsTo: _belongsTo,
+    files: _files,
+    passedOver: _passedOver,
+    ...rest
+  } = handIn;
   return { ...rest, student, path: '', ...(problem && { problem: redact(problem) }) };
 }
 

@@ -12,6 +12,7 @@ import {
   type SubmissionManifest,
   type SubmittedHandout,
 } from './manifest.ts';
+import { passedOverIn } from './passed-over.ts';
 import { type Piece, pieceOnDisk } from './piece.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
 import { readTar } from './tar.ts';
@@ -33,6 +34,8 @@ export interface Submission extends SolutionFolder {
   readonly hash: string;
   /** The first twenty ignored files: `package.json`, `.git/hooks/…`. */
   readonly ignored: readonly string[];
+  /** The first files that are not graded, but may hold the student's solution: a program, an archive with other code, `index (1).ts`. */
+  readonly passedOver?: readonly string[];
   /** The manifest of `netsplit submit`, if there is one. */
   readonly manifest?: SubmissionManifest;
   /** Present if the student handed in a whole handout. */
@@ -45,6 +48,7 @@ export function languageOfSubmission({ files }: Submission): Language | undefine
 }
 
 const MOST_IGNORED_LISTED = 20;
+const MOST_PASSED_OVER = 3;
 /** Most levels of archives within archives. */
 const MOST_DEEP = 3;
 const MOST_ARCHIVES = 10;
@@ -168,8 +172,13 @@ async function solutionIn(found: Found, state: IntakeState, depth: number): Prom
     ({ submission }) => languageOfSubmission(submission) === undefined,
   );
   if (own !== undefined && (languageOfSubmission(own) === undefined || !hasTypeScript)) {
-    const [other] = withManifest.filter(({ submission }) => submission.hash !== own.hash);
-    if (other === undefined) return own;
+    const differing = packed.filter(({ submission }) => submission.hash !== own.hash);
+    const other = differing.find((one) => withManifest.includes(one));
+    if (other === undefined)
+      return passingOver(
+        own,
+        differing.map(({ path }) => path),
+      );
     throw new IntakeRefused(
       'several',
       `The submission holds ${shownName(other.path)} and different files beside it: hand in only one of them.`,
@@ -222,7 +231,7 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
     }))
     .sort((one, other) => (one.path < other.path ? -1 : 1));
   expectWritable(files.map(({ path }) => path));
-  return {
+  const submission = {
     ...solution,
     files,
     hash: hashOf(files),
@@ -232,6 +241,13 @@ function submissionOf(found: Found, { lab, limits }: IntakeState): Submission {
     ...(manifest === undefined ? {} : { manifest }),
     ...(handout === undefined ? {} : { handout }),
   };
+  const isProgram = languageOfSubmission(submission) !== undefined;
+  return isProgram ? submission : passingOver(submission, passedOverIn(found, solution, lab));
+}
+
+function passingOver(submission: Submission, paths: readonly string[]): Submission {
+  const passedOver = [...(submission.passedOver ?? []), ...paths].slice(0, MOST_PASSED_OVER);
+  return passedOver.length === 0 ? submission : { ...submission, passedOver };
 }
 
 function expectFew(own: Found['files'], { files, filesBytes }: IntakeLimits): void {

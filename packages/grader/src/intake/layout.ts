@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { isSourceOf, languageOf } from '@netsplit/languages/language';
+import { isSourceOf, type Language, languageOf } from '@netsplit/languages/language';
 import type { Found, FoundFile } from './entry.ts';
 import { importedNames, nameKey } from './imported-names.ts';
 import { IntakeRefused, shownName } from './refusal.ts';
@@ -85,10 +85,13 @@ function isUntouched(found: Found, { folder }: SolutionFolder): boolean {
 const labAround = (path: string): string | undefined => /(?:^|\/)labs\/([^/]+)\//.exec(path)?.[1];
 
 /**
- * Prefers a folder with the name that `netsplit new` gives, and passes over those of the course's other labs:
- * a repository may have one for each lab.
+ * The main files of a lab's programs. Prefers a folder with the name that `netsplit new` gives, and passes over those of the
+ * course's other labs: a repository may have one for each lab.
  */
-function findProgram({ files, programFiles }: Found, lab: string): Solution | undefined {
+export function programsIn(
+  { files, programFiles }: Found,
+  lab: string,
+): readonly { readonly path: string; readonly dir: string; readonly language: Language }[] {
   const otherLabs = new Set(files.flatMap(({ path }) => labAround(path) ?? []));
   otherLabs.delete(lab);
   const mains = programFiles.flatMap(({ path }) => {
@@ -99,17 +102,19 @@ function findProgram({ files, programFiles }: Found, lab: string): Solution | un
     const itsLab = name.endsWith(`-${language}`)
       ? name.slice(0, name.lastIndexOf('-'))
       : labAround(path);
-    return itsLab !== undefined && otherLabs.has(itsLab) ? [] : [{ dir, language }];
+    return itsLab !== undefined && otherLabs.has(itsLab) ? [] : [{ path, dir, language }];
   });
   const ofLab = mains.filter(({ dir, language }) => posix.basename(dir) === `${lab}-${language}`);
-  const solution = onlyFolder(
-    outermost((ofLab.length > 0 ? ofLab : mains).map(({ dir }) => dir)),
-    'src',
-  );
+  return ofLab.length > 0 ? ofLab : mains;
+}
+
+function findProgram(found: Found, lab: string): Solution | undefined {
+  const mains = programsIn(found, lab);
+  const solution = onlyFolder(outermost(mains.map(({ dir }) => dir)), 'src');
   const main = mains.find(({ dir }) => dir === solution.folder);
   if (main === undefined) return undefined;
   const prefix = prefixOf(solution);
-  const own = programFiles.filter(
+  const own = found.programFiles.filter(
     ({ path }) => path.startsWith(prefix) && isSourceOf(main.language, path.slice(prefix.length)),
   );
   return { ...solution, own };

@@ -7,6 +7,7 @@ import { pointsText } from '../gradebook/points.ts';
 import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { passedOverWarning } from '../intake/passed-over.ts';
 import { csvLine } from './csv.ts';
 import { whyNoScore } from './imported-score.ts';
 import { moodleRows } from './moodle.ts';
@@ -40,7 +41,7 @@ export function followUps(book: Pick<Gradebook, 'students' | 'rubric'>): readonl
 
 function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): string | undefined {
   const noScore = whyNoScore(grade, rubric);
-  const problem = whyUnrun(grade)?.split('\n')[0];
+  const problem = shortened(whyUnrun(grade));
   if (noScore !== undefined)
     return noScore === problem ? `${problem} (no score)` : `${noScore}: no score`;
   const score = `${pointsText(grade.points)} points`;
@@ -51,19 +52,32 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   if (problem !== undefined) return `${problem} (${score}${better})`;
   const ofLatest = grade.attempts.findLast(({ lateness }) => !lateness.isClosed)?.handIn.problem;
   if (ofLatest !== undefined) return `an earlier hand-in counts. ${ofLatest} (${score})`;
-  return grade.tests.every(
-    ({ verdict }) => verdict?.status === 'failed' && verdict.why !== 'budget',
+  const verdicts = grade.tests.map(({ verdict }) => verdict);
+  if (!verdicts.every((verdict) => verdict?.status === 'failed' && verdict.why !== 'budget'))
+    return undefined;
+  const [first] = verdicts;
+  const cause = verdicts.every(
+    (verdict) => verdict?.message === first?.message && verdicts.length > 1,
   )
-    ? `no test passes: this may be the starter, or the wrong folder (${score}${better})`
-    : undefined;
+    ? `all say "${first?.message}"`
+    : 'this may be the starter, or the wrong folder';
+  return `no test passes: ${cause} (${score}${better})`;
 }
 
-function passedOver({ attempt }: StudentGrade): string | undefined {
-  const names =
-    attempt === undefined ? [] : rivalFiles(attempt.handIn).map((file) => basename(file));
-  return names.length === 0
-    ? undefined
-    : `index.ts is graded, but the solution may be in ${names.join(' or ')}`;
+/** The first line of a problem. If that ends in a colon, the cause follows: a compiler's first error, or the last line of Python's. */
+function shortened(problem: string | undefined): string | undefined {
+  if (problem === undefined) return undefined;
+  const [first = '', ...rest] = problem.split('\n').map((line) => line.trim());
+  const cause = rest.find((line) => /^\S*error\b|^\S+:\d+:\d+: /i.test(line));
+  return first.endsWith(':') && cause !== undefined ? `${first} ${cause}` : first;
+}
+
+function passedOver({ attempt, tests }: StudentGrade): string | undefined {
+  if (attempt === undefined || tests.every(({ verdict }) => verdict?.status === 'passed'))
+    return undefined;
+  const rivals = rivalFiles(attempt.handIn).map((file) => basename(file));
+  // Both lists have the files that a student handed in one by one.
+  return passedOverWarning(rivals.length > 0 ? rivals : attempt.handIn.passedOver);
 }
 
 /** The roster's groups may be tutorials, whose members each handed in their own work. */

@@ -11,7 +11,7 @@ it.each(['in/final.zip', 'in/lab_ada_index(1).ts'])(
   (file) => {
     const all = classWith('in/lab_ada_index.ts', file);
     expect(receivedOf(all, []).find((row) => row.file === file)?.result).toBe('ignored');
-    expect(followUps(all)[0]?.why).toContain(`the solution may be in ${file.slice(3)}`);
+    expect(followUps(all)[0]?.why).toContain(`the solution may be in '${file.slice(3)}'`);
   },
 );
 
@@ -19,4 +19,14 @@ it('an archive without a loose index.ts is graded', () => {
   const all = classWith('in/final.zip', 'in/notes.ts');
   expect(receivedOf(all, []).map(({ result }) => result)).toEqual(['graded', 'graded']);
   expect(followUps(all)).toEqual([]);
+});
+
+it('names a file that the intake passed over, unless all tests pass', () => {
+  const handIns = [handIn('ada', { passedOver: ['raft-go/node.go'] })];
+  const failing = (...tests: string[]) =>
+    followUps(book({ handIns, verdicts: verdicts('hash-of-ada', tests) }));
+  expect(failing('B1')[0]?.why).toBe(
+    "the solution may be in 'raft-go/node.go', which is not graded",
+  );
+  expect(failing()).toEqual([]);
 });

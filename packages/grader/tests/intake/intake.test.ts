@@ -318,6 +318,11 @@ describe('a handout’s repository with a program in another language', () => {
     expect((await takeIn(archive, 'raft')).folder).toBe(`alice-main/${folder}`);
   });
 
+  test('names the program beside a changed src', async () => {
+    const changed = { ...HANDOUT, ...PROGRAM, 'swim-go/node.go': '', [`${SRC}/log.ts`]: '' };
+    expect((await takeIn(desk.write(changed), 'raft')).passedOver).toEqual(['raft-python/node.py']);
+  });
+
   test('is graded on src if there is no starter to compare it with', async () => {
     expect(await pathsOf(desk.write({ ...within(SRC), ...PROGRAM }))).toContain('index.ts');
   });
@@ -326,4 +331,17 @@ describe('a handout’s repository with a program in another language', () => {
     const repository = desk.write({ ...HANDOUT, ...PROGRAM, 'raft-go/node.go': '' });
     expect((await refusal(repository)).code).toBe('several');
   });
+});
+
+test('a zip names the later index.ts and the archive with other code that it has beside the solution', async () => {
+  const packed = (files: Record<string, string>, at: string) =>
+    desk.read(desk.zip(desk.write(files, at)));
+  const files = {
+    ...SOLUTION,
+    'index (1).ts': '// later',
+    'log/index (1).ts': '',
+    'final.zip': packed({ 'index.ts': '// other' }, 'other'),
+  };
+  const { passedOver } = await takeIn(desk.zip(desk.write(files)), 'raft');
+  expect(passedOver).toEqual(['index (1).ts', 'final.zip']);
 });

@@ -272,7 +272,7 @@ function report(ended: Ended, place: PlaceOptions, context: Context): ExitCode {
   terminal.say(
     bold(
       isWhole
-        ? `All of ${handIns.length} hand-ins of ${students} students are graded`
+        ? `All of ${handIns.length} hand-ins are graded`
         : `Stopped: ${progress.finished} of ${progress.gradings} submissions are graded`,
     ) + dim(` (${formatDuration(ms)})`),
   );

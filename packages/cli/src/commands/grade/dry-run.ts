@@ -20,6 +20,7 @@ export async function dryRun(
     examineJail,
     findClass,
     otherTestsCheck,
+    passedOverWarning,
     takeInHandIn,
     termsOf,
     variantProblem,
@@ -57,7 +58,9 @@ export async function dryRun(
     const why = unclaimed.get(path);
     const name = owners.get(path) ?? student;
     if (why !== undefined) terminal.say(yellow(`${desk.shown(path)} has no student: ${why}.`));
+    const doubt = passedOverWarning(submission?.passedOver);
     if (submission === undefined) terminal.say(yellow(`${name}: ${problem}`));
+    else if (doubt !== undefined) terminal.say(yellow(`${name}: ${desk.shown(path)}; ${doubt}`));
     else if (why === undefined) terminal.say(`${name}: ${desk.shown(path)}`);
   }
   for (const { path, why } of inside.leftOut.filter(({ isUsual }) => isUsual !== true)) {

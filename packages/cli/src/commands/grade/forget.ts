@@ -15,6 +15,7 @@ interface ForgetOptions extends PlaceOptions, RulesOptions {
   readonly wholeRound?: boolean;
   readonly yes?: boolean;
   readonly by?: string;
+  readonly secret?: string;
 }
 
 export function defineForget(command: Command, context: Context, finish: Finish): void {
@@ -28,6 +29,10 @@ export function defineForget(command: Command, context: Context, finish: Finish)
       'the class and its groups: shared work stays (default: roster.csv in the results)',
     )
     .option('--by <name>', 'your name for the log (default: your user name)')
+    .option(
+      '--secret <file>',
+      'the secret that the anonymous reports were made with, if it is not the default',
+    )
     .option('--yes', 'delete; without it, only say what would be deleted')
     .addHelpText(
       'after',

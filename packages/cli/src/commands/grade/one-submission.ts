@@ -46,7 +46,8 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   const path = resolve(desk.cwd, one);
   if (!existsSync(path)) throw new InputError(`There is no ${one}.`);
   const { hidden } = options;
-  const { bundleHidden, gradeSubmission, loadHidden } = await import('@netsplit/grader');
+  const { bundleHidden, gradeSubmission, loadHidden, otherTestsCheck, passedOverWarning } =
+    await import('@netsplit/grader');
   const brought =
     hidden === undefined
       ? []
@@ -100,6 +101,12 @@ export async function gradeOne(options: OneOptions, context: Context): Promise<E
   }
   if (unsafeNoJail) terminal.aside('Graded without the jail: these results prove nothing.');
   const { submission, problem, verdicts } = graded;
+  const doubt = passedOverWarning(submission?.passedOver);
+  if (doubt !== undefined) terminal.aside(`${one}: ${doubt}.`);
+  if (otherTestsCheck(lab.dir)({ submission }))
+    terminal.aside(
+      `${one} was tested with other tests than these. If that is not meant, grade with the course that was handed out.`,
+    );
   terminal.answer({
     submission: submission && { hash: submission.hash, files: submission.files.length },
     problem,
