@@ -123,6 +123,7 @@ async function takeInClass(
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
       let handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
       kept.set(handIn.id, handIn);
+      if (handIn.path !== taken.path) await store.leaveOut(round, repeatedFiles(taken, handIn));
       if (lastOf.get(handedIn.name) === handedIn) {
         const theirs = [...kept.values()].filter(({ student }) => student === taken.student);
         const { after, why } = repeatedCode(taken.path, handIn, theirs) ?? {};
@@ -137,6 +138,15 @@ async function takeInClass(
   } finally {
     found.close();
   }
+}
+
+/** The files of a hand-in that is already kept under another path. */
+function repeatedFiles(
+  { path, files = [path] }: FoundHandIn,
+  known: KeptHandIn,
+): readonly LeftOut[] {
+  const why = `it repeats hand-in ${known.attempt} of ${known.student}`;
+  return files.map((file) => ({ path: file, why }));
 }
 
 /** Files that a student handed in beside the solution, such as a report. */

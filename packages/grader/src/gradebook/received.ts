@@ -48,13 +48,11 @@ export function receivedOf(
         return { file, result: isDecided ? 'ignored' : 'waits', student: '', why: why + problem };
       }),
     ),
-    ...leftOut.map(({ path, why }): Received => ({
-      file: path,
-      result: 'ignored',
-      student: '',
-      why,
-    })),
   ];
+  // A file that was ignored at first may have become a hand-in.
+  const listed = new Set(rows.map(({ file }) => file));
+  for (const { path, why } of leftOut)
+    if (!listed.has(path)) rows.push({ file: path, result: 'ignored', student: '', why });
   return rows.toSorted((one, other) => (one.file < other.file ? -1 : 1));
 }
 

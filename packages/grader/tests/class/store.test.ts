@@ -304,6 +304,16 @@ describe('a round that goes on', () => {
     expect(await takeIn(round, 'back')).toBe('ABAB');
   });
 
+  test('a second file with the same code is accounted for', async () => {
+    const round = await begin('copied');
+    write('copied/ada', 'A');
+    const copy = write('copied/ada (1)', 'A');
+    expect(await takeIn(round, 'copied')).toBe('A');
+    expect(await store.leftOut(round)).toEqual([
+      { path: copy, why: 'it repeats hand-in 1 of ada' },
+    ]);
+  });
+
   test('a new download does not undo a hand-in by mail, and is reported', async () => {
     const round = await begin('mail');
     for (const [name, code] of Object.entries({ first: 'A', mail: 'B', second: 'A' })) {

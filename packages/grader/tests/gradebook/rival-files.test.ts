@@ -30,3 +30,8 @@ it('names a file that the intake passed over, unless all tests pass', () => {
   );
   expect(failing()).toEqual([]);
 });
+
+it('a file that was ignored and is a hand-in now has one row', () => {
+  const rows = receivedOf(classWith('in/final.zip'), [{ path: 'in/final.zip', why: 'a copy' }]);
+  expect(rows.map(({ result }) => result)).toEqual(['graded']);
+});
