@@ -20,7 +20,7 @@ export interface Effort {
   readonly bytes: number;
 }
 
-const DEFAULT_MAX_BYTES = 1 << 30;
+export const DEFAULT_MAX_BYTES = 1 << 30;
 
 /** Keeps a search within its budget. */
 export class Allowance {

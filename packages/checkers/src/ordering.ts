@@ -9,7 +9,11 @@ export interface Link {
 
 /** The verdict of a checker that looks for operations which cannot be ordered. */
 export type Ordering =
-  | { readonly verdict: 'holds' }
+  | {
+      readonly verdict: 'holds';
+      /** The part of the property that the history could not show. */
+      readonly caveat?: string;
+    }
   | {
       readonly verdict: 'violated';
       /** The name of the contradiction. */
@@ -75,9 +79,9 @@ export function pathBetween<Node, Edge extends { readonly to: Node }>(
     do {
       const step = cameBy.get(node);
       if (step === undefined) break;
-      edges.unshift(step.edge);
+      edges.push(step.edge);
       node = step.before;
     } while (node !== from);
-    return edges;
+    return edges.reverse();
   }
 }

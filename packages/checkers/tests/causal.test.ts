@@ -133,3 +133,14 @@ describe('causal consistency', () => {
     expect(checkCausalConsistency([append]).verdict).toBe('unknown');
   });
 });
+
+test('the explanation leaves out the steps of a process between two that matter', () => {
+  const result = checkCausalConsistency(historyOf('a: w x 1; r y -; r y -; r x -'));
+  expect(result).toMatchObject({ links: [{ from: { id: 'a0' }, to: { id: 'a3' } }] });
+});
+
+test('a history whose clocks need too much memory is unknown', () => {
+  const history = historyOf('a: w x 1', 'b: r x 1');
+  expect(checkCausalConsistency(history, { maxBytes: 16 }).verdict).toBe('holds');
+  expect(checkCausalConsistency(history, { maxBytes: 15 }).verdict).toBe('unknown');
+});

@@ -28,3 +28,11 @@ test('a read that begins as the last write returns may miss it', () => {
   const touching = history.map((one) => (one.id === 'a0' ? { ...one, returnedAt: 1 } : one));
   expect(checkConvergence(touching, 0).verdict).toBe('holds');
 });
+
+test('says when it has not compared two processes', () => {
+  expect(checkConvergence(history, 1.5)).toEqual({ verdict: 'holds' });
+  expect(checkConvergence(historyOf('a: w x 1; r x 1; r x 1', 'b: w x 2; w y 1'), 0)).toEqual({
+    verdict: 'holds',
+    caveat: expect.stringContaining('no two processes were compared for 2 of 2 keys'),
+  });
+});

@@ -57,7 +57,7 @@ const anyRun = fc
   });
 
 const lateChange = ({ events, endMs }: MembershipRun, stableMs: number) =>
-  events.some(({ kind, atMs }) => /crash|restart/.test(kind) && atMs > endMs - stableMs);
+  events.some(({ kind, atMs }) => /crash|restart/.test(kind) && atMs >= endMs - stableMs);
 const allDown = (run: MembershipRun) => filmOf(run).at(-1)?.up.size === 0;
 
 test.each(names)('%s is decided as its definition says, picture by picture', (name) => {
@@ -145,6 +145,12 @@ describe('verdicts', () => {
       verdict: 'unknown',
       why: 'r crashed, or who could suspect it restarted, within the last 20 ms',
     });
+  });
+
+  test('a crash or restart just as the window begins leaves the detector no time', () => {
+    expect(checkStrongCompleteness(runOf('100 r crashes')).verdict).toBe('unknown');
+    const run = runOf('20 r crashes', '30 p suspects r', '80 r restarts', '81 p trusts r');
+    expect(checkEventualStrongAccuracy(run, { stableMs: 20 }).verdict).toBe('unknown');
   });
 
   test('a mistake is told with its pair and its time', () => {

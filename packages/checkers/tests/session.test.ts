@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
+  checkAllSessionGuarantees,
   checkSessionGuarantee,
   type History,
   type Operation,
@@ -70,6 +71,30 @@ describe.each(sessionGuarantees)('%s', (guarantee) => {
     );
     expect(Math.min(seen.holds, seen.violated)).toBeGreaterThan(5);
   }, 60_000);
+});
+
+describe('all four together', () => {
+  test('are what trying every order of versions says', () => {
+    fc.assert(
+      fc.property(smallHistory, (history) => {
+        const expected = bruteForce(history, sessionGuarantees) ? 'holds' : 'violated';
+        expect(checkAllSessionGuarantees(history).verdict).toBe(expected);
+      }),
+      { numRuns: 3_000 },
+    );
+  }, 60_000);
+
+  test('forbid a stale read that each guarantee alone allows', () => {
+    const history = historyOf('a: w x 1; w x 2; r x 1');
+    for (const one of sessionGuarantees)
+      expect(checkSessionGuarantee(history, one).verdict).toBe('holds');
+    const result = checkAllSessionGuarantees(history);
+    const links = result.verdict === 'violated' ? result.links : [];
+    expect(links.map(({ from, why, to }) => `${from.id} ${why} ${to.id}`).sort()).toEqual([
+      'a0 came first, so monotonic-writes demands a newer version of a1',
+      'a1 came first, so read-your-writes allows no older version in a2',
+    ]);
+  });
 });
 
 describe('session guarantees', () => {

@@ -1,6 +1,9 @@
 // A slip in a history or a model must not let a stale read pass.
 import { expect, test } from 'vitest';
 import {
+  checkAgreement,
+  checkConvergence,
+  checkEventualStrongAccuracy,
   checkIsolation,
   checkLinearizability,
   checkNoCreation,
@@ -115,6 +118,25 @@ test.each<[string, () => unknown]>([
     '"suspected"',
     () => checkStrongAccuracy(run({ kind: 'suspected', observer: 'p', subject: 'q', atMs: 0 })),
   ],
+  [
+    'no "subject"',
+    () => checkStrongAccuracy(run({ kind: 'suspect', observer: 'p', target: 'q', atMs: 0 })),
+  ],
+  ['no "process"', () => checkStrongAccuracy(run({ kind: 'crash', node: 'q', atMs: 0 }))],
+  ['no "message"', () => checkAgreement(run({ kind: 'deliver', process: 'p', msg: 'm' }))],
+  ['{ uniform: true }', () => checkAgreement(run({ kind: 'crash', process: 'p' }), true as never)],
+  [
+    '{ stableMs: 1 }',
+    () => checkEventualStrongAccuracy(run({ kind: 'crash', process: 'p', atMs: 0 }), 1 as never),
+  ],
+  [
+    '"stableMS"',
+    () =>
+      checkEventualStrongAccuracy(run({ kind: 'crash', process: 'p', atMs: 0 }), {
+        stableMS: 1,
+      } as never),
+  ],
+  ['quietTime is undefined', () => checkConvergence(stale(), undefined as never)],
   ['when it returned', () => readHistory(table('a,read,1,0,,ok'), 'register')],
   ['when it returned', () => readHistory(table('a,read,1,0,3ms,'), 'register')],
 ])('refuses: %s', (words, check) => {

@@ -419,16 +419,42 @@ INFO  jepsen.util - 1	:ok	:read	1
   });
 });
 
-test.each(['causal', 'read-your-writes'])('--initial applies to %s', async (consistency) => {
-  const exitCodeOf = async (rows: string): Promise<number> => {
-    const { lab, paths } = withFiles({ 'run.csv': `client,op,value,start,end\n${rows}` });
-    const options = ['--model', 'register', '--initial', '0', '--consistency', consistency];
-    return (await typed(lab, 'check', ...paths, ...options)).exitCode;
-  };
-  expect(await exitCodeOf('a,read,0,1,2\na,write,1,3,4')).toBe(0);
-  expect(await exitCodeOf('a,write,1,1,2\na,read,0,3,4')).toBe(1);
-  expect(await exitCodeOf('a,read,0,1,2\na,write,0,3,4')).toBe(2);
+test('a guarantee that holds alone points to the four together, which find a stale read', async () => {
+  const { lab, paths } = withFiles({
+    'run.csv': 'client,op,value,start,end\na,write,1,1,2\na,write,2,3,4\na,read,1,5,6',
+  });
+  const checked = (consistency: string) =>
+    typed(
+      lab,
+      'check',
+      ...paths,
+      '--model',
+      'register',
+      '--max-ms',
+      '9',
+      '--consistency',
+      consistency,
+    );
+  const alone = await checked('read-your-writes');
+  expect(alone.exitCode).toBe(0);
+  expect(alone.stdout).toContain('see --consistency session-guarantees');
+  expect(alone.stderr).toContain('Without effect: --max-ms');
+  expect((await checked('session-guarantees')).exitCode).toBe(1);
 });
+
+test.each(['causal', 'read-your-writes', 'session-guarantees'])(
+  '--initial applies to %s',
+  async (consistency) => {
+    const exitCodeOf = async (rows: string): Promise<number> => {
+      const { lab, paths } = withFiles({ 'run.csv': `client,op,value,start,end\n${rows}` });
+      const options = ['--model', 'register', '--initial', '0', '--consistency', consistency];
+      return (await typed(lab, 'check', ...paths, ...options)).exitCode;
+    };
+    expect(await exitCodeOf('a,read,0,1,2\na,write,1,3,4')).toBe(0);
+    expect(await exitCodeOf('a,write,1,1,2\na,read,0,3,4')).toBe(1);
+    expect(await exitCodeOf('a,read,0,1,2\na,write,0,3,4')).toBe(2);
+  },
+);
 
 test.skipIf(process.platform === 'win32')('reads all of a history from a pipe', async () => {
   const { lab } = withFiles({ 'stale.log': STALE });

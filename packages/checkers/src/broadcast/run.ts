@@ -1,7 +1,6 @@
-/**
- * An event of a broadcast's run. `message` is a unique name: a text that is broadcast twice makes two
- * messages.
- */
+import { expectOptionsObject } from '../options.ts';
+
+/** An event of a broadcast's run. `message` names one broadcast: if a text is broadcast twice, give each its own name. */
 export type BroadcastEvent =
   | { readonly kind: 'broadcast'; readonly process: string; readonly message: string }
   | { readonly kind: 'deliver'; readonly process: string; readonly message: string }
@@ -15,6 +14,7 @@ export type BroadcastEvent =
 export interface BroadcastRun {
   /** All processes, also those without an event. */
   readonly processes: readonly string[];
+  /** In one order in which they can have happened: a broadcast comes before its deliveries, also at other processes. */
   readonly events: readonly BroadcastEvent[];
 }
 
@@ -82,6 +82,9 @@ export function indexRun({ processes, events }: BroadcastRun): IndexedRun {
     if (event.kind !== 'crash' && typeof event.message === 'object' && event.message !== null) {
       throw new BroadcastRunError(at, 'has an object as its message: give a unique text');
     }
+    if (event.kind !== 'crash' && event.message === undefined) {
+      throw new BroadcastRunError(at, 'has no "message"');
+    }
     const delivered = deliveredAt.get(event.process);
     if (delivered === undefined) {
       throw new BroadcastRunError(at, `is of ${event.process}, which is not among the processes`);
@@ -107,8 +110,10 @@ export function indexRun({ processes, events }: BroadcastRun): IndexedRun {
 /** Returns the deliveries of the processes that a property is about. */
 export function deliveriesOf(
   { deliveredAt, correct }: IndexedRun,
-  { uniform = false }: Uniformity,
+  options: Uniformity,
 ): readonly (readonly [string, ReadonlyMap<string, number>])[] {
+  expectOptionsObject(options, { uniform: true });
+  const { uniform = false } = options;
   const correctProcesses = new Set(correct);
   return [...deliveredAt].filter(([process]) => uniform || correctProcesses.has(process));
 }

@@ -10,7 +10,8 @@ import {
 
 /**
  * Total order: two processes that both deliver two messages deliver them in the same order. Messages that only
- * one of them delivers are ignored here: they concern agreement.
+ * one of them delivers are ignored here. So a process may skip a message and then crash, which no property of a broadcast
+ * forbids: for replicas of a state machine, also compare their deliveries as prefixes.
  *
  * @throws {BroadcastRunError} for an event that cannot happen
  * @see Hadzilacos and Toueg 1994 (atomic broadcast); Cachin, Guerraoui and Rodrigues 2011, modules 6.1 and 6.2 (uniform)

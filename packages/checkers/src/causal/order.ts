@@ -7,9 +7,19 @@ export interface CausalEdge {
   readonly why: string;
 }
 
+/** The reason of an edge between two accesses of one process. */
+export const IN_PROCESS = 'is followed in its process by';
+
 interface Place {
   readonly line: number;
   readonly index: number;
+}
+
+/** The memory that the clocks of these accesses take. */
+export function bytesOfClocks({ lines }: Accesses): number {
+  const accesses = lines.flat();
+  const chains = lines.length + accesses.filter(isOpen).length;
+  return accesses.length * chains * Int32Array.BYTES_PER_ELEMENT;
 }
 
 /**
@@ -48,7 +58,7 @@ export class CausalOrder {
     for (const accesses of lines) {
       let before: Access | undefined;
       for (const access of accesses) {
-        if (before !== undefined) connect(before, access, 'is followed in its process by');
+        if (before !== undefined) connect(before, access, IN_PROCESS);
         if (!isOpen(access)) before = access;
       }
     }
@@ -106,8 +116,8 @@ export class CausalOrder {
       const place = this.#places.get(access);
       for (const { to } of this.#edges.get(access) ?? []) {
         const after = this.#clockOf(to, width);
-        for (const [line, count] of clock.entries()) {
-          if (count > (after[line] ?? 0)) after[line] = count;
+        for (let line = 0; line < width; line++) {
+          after[line] = Math.max(after[line] ?? 0, clock[line] ?? 0);
         }
         if (place !== undefined && place.index + 1 > (after[place.line] ?? 0)) {
           after[place.line] = place.index + 1;

@@ -4,18 +4,21 @@ import { type Ordering, violation } from '../ordering.ts';
 import { textOf } from '../value.ts';
 
 /**
- * Decides whether all processes agree in the end: for each key, all reads that begin at least `quietTime` after the key's
- * last write must return the same value. Writes are `write`, `cas`, `put` and `append`; values may repeat. `quietTime` is in
+ * Decides whether all processes agree in the end: for each key, all reads that begin after the key's last write, and at least
+ * `quietTime` after it, must return the same value. Writes are `write`, `cas`, `put` and `append`; values may repeat. `quietTime` is in
  * the unit of the history's times.
  *
  * The verdict is `unknown`, with the reason, if no key has two such reads, if reads disagree while a write has not returned (it
  * may take effect between them), or if there are operations of another kind. Whether the value was ever written is not checked.
+ * A verdict of `holds` has a `caveat` if some written key lacks such reads of two processes.
  *
  * @throws {HistoryError} for an invalid history
+ * @throws {RangeError} for a `quietTime` that is no time
  * @see Viotti and Vukolić 2016, "Consistency in non-transactional distributed storage systems", on eventual consistency
  * and quiescent consistency.
  */
 export function checkConvergence(operations: AnyHistory, quietTime: number): Ordering {
+  if (!(quietTime >= 0)) throw new RangeError(`quietTime is ${quietTime}: give a time, 0 or more`);
   const history = asHistory(operations);
   validateHistory(history);
   const keys = new Map<string, Operation[]>();
@@ -32,6 +35,7 @@ export function checkConvergence(operations: AnyHistory, quietTime: number): Ord
   }
   let unclear: string | undefined;
   let compared = 0;
+  let uncompared = 0;
   for (const [key, own] of keys) {
     const writes = own.filter((operation) => WRITES.has(kindOf(operation)));
     const ends = writes.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt);
@@ -42,6 +46,8 @@ export function checkConvergence(operations: AnyHistory, quietTime: number): Ord
     const [first, ...others] = own.filter(
       (one) => READS.has(kindOf(one)) && one.outcome === 'ok' && isLate(one),
     );
+    if (writes.length > 0 && others.every(({ process }) => process === first?.process))
+      uncompared += 1;
     if (first === undefined) continue;
     compared += others.length;
     const other = others.find((one) => foundBy(one) !== foundBy(first));
@@ -59,7 +65,13 @@ export function checkConvergence(operations: AnyHistory, quietTime: number): Ord
     unclear ??= `reads disagree, and operation ${open.id}, open for good, may take effect between them`;
   }
   if (compared === 0) unclear ??= `no two reads of a key come ${quietTime} after its last write`;
-  return unclear === undefined ? { verdict: 'holds' } : { verdict: 'unknown', why: unclear };
+  if (unclear !== undefined) return { verdict: 'unknown', why: unclear };
+  if (uncompared === 0) return { verdict: 'holds' };
+  const of = keys.size === 1 ? '' : ` for ${uncompared} of ${keys.size} keys`;
+  return {
+    verdict: 'holds',
+    caveat: `no two processes were compared${of}, because fewer read after the last write and the quiet time`,
+  };
 }
 
 const WRITES: ReadonlySet<string> = new Set(['write', 'cas', 'put', 'append']);

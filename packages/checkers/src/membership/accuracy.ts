@@ -86,7 +86,9 @@ function lastMistakes(run: MembershipRun, options: Eventually) {
       (untilMs > fromMs || endedBy === 'end'),
   );
   // The subject restarted within that time, so its observer may not have learned of it yet.
-  const excused = new Set(mistakes.filter((one) => one.kind === 'outdated' && one.fromMs > fromMs));
+  const excused = new Set(
+    mistakes.filter((one) => one.kind === 'outdated' && one.fromMs >= fromMs),
+  );
   return { mistakes, excused, correct };
 }
 
@@ -106,11 +108,13 @@ function someone(
   among: readonly string[],
 ): DetectorVerdict {
   if (correct.length === 0) return NOBODY;
-  const first = correct.map((subject) => mistakes.find((one) => one.subject === subject));
+  const firstAbout = new Map(mistakes.toReversed().map((one) => [one.subject, one]));
+  const first = correct.map((subject) => firstAbout.get(subject));
   if (first.includes(undefined)) {
     return { verdict: 'holds', asked: correct.length * (among.length - 1) };
   }
-  const ofCorrect = mistakes.filter(({ subject }) => correct.includes(subject));
+  const known = new Set(correct);
+  const ofCorrect = mistakes.filter(({ subject }) => known.has(subject));
   const each = first.flatMap((one) => (one === undefined ? [] : describeMistake(one)));
   const why = `No process that is up at the end was spared: ${each.join('; ')}`;
   return { verdict: 'violated', why, pairs: inOrder(ofCorrect, among) };

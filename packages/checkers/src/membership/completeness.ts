@@ -58,7 +58,7 @@ function complete(
       late ??= `${subject} crashed, or who could suspect it restarted, within the last ${run.endMs - fromMs} ms`;
       continue;
     }
-    missing.push(...without.map((observer) => ({ observer, subject })));
+    for (const observer of without) missing.push({ observer, subject });
     const since = `${subject} is down since ${lastCrash(course, subject)} ms`;
     const first = without[0] ?? '';
     why ??=
@@ -73,18 +73,16 @@ function complete(
 
 /** Whether a correct process suspects a crashed one from `fromMs` to the end. */
 function answerOf(
-  { stretches, lives }: Course,
+  { stretchesOf, lives }: Course,
   observer: string,
   subject: string,
   fromMs: number,
 ): 'yes' | 'no' | 'too late' {
-  const standing = stretches.find(
-    (one) => one.observer === observer && one.subject === subject && one.endedBy === 'end',
-  );
+  const last = stretchesOf(observer, subject).at(-1);
   const upSinceMs = lives.get(observer)?.at(-1)?.fromMs ?? 0;
   const downSinceMs = lives.get(subject)?.at(-1)?.untilMs ?? 0;
-  if (standing !== undefined && standing.suspectedSinceMs <= fromMs) return 'yes';
-  return Math.max(upSinceMs, downSinceMs) > fromMs ? 'too late' : 'no';
+  if (last?.endedBy === 'end' && last.suspectedSinceMs <= fromMs) return 'yes';
+  return Math.max(upSinceMs, downSinceMs) >= fromMs ? 'too late' : 'no';
 }
 
 const lastCrash = ({ lives }: Course, subject: string) => lives.get(subject)?.at(-1)?.untilMs ?? 0;

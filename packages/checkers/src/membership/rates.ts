@@ -1,5 +1,5 @@
 import type { MembershipRun } from './run.ts';
-import { type Course, courseOf, type Life, type Stretch } from './suspicion.ts';
+import { type Course, courseOf, type Stretch } from './suspicion.ts';
 
 /** How fast a failure detector was and how often it was wrong, in one run, over all pairs of observer and subject. */
 export interface DetectorRates {
@@ -49,13 +49,6 @@ export interface Samples {
  */
 export function measureDetector(run: MembershipRun): DetectorRates {
   const course = courseOf(run);
-  const byPair = new Map<string, Stretch[]>();
-  for (const stretch of course.stretches) {
-    const pair = pairOf(stretch.observer, stretch.subject);
-    const own = byPair.get(pair) ?? [];
-    byPair.set(pair, own);
-    own.push(stretch);
-  }
   const detection: number[] = [];
   const recurrence: number[] = [];
   const goodPeriod: number[] = [];
@@ -64,19 +57,17 @@ export function measureDetector(run: MembershipRun): DetectorRates {
   for (const observer of course.processes) {
     for (const subject of course.processes) {
       if (observer === subject) continue;
-      const stretches = byPair.get(pairOf(observer, subject)) ?? [];
+      const stretches = course.stretchesOf(observer, subject);
+      const lasting = groupedByEnd(
+        stretches.filter(({ kind, endedBy }) => kind === 'right' && endedBy !== 'trust'),
+      );
       for (const [crashMs, untilMs] of absences(course, subject, run.endMs)) {
         if (!isUp(course, observer, crashMs, untilMs)) continue;
-        const standing = stretches.find(
-          ({ kind, fromMs, untilMs: end, endedBy }) =>
-            kind === 'right' && fromMs >= crashMs && end === untilMs && endedBy !== 'trust',
-        );
+        const standing = lasting.get(untilMs)?.find(({ fromMs }) => fromMs >= crashMs);
         if (standing === undefined) missed++;
         else detection.push(standing.fromMs - crashMs);
       }
-      for (const [fromMs, untilMs] of together(course, observer, subject)) {
-        observedMs += untilMs - fromMs;
-      }
+      observedMs += togetherMs(course, observer, subject);
       // Mistakes count as neighbours only if neither process crashed between them.
       const premature = stretches.filter(({ kind }) => kind === 'premature');
       for (const [index, next] of premature.entries()) {
@@ -108,7 +99,15 @@ export function measureDetector(run: MembershipRun): DetectorRates {
   };
 }
 
-const pairOf = (observer: string, subject: string) => JSON.stringify([observer, subject]);
+function groupedByEnd(stretches: readonly Stretch[]): ReadonlyMap<number, readonly Stretch[]> {
+  const groups = new Map<number, Stretch[]>();
+  for (const stretch of stretches) {
+    const group = groups.get(stretch.untilMs) ?? [];
+    groups.set(stretch.untilMs, group);
+    group.push(stretch);
+  }
+  return groups;
+}
 
 const lengthOf = ({ fromMs, untilMs }: { readonly fromMs: number; readonly untilMs: number }) =>
   untilMs - fromMs;
@@ -122,21 +121,30 @@ function absences({ lives }: Course, process: string, endMs: number): [number, n
 }
 
 function isUp({ lives }: Course, process: string, fromMs: number, untilMs: number): boolean {
-  const covers = (life: Life) =>
-    life.fromMs <= fromMs &&
-    (life.untilMs > untilMs || (life.untilMs === untilMs && life.endedBy === 'end'));
-  return lives.get(process)?.some(covers) ?? false;
+  const own = lives.get(process) ?? [];
+  // Only the last life that has begun by then can last so long.
+  let [low, high] = [0, own.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((own[middle]?.fromMs ?? Infinity) <= fromMs) low = middle + 1;
+    else high = middle;
+  }
+  const life = own[low - 1];
+  return life !== undefined && (life.untilMs > untilMs || life.endedBy === 'end');
 }
 
-function together({ lives }: Course, one: string, other: string): [number, number][] {
+/** How long two processes were both up. */
+function togetherMs({ lives }: Course, one: string, other: string): number {
   const others = lives.get(other) ?? [];
-  return (lives.get(one) ?? []).flatMap((life) =>
-    others.flatMap((its): [number, number][] => {
-      const fromMs = Math.max(life.fromMs, its.fromMs);
-      const untilMs = Math.min(life.untilMs, its.untilMs);
-      return fromMs < untilMs ? [[fromMs, untilMs]] : [];
-    }),
-  );
+  let sumMs = 0;
+  let at = 0;
+  for (const life of lives.get(one) ?? []) {
+    for (let its = others[at]; its !== undefined; its = others[++at]) {
+      sumMs += Math.max(0, Math.min(life.untilMs, its.untilMs) - Math.max(life.fromMs, its.fromMs));
+      if (its.untilMs > life.untilMs) break;
+    }
+  }
+  return sumMs;
 }
 
 function samples(all: readonly number[]): Samples {

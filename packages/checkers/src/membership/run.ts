@@ -61,16 +61,19 @@ export function validateMembershipRun({ processes, events, endMs }: MembershipRu
     if (!(event.atMs >= nowMs)) throw refuse(`is at ${event.atMs} ms, after one at ${nowMs} ms`);
     if (event.atMs > endMs) throw refuse(`is at ${event.atMs} ms, and the run ends at ${endMs} ms`);
     nowMs = event.atMs;
-    const named = 'process' in event ? [event.process] : [event.observer, event.subject];
-    const stranger = named.find((process) => !known.has(process));
-    if (stranger !== undefined) throw refuse(`is of ${stranger}, which is not among the processes`);
-    if (!('process' in event)) {
+    const isOfPair = event.kind === 'suspect' || event.kind === 'trust';
+    for (const field of isOfPair ? ['observer', 'subject'] : ['process']) {
+      const process = Reflect.get(event, field) as string | undefined;
+      if (process === undefined) throw refuse(`has no "${field}"`);
+      if (!known.has(process)) throw refuse(`is of ${process}, which is not among the processes`);
+    }
+    if (isOfPair) {
       if (event.observer === event.subject) throw refuse(`has ${event.observer} observe itself`);
       if (down.has(event.observer)) throw refuse(`is of ${event.observer}, which is down`);
     } else if (event.kind === 'crash') {
       if (down.has(event.process)) throw refuse(`is a crash of ${event.process}, which is down`);
       down.add(event.process);
-    } else if (!down.delete(event.process)) {
+    } else if (event.kind === 'restart' && !down.delete(event.process)) {
       throw refuse(`is a restart of ${event.process}, which is up`);
     }
   }

@@ -33,6 +33,8 @@ export interface Course {
   readonly lives: ReadonlyMap<string, readonly Life[]>;
   /** In the order in which they ended. */
   readonly stretches: readonly Stretch[];
+  /** The stretches of one pair, in order. */
+  readonly stretchesOf: (observer: string, subject: string) => readonly Stretch[];
   /** The processes that are up at the end. */
   readonly correct: readonly string[];
   /** The processes that are down at the end. */
@@ -57,9 +59,16 @@ export function courseOf(run: MembershipRun): Course {
   const lives = new Map(processes.map((process) => [process, [] as Life[]]));
   const open = new Map(processes.map((observer) => [observer, new Map<string, Open>()]));
   const stretches: Stretch[] = [];
+  const byPair = new Map(processes.map((observer) => [observer, new Map<string, Stretch[]>()]));
+  const stretchesOf = (observer: string, subject: string) =>
+    byPair.get(observer)?.get(subject) ?? [];
   const close = (known: Open, untilMs: number, endedBy: Stretch['endedBy']) => {
     open.get(known.observer)?.delete(known.subject);
-    stretches.push({ ...known, untilMs, endedBy });
+    const stretch = { ...known, untilMs, endedBy };
+    stretches.push(stretch);
+    const own = stretchesOf(known.observer, known.subject);
+    own.push(stretch);
+    byPair.get(known.observer)?.set(known.subject, own);
   };
   const begin = (known: Open) => open.get(known.observer)?.set(known.subject, known);
   const suspicionsOn = (subject: string) =>
@@ -116,5 +125,5 @@ export function courseOf(run: MembershipRun): Course {
   }
   const correct = processes.filter((process) => upSince.has(process));
   const crashed = processes.filter((process) => !upSince.has(process));
-  return { processes, lives, stretches, correct, crashed };
+  return { processes, lives, stretches, stretchesOf, correct, crashed };
 }

@@ -1,3 +1,4 @@
+import { expectOptionsObject } from '../options.ts';
 import type { MembershipRun } from './run.ts';
 import type { Stretch } from './suspicion.ts';
 
@@ -48,7 +49,9 @@ export interface Eventually {
 }
 
 /** When the last `stableMs` of the run begin. */
-export function windowOf({ endMs }: MembershipRun, { stableMs = 0 }: Eventually): number {
+export function windowOf({ endMs }: MembershipRun, options: Eventually): number {
+  expectOptionsObject(options, { stableMs: true });
+  const { stableMs = 0 } = options;
   if (stableMs >= 0 && stableMs <= endMs) return endMs - stableMs;
   throw new RangeError(`stableMs is ${stableMs}; give a time from 0 to the run's ${endMs} ms`);
 }

@@ -44,6 +44,9 @@ interface NamedEdge extends Edge {
  * violated already, or values repeat, the verdict is `unknown`. Each key is checked alone: {@link
  * checkCausalConsistency} finds writes to different keys that are applied in the wrong order.
  *
+ * Each guarantee may choose its own order. So `write 1; write 2; read → 1` of one process has each of them, but not all
+ * four: {@link checkAllSessionGuarantees} checks that.
+ *
  * @throws {HistoryError} for an invalid history, or a process with two operations under way at once
  * @see Terry et al. 1994, "Session guarantees for weakly consistent replicated data", on the four guarantees.
  * @see Viotti and Vukolić 2016, "Consistency in non-transactional distributed storage systems", on session guarantees.
@@ -53,17 +56,8 @@ export function checkSessionGuarantee(
   guarantee: SessionGuarantee,
 ): Ordering {
   expectOneOf('the guarantee', guarantee, sessionGuarantees);
-  const history = asHistory(operations);
-  const accesses = accessesOf(history);
-  if ('unclear' in accesses) return { verdict: 'unknown', why: accesses.unclear };
-  const [invented] = accesses.thinAir;
-  if (invented !== undefined) {
-    const { id, process } = invented.operation;
-    return {
-      verdict: 'unknown',
-      why: `operation ${id} of process ${process} read what nobody wrote: it has no place among the versions`,
-    };
-  }
+  const accesses = versionsIn(operations);
+  if ('verdict' in accesses) return accesses;
   const edges = edgesOf(accesses, guarantee);
   const alone = cycleIn(edges);
   if (alone !== undefined) return violated(guarantee, alone);
@@ -79,14 +73,41 @@ export function checkSessionGuarantee(
   return shown === undefined ? { verdict: 'holds' } : violated(guarantee, shown);
 }
 
-function violated(guarantee: SessionGuarantee, cycle: readonly NamedEdge[]): Violation {
+/**
+ * Decides whether one order of the versions of every key gives each process all four {@link sessionGuarantees}. The links of a
+ * violation name the guarantees that contradict each other. If values repeat, the verdict is `unknown`.
+ *
+ * @throws {HistoryError} for an invalid history, or a process with two operations under way at once
+ * @see Terry et al. 1994, "Session guarantees for weakly consistent replicated data", on the order of writes.
+ */
+export function checkAllSessionGuarantees(operations: AnyHistory): Ordering {
+  const accesses = versionsIn(operations);
+  if ('verdict' in accesses) return accesses;
+  const cycle = cycleIn(sessionGuarantees.flatMap((guarantee) => edgesOf(accesses, guarantee)));
+  return cycle === undefined ? { verdict: 'holds' } : violated('session-guarantees', cycle);
+}
+
+/** The accesses of a history, or the reason why their versions are unknown. */
+function versionsIn(operations: AnyHistory): Accesses | Ordering {
+  const accesses = accessesOf(asHistory(operations));
+  if ('unclear' in accesses) return { verdict: 'unknown', why: accesses.unclear };
+  const [invented] = accesses.thinAir;
+  if (invented === undefined) return accesses;
+  const { id, process } = invented.operation;
+  return {
+    verdict: 'unknown',
+    why: `operation ${id} of process ${process} read what nobody wrote: it has no place among the versions`,
+  };
+}
+
+function violated(pattern: string, cycle: readonly NamedEdge[]): Violation {
   const key = cycle.flatMap(({ from }) => (typeof from === 'object' ? [from.key] : []))[0] ?? '';
   const of = key === '' ? '' : ` of ${JSON.stringify(key)}`;
-  return violation(
-    guarantee,
-    `The versions${of} would have to come before themselves.`,
-    linksOf(cycle),
-  );
+  const why =
+    cycle[0]?.to === FIRST
+      ? `A read returns the initial value${of}, which is older than every write.`
+      : `No order of the versions${of} meets all of these demands.`;
+  return violation(pattern, why, linksOf(cycle));
 }
 
 /** The edges into a group, through it and out of it become one link. */
@@ -99,10 +120,10 @@ function linksOf(cycle: readonly NamedEdge[]): Link[] {
 }
 
 const WORDS: Readonly<Record<SessionGuarantee, string>> = {
-  'read-your-writes': 'may not be newer, as its process did it first, than',
-  'monotonic-reads': 'may not be newer, as its process did it first, than',
-  'monotonic-writes': 'is older, as its process did it first, than',
-  'writes-follow-reads': 'is older, as its process did it first, than',
+  'read-your-writes': 'came first, so read-your-writes allows no older version in',
+  'monotonic-reads': 'came first, so monotonic-reads allows no older version in',
+  'monotonic-writes': 'came first, so monotonic-writes demands a newer version of',
+  'writes-follow-reads': 'came first, so writes-follow-reads demands a newer version of',
 };
 
 function edgesOf(accesses: Accesses, guarantee: SessionGuarantee): NamedEdge[] {

@@ -1,5 +1,6 @@
 import {
   type Budget,
+  checkAllSessionGuarantees,
   checkCausalConsistency,
   checkConvergence,
   checkLinearizability,
@@ -48,7 +49,13 @@ interface CheckOptions extends Budget {
   readonly svg?: string;
 }
 
-type Consistency = 'linearizable' | 'sequential' | 'causal' | 'convergence' | SessionGuarantee;
+type Consistency =
+  | 'linearizable'
+  | 'sequential'
+  | 'causal'
+  | 'convergence'
+  | 'session-guarantees'
+  | SessionGuarantee;
 
 export function define(command: Command, context: Context, finish: Finish): void {
   command
@@ -89,7 +96,14 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .addOption(
       new Option('--consistency <consistency>', 'consistency that every history must have')
-        .choices(['linearizable', 'sequential', 'causal', ...sessionGuarantees, 'convergence'])
+        .choices([
+          'linearizable',
+          'sequential',
+          'causal',
+          'session-guarantees',
+          ...sessionGuarantees,
+          'convergence',
+        ])
         .default('linearizable'),
     )
     .option(
@@ -120,7 +134,8 @@ export function define(command: Command, context: Context, finish: Finish): void
       )}
 
 --consistency causal and the session guarantees (read-your-writes, …) need a history of reads and writes, or gets and puts, in
-which no two writes of a key have the same value. Otherwise the answer is "unknown", with the reason.
+which no two writes of a key have the same value. Otherwise the answer is "unknown", with the reason. session-guarantees
+checks all four against one order of the writes, which is more than each of them alone.
 
 A model of your own is a file that exports \`model\`: { name, initial(), step(state, input, output) }, where step returns the
 next state, or undefined if an object in that state cannot return that output; an output of undefined is
@@ -166,6 +181,11 @@ async function check(
       `Take ${names}, or a file with your own; for transactions, --isolation.`,
     );
   }
+  const { consistency } = options;
+  if (consistency !== 'linearizable' && consistency !== 'sequential') {
+    const bounds = ['maxSteps', 'maxMs', ...(consistency === 'causal' ? [] : ['maxBytes'])];
+    warnOfUnused(options, bounds, `The check of ${consistency} is no search.`, terminal);
+  }
   const { model, vocabulary, explained } = await checkModel(options.model, options.initial, desk);
   const meanings = new Map<string, Meaning | undefined>();
   for (const file of files) meanings.set(file, await meaningIn(file, vocabulary, context));
@@ -184,6 +204,12 @@ async function check(
       const result = decide(history, own, options);
       const checked = { file, history, result, ms: performance.now() - begun, model: own };
       sayVerdict(checked, own, terminal);
+      if (result.verdict === 'holds' && lacksOtherGuarantees(history, own, options))
+        terminal.say(
+          terminal.colours.yellow(
+            '  All four guarantees together do not hold: see --consistency session-guarantees.',
+          ),
+        );
       if (history.length === 0)
         terminal.say(terminal.colours.yellow('  The history is empty: nothing was checked.'));
       if (drawn === undefined || (isViolated(result) && !isViolated(drawn.result))) drawn = checked;
@@ -212,6 +238,14 @@ function verdictOf(result: Result): Judged['verdict'] {
   return result.verdict === 'unknown' ? 'unknown' : 'holds';
 }
 
+/** Whether one session guarantee was asked for, and the history does not have all four. */
+function lacksOtherGuarantees(history: History, model: Model, options: CheckOptions): boolean {
+  return (
+    sessionGuarantees.some((guarantee) => guarantee === options.consistency) &&
+    isViolated(decide(history, model, { ...options, consistency: 'session-guarantees' }))
+  );
+}
+
 function decide(history: History, model: Model, options: CheckOptions): Result {
   const { consistency } = options;
   const initial = options.initial === undefined ? null : model.initial();
@@ -221,7 +255,9 @@ function decide(history: History, model: Model, options: CheckOptions): Result {
     case 'sequential':
       return checkSequentialConsistency(history, model, options);
     case 'causal':
-      return checkFrom(initial, history, checkCausalConsistency);
+      return checkFrom(initial, history, (each) => checkCausalConsistency(each, options));
+    case 'session-guarantees':
+      return checkFrom(initial, history, checkAllSessionGuarantees);
     case 'convergence':
       return checkConvergence(history, options.quietTime ?? 0);
     default:

@@ -47,7 +47,7 @@ export function sayVerdict(
 function reasonOf(result: Ordering, model: Model): string[] {
   switch (result.verdict) {
     case 'holds':
-      return [];
+      return result.caveat === undefined ? [] : [`But ${result.caveat}.`];
     case 'unknown':
       return [`It cannot be told: ${result.why}.`];
     case 'violated': {
