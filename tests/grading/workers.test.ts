@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { checkAudit, openServer } from '@netsplit/grader';
+import { checkAudit, GradingQueue, openClass, openServer } from '@netsplit/grader';
 import { essence, leftBehind, makeDesk, readVerdicts, ROUND } from './a-class.ts';
-import { Command, leftRunning, run } from './command.ts';
+import { Command, leftRunning, run, runHere } from './command.ts';
 import { canServe, PostgresServer } from './postgres.ts';
 
 describe.skipIf(!canServe)('several workers at one PostgreSQL', () => {
@@ -89,6 +89,62 @@ describe.skipIf(!canServe)('several workers at one PostgreSQL', () => {
       expect((await checkAudit(database)).problems).toEqual([]);
     } finally {
       await database.close();
+    }
+  });
+
+  // These go on with the class of the first test.
+  test.each([
+    ['--resume --out shared --round r2 --database URL', 'There is no round r2'],
+    ['class --out shared', 'is kept on a server'],
+    ['class --out moved --round r1 --database URL', 'a round cannot move'],
+    ['--resume --out shared --round r1 --database EMPTY', 'No class is kept in'],
+    ['--resume --out shared --round r1 --database NONE', 'cannot be used'],
+  ])('grade %s writes no gradebook of zeros', async (line, refusal) => {
+    mkdirSync(join(desk, 'moved'), { recursive: true });
+    writeFileSync(join(desk, 'moved/seeds-commitment.txt'), 'r1 0123abcd\n');
+    const urls: Record<string, string> = {
+      URL: server.url,
+      EMPTY: server.url.replace(/postgres$/, 'template1'),
+      NONE: `${server.url}-none`,
+    };
+    const words = line.split(' ').map((word) => urls[word] ?? word);
+    const { code, output } = await runHere(
+      ['grade', ...words, '--lab', 'first-contact', '--unsafe-no-jail'],
+      desk,
+    );
+    expect(output).toContain(refusal);
+    expect(output).not.toContain('Netsplit itself');
+    expect(code).toBeGreaterThan(1);
+  });
+
+  test('a worker keeps its lease and its files beside a worker with a shorter lease', async () => {
+    const store = await openClass({ url: server.url });
+    const [slow, quick] = [await GradingQueue.open(store), await GradingQueue.open(store)];
+    const folder = mkdtempSync(join(tmpdir(), 'netsplit-work-'));
+    const isGone = async () =>
+      (
+        await store.database.query(
+          `select is_gone from netsplit.worker where about->>'folder' = $1`,
+          [folder],
+        )
+      )[0]?.['is_gone'];
+    try {
+      await slow.worksIn(folder, 3_600_000);
+      await quick.takeFromLost(0);
+      expect(await isGone()).toBe(false);
+      // As if a process that is alive had been paused.
+      const about = { host: hostname(), pid: process.ppid, folder };
+      await store.database.query(
+        `update netsplit.worker set about = $2 where about->>'folder' = $1`,
+        [folder, JSON.stringify(about)],
+      );
+      await quick.takeFromLost(0);
+      expect([await isGone(), existsSync(folder)]).toEqual([true, true]);
+    } finally {
+      rmSync(folder, { recursive: true, force: true });
+      await slow.close();
+      await quick.close();
+      await store.close();
     }
   });
 });

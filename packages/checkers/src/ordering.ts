@@ -82,6 +82,6 @@ export function pathBetween<Node, Edge extends { readonly to: Node }>(
       edges.push(step.edge);
       node = step.before;
     } while (node !== from);
-    return edges.reverse();
+    return edges.toReversed();
   }
 }

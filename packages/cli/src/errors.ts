@@ -58,6 +58,7 @@ export function troubleOf(error: unknown): Trouble {
     case 'CourseFileError':
       return { kind: 'input', message: error.message, hint, exitCode: ExitCode.badInput };
     case 'MachineError':
+    case 'DatabaseUnavailable':
       return { kind: 'machine', message: error.message, hint, exitCode: ExitCode.machine };
     case 'ProgramFailed':
     case 'SubjectError':

@@ -12,4 +12,4 @@ export { factoryOf } from './contract/given-node.ts';
 // Failure reports, as in the student's own terminal.
 export { reportFailure, type ReportOptions } from './report/report-failure.ts';
 // To tell whether a student had the grader's tests.
-export { handedOutLabHash } from './subject/lab-hash.ts';
+export { handedOutLabHash, isHashOfLab } from './subject/lab-hash.ts';

@@ -1,5 +1,5 @@
 import { type AnyHistory, asHistory } from '../readers/client-history.ts';
-import { type Access, type Accesses, accessesOf } from '../accesses.ts';
+import { type Accesses, accessesOf } from '../accesses.ts';
 import { type Budget, DEFAULT_MAX_BYTES } from '../budget.ts';
 import { type Link, type Ordering, violation, type Violation } from '../ordering.ts';
 import { bytesOfClocks, type CausalEdge, CausalOrder, IN_PROCESS } from './order.ts';

@@ -76,6 +76,12 @@ export async function openAttempts(
   });
 }
 
+/** Whether another worker has put this attempt's submission back. */
+export async function isLost(sql: Sql, { attempt }: Job): Promise<boolean> {
+  const [row] = await sql.query('select ended from netsplit.attempt where id = $1', [attempt]);
+  return row?.['ended'] === 'lost';
+}
+
 /** Whether a grading has used up its attempts. */
 export async function isHopeless(sql: Sql, { grading }: Job): Promise<boolean> {
   const [tries] = await sql.query(

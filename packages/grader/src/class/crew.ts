@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -49,7 +49,7 @@ export interface CrewOptions {
   readonly leaseMs?: number;
 }
 
-/** This machine cannot grade: several submissions in a row failed. */
+/** This machine cannot grade: several submissions in a row failed, or its temporary folder is gone. */
 export class CrewInTrouble extends Error {
   override readonly name = 'MachineError';
   readonly hint =
@@ -98,7 +98,7 @@ class Crew {
     if (signal?.aborted === true) stop();
     try {
       // Recorded before it exists, so that another worker finds it whenever this one is killed.
-      await queue.worksIn(this.#folder);
+      await queue.worksIn(this.#folder, leaseMs);
       mkdirSync(this.#folder, { mode: 0o700 });
       await this.#takeOver();
       const slots = jobs === 0 ? [this.#wait()] : Array.from({ length: jobs }, () => this.#work());
@@ -220,6 +220,13 @@ class Crew {
     if (this.#isStopped) {
       await queue.giveBack(job, 'stopped');
       return;
+    }
+    // Without its files, a right solution would fail as one that cannot be loaded.
+    if (!existsSync(this.#folder)) {
+      await queue.giveBack(job, 'stopped');
+      throw new CrewInTrouble(
+        `The temporary folder ${this.#folder} was deleted during the grading.`,
+      );
     }
     if (outcome.kind === 'graded') {
       const { verdicts, stories } = outcome;

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { labHash } from '@netsplit/harness';
+import { isHashOfLab } from '@netsplit/harness/host';
 import { type CrewEvent, runCrew } from './crew.ts';
 import type { Handed, LeftOut } from '../intake/class-files.ts';
 import { variantProblem } from '../intake/variant.ts';
@@ -9,6 +9,7 @@ import { otherTestsCheck } from './other-tests.ts';
 import { GradingQueue, type RoundProgress } from './queue.ts';
 import { repeatedCode } from './repeated-code.ts';
 import type { ClassStore, FoundHandIn, KeptHandIn, KeptRound } from './store.ts';
+import { beginIntake, endIntake } from './unfinished-intake.ts';
 
 /** An event of a submission, with the progress of its round. */
 export type WorkerEvent =
@@ -111,6 +112,7 @@ async function takeInClass(
       for (const { path, why } of files.filter(({ isUsual }) => isUsual !== true))
         onEvent({ kind: 'left-out', path, why });
     };
+    await beginIntake(store, round, paths);
     await leaveOut(found.leftOut);
     const before = await store.handIns(round);
     const kept = new Map(before.map((handIn) => [handIn.id, handIn]));
@@ -118,7 +120,7 @@ async function takeInClass(
     const differing: KeptHandIn[] = [];
     const hadOtherTests = otherTestsCheck(labDir);
     for (const handedIn of found.submissions) {
-      if (signal?.aborted === true) break;
+      if (signal?.aborted === true) return;
       const taken = refuseOtherVariant(await takeInHandIn(handedIn, lab), variant, variantKey);
       await store.leaveOut(round, filesOutsideSolution(handedIn, taken));
       let handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
@@ -134,6 +136,7 @@ async function takeInClass(
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }
+    await leaveOut(await endIntake(store, round, paths));
     if (differing.length > 0) onEvent({ kind: 'other-tests', handIns: differing });
   } finally {
     found.close();
@@ -197,6 +200,8 @@ async function withProgress(event: CrewEvent, queue: GradingQueue): Promise<Work
 
 export interface ServeOptions {
   readonly store: ClassStore;
+  /** The name of the only round to serve. Default: all. */
+  readonly round?: string | undefined;
   /** The folder of a round's lab on this machine; undefined if it has none of that name. */
   readonly findLab: (round: KeptRound) => string | undefined;
   readonly jobs: number;
@@ -228,11 +233,12 @@ export async function serveClasses(options: ServeOptions): Promise<void> {
     const all = await store.rounds();
     known = all.filter((kept) => {
       const { id, round, settings } = kept;
+      if (options.round !== undefined && round.name !== options.round) return false;
       const labDir = findLab(kept);
       const why =
         labDir === undefined
           ? `this machine has no lab ${round.lab}; name its folder with --lab`
-          : labHash(labDir, settings.hidden) === round.labHash
+          : isHashOfLab(round.labHash, labDir, settings.hidden)
             ? undefined
             : `the lab ${round.lab} on this machine differs: use the version of the course that the round began with`;
       if (why === undefined && labDir !== undefined) labs.set(id, labDir);

@@ -10,7 +10,7 @@ export const WORK_FOLDER = 'netsplit-work-';
 
 /**
  * Workers write heartbeats. If a worker writes none for some time (a lease), another worker takes its submissions
- * over, and removes its temporary files if they are on the same machine.
+ * over, and removes its temporary files if its process was on the same machine and has ended.
  */
 export class Heartbeat {
   readonly worker = randomUUID();
@@ -30,11 +30,11 @@ export class Heartbeat {
     return own;
   }
 
-  /** Records this worker's temporary folder. */
-  async worksIn(folder: string): Promise<void> {
+  /** Records this worker's temporary folder, and its lease, which decides how often it writes a heartbeat. */
+  async worksIn(folder: string, leaseMs?: number): Promise<void> {
     await this.#database.query('update netsplit.worker set about = $2 where id = $1', [
       this.worker,
-      JSON.stringify({ ...this.#about, folder }),
+      JSON.stringify({ ...this.#about, folder, leaseMs }),
     ]);
   }
 
@@ -47,7 +47,7 @@ export class Heartbeat {
   }
 
   /**
-   * Returns the workers without a heartbeat for a lease, and marks them, so that only one worker gets each of them. In an embedded
+   * Returns the workers without a heartbeat for this lease and for their own, and marks them, so that only one worker gets each of them. In an embedded
    * database all other workers are lost, because only this process has it open.
    */
   async claimLostWorkers(sql: Sql, leaseMs: number): Promise<readonly string[]> {
@@ -57,7 +57,8 @@ export class Heartbeat {
        where id in (
          select id from netsplit.worker
          where id <> $1 and not is_gone
-           and ($2 or seen_at < now() - make_interval(secs => $3::double precision / 1000))
+           and ($2 or seen_at < now() - make_interval(
+             secs => greatest($3::double precision, (about->>'leaseMs')::double precision) / 1000))
          for update skip locked)
        returning id, about`,
       [this.worker, isAlone, leaseMs],
@@ -75,8 +76,18 @@ export class Heartbeat {
 
 /** Removes the temporary folder of a lost worker of this machine, and no other path that its record may name. */
 function removeFolderOf(about: unknown): void {
-  const { host, folder } = (about ?? {}) as { readonly host?: unknown; readonly folder?: unknown };
+  const { host, pid, folder } = (about ?? {}) as Readonly<Record<string, unknown>>;
   if (host !== hostname() || typeof folder !== 'string') return;
+  // A worker that was only paused still needs its files.
+  if (typeof pid === 'number' && pid !== process.pid && isRunning(pid)) return;
   if (dirname(folder) !== tmpdir() || !folder.startsWith(join(tmpdir(), WORK_FOLDER))) return;
   rmSync(folder, { recursive: true, force: true });
+}
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { withoutPassword } from './address.ts';
 import { openEmbedded } from './embedded.ts';
 import { lockFolder } from './lock.ts';
 import { type Database, openServer } from './sql.ts';
@@ -31,7 +32,7 @@ export async function openClass(
   place: ClassPlace,
   { mustExist = false }: { readonly mustExist?: boolean } = {},
 ): Promise<ClassStore> {
-  if ('url' in place) return ClassStore.open(await openServer(place.url));
+  if ('url' in place) return openOnServer(place.url, mustExist);
   const folder = join(place.out, 'database');
   if (mustExist && !existsSync(folder)) throw new NoClass(`No class is kept in ${place.out}.`);
   const unlock = await lockFolder(place.out);
@@ -39,6 +40,19 @@ export async function openClass(
     return await ClassStore.open(withUnlockOnClose(await openEmbedded(folder), unlock));
   } catch (error) {
     await unlock();
+    throw error;
+  }
+}
+
+async function openOnServer(url: string, mustExist: boolean): Promise<ClassStore> {
+  const database = await openServer(url);
+  try {
+    const [row] = await database.query(`select to_regnamespace('netsplit') is null as is_empty`);
+    if (mustExist && row?.['is_empty'] === true)
+      throw new NoClass(`No class is kept in ${withoutPassword(url)}.`);
+    return await ClassStore.open(database);
+  } catch (error) {
+    await database.close();
     throw error;
   }
 }

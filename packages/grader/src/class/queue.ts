@@ -7,6 +7,7 @@ import {
   endAttempt,
   type AttemptFailure,
   isHopeless,
+  isLost,
   type Job,
   openAttempts,
 } from './attempts.ts';
@@ -129,6 +130,8 @@ export class GradingQueue {
    */
   finish(job: Job, verdicts: readonly Verdict[], stories: readonly Story[] = []): Promise<boolean> {
     return this.#store.database.transaction(async (sql) => {
+      // A worker that was taken for lost may have been paused, and then the lack of time is not the student's fault.
+      if (verdicts.some(({ why }) => why === 'time') && (await isLost(sql, job))) return false;
       await endAttempt(sql, job, 'graded');
       const holds = await this.#keep(sql, job, verdicts);
       for (const story of holds ? stories : []) {
@@ -176,9 +179,9 @@ export class GradingQueue {
     });
   }
 
-  /** Records this worker's temporary folder, so that another worker can remove it if this one is lost. */
-  async worksIn(folder: string): Promise<void> {
-    await this.#heartbeat.worksIn(folder);
+  /** Records this worker's temporary folder and its lease, so that another worker can tell when it is lost, and remove the folder. */
+  async worksIn(folder: string, leaseMs?: number): Promise<void> {
+    await this.#heartbeat.worksIn(folder, leaseMs);
   }
 
   /** Writes a heartbeat. Call it several times within a lease. */

@@ -1,4 +1,5 @@
 import { labHash, type LabTest } from '@netsplit/harness';
+import { isHashOfLab } from '@netsplit/harness/host';
 import type { Language } from '@netsplit/languages/language';
 import { HiddenTestsUnusable, loadHidden, rebundleHidden } from './hidden-tests.ts';
 import type { Round } from './records.ts';
@@ -164,7 +165,7 @@ export async function termsOf(
  * @throws {AnotherRound}
  */
 export function expectSameLab({ round, settings }: KeptRound, labDir: string): void {
-  if (labHash(labDir, settings.hidden) !== round.labHash) {
+  if (!isHashOfLab(round.labHash, labDir, settings.hidden)) {
     throw new AnotherRound(round.name, [CHANGED]);
   }
 }
@@ -173,7 +174,7 @@ const CHANGED = 'the lab or the hidden tests have changed since';
 
 function expectSame(
   { round, settings }: KeptRound,
-  { lab, seeds, runs, isExam, host = 'jail', name, languages }: RoundOptions,
+  { lab, labDir, seeds, runs, isExam, host = 'jail', name, languages }: RoundOptions,
   wanted: RoundTerms,
 ): void {
   const ids = (tests: Round['tests']): string => tests.map(({ id }) => id).join(', ');
@@ -182,7 +183,7 @@ function expectSame(
     lab !== round.lab || ids(wanted.tests) === ids(round.tests)
       ? ''
       : `its tests are ${ids(round.tests)}`,
-    lab !== round.lab || wanted.labHash === round.labHash ? '' : CHANGED,
+    lab !== round.lab || isHashOfLab(round.labHash, labDir, wanted.hidden) ? '' : CHANGED,
     seeds === undefined || hasSameSeeds(seeds, round.seeds) ? '' : 'its seeds differ',
     runs === undefined || runs === round.runs ? '' : `a property draws ${round.runs} cases`,
     isExam === undefined || isExam === round.isExam

@@ -1,5 +1,6 @@
 // The database interface of the class's store: PostgreSQL on a server or in this process, with the same SQL.
 import type { Pool } from 'pg';
+import { withoutPassword } from './address.ts';
 
 export type SqlValue = string | number | boolean | null | readonly string[] | readonly number[];
 export type SqlRow = Readonly<Record<string, unknown>>;
@@ -31,9 +32,11 @@ export function sqlFrom(
   };
 }
 
-/** The database cannot be used; the message gives the remedy. */
+/** The database cannot be used. */
 export class DatabaseUnavailable extends Error {
   override readonly name = 'DatabaseUnavailable';
+  readonly hint =
+    'Check that the server runs, that the user owns the database, and the password (in the address or in PGPASSWORD). Then run the same command again: all verdicts are kept.';
 }
 
 /**
@@ -47,21 +50,22 @@ export async function openServer(url: string): Promise<Database> {
   const pool = new pg.Pool({ connectionString: url, max: 4, application_name: 'netsplit' });
   // The pool replaces an idle connection that broke.
   pool.on('error', () => {});
+  // The next statement reports a connection that broke during a transaction.
+  pool.on('connect', (client) => client.on('error', () => {}));
   try {
     await pool.query('select 1');
   } catch (error) {
     await pool.end();
-    throw new DatabaseUnavailable(
-      `The database ${withoutPassword(url)} cannot be used: ${messageOf(error)}`,
-    );
+    throw unavailable(url, error);
   }
+  const explain = (error: unknown): never => throwExplained(url, error);
   return {
     kind: 'server',
     ...sqlFrom(
-      (text, values) => pool.query<SqlRow>(text, values),
-      (text) => pool.query(text),
+      (text, values) => pool.query<SqlRow>(text, values).catch(explain),
+      (text) => pool.query(text).catch(explain),
     ),
-    transaction: (work) => inTransaction(pool, work),
+    transaction: (work) => inTransaction(pool, work).catch(explain),
     close: () => pool.end(),
   };
 }
@@ -91,9 +95,21 @@ async function inTransaction<Result>(
   }
 }
 
-/** A database's address without its password. */
-export function withoutPassword(url: string): string {
-  return url.replace(/(:\/\/[^:@/]*):[^@/]*@/, '$1@');
+/** The error classes of PostgreSQL that no statement causes: connection, login, unknown database, resources, shutdown; and missing rights. */
+const OF_THE_SERVER = /^(08|28|3D|53|57P|42501|ECONN|EPIPE|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)/;
+
+/** Throws the error again, as {@link DatabaseUnavailable} if the server or the connection has failed. */
+function throwExplained(url: string, error: unknown): never {
+  const code = error instanceof Error && 'code' in error ? String(error.code) : '';
+  const isOfServer =
+    OF_THE_SERVER.test(code) || /^Connection terminated|connection error/.test(messageOf(error));
+  throw isOfServer ? unavailable(url, error) : error;
+}
+
+function unavailable(url: string, error: unknown): DatabaseUnavailable {
+  return new DatabaseUnavailable(
+    `The database ${withoutPassword(url)} cannot be used: ${messageOf(error)}`,
+  );
 }
 
 function messageOf(error: unknown): string {

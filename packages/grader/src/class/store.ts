@@ -274,11 +274,12 @@ export class ClassStore {
     return row === undefined ? undefined : (row['record'] as Submission);
   }
 
-  /** The current verdicts: for each test of each submission the one of the latest grading. */
+  /** The current verdicts: for each test of each submission the one of the latest grading. A fault of the machine replaces none. */
   async verdicts(round: KeptRound): Promise<readonly Verdict[]> {
     const latest = new Map<string, Verdict>();
     for (const { verdict } of await this.allVerdicts(round)) {
-      latest.set(`${verdict.submission} ${verdict.test}`, verdict);
+      const key = `${verdict.submission} ${verdict.test}`;
+      if (verdict.why !== 'machine' || !latest.has(key)) latest.set(key, verdict);
     }
     return [...latest.values()];
   }

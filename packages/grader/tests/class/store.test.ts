@@ -10,6 +10,7 @@ import {
   commitTo,
   type Database,
   drawSeeds,
+  expectWholeIntake,
   gradeClass,
   GradingQueue,
   type KeptRound,
@@ -152,6 +153,35 @@ describe('the queue', () => {
     expect(await quick.take(round)).toBeUndefined();
     await slow.close();
     await quick.close();
+  });
+
+  test('a worker that was taken for lost cannot blame the student for a lack of time', async () => {
+    const paused = await GradingQueue.open(store, { retryDelayS: 0 });
+    const round = await begin('paused');
+    const hash = await handIn(round, 'alice', 'paused');
+    await paused.askFirst(round, hash);
+    const job = await paused.take(round);
+    const other = await GradingQueue.open(store, { retryDelayS: 0 });
+    await other.takeFromLost(1000);
+    if (job === undefined) throw new Error('nothing was taken');
+    expect(await paused.finish(job, both(hash, { status: 'failed', why: 'time' }))).toBe(false);
+    expect(await other.take(round)).toMatchObject({ grading: job.grading });
+    await paused.close();
+    await other.close();
+  });
+
+  test('a regrade that the grader gives up leaves the earlier verdicts', async () => {
+    const queue = await GradingQueue.open(store, { retryDelayS: 0 });
+    const round = await begin('appeal');
+    const hash = await handIn(round, 'alice', 'appeal');
+    await queue.askFirst(round, hash);
+    const first = await queue.take(round);
+    if (first !== undefined) await queue.finish(first, both(hash));
+    await queue.askAgain(round, hash);
+    for (let job = await queue.take(round); job !== undefined; job = await queue.take(round))
+      await queue.giveBack(job, 'trouble', 'no jail');
+    expect((await store.verdicts(round)).map(({ status }) => status)).toEqual(['passed', 'passed']);
+    await queue.close();
   });
 
   test('a submission whose grading keeps crashing gets verdicts that say so', async () => {
@@ -302,6 +332,30 @@ describe('a round that goes on', () => {
     write('back/ada (1)', 'B');
     expect(await takeIn(round, 'back')).toBe('ABAB');
     expect(await takeIn(round, 'back')).toBe('ABAB');
+  });
+
+  test('an intake that was stopped holds the reports back, until another one has ended', async () => {
+    const round = await begin('halted');
+    for (const name of ['halted/ada', 'halted/bob', 'late/cy']) write(name, name);
+    const stop = new AbortController();
+    const paths = [join(folder, 'halted')];
+    await gradeClass({
+      store,
+      round,
+      labDir,
+      jobs: 0,
+      paths,
+      signal: stop.signal,
+      onEvent: () => stop.abort(),
+    });
+    await expect(expectWholeIntake(store, round)).rejects.toThrow('halted is not read to its end');
+    await takeIn(round, 'late');
+    await expectWholeIntake(store, round);
+    expect(await store.leftOut(round)).toMatchObject([
+      { why: expect.stringContaining('may be missing') },
+    ]);
+    await takeIn(round, 'halted');
+    expect(await store.leftOut(round)).toEqual([]);
   });
 
   test('a second file with the same code is accounted for', async () => {

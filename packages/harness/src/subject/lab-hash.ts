@@ -7,10 +7,15 @@ const DECISIVE = ['contract.ts', 'given.ts', 'given', 'tests'];
 
 /**
  * SHA-256 of a lab's tests, contract and given files, and of the instructor's hidden tests. It is the same on every machine
- * with the same course.
+ * with the same course: files such as `.DS_Store` do not count.
  */
 export function labHash(labDir: string, hidden = ''): string {
-  return hashOf(labDir, hidden, () => true);
+  return hashOf(labDir, hidden, (name) => !name.startsWith('.'));
+}
+
+/** Whether a hash is this lab's {@link labHash}, or that of an earlier version of Netsplit, which counted all files. */
+export function isHashOfLab(hash: string, labDir: string, hidden = ''): boolean {
+  return hash === labHash(labDir, hidden) || hash === hashOf(labDir, hidden, () => true);
 }
 
 /** The {@link labHash} of this lab in a handout, which lacks the authors' files for vitest. */

@@ -4,6 +4,7 @@ import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { InputError, UsageError } from '../../errors.ts';
+import { expectNoServer } from './results-folder.ts';
 
 /** Options that say which class and round a command is about. */
 export interface PlaceOptions {
@@ -25,25 +26,26 @@ export async function withRound<Result>(
   context: Context,
   work: (store: ClassStore, round: KeptRound) => Promise<Result>,
 ): Promise<Result> {
-  return withClass(options, context, async (store) => {
-    const rounds = await store.rounds();
-    const names = rounds.map(({ round }) => round.name);
-    const { round: name } = options;
-    if (name === undefined && rounds.length > 1) {
-      throw new UsageError(
-        `Which round? There are ${names.join(', ')}.`,
-        `For one: --round ${shellWord(names[0] ?? '')}`,
-      );
-    }
-    const round = rounds.find((one) => name === undefined || one.round.name === name);
-    if (round === undefined) {
-      throw new InputError(
-        name === undefined ? 'No round was begun here.' : `There is no round ${name}.`,
-        names.length === 0 ? undefined : `The rounds are: ${names.join(', ')}`,
-      );
-    }
-    return work(store, round);
-  });
+  return withClass(options, context, async (store) =>
+    work(store, roundNamed(options.round, await store.rounds())),
+  );
+}
+
+/** The round of this name, or the only one. @throws {InputError | UsageError} */
+export function roundNamed(name: string | undefined, rounds: readonly KeptRound[]): KeptRound {
+  const names = rounds.map(({ round }) => round.name);
+  if (name === undefined && rounds.length > 1) {
+    throw new UsageError(
+      `Which round? There are ${names.join(', ')}.`,
+      `For one: --round ${shellWord(names[0] ?? '')}`,
+    );
+  }
+  const round = rounds.find((one) => name === undefined || one.round.name === name);
+  if (round !== undefined) return round;
+  throw new InputError(
+    name === undefined ? 'No round was begun here.' : `There is no round ${name}.`,
+    names.length === 0 ? undefined : `The rounds are: ${names.join(', ')}`,
+  );
 }
 
 /** Opens an existing class for `work`, and closes it afterwards. */
@@ -61,7 +63,7 @@ export async function withClass<Result>(
   }
 }
 
-export function placeOf({ out, database }: PlaceOptions, cwd: string) {
+export function placeOf({ out, database, round }: PlaceOptions, cwd: string) {
   if (database !== undefined) {
     if (!/^postgres(ql)?:\/\//.test(database)) {
       throw new UsageError('A database is named by its address: postgres://user@host/name.');
@@ -71,6 +73,7 @@ export function placeOf({ out, database }: PlaceOptions, cwd: string) {
   if (out === undefined) {
     throw new UsageError('Say where the class is kept.', 'In a folder: --out results/');
   }
+  expectNoServer(resolve(cwd, out), round);
   return { out: resolve(cwd, out) };
 }
 

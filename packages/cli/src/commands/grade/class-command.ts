@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { withoutPassword } from '@netsplit/grader/address';
 import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import type { PlaceOptions } from './chosen-class.ts';
@@ -14,7 +15,7 @@ export function classCommand(
   const options = [
     ['--out', out === undefined ? undefined : desk.shown(resolve(desk.cwd, out))],
     // A password does not belong on a screen.
-    ['--database', database?.replace(/(:\/\/[^:@/]*):[^@/]*@/, '$1:…@')],
+    ['--database', database && withoutPassword(database)],
     ['--round', round],
   ].flatMap(([name = '', value]) => (value === undefined ? [] : [name, shellWord(value)]));
   return ['npx netsplit grade', command, ...options].join(' ');

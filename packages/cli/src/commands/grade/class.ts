@@ -3,23 +3,23 @@ import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { GradedClass, KeptRound, RoundOptions, StudentVerdict, Trial } from '@netsplit/grader';
 import { type Lab, workTitles } from '@netsplit/course';
-import { writeWhole } from '@netsplit/course/durable';
+import { withoutPassword } from '@netsplit/grader/address';
 import type { Language } from '@netsplit/languages/language';
 import type { Context } from '../../command.ts';
 import { formatDuration } from '../../terminal/duration.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
-import { textIfThere } from '../../workspace/text-if-there.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { readRules, type RulesOptions } from './gradebook.ts';
 import { dryRun } from './dry-run.ts';
 import { expectJail } from './jail.ts';
 import { chosen } from './one-submission.ts';
 import { classCommand } from './class-command.ts';
-import { placeOf, type PlaceOptions, untilStopped } from './chosen-class.ts';
+import { placeOf, type PlaceOptions, roundNamed, untilStopped } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { ClassProgress } from './progress.ts';
 import { saySummary, writeRoundReports } from './report.ts';
+import { expectSameRound, lastRoundIn, noteRound } from './results-folder.ts';
 import { isOfCourse } from './round-lab.ts';
 import { sayWaitingFiles } from './hand-in-tables.ts';
 
@@ -86,6 +86,11 @@ export async function gradeTheClass(
   const store = await grader.openClass(place, { mustExist: options.resume });
   const { signal, release } = untilStopped();
   try {
+    const rounds = await store.rounds();
+    // Without hand-ins, a new round would give every student 0.
+    if (paths.length === 0) roundNamed(wanted.name, rounds);
+    const earlier = rounds.find(({ round }) => round.name === wanted.name);
+    if ('url' in place) expectSameRound(out, wanted.name, earlier);
     const trials: Trial[] = [];
     const round = await grader.openRound(store, {
       ...wanted,
@@ -96,12 +101,15 @@ export async function gradeTheClass(
         terminal.status(`trying seeds on the lab’s own solution: ${trials.length}`);
       },
     });
-    announce(round, out, context);
+    const handIns = await store.handIns(round);
+    warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
+    noteRound(out, round, options.database && withoutPassword(options.database));
+    announce(round, context);
     const failed = failedBySolution(round, trials);
     warnOf(failed, round, { ...options, out }, context);
     const progress = new ClassProgress(terminal);
     // Progress names students; these handed in before this command began.
-    progress.remember(await store.handIns(round));
+    progress.remember(handIns);
     const began = performance.now();
     const graded = await grader.gradeClass({
       store,
@@ -183,21 +191,30 @@ async function roundOptions(
   };
 }
 
-/**
- * Prints the commitment to the seeds before the grading begins, and writes it to a file that can be
- * published.
- */
-function announce({ round, commitment }: KeptRound, out: string, { terminal }: Context): void {
-  const file = join(out, 'seeds-commitment.txt');
-  const before = /^(.*) \S+\n$/.exec(textIfThere(file) ?? '')?.[1];
-  if (before !== undefined && before !== round.name) {
-    terminal.aside(
-      terminal.asideColours.yellow(
-        `This round replaces the verdicts and reports of round ${before} in this folder. The class keeps both: grade report --round writes the reports of either.`,
-      ),
+/** Warns if a folder gets another round than it had, or new hand-ins join a round that was graded into another folder. */
+function warnOfOtherRound(
+  { round: { name, startedAt } }: KeptRound,
+  rounds: readonly KeptRound[],
+  joined: number,
+  out: string,
+  { terminal }: Context,
+): void {
+  const before = lastRoundIn(out);
+  const warn = (text: string): void => terminal.aside(terminal.asideColours.yellow(text));
+  if (before === undefined && joined > 0) {
+    warn(
+      `These hand-ins join the round ${name} of ${startedAt.slice(0, 10)}, which has ${joined} already. Another class needs its own --round.`,
     );
   }
-  writeWhole(file, `${round.name} ${commitment}\n`);
+  if (before === undefined || before === name) return;
+  const isKept = rounds.some(({ round }) => round.name === before);
+  warn(
+    `This round replaces the verdicts and reports of round ${before} in this folder. ${isKept ? 'The class keeps both: grade report --round writes the reports of either.' : 'This database does not have that round.'}`,
+  );
+}
+
+/** Prints the commitment to the seeds before the grading begins. */
+function announce({ round, commitment }: KeptRound, { terminal }: Context): void {
   const { dim } = terminal.colours;
   terminal.say(
     `Round ${round.name}: ${round.tests.length} tests of ${round.lab}, ${round.seeds.length === 1 ? '1 seed' : `${round.seeds.length} seeds`}`,

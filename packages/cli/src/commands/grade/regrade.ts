@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
-import { InputError, UsageError } from '../../errors.ts';
+import { InputError, MachineError, UsageError } from '../../errors.ts';
 import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { expectJail } from './jail.ts';
 import { classCommand } from './class-command.ts';
@@ -107,6 +107,7 @@ async function regrade(
       terminal.say(`Stopped. To finish it: ${resumed}`);
       return ExitCode.interrupted;
     }
+    await expectVerdicts(store, round, chosen);
     const differences = compare(before, await store.verdicts(round), chosen, options.tests);
     for (const { was, is } of differences) {
       terminal.say(`${is.submission.slice(0, 12)} ${is.test}: was ${was.status}, is ${is.status}`);
@@ -127,6 +128,25 @@ async function regrade(
     });
     return differences.every(({ was }) => was.status === 'error') ? ExitCode.ok : ExitCode.failures;
   });
+}
+
+/** @throws {MachineError} if the grader gave a submission up */
+async function expectVerdicts(
+  store: ClassStore,
+  round: KeptRound,
+  submissions: readonly string[],
+): Promise<void> {
+  const latest = new Map(
+    (await store.allVerdicts(round)).map(({ verdict }) => [verdict.submission, verdict]),
+  );
+  const [first, ...others] = submissions
+    .flatMap((hash) => latest.get(hash) ?? [])
+    .filter(({ why }) => why === 'machine');
+  if (first === undefined) return;
+  throw new MachineError(
+    `The grader itself failed on ${others.length + 1} of ${submissions.length}, whose earlier verdicts stay: ${first.detail?.split('\n')[0] ?? first.message}`,
+    'See npx netsplit doctor --grading, then run this command again.',
+  );
 }
 
 async function choose(

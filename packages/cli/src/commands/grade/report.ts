@@ -102,8 +102,14 @@ export async function writeRoundReports(
 ) {
   const { desk } = context;
   const lab = labOfRound(round, options, desk);
-  const { anonymised, capWarnings, writeReports } = await import('@netsplit/grader');
+  const { anonymised, capWarnings, expectWholeIntake, writeReports } =
+    await import('@netsplit/grader');
+  await expectWholeIntake(store, round);
   const rules = await readRules(options, context);
+  if (options.out === undefined && (rules.roster === undefined || rules.rubricFile === undefined))
+    context.terminal.aside(
+      'Without --out, only the files of --roster, --rubric and --times are read.',
+    );
   const whose = await storeNamedStudents(store, round, rules, options, context);
   const named = await gradebookFor(store, round, rules, lab, context);
   for (const warning of capWarnings(named))

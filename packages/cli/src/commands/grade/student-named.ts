@@ -34,6 +34,10 @@ export async function studentNamed(
     roster === undefined
       ? `Round ${round.name} has no hand-in of ${name}.`
       : `${name} does not identify one student of the roster.`,
-    meant === undefined ? undefined : `Did you mean ${meant}?`,
+    meant !== undefined
+      ? `Did you mean ${meant}?`
+      : roster === undefined
+        ? 'No roster was read. To use its names, add --out or --roster.'
+        : undefined,
   );
 }

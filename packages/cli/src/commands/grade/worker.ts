@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { workTitles } from '@netsplit/course';
-import type { WorkerEvent } from '@netsplit/grader';
+import type { KeptRound, WorkerEvent } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { formatDuration } from '../../terminal/duration.ts';
@@ -17,7 +17,6 @@ interface WorkerOptions extends PlaceOptions {
   readonly jobs?: number;
   readonly untilDone?: boolean;
   readonly leaseSeconds?: number;
-  readonly unsafeNoJail?: boolean;
 }
 
 export function defineWorker(command: Command, context: Context, finish: Finish): void {
@@ -57,14 +56,17 @@ async function work(options: WorkerOptions, { desk, terminal }: Context): Promis
   const named = options.lab === undefined ? undefined : desk.lab(options.lab);
   await expectJail();
   const { openClass, serveClasses } = await import('@netsplit/grader');
-  const store = await openClass(place, { mustExist: true });
+  // A worker may start before the first round does.
+  const store = await openClass(place);
   const { signal, release } = untilStopped();
   let graded = 0;
+  const unjailed = new Set<string>();
   try {
     terminal.say('Waiting for submissions. Ctrl-C ends this; what is under way goes back.');
     const { leaseSeconds } = options;
     await serveClasses({
       store,
+      round: options.round,
       workTitles: workTitles(desk.catalogue()),
       findLab: (round) => labOnThisMachine(round, named, desk)?.dir,
       jobs: options.jobs ?? availableParallelism(),
@@ -77,6 +79,8 @@ async function work(options: WorkerOptions, { desk, terminal }: Context): Promis
       },
       onEvent: (event) => {
         if (event.kind === 'graded') graded += 1;
+        if (event.kind === 'began' && !terminal.json)
+          warnOfNoJail(event.job.round, unjailed, terminal);
         if (terminal.json) printEvent(terminal, recordOf(event));
         else tell(event, terminal);
       },
@@ -87,6 +91,18 @@ async function work(options: WorkerOptions, { desk, terminal }: Context): Promis
     release();
     await store.close();
   }
+}
+
+function warnOfNoJail(
+  { round, settings }: KeptRound,
+  warned: Set<string>,
+  terminal: Terminal,
+): void {
+  if (settings.host === 'jail' || warned.has(round.name)) return;
+  warned.add(round.name);
+  terminal.aside(
+    `Round ${round.name} began with --unsafe-no-jail: its code runs here without the jail.`,
+  );
 }
 
 function tell(event: WorkerEvent, terminal: Terminal): void {

@@ -1,0 +1,49 @@
+// Keeps a folder of results and the database of its class together. Reports from another database would give every student 0.
+import { join } from 'node:path';
+import type { KeptRound } from '@netsplit/grader';
+import { writeWhole } from '@netsplit/course/durable';
+import { shellWord } from '@netsplit/harness/shell-word';
+import { InputError } from '../../errors.ts';
+import { textIfThere } from '../../workspace/text-if-there.ts';
+
+const COMMITMENT = 'seeds-commitment.txt';
+/** Present if a round of the folder is on a server. */
+const SERVER = 'database.txt';
+
+/** Both files have one line: the name of a round, and a word. */
+function readLine(file: string): { readonly round: string; readonly word: string } | undefined {
+  const [, round, word] = /^(.*) (\S+)\r?\n$/.exec(textIfThere(file) ?? '') ?? [];
+  return round === undefined || word === undefined ? undefined : { round, word };
+}
+
+/** The name of the round that was last graded into a folder. */
+export function lastRoundIn(out: string): string | undefined {
+  return readLine(join(out, COMMITMENT))?.round;
+}
+
+/** Writes the commitment to a round's seeds, and the address of its server, which must have no password. */
+export function noteRound(out: string, { round, commitment }: KeptRound, server?: string): void {
+  writeWhole(join(out, COMMITMENT), `${round.name} ${commitment}\n`);
+  if (server !== undefined)
+    writeWhole(join(out, SERVER), `${round.name} ${server.replaceAll(' ', '%20')}\n`);
+}
+
+/** @throws {InputError} if the folder's class is on a server, unless another round is named */
+export function expectNoServer(out: string, round: string | undefined): void {
+  const server = readLine(join(out, SERVER));
+  if (server === undefined || (round !== undefined && round !== server.round)) return;
+  throw new InputError(
+    `The class of ${out} is kept on a server.`,
+    `Add --database ${shellWord(server.word)} --round ${shellWord(server.round)}. If the folder is no longer for that class, delete its ${SERVER}.`,
+  );
+}
+
+/** @throws {InputError} if the folder has a round of this name that is not the server's */
+export function expectSameRound(out: string, name: string, onServer: KeptRound | undefined): void {
+  const last = readLine(join(out, COMMITMENT));
+  if (last?.round !== name || last.word === onServer?.commitment) return;
+  throw new InputError(
+    `The round ${name} of ${out} was begun in another database, and a round cannot move.`,
+    'Name that database, or none if the class is kept in the folder. To begin anew, take another --round or --out.',
+  );
+}
