@@ -1,4 +1,4 @@
-import { build, type BuildFailure } from 'esbuild';
+import { build, type BuildFailure, transformSync } from 'esbuild';
 import { existsSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import type { Lab } from '@netsplit/course';
@@ -126,9 +126,28 @@ function importedBy(lab: Lab, seen: ReadonlySet<string>): string[] {
       const file = resolve(lab.dir, path, '..', specifier);
       const next = relative(resolve(lab.dir), file).split(sep).join('/');
       if (seen.has(next) || found.has(next) || textOf(lab.dir, next) === undefined) continue;
+      if (!isImported(specifier, text)) continue;
       found.add(next);
       waiting.push(next);
     }
   }
   return [...found];
+}
+
+/** False for a file that only a comment names: that may be a test which the instructor has withdrawn. */
+function isImported(specifier: string, source: string): boolean {
+  // The compiler would drop the imports of types together with the comments.
+  const withTypes = source.replace(/\b(import|export)\s+type\s+(?=[{*]|\w+\s+from\b)/g, '$1 ');
+  try {
+    const { code } = transformSync(withTypes, {
+      loader: 'ts',
+      minifyWhitespace: true,
+      legalComments: 'none',
+      tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
+    });
+    return code.includes(JSON.stringify(specifier));
+  } catch {
+    // A file that does not compile imports nothing.
+    return false;
+  }
 }

@@ -36,6 +36,22 @@ describe('the files of a lab for students', () => {
     expect(files.get('src/index.ts')).toBe(LAB['starter/index.ts']);
   });
 
+  it('leave out a test whose import is commented out', async () => {
+    const dir = folderWith({
+      ...LAB,
+      'tests/part-a.ts': [
+        "// import { partB } from './hidden-b.ts';",
+        "/*\nimport { partB } from './hidden-b.ts';\n*/",
+        "export type { Shape } from './shape.ts';",
+        'export const partA = [];',
+      ].join('\n'),
+      'tests/shape.ts': 'export type Shape = 1;',
+    });
+    const paths = [...(await labFiles(labIn(dir))).keys()];
+    expect(paths).not.toContain('tests/hidden-b.ts');
+    expect(paths).toContain('tests/shape.ts');
+  });
+
   it('cannot include a test that imports the solution', async () => {
     const dir = folderWith({
       ...LAB,
