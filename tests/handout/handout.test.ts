@@ -126,6 +126,19 @@ describe('a handout', () => {
     expect(verdicts.map(({ status }) => status)).toEqual(['passed', 'passed', 'passed', 'passed']);
   });
 
+  it('notices a change of given.ts that git does not show', async () => {
+    const file = 'labs/first-contact/given.ts';
+    const original = student.read(file);
+    const git = (option: string) =>
+      execFileSync('git', ['update-index', option, file], { cwd: student.folder });
+    git('--assume-unchanged');
+    writeFileSync(join(student.folder, file), `${original}export const MINE = 1;\n`);
+    const { stdout } = await student.netsplit('submit', 'first-contact');
+    writeFileSync(join(student.folder, file), original);
+    git('--no-assume-unchanged');
+    expect(stdout).toContain('You have changed given.ts.');
+  });
+
   it('says at the end what is solved, on which seeds, and what to read and do next', async () => {
     const { stdout } = await student.netsplit('course', '--parts');
     expect(stdout).toMatch(/✓ First contact[^]*Solved on seed 1\./);

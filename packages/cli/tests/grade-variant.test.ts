@@ -10,6 +10,20 @@ const SOLUTION = join(ROOT, 'labs/first-contact/solution');
 const OPTIONS = ['--lab', 'first-contact', '--tests', 'A1', '--unsafe-no-jail'];
 const REFUSAL = "made for the variant 'spring', and the lab without a variant is graded";
 
+test('a file that only one side has, and that nothing imports, makes no other tests', async () => {
+  const lab = new LoneLab();
+  lab.solve();
+  lab.write('tests/left-behind.ts', '');
+  await typed(lab, 'submit', '.', '--out', 'class/ada.tar.gz');
+  lab.write('tests/exam.ts', '');
+  const dryRun = async () =>
+    (await typed(lab, 'grade', 'class', '--lab', '.', '--dry-run', '--unsafe-no-jail')).stdout;
+  expect(await dryRun()).toMatch(/^ada: .*\n[^]*Hand-ins: 1/);
+  expect(await dryRun()).not.toContain('other tests');
+  lab.write('tests/index.ts', `${lab.read('tests/index.ts')}\n// stricter\n`);
+  expect(await dryRun()).toContain('other tests');
+});
+
 describe.each([
   ['submission.json', 'src', { netsplitSubmission: 1, lab: 'first-contact', labHash: 'a' }],
   ['netsplit-handout.json', 'labs/first-contact/src', { netsplitHandout: 1, staff: false }],

@@ -28,6 +28,21 @@ describe('a student’s progress', () => {
     expect((await typed(lab, 'test', '--seed', '3')).stdout).toContain('Solved on seed 3.');
   });
 
+  test('does not count for tests that have changed since', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    await typed(lab, 'test');
+    lab.write('tests/unused.ts', '// Nothing imports this file.');
+    expect((await typed(lab, 'submit', '.')).stdout).toContain('2 of 2 tests passed');
+    lab.write('tests/index.ts', `${lab.read('tests/index.ts')}\n// stricter\n`);
+    expect((await typed(lab, 'submit', '.')).stdout).toContain(
+      'not been tested since the lab last changed',
+    );
+    expect((await typed(lab)).stdout).toMatch(/The lab .* has changed since its tests passed/);
+    expect((await typed(lab, 'test', 'A1')).stdout).toContain('have changed since B1 passed');
+    expect((await typed(lab, 'test', 'B1')).stdout).toContain('is solved');
+  });
+
   test('has each seed of --repeat, and forgets a failure that did not come again', async () => {
     const lab = new LoneLab();
     lab.solve();

@@ -15,6 +15,8 @@ const verdictSchema = z.looseObject({
   runs: z.number(),
   /** The hash of the code that was tested. */
   codeHash: z.string(),
+  /** The hash of the lab's tests and given code at that time. Earlier versions kept none. */
+  testsHash: z.string().optional(),
   /** Whether that code was the lab's `src`, and no program. */
   isOfSrc: z.boolean().optional(),
   /** The folder of that program, relative to the folder that contains `.netsplit`. */
@@ -198,20 +200,26 @@ function saysLess(verdict: TestVerdict, before: TestProgress): boolean {
   return (
     verdict.isEased === true &&
     verdict.status === 'passed' &&
-    before.codeHash === verdict.codeHash &&
+    isOfSameCode(verdict, before) &&
     before.isEased !== true
   );
+}
+
+/** Whether the student's code and the lab's are those of an earlier result. */
+function isOfSameCode({ codeHash, testsHash }: TestVerdict, before: TestProgress): boolean {
+  return before.codeHash === codeHash && (before.testsHash ?? testsHash) === testsHash;
 }
 
 // Limits the size of the file, for example if a script tries a million seeds.
 const SEEDS_KEPT = 100;
 
 function seedsWith(
-  { status, seed, runs, codeHash, options }: TestVerdict,
+  verdict: TestVerdict,
   passedSeeds: readonly number[],
   before: TestProgress | undefined,
 ): TestProgress['seeds'] {
-  const known = { ...(before?.codeHash === codeHash && before.seeds) };
+  const { status, seed, runs, options } = verdict;
+  const known = { ...(before !== undefined && isOfSameCode(verdict, before) && before.seeds) };
   const resultOf = (one: number, now: TestVerdict['status']): z.output<typeof seedSchema> => {
     const earlier = known[one];
     // With other options, the test may not have met the case that failed.

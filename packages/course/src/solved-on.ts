@@ -19,10 +19,16 @@ export interface SolvedOn {
   readonly isMixed: boolean;
   /** Tests that passed only with fewer or easier cases than usual. */
   readonly eased?: readonly string[];
+  /** Tests that passed before the lab's tests or given code changed. Absent if there are none. */
+  readonly outdated?: readonly string[];
 }
 
-/** The evidence for a lab's solved tests. Undefined if none is solved. */
-export function solvedOn(lab: Lab, progress: Progress): SolvedOn | undefined {
+/**
+ * The evidence for a lab's solved tests. Undefined if none is solved.
+ *
+ * @param testsHash the hash of the lab's tests and given code as they are now
+ */
+export function solvedOn(lab: Lab, progress: Progress, testsHash?: string): SolvedOn | undefined {
   const verdicts = progress.labs[lab.name]?.tests ?? {};
   const solved = lab.manifest.tests.flatMap(({ id }) => {
     const verdict = verdicts[id];
@@ -31,7 +37,13 @@ export function solvedOn(lab: Lab, progress: Progress): SolvedOn | undefined {
   const [first] = solved;
   if (first === undefined) return undefined;
   const passedOn = solved.map(({ verdict }) => new Set(seedsThat(verdict, 'passed')));
+  const outdated = solved
+    .filter(
+      ({ verdict }) => testsHash !== undefined && (verdict.testsHash ?? testsHash) !== testsHash,
+    )
+    .map(({ test }) => test);
   return {
+    ...(outdated.length > 0 && { outdated }),
     solved: solved.length,
     seeds: seedsThat(first.verdict, 'passed')
       .filter((seed) => passedOn.every((seeds) => seeds.has(seed)))

@@ -1,5 +1,5 @@
 import type { HandoutMarker, Lab } from '@netsplit/course';
-import { MARKER } from '@netsplit/course';
+import { fileHash, GIVEN_FILE, GIVEN_LIST, MARKER } from '@netsplit/course';
 import { courseFiles, json } from './course-files.ts';
 import type { Files } from './text-files.ts';
 import { filesBelow } from './text-files.ts';
@@ -119,6 +119,9 @@ async function makeOf(
   files.set('README.md', readmeOf(labs, { offline: options.offline !== undefined, staff }));
   files.set(MARKER, json(marker));
   if (!staff) {
+    const given = [...files].filter(([path]) => GIVEN_FILE.test(path));
+    const hashes = Object.fromEntries(given.map(([path, text]) => [path, fileHash(text)]));
+    files.set(GIVEN_LIST, json({ netsplitGiven: 1, files: hashes }));
     for (const lab of labs) {
       onStep(`${lab.name}: recording the reference`);
       const recorded = (await options.recorded?.(lab)) ?? new Map<string, string>();

@@ -4,7 +4,6 @@ import {
   nextOnPath,
   type NextOnPath,
   type NextStep,
-  solvedOn,
   standing,
 } from '@netsplit/course';
 import type { Command } from 'commander';
@@ -15,6 +14,7 @@ import { sayLab } from './course/lab-lines.ts';
 import { sayOverview } from './course/overview.ts';
 import { InputError } from '../errors.ts';
 import { wrap } from '../terminal/wrap.ts';
+import { solvedToday } from '../workspace/solved-today.ts';
 
 export function define(command: Command, context: Context, finish: Finish): void {
   command
@@ -149,7 +149,7 @@ function documentOf(
 export function labDocuments({ desk }: Context, labs = desk.labs): object[] {
   return labs.map((lab) => {
     const progress = desk.progressOf(lab).read();
-    const known = solvedOn(lab, progress);
+    const known = solvedToday(lab, progress);
     return {
       lab: lab.name,
       title: lab.manifest.title,

@@ -155,6 +155,11 @@ function say(
     terminal.say(
       dim('Give it to students with git push, or as an archive. They begin with npm start.'),
     );
+    terminal.say(
+      dim(
+        'Unpacked over an earlier handout, it would replace their code and commits: for an update, see docs/guides/instructor/handing-out.md.',
+      ),
+    );
   }
 }
 

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { type Lab, solvedOn } from '@netsplit/course';
+import { type Lab } from '@netsplit/course';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import {
@@ -22,6 +22,7 @@ import {
 } from './submit/mix-ups.ts';
 import { pack } from './submit/submission.ts';
 import { InputError, troubleOf } from '../errors.ts';
+import { solvedToday } from '../workspace/solved-today.ts';
 
 interface SubmitOptions {
   readonly out?: string;
@@ -69,12 +70,16 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
 
   const progress = desk.progressOf(lab).read();
   const tests = progress.labs[lab.name]?.tests ?? {};
-  // Results of an earlier version of the code say nothing about this one.
+  // Results of an earlier version of the code, or of the lab, say nothing about this one.
+  const outdated = solvedToday(lab, progress)?.outdated ?? [];
   const tested = lab.manifest.tests.filter(
-    ({ id }) => loaded.codeHash !== undefined && tests[id]?.codeHash === loaded.codeHash,
+    ({ id }) =>
+      loaded.codeHash !== undefined &&
+      tests[id]?.codeHash === loaded.codeHash &&
+      !outdated.includes(id),
   );
   const passing = tested.filter(({ id }) => tests[id]?.status === 'passed');
-  const known = solvedOn({ ...lab, manifest: { ...lab.manifest, tests: passing } }, progress);
+  const known = solvedToday({ ...lab, manifest: { ...lab.manifest, tests: passing } }, progress);
   const doubts = doubtsOf(known, typed);
   const receipt = {
     netsplitReceipt: 1,
@@ -116,7 +121,7 @@ async function submit(name: string, options: SubmitOptions, context: Context): P
   if (tested.length === 0) {
     terminal.say(
       yellow(
-        `This code has not been tested since it last changed. To see: npx netsplit test ${typed}`,
+        `This code has not been tested since ${outdated.length > 0 ? 'the lab' : 'it'} last changed. To see: npx netsplit test ${typed}`,
       ),
     );
   } else {

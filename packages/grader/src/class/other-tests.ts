@@ -1,5 +1,6 @@
 import { labHash } from '@netsplit/harness';
 import { handedOutLabHash } from '@netsplit/harness/host';
+import { testsHash } from '@netsplit/harness/tests-hash';
 import type { FoundHandIn } from './store.ts';
 
 /** Returns a check whether the student of a hand-in had other tests than this lab has. */
@@ -7,8 +8,11 @@ export function otherTestsCheck(
   labDir: string,
 ): (handIn: Pick<FoundHandIn, 'submission'>) => boolean {
   const ours = [labHash(labDir), handedOutLabHash(labDir)];
+  const imported = testsHash(labDir);
   return ({ submission }) => {
     const theirs = submission?.manifest?.labHash;
-    return theirs !== undefined && !ours.includes(theirs);
+    return (
+      theirs !== undefined && !ours.includes(theirs) && submission?.manifest?.testsHash !== imported
+    );
   };
 }

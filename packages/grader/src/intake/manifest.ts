@@ -12,6 +12,8 @@ const manifestSchema = z.object({
   variantKey: z.string().max(100).optional(),
   /** SHA-256 of the tests that the student had. */
   labHash: z.string().max(64).optional(),
+  /** A hash of only those of their files that are imported. */
+  testsHash: z.string().max(64).optional(),
 });
 
 export type SubmissionManifest = z.infer<typeof manifestSchema>;

@@ -1,10 +1,9 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readJson } from '@netsplit/course';
+import { fileHash, readJson } from '@netsplit/course';
 
 /** Lists the files of a course with their hashes, so that an update knows which ones the student changed. */
-const LIST = 'netsplit-course.json';
+export const COURSE_LIST = 'netsplit-course.json';
 
 interface CourseList {
   readonly netsplitCourse: 1;
@@ -21,11 +20,12 @@ export interface Written {
 }
 
 /** Whether `folder` is a course that `netsplit begin` made. */
-export const isBegun = (folder: string): boolean => existsSync(join(folder, LIST));
+export const isBegun = (folder: string): boolean => existsSync(join(folder, COURSE_LIST));
 
 /** Whether the course in `folder` is the one that this version of netsplit writes. */
 export const isCurrent = (folder: string, course: string): boolean =>
-  readFileSync(join(folder, LIST), 'utf8') === readFileSync(join(course, LIST), 'utf8');
+  readFileSync(join(folder, COURSE_LIST), 'utf8') ===
+  readFileSync(join(course, COURSE_LIST), 'utf8');
 
 /**
  * Writes the files of the course into a folder, or updates them there. Files that the course never had, such as
@@ -42,7 +42,7 @@ export function writeCourse(course: string, folder: string, backup: string): Wri
   for (const path of new Set([...Object.keys(next), ...Object.keys(last)])) {
     const file = join(folder, path);
     const found = existsSync(file) ? readFileSync(file) : undefined;
-    const hash = found === undefined ? undefined : hashOf(found.toString());
+    const hash = found === undefined ? undefined : fileHash(found.toString());
     if (hash === next[path]) continue;
     if (found !== undefined && hash !== last[path]) {
       // Keep files that the course no longer has if the student changed them.
@@ -60,18 +60,16 @@ export function writeCourse(course: string, folder: string, backup: string): Wri
   }
   // Written last: after an interrupted update the old list is still there, and the next update does it all
   // again.
-  write(join(folder, LIST), readFileSync(join(course, LIST), 'utf8'));
+  write(join(folder, COURSE_LIST), readFileSync(join(course, COURSE_LIST), 'utf8'));
   return { changed, removed, replaced };
 }
 
-const listOf = (folder: string): CourseList['files'] =>
-  (readJson(join(folder, LIST)) as CourseList).files;
+const listOf = (folder: string): CourseList['files'] => hashesIn(join(folder, COURSE_LIST));
+
+/** The hashes in a list of files, by path. */
+export const hashesIn = (list: string): CourseList['files'] => (readJson(list) as CourseList).files;
 
 function write(file: string, content: string | Uint8Array): void {
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, content);
 }
-
-/** Hashes a text as the build of the package does, with the line ends of a checkout on Windows made equal. */
-const hashOf = (text: string): string =>
-  createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex').slice(0, 16);

@@ -3,8 +3,9 @@ import type { Context } from '../../command.ts';
 import { hasChangedSinceTested } from '../../workspace/changed-code.ts';
 import { binOption } from '../../workspace/code-under-test.ts';
 import { lastProgram, sourceOf } from '../../workspace/last-program.ts';
+import { solvedToday } from '../../workspace/solved-today.ts';
 
-/** Warns of each solved lab whose code has changed since its tests passed, and returns those labs. */
+/** Warns of each solved lab whose code or tests have changed since its tests passed, and returns those labs. */
 export async function sayChangedLabs(
   labs: readonly Lab[],
   { desk, terminal }: Context,
@@ -12,13 +13,14 @@ export async function sayChangedLabs(
   const changed: Lab[] = [];
   for (const lab of labs.filter((one) => isAllSolved(one, { desk }))) {
     const progress = desk.progressOf(lab).read();
-    if (!(await hasChangedSinceTested(lab, progress))) continue;
+    const outdated = solvedToday(lab, progress)?.outdated;
+    if (outdated === undefined && !(await hasChangedSinceTested(lab, progress))) continue;
     const program = lastProgram(lab, progress);
     const bin = program === undefined ? '' : ` ${binOption(sourceOf(program, desk.cwd))}`;
     changed.push(lab);
     terminal.say(
       terminal.colours.yellow(
-        `Your code of ${lab.manifest.title} has changed since its tests passed: npx netsplit test ${desk.wordFor(lab)}${bin}`,
+        `${outdated === undefined ? 'Your code of' : 'The lab'} ${lab.manifest.title} has changed since its tests passed: npx netsplit test ${desk.wordFor(lab)}${bin}`,
       ),
     );
   }

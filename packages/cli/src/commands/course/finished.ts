@@ -1,7 +1,8 @@
-import { type Idea, type Lab, solvedOn } from '@netsplit/course';
+import { type Idea, type Lab } from '@netsplit/course';
 import type { Context } from '../../command.ts';
 import { seedsInWords } from './lab-lines.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { solvedToday } from '../../workspace/solved-today.ts';
 
 /** Printed when every test passes: on which seeds, and what to do next. */
 export function sayFinish({ desk, terminal }: Context): void {
@@ -10,7 +11,7 @@ export function sayFinish({ desk, terminal }: Context): void {
     terminal.say(wrap(text, terminal.columns, indent));
   terminal.say(green(bold('Every test of every lab passes. Well done.')));
   const solvedLabs = desk.labs.flatMap((lab) => {
-    const known = solvedOn(lab, desk.progressOf(lab).read());
+    const known = solvedToday(lab, desk.progressOf(lab).read());
     return known === undefined ? [] : [{ lab, known }];
   });
   const shaky = solvedLabs.find(({ known }) => known.failedOn.length > 0 || known.isMixed);

@@ -1,6 +1,7 @@
-import { type Lab, type SolvedOn, solvedOn, standing } from '@netsplit/course';
+import { type Lab, type SolvedOn, standing } from '@netsplit/course';
 import type { Context } from '../../command.ts';
 import { wrap } from '../../terminal/wrap.ts';
+import { solvedToday } from '../../workspace/solved-today.ts';
 
 /** Prints a lab with its parts, their hours and solved tests, and the seeds that it is solved on. */
 export function sayLab(lab: Lab, { desk, terminal }: Context, isNext: boolean): void {
@@ -18,7 +19,7 @@ export function sayLab(lab: Lab, { desk, terminal }: Context, isNext: boolean): 
       `    ${state} ${part.id.padEnd(2)} ${part.title} ${dim(`(${part.core ? 'core, ' : ''}about ${part.hours} h)`)}  ${count}`,
     );
   }
-  const known = solvedOn(lab, progress);
+  const known = solvedToday(lab, progress);
   if (known === undefined) return;
   for (const sentence of seedSentences(known, lab.name))
     terminal.say(dim(wrap(sentence, terminal.columns, '         ')));
@@ -42,7 +43,7 @@ export function sayLabInShort(lab: Lab, { desk, terminal }: Context): void {
   terminal.say(
     `${mark} ${bold(title)}  ${dim(lab.name)}${gap}${dim(`about ${hours} h,`)} ${count}`,
   );
-  for (const sentence of doubtsOf(solvedOn(lab, progress), lab.name))
+  for (const sentence of doubtsOf(solvedToday(lab, progress), lab.name))
     terminal.say(dim(wrap(sentence, terminal.columns, '    ')));
 }
 
@@ -50,6 +51,7 @@ export function sayLabInShort(lab: Lab, { desk, terminal }: Context): void {
 export function seedSentences(known: SolvedOn, lab: string): string[] {
   const { seeds, isMixed } = known;
   const sentences: string[] = [];
+  if (known.outdated !== undefined) return doubtsOf(known, lab);
   if (isMixed) {
     sentences.push(
       `Solved with different versions of your code; to test the present one: npx netsplit test ${lab}`,
@@ -60,12 +62,13 @@ export function seedSentences(known: SolvedOn, lab: string): string[] {
   return [...sentences, ...doubtsOf(known, lab)];
 }
 
-/** Returns sentences about tests that count as solved, but had easier cases or fail on other seeds. */
+/** Returns sentences about tests that count as solved, but have changed since, had easier cases or fail on other seeds. */
 export function doubtsOf(
-  known: Pick<SolvedOn, 'failedOn' | 'eased'> | undefined,
+  known: Pick<SolvedOn, 'failedOn' | 'eased' | 'outdated'> | undefined,
   lab: string,
 ): string[] {
   const { failedOn = [], eased = [] } = known ?? {};
+  if (known?.outdated !== undefined) return [outdatedSentence(known.outdated, lab)];
   const sentences: string[] = [];
   if (eased.length > 0) {
     sentences.push(
@@ -79,6 +82,12 @@ export function doubtsOf(
     );
   }
   return sentences;
+}
+
+/** Says that some results are those of an earlier version of the lab. */
+function outdatedSentence(tests: readonly string[], lab: string): string {
+  const which = tests.length === 1 ? tests.join() : `${tests.length} tests`;
+  return `The lab's tests or given code have changed since ${which} passed: npx netsplit test ${lab}`;
 }
 
 const SEEDS_NAMED = 5;

@@ -1,6 +1,7 @@
-import { groupsOf, type Lab, solvedOn, standing } from '@netsplit/course';
+import { groupsOf, type Lab, standing } from '@netsplit/course';
 import type { Context } from '../../command.ts';
 import { seedsInWords } from './lab-lines.ts';
+import { solvedToday } from '../../workspace/solved-today.ts';
 
 /** Prints the labs in their groups, one line each. */
 export function sayOverview(next: Lab | undefined, context: Context): void {
@@ -32,10 +33,11 @@ function cellsOf(lab: Lab, isNext: boolean, { desk }: Context): string[] {
   const isSolved = solved === tests.length;
   const core = parts.filter((part) => part.core).map(({ id }) => id);
   const hours = Math.round(parts.reduce((sum, part) => sum + part.hours, 0));
-  const { seeds = [], failedOn = [], isMixed = false } = solvedOn(lab, progress) ?? {};
+  const { seeds = [], failedOn = [], isMixed = false, outdated } = solvedToday(lab, progress) ?? {};
   const [failure] = failedOn;
   let state = `${solved} of ${tests.length}`;
   if (failure !== undefined) state = `${failure.test} fails on seed ${failure.seed}`;
+  else if (outdated !== undefined) state = `${state}, with earlier tests`;
   else if (isSolved && isMixed) state = 'all, with earlier code';
   else if (isSolved && seeds.length > 0) state = `all, on ${seedsInWords(seeds)}`;
   return [

@@ -1,5 +1,4 @@
 // Finds the slips with which a student would hand in other code, or lose a file.
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab } from '@netsplit/course';
@@ -10,6 +9,7 @@ import type { Desk } from '../../workspace/desk.ts';
 import { lastProgram, sourceOf } from '../../workspace/last-program.ts';
 import { hasOwnCode, isStarter } from '../../workspace/own-code.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
+import { changedGivenFiles } from './changed-given.ts';
 
 /** @throws {InputError} if the student has tested a program last, and has written no TypeScript */
 export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
@@ -22,13 +22,11 @@ export function refuseForgottenProgram(lab: Lab, desk: Desk): void {
   );
 }
 
-/** Warns of TypeScript that is not the code that its student tested last, and of changes to given files that git has not committed. */
+/** Warns of TypeScript that is not the code that its student tested last, and of changes to given files. */
 export function typeScriptWarnings(lab: Lab, desk: Desk): readonly string[] {
   const program = lastProgram(lab, desk.progressOf(lab).read());
   const source = program && sourceOf(program, desk.cwd);
-  const args = ['diff', '--name-only', '--relative', 'HEAD', '--', 'given.ts', 'given'];
-  const { status, stdout } = spawnSync('git', args, { cwd: lab.dir, encoding: 'utf8' });
-  const changed = status === 0 ? stdout.split('\n').filter(Boolean) : [];
+  const changed = changedGivenFiles(lab);
   return [
     ...(source === undefined
       ? []

@@ -13,6 +13,7 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import type { HandoutMarker, Lab } from '@netsplit/course';
+import { testsHash } from '@netsplit/harness/tests-hash';
 import { ownCode } from '../../workspace/own-code.ts';
 import { InputError } from '../../errors.ts';
 import { refuseToOverwrite } from './mix-ups.ts';
@@ -33,6 +34,8 @@ export interface SubmissionManifest {
   readonly variantKey?: string;
   /** SHA-256 of the lab's tests, contract and given files, as the student had them. */
   readonly labHash: string;
+  /** A hash of only those of these files that are imported. */
+  readonly testsHash?: string;
   readonly files: readonly SubmittedFile[];
 }
 
@@ -77,6 +80,7 @@ export async function pack(
     ...(variant === undefined ? {} : { variant }),
     ...(variantKey === undefined ? {} : { variantKey }),
     labHash: labHash(lab.dir),
+    testsHash: testsHash(lab.dir),
     files: files.map(({ path, content }) => ({
       path,
       bytes: content.length,

@@ -1,12 +1,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Lab, nextStep, solvedOn } from '@netsplit/course';
+import { type Lab, nextStep } from '@netsplit/course';
 import type { TestResult, TypeProblem } from '@netsplit/harness';
 import type { Context } from '../../command.ts';
 import { totalsOf, totalsText } from './totals.ts';
 import { doubtsOf, seedSentences } from '../course/lab-lines.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { binOption, type CodeSource, isProgram } from '../../workspace/code-under-test.ts';
+import { solvedToday } from '../../workspace/solved-today.ts';
 
 type Repeating = Readonly<Partial<Record<'seed' | 'runs' | 'faults' | 'states', number | string>>>;
 
@@ -113,14 +114,17 @@ function sayNextStep(
     );
     return;
   }
-  if (lab.manifest.tests.some(({ id }) => verdicts[id]?.codeHash !== codeHash)) {
+  const known = solvedToday(lab, progress);
+  if (
+    known?.outdated === undefined &&
+    lab.manifest.tests.some(({ id }) => verdicts[id]?.codeHash !== codeHash)
+  ) {
     // Results from before an edit may be out of date.
     terminal.say(
       `Your code has changed since the others passed: npx netsplit test ${word}${options}`,
     );
     return;
   }
-  const known = solvedOn(lab, progress);
   if (known !== undefined && doubtsOf(known, word).length > 0) {
     for (const sentence of seedSentences(known, word + options)) terminal.say(sentence);
     return;

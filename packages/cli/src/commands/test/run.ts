@@ -10,6 +10,7 @@ import type {
   Subject,
   TestResult,
 } from '@netsplit/harness';
+import { testsHash } from '@netsplit/harness/tests-hash';
 import type { Desk } from '../../workspace/desk.ts';
 import { failuresOf, homeOf } from '../../workspace/desk.ts';
 import { keptFolderOf } from '../../workspace/last-program.ts';
@@ -210,6 +211,7 @@ function keepVerdict(
     passedSeeds: seeds.filter((other) => other !== named),
     runs: Math.round(result.runs / seeds.length),
     codeHash: subject.codeHash,
+    testsHash: testsHashOf(lab, subject),
     isOfSrc: source === 'src',
     ...(program !== undefined && { program }),
     ...effort,
@@ -227,4 +229,13 @@ function keepVerdict(
       `Your progress could not be saved (${reason}); the results below hold all the same.`,
     );
   }
+}
+
+/** By the code under test, so that the lab's files are read once for all its results. */
+const testsHashes = new WeakMap<object, string>();
+
+function testsHashOf({ dir }: TestSession['lab'], subject: object): string {
+  const hash = testsHashes.get(subject) ?? testsHash(dir);
+  testsHashes.set(subject, hash);
+  return hash;
 }
