@@ -1,8 +1,10 @@
 // Lab tests as tests of vitest: for an editor's test panel, and for CI. `runTests` makes the verdicts, so that
 // they are the same as without vitest.
 import { describe, expect, test } from 'vitest';
+import { warnOnce } from '@netsplit/simulator/parts';
 import { runTests, type TestRun } from './testing/run-tests.ts';
-import type { Subject } from './subject/subject.ts';
+import { withOwnIds } from './testing/own-ids.ts';
+import { NO_LAB, type Subject } from './subject/subject.ts';
 import type { LabTest } from './testing/lab-test.ts';
 
 /** Enough for a hundred cases of a large property and their shrinking on a slow machine. */
@@ -21,7 +23,8 @@ export function registerLabTests(
     readonly subject: () => Subject | Promise<Subject>;
   },
 ): void {
-  const { tests, subject: load, ...run } = options;
+  const { tests: given, subject: load, ...run } = options;
+  const tests = withOwnIds(given);
   let loading: Promise<Subject> | undefined;
   for (const part of new Set(tests.map((labTest) => labTest.part))) {
     describe(`part ${part}`, () => {
@@ -29,8 +32,14 @@ export function registerLabTests(
         // oxlint-disable-next-line vitest/expect-expect -- the verdict is runTests' own
         test(`${labTest.id} ${labTest.title}`, { timeout: TIMEOUT_MS }, async () => {
           loading ??= Promise.resolve(load());
-          const [result] = await runTests({ ...run, tests: [labTest], subject: await loading });
+          const subject = await loading;
+          const [result] = await runTests({ ...run, tests: [labTest], subject });
           if (result?.failure !== undefined) expect.fail(result.failure.text);
+          // A lab limits its searches on purpose.
+          if (subject.lab === NO_LAB && result?.explored?.complete === false)
+            warnOnce(
+              `"${labTest.title}" is no proof: a limit ended its search at ${result.explored.states} states`,
+            );
         });
       }
     });

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 
 const traces = mkdtempSync(join(tmpdir(), 'netsplit-program-'));
 afterAll(() => rmSync(traces, { recursive: true }));
@@ -52,6 +52,10 @@ test('tests without ids get different ones, and their traces the name of the pro
 
   const [, trace = ''] = / --replay (\S+)/.exec(failed.stdout) ?? [];
   expect(run('two.ts', '--replay', trace).stdout).toContain('it was yes, not no');
+  vi.stubEnv('TURNED', '1');
+  const afterReordering = run('two.ts', '--replay', trace);
+  vi.unstubAllEnvs();
+  expect(afterReordering.stdout).toContain('it was yes, not no');
   expect(run('two.ts', '--test', 'property-2').stdout).not.toContain('passed');
   const [recorded] = readFileSync(trace, 'utf8').match(/{"violation":.*/) ?? [];
   expect(recorded).not.toContain('reading');

@@ -1,15 +1,20 @@
 // A slip in a test of one's own must not let wrong code pass.
 import assert from 'node:assert';
+import type { ClusterState } from '@netsplit/explorer';
 import { Node } from '@netsplit/simulator';
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   type Cluster,
+  type LabTest,
   clusterExploration,
   clusterProperty,
   crashes,
+  functionProperty,
   invariant,
+  labTest,
   linkFaults,
+  partitions,
   pauses,
   requests,
   runTests,
@@ -33,6 +38,18 @@ const checking = (check: (cluster: Cluster) => unknown) => ({ check });
 const watching = (watch: (report: (why: string) => void) => unknown) => ({
   invariants: [invariant('reads are fresh', watch as never)],
 });
+
+const described = { id: 'A1', title: 'reads', reading: { work: '', section: '' } };
+const exploring = (more: object) =>
+  clusterExploration({
+    ...described,
+    violates: 'all agree',
+    explore: { nodes: { a: 'store', b: 'store' }, ...more } as never,
+  });
+
+async function violationOf(one: LabTest, subject = subjectOf({ store: Store })) {
+  return (await runTests({ tests: [one], subject }))[0]?.failure?.violation;
+}
 
 async function failureOf(more: object, runs = 2): Promise<string | undefined> {
   const subject = subjectOf({ store: Store });
@@ -67,6 +84,15 @@ test.each<[string, object]>([
   ['an empty list', { liveness: { goal: () => [], withinMs: 1, what: 'an end' } }],
   ['an empty list', { needs: [{ mark: 'a crash', when: () => [] }] }],
   ['returned Error: stale', checking(() => new Error('stale'))],
+  ['invariant returned Error: stale', watching(() => () => new Error('stale'))],
+  ['returned the verdict violated', watching(() => () => ({ verdict: 'violated' }))],
+  ['and no condition', watching((report) => () => report(true as never))],
+  ['compare it', checking((cluster) => cluster.expect('not-linearizable' as never, 'stale'))],
+  ['a list with false', { liveness: { goal: () => [false], withinMs: 1, what: 'an end' } }],
+  [
+    'compare its verdict',
+    { liveness: { goal: () => ({ verdict: 'violated' }), withinMs: 1, what: 'an end' } },
+  ],
 ])('the test fails: %s', async (words, more) => {
   const text = await failureOf(more);
   expect(text).toContain(words);
@@ -84,6 +110,21 @@ test.each<[string, () => unknown]>([
   ['no role "stores"', () => failureOf(checking((cluster) => cluster.nodesOf('stores')))],
   ['findings that fail no run', () => failureOf(checking(() => ['a stale read']))],
   ['is ignored', () => failureOf(watching(() => () => false))],
+  [
+    '"as expected" is ignored',
+    () =>
+      failureOf({
+        invariants: [invariant('as expected', () => (expected) => expected === undefined)],
+      }),
+  ],
+  ['no "workload"', () => sceneWith({ workload: undefined })],
+  [
+    'the same mark',
+    () => failureOf({ needs: [true, false].map((is) => ({ mark: 'a read', when: () => is })) }),
+  ],
+  ['had a fault', () => failureOf({ scene: sceneWith({ faults: [partitions()] }) }, 30)],
+  ['it is called runs', () => runTests({ tests: [], numRuns: 1 } as never)],
+  ['no option "workload"', () => exploring({ workload: [], properties: [] })],
 ])('a possible slip gets one warning: %s', async (words, slip) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   onTestFinished(() => warn.mockRestore());
@@ -124,4 +165,75 @@ test('a goal beyond the limit on messages fails an exhaustive test', async () =>
   });
   const [result] = await runTests({ tests: [search], subject: subjectOf({ talker: Talker }) });
   expect(result?.failure?.text).toContain('an answer comes');
+});
+
+test('a seed that is no number is refused', async () => {
+  await expect(runTests({ tests: [], subject: subjectOf({}), seed: Number.NaN })).rejects.toThrow(
+    'seed is NaN',
+  );
+});
+
+test('a search finds replicas that differ after a message that changes nothing', async () => {
+  class Deaf extends Node<number, unknown> {
+    value = 0;
+    override onRequest(): void {
+      this.broadcast((this.value = 1));
+    }
+    override onMessage(): void {}
+  }
+  const holds = ({ messages, nodes }: ClusterState) =>
+    messages.length > 0 || nodes['a']?.fields['value'] === nodes['b']?.fields['value'];
+  const search = exploring({
+    requests: [{ node: 'a', request: 1 }],
+    properties: [{ kind: 'always', name: 'all agree', holds }],
+  });
+  expect(await violationOf(search, subjectOf({ store: Deaf }))).toBeDefined();
+});
+
+test.each<[string, () => unknown]>([
+  ['returns a text', () => 'they differ'],
+  ['returns an error', () => new Error('they differ')],
+  ['fails an assertion', () => assert.fail('they differ')],
+])('a property of functions fails if its check %s', async (_, check) => {
+  const one = functionProperty({
+    id: 'A1',
+    title: 'merges',
+    violates: 'a merge commutes',
+    cases: fc.nat(),
+    told: () => [],
+    check,
+  });
+  expect(await violationOf(one)).toMatchObject({
+    kind: 'expectation',
+    sentence: expect.stringContaining('they differ'),
+  });
+});
+
+test('an assertion in an example is a finding, and no mistake of the test', async () => {
+  const one = labTest({
+    ...described,
+    run: async (subject) => {
+      await subject.cluster({ nodes: { a: 'store' } }).runFor(1);
+      assert.fail('a stale read');
+    },
+  });
+  expect(await violationOf(one)).toMatchObject({ kind: 'expectation', sentence: 'a stale read' });
+});
+
+test('shrinking keeps the check that failed', async () => {
+  const check = (cluster: Cluster) => {
+    cluster.expect(cluster.operations.length > 0, 'nothing was read');
+    cluster.expect(cluster.operations.length < 2, 'the second read is stale');
+  };
+  const text = await failureOf({ scene: sceneWith({ operations: [0, 40] }), check }, 20);
+  expect(text).toContain('the second read is stale');
+});
+
+test('tests without ids get different ones, which name their traces', async () => {
+  const results = await runTests({
+    tests: [property({}), property({})],
+    subject: subjectOf({ store: Store }),
+    runs: 1,
+  });
+  expect(results.map(({ id }) => id)).toEqual(['property', 'property-2']);
 });

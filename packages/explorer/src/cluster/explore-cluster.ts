@@ -16,6 +16,8 @@ export interface ClusterResult extends SearchResult<ClusterState, ClusterAction>
    * any verdict may be wrong: search again with `keepsOrder`.
    */
   readonly hasMergedOrders?: true;
+  /** A property or `allows` has read messages whose deliveries were left out because they change nothing. See `countsNoOps`. */
+  readonly hasShownIgnoredMessages?: true;
   /** The host of the nodes saw one of them act in two ways in the same state. Any verdict may then be wrong. */
   readonly hasHiddenState?: true;
 }
@@ -85,11 +87,12 @@ function resultOf(
   space: ClusterSpace,
   result: SearchResult<ClusterState, ClusterAction>,
 ): ClusterResult {
-  const { handlerRuns, expandedAhead, hasMergedOrders } = space;
+  const { handlerRuns, expandedAhead, hasMergedOrders, hasShownIgnoredMessages } = space;
   return {
     ...result,
     handlerRuns,
     ...(expandedAhead > 0 && { expandedAhead }),
     ...(hasMergedOrders && { hasMergedOrders }),
+    ...(hasShownIgnoredMessages && { hasShownIgnoredMessages }),
   };
 }

@@ -5,6 +5,7 @@ import type { Protocol } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
 import type { Cluster, Invariant, Report } from './cluster.ts';
 import { isAssertion } from '../contract/condition.ts';
+import { sureFinding } from '../contract/returned-finding.ts';
 
 /**
  * Makes an invariant. `watch` is called once for each cluster, and returns a function that gets each act, in order, right
@@ -48,6 +49,10 @@ export function invariantObserver<P extends Protocol>(
   let present: Act<P> | undefined;
   if (typeof watch !== 'function') throw new RangeError(HOW_TO_WRITE);
   const report: Report<P> = (sentence, at = present, advice = ownAdvice) => {
+    if (typeof sentence === 'boolean')
+      throw new RangeError(
+        'report() takes a sentence, and no condition: call it only if the rule is broken',
+      );
     const violation = {
       kind: 'invariant',
       rule,
@@ -66,6 +71,8 @@ export function invariantObserver<P extends Protocol>(
       const returned = observer(act);
       if (returned === undefined) return;
       atOnce('an invariant', returned);
+      const finding = sureFinding(returned);
+      if (finding !== undefined) return report(`the invariant returned ${finding}`);
       if (returned !== false && typeof returned !== 'string') return;
       isPredicate ??= cannotComplain(watch);
       if (isPredicate)
@@ -87,9 +94,10 @@ export function invariantObserver<P extends Protocol>(
  */
 function cannotComplain(watch: (...args: never[]) => unknown): boolean {
   const text = String(watch);
-  if (/expect|assert|throw|native code/.test(text)) return false;
+  if (/(expect|assert|throw)(?![a-z])|native code/.test(text)) return false;
   const report = /^(?:[\w\s]*\(\s*)?([\w$]*)\s*(?:[,)]|=>)/.exec(text)?.[1];
   if (report === undefined) return false;
+  if (report === '_') return true;
   return (text.match(/[\w$]+/g) ?? []).filter((word) => word === report).length <= 1;
 }
 

@@ -12,6 +12,10 @@ export function expectCondition(condition: unknown, sentence: unknown): void {
   if (typeof sentence === 'boolean')
     throw new RangeError('expect() takes the condition first, and then the sentence');
   if (isEmptyList(condition)) throw new RangeError(`expect() got ${EMPTY_LIST}`);
+  if (typeof condition === 'string' && /^(not-(linearizable|sequential)|violated)$/.test(condition))
+    throw new RangeError(
+      `expect() got the verdict "${condition}", which counts as true: compare it`,
+    );
   if ('verdict' in Object(condition))
     throw new RangeError(
       'expect() got the result of a checker as its condition: compare its verdict',
@@ -21,6 +25,12 @@ export function expectCondition(condition: unknown, sentence: unknown): void {
 /** Returns the result of a goal or a need. @throws {RangeError} for a result that would count as true by mistake */
 export function asCondition<Result>(what: string, result: Result): Result {
   if (isEmptyList(result)) throw new RangeError(`${what} returned ${EMPTY_LIST}`);
+  if (Array.isArray(result) && result.includes(false))
+    throw new RangeError(
+      `${what} returned a list with false, which counts as true: use every or some`,
+    );
+  if (typeof result === 'object' && result !== null && 'verdict' in result)
+    throw new RangeError(`${what} returned the result of a checker: compare its verdict`);
   return atOnce(what, result);
 }
 

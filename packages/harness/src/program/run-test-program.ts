@@ -10,6 +10,7 @@ import { reportFailure, shownPath } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
+import { withOwnIds } from '../testing/own-ids.ts';
 import { DEFAULT_SEED, runTests } from '../testing/run-tests.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import {
@@ -58,14 +59,8 @@ export async function runTestProgram(program: TestProgram): Promise<void> {
 
 /** Gives each test an id, and the subject the name of the program, because traces are named after both. */
 function named({ tests, subject, ...more }: TestProgram): TestProgram {
-  const uses = new Map<string, number>();
-  const numbered = tests.map((test) => {
-    const use = (uses.get(test.id) ?? 0) + 1;
-    uses.set(test.id, use);
-    return use === 1 ? test : { ...test, id: `${test.id}-${use}` };
-  });
   const { name } = parse(ownFile());
-  return { ...more, tests: numbered, subject: { ...subject, name: name || subject.name } };
+  return { ...more, tests: withOwnIds(tests), subject: { ...subject, name: name || subject.name } };
 }
 
 /** Runs the tests that the options select. @returns whether all passed */
@@ -129,7 +124,14 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
   if (origin?.kind !== 'test') {
     throw new ProgramOptionError(`${file} has no run of a test: ${problems[0]?.message ?? ''}`);
   }
-  const drawn = tests.find(({ id }) => id === origin.test);
+  // A number in an id depends on the order of the tests, which may have changed.
+  const broken = trace?.violations[0]?.rule;
+  const numbered = tests.find(({ id }) => id === origin.test);
+  const withRule = tests.filter((test) => broken !== undefined && rulesOf(test).includes(broken));
+  const drawn =
+    withRule.find((test) => test === numbered) ??
+    withRule.find(({ id }) => stemOf(id) === stemOf(origin.test)) ??
+    numbered;
   if (drawn === undefined) throw new ProgramOptionError(`there is no test "${origin.test}" here`);
   const { seed, case: scene, maxEvents } = origin;
   // A failure is run again to be recorded: with this case, too.
@@ -145,8 +147,15 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
     process.stdout.write(`${report.text}\n`);
     return false;
   }
-  process.stdout.write(`passed: the case of ${file} no longer fails\n`);
+  process.stdout.write(`passed: the case of ${file} no longer fails "${drawn.title}"\n`);
   return true;
+}
+
+const stemOf = (id: string): string => id.replace(/-\d+$/, '');
+
+/** The rules that a trace of this test can name as broken. */
+function rulesOf({ title, property, exploration }: LabTest): readonly (string | undefined)[] {
+  return [title, property?.violates, exploration?.violates, ...(property?.rules ?? [])];
 }
 
 function textOf(file: string): string {

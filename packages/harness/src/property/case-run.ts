@@ -1,11 +1,11 @@
 import type { Fault, NodeId } from '@netsplit/simulator';
-import { warnOnce } from '@netsplit/simulator/parts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
+import { complaintOf } from '../contract/returned-finding.ts';
 
 /** Runs one case from beginning to end. */
 export async function runCase<P extends Protocol>(
@@ -31,7 +31,8 @@ export async function runCase<P extends Protocol>(
     });
   }
   try {
-    expectNoComplaint(cluster, await spec.check?.(cluster, scene));
+    const complaint = complaintOf(await spec.check?.(cluster, scene));
+    if (complaint !== undefined) cluster.expect(false, complaint);
   } catch (thrown) {
     if (isAssertion(thrown)) cluster.expect(false, thrown.message);
     throw thrown;
@@ -43,22 +44,6 @@ export async function runCase<P extends Protocol>(
 function withoutSentence<Result>(result: Result): Result {
   if (typeof result !== 'string' || !result.includes(' ')) return result;
   throw new RangeError(`the goal returned "${result}": return true or false`);
-}
-
-/** The verdicts of checkers that let a run pass. */
-const GOOD_VERDICTS = new Set(['holds', 'linearizable', 'sequential']);
-
-/** Fails the run if `check` returned its finding, as a property of the explorer does. */
-function expectNoComplaint<P extends Protocol>(cluster: Cluster<P>, returned: unknown): void {
-  if (returned === false) cluster.expect(false, 'check returned false');
-  if (typeof returned === 'string') cluster.expect(false, `check returned "${returned}"`);
-  if (returned instanceof Error) cluster.expect(false, `check returned ${String(returned)}`);
-  const { verdict, ok } = Object(returned) as { readonly verdict?: unknown; readonly ok?: unknown };
-  const isFinding = (one: unknown) => typeof one === 'string' || one instanceof Error;
-  if (ok === false || (Array.isArray(returned) && returned.some(isFinding)))
-    warnOnce('check returned findings that fail no run: report each with cluster.expect');
-  if (typeof verdict !== 'string') return;
-  cluster.expect(GOOD_VERDICTS.has(verdict), `check returned the verdict ${verdict}`);
 }
 
 /** Ends lasting and pending faults of nodes, if the plan has any. */

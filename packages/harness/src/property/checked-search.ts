@@ -1,6 +1,6 @@
 import type { ClusterResult, ClusterSearch } from '@netsplit/explorer';
 import type { Protocol } from '../contract/contract.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Exploration } from './exploration.ts';
 
 /** The second search of code that has passed gets at most this many states, and at most this many times those of the first. */
@@ -28,6 +28,11 @@ export function checkedSearch<P extends Protocol>(
     withGoalsDue(finished({ ...cluster, keepsOrder: true }, limit).result());
   const search = finished(cluster, states);
   const first = withGoalsDue(search.result());
+  // As `exploreCluster` does. The author of a lab decides this for each test.
+  const mayCount =
+    subject.lab === NO_LAB && cluster.countsNoOps === undefined && cluster.from === undefined;
+  if (mayCount && first.complete && first.hasShownIgnoredMessages === true)
+    return checkedSearch(subject, { ...cluster, countsNoOps: true }, states);
   if (first.hasMergedOrders !== true) return first;
   const broken = first.properties.find(({ verdict }) => verdict === 'violated');
   if (broken === undefined) {

@@ -1,5 +1,6 @@
 import { PropertyFailure, SpaceFailure } from '@netsplit/explorer';
 import { AS_SEARCHED, StateError } from '@netsplit/simulator';
+import { expectOptions, type OptionNames } from '@netsplit/simulator/parts';
 import type { Protocol } from '../contract/contract.ts';
 import { LOOK_FOR_A_LOOP } from '../contract/code-violation.ts';
 import { HandlerTimeout } from '../contract/hosting.ts';
@@ -34,6 +35,31 @@ export interface ClusterExplorationSpec<P extends Protocol> extends TestDescript
 
 const DEFAULT_STATES = 100_000;
 
+const EXPLORE_OPTIONS: OptionNames<Exploration> = {
+  nodes: true,
+  requests: true,
+  network: true,
+  faults: true,
+  timers: true,
+  idleTimers: true,
+  isLost: true,
+  allows: true,
+  from: true,
+  messages: true,
+  draws: true,
+  ticks: true,
+  tickMs: true,
+  outputs: true,
+  outputKey: true,
+  operations: true,
+  properties: true,
+  countsNoOps: true,
+  keepsOrder: true,
+  isMemoised: true,
+  isCheckedTwice: true,
+  states: true,
+};
+
 /**
  * Makes an exhaustive test. It tries all orders of messages, timers, requests and faults. The shortest run that breaks a property is
  * repeated in a cluster, and reported like any other failure.
@@ -55,6 +81,18 @@ const DEFAULT_STATES = 100_000;
  * });
  */
 export function clusterExploration<P extends Protocol>(spec: ClusterExplorationSpec<P>): LabTest {
+  expectOptions('clusterExploration()', spec, {
+    id: true,
+    part: true,
+    title: true,
+    reading: true,
+    guide: true,
+    violates: true,
+    explore: true,
+    inTime: true,
+    sized: true,
+  });
+  expectOptions('the "explore" of clusterExploration()', spec.explore, EXPLORE_OPTIONS);
   const { id, part = partOf(id), title, reading, guide, violates, explore: cluster, sized } = spec;
   return {
     id,

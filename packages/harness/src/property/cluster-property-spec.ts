@@ -18,8 +18,8 @@ export interface ClusterPropertySpec<P extends Protocol>
   prepare?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
   /** The requests that `prepare` may make. A run by hand is held to the invariants only if the property has its kinds of request. */
   readonly preparedRequests?: readonly P['request'][];
-  /** Called at the end of a run, to check the whole run. Without `liveness` nothing has healed, and faults may still last. */
-  check?(cluster: Cluster<P>, scene: SceneCase<P>): void | Promise<void>;
+  /** Called at the end of a run, to check the whole run. It may be async, and may return its finding. Without `liveness` nothing has healed, and faults may still last. */
+  check?(cluster: Cluster<P>, scene: SceneCase<P>): unknown;
   /** A goal that must be reached after the case, when the network has healed and nodes have restarted. */
   readonly liveness?: Liveness<P>;
   /** Conditions that at least one run must meet. Otherwise the property proves nothing, and fails. Default: none. */

@@ -2,6 +2,8 @@ import type { Arbitrary } from 'fast-check';
 import { atOnce, warnOnce } from '@netsplit/simulator/parts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Subject } from '../subject/subject.ts';
+import { asCondition } from '../contract/condition.ts';
+import { complaintOf } from '../contract/returned-finding.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -12,17 +14,18 @@ import { checkDrawn } from './drawn-cases.ts';
 import { isWithoutRun } from './shrinking.ts';
 
 /** A property of a lab's functions, for random input. */
-export interface FunctionPropertySpec<P extends Protocol, Case> extends TestDescription {
+export interface FunctionPropertySpec<P extends Protocol, Case>
+  extends Omit<TestDescription, 'reading'>, Partial<Pick<TestDescription, 'reading'>> {
   /** The rule, in the paper's words: `only the keys of a member that left move`. */
   readonly violates: string;
   /** Draws cases, which are plain data and shrink to smaller ones. */
   readonly cases: Arbitrary<Case>;
   /** Describes a case in lines of text: `members: a, b, c`. */
   told(input: Case): readonly string[];
-  /** Calls the functions, and checks their results with `functions.expect`. */
+  /** Calls the functions, and checks their results with `functions.expect` or an assertion. A returned text, error or bad verdict fails too. */
   check(functions: CalledFunctions<P>, input: Case): void;
-  /** Conditions that at least one case must meet. Otherwise the property proves nothing, and fails. */
-  readonly needs: readonly FunctionNeed<Case>[];
+  /** Conditions that at least one case must meet. Otherwise the property proves nothing, and fails. Default: none. */
+  readonly needs?: readonly FunctionNeed<Case>[];
 }
 
 /** A kind of case that must be drawn at least once. Otherwise the property proves nothing. */
@@ -53,8 +56,9 @@ export interface FunctionNeed<Case> {
  * });
  */
 export function functionProperty<P extends Protocol, Case>(
-  spec: FunctionPropertySpec<P, Case>,
+  given: FunctionPropertySpec<P, Case>,
 ): LabTest {
+  const spec = { reading: { work: '', section: '' }, needs: [], ...given };
   const { id, part = partOf(id), title, reading, guide } = spec;
   return {
     id,
@@ -73,7 +77,8 @@ export function functionProperty<P extends Protocol, Case>(
 }
 
 async function checkFunctions<P extends Protocol, Case>(
-  spec: FunctionPropertySpec<P, Case>,
+  spec: Required<Pick<FunctionPropertySpec<P, Case>, 'reading' | 'needs'>> &
+    FunctionPropertySpec<P, Case>,
   anySubject: Subject,
   options: RunOptions,
 ): Promise<RunReport> {
@@ -86,8 +91,10 @@ async function checkFunctions<P extends Protocol, Case>(
       const returned = atOnce<unknown>('check', spec.check(functions, input));
       if (returned === false)
         warnOnce('the result of check is ignored: call functions.expect() to fail');
+      const complaint = returned === false ? undefined : complaintOf(returned);
+      if (complaint !== undefined) functions.expect(false, complaint);
       for (const { mark, when } of spec.needs) {
-        if (when(input)) marks.set(mark, (marks.get(mark) ?? 0) + 1);
+        if (asCondition('a need', when(input))) marks.set(mark, (marks.get(mark) ?? 0) + 1);
       }
     });
   const report = (): RunReport => ({ ...session.report(), marks: Object.fromEntries(marks) });

@@ -1,3 +1,4 @@
+import { warnOnce } from '@netsplit/simulator/parts';
 import { asCondition } from '../contract/condition.ts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import { runCase } from './case-run.ts';
@@ -9,6 +10,9 @@ import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { checkDrawn } from './drawn-cases.ts';
 import { isWithoutRun } from './shrinking.ts';
+
+/** Fewer cases may all be without faults by chance. */
+const ENOUGH_FOR_A_FAULT = 30;
 
 /**
  * Draws the cases of a property and runs them, one after another.
@@ -28,6 +32,9 @@ export async function checkCases<P extends Protocol>(
   );
   const subject = session.subject<P>();
   const marks = new Map(spec.needs.map(({ mark }) => [mark, 0]));
+
+  if (marks.size < spec.needs.length)
+    warnOnce(`two needs of "${title}" have the same mark, so either meets both`);
 
   const isUnmet = (): boolean => [...marks.values()].some((count) => count === 0);
   const set = options.faultSet ?? spec.faultSet ?? 'swarm';
@@ -73,6 +80,8 @@ export async function checkCases<P extends Protocol>(
     const sentence = `none of ${runs} runs met what this test is about: ${mark}`;
     throw session.failure({ kind: 'vacuous', sentence, mark, runs });
   }
+  if (kinds.size > 0 && runs >= ENOUGH_FOR_A_FAULT && session.report().faults === 0)
+    warnOnce(`no run of "${title}" had a fault: do its faults need more nodes, or other roles?`);
   return {
     ...session.report(),
     marks: Object.fromEntries(marks),

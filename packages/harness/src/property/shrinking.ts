@@ -55,7 +55,7 @@ export class Shrinking<Case> {
   accepts(failure: unknown, scene: Case, events: number): boolean {
     if (!(failure instanceof LabFailure)) return true;
     const { violation } = failure;
-    const rule = ruleOf(violation);
+    const rule = `${ruleOf(violation)}${failure.site ?? ''}`;
     if (this.#rule === undefined) {
       this.#rule = rule;
       this.first = scene;

@@ -123,7 +123,7 @@ export async function reportFailure(
   const whole = {
     ...worded,
     ...(trace === undefined ? {} : keep(trace, test, subject, options)),
-    ...commandsOfFunctions(failure, subject, options),
+    ...commandsOfFunctions(test, failure, subject, options),
   };
   return { ...whole, text: failureText(whole, options.cite) };
 }
@@ -136,7 +136,8 @@ function afterFlaw(flaw: string | undefined, advice: string | undefined): string
 
 /** A failure of functions has no trace, so its commands run the test again. */
 function commandsOfFunctions(
-  { test, input, calls }: LabFailure,
+  test: LabTest,
+  { input, calls }: LabFailure,
   subject: Subject,
   options: ReportOptions,
 ): Pick<FailureReport, 'replay' | 'lines'> {

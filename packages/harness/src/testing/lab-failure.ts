@@ -58,6 +58,8 @@ export class LabFailure extends Error {
   readonly variation: unknown;
   /** The calls of the lab's functions, if no cluster failed. */
   readonly calls: Calls | undefined;
+  /** The call of `expect` that failed, if shrinking must keep it. */
+  readonly site: string | undefined;
   /** Totals of all runs, including those of shrinking. */
   readonly ran: RunReport;
 
@@ -71,6 +73,7 @@ export class LabFailure extends Error {
     readonly walk?: SmallestInput;
     readonly variation?: unknown;
     readonly calls?: Calls;
+    readonly site?: string;
     readonly ran?: RunReport;
   }) {
     super(failure.violation.sentence);
@@ -83,6 +86,7 @@ export class LabFailure extends Error {
     this.walk = failure.walk;
     this.variation = failure.variation;
     this.calls = failure.calls;
+    this.site = failure.site;
     this.ran = failure.ran ?? NOTHING_RAN;
   }
 }

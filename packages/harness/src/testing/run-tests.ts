@@ -1,3 +1,4 @@
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
@@ -8,6 +9,7 @@ import { LabFailure } from './lab-failure.ts';
 import type { LabTest } from './lab-test.ts';
 import { testError } from './test-execution.ts';
 import { DEFAULT_RUNS, type RunProgress, type RunReport } from './test-run.ts';
+import { withOwnIds } from './own-ids.ts';
 import { runShared } from './run-shared.ts';
 import { checkTwice } from './repeatability.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
@@ -89,8 +91,13 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
   for (const name of ['runs', 'repeat'] as const) {
     if (!((run[name] ?? 1) >= 1)) throw new RangeError(`${name} is ${run[name]}: give 1 or more`);
   }
+  if (Number.isNaN(run.seed)) throw new RangeError('seed is NaN: give a number');
+  for (const [name, meant] of Object.entries({ numRuns: 'runs', faults: 'faultSet' })) {
+    if (name in run && !(meant in run))
+      warnOnce(`runTests() has no option "${name}": it is called ${meant}`);
+  }
   const results: TestResult[] = [];
-  for (const test of run.tests) {
+  for (const test of withOwnIds(run.tests)) {
     if (run.signal?.aborted === true) break;
     run.onStart?.(test);
     const result = await runTest(test, run);

@@ -4,7 +4,8 @@ import { CallLog } from '../subject/call-log.ts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { SubjectError } from '../subject/problem.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
+import { isAssertion } from '../contract/condition.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
 import { HostedCluster } from '../cluster/hosted-cluster.ts';
@@ -13,6 +14,9 @@ import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
+
+/** The frames of a stack that reach from the throw of `expect` to its caller. */
+const FRAMES_TO_THE_TEST = 3;
 
 /**
  * One run of a test: gives its clusters their seed, number and recorder, counts what they did, and
@@ -69,7 +73,7 @@ export class TestExecution {
     this.#attempts += 1;
     this.#callLog = new CallLog();
     try {
-      await run();
+      await (this.#subject.lab === NO_LAB ? this.#withAssertions(run) : run());
       this.#warnOfBrokenRules();
       this.#close('the test passed');
     } catch (thrown) {
@@ -78,7 +82,8 @@ export class TestExecution {
       const { calls } = this.#callLog;
       if (thrown instanceof Violated) {
         const { violation, cluster } = thrown;
-        throw this.failure(violation, cluster === undefined ? { calls } : { cluster });
+        const site = this.#siteOf(thrown);
+        throw this.failure(violation, cluster === undefined ? { calls, site } : { cluster, site });
       }
       throw thrown instanceof SubjectError
         ? this.failure(missingExport(thrown))
@@ -88,7 +93,9 @@ export class TestExecution {
 
   failure(
     violation: Violation,
-    found: Partial<Pick<LabFailure, 'cluster' | 'counterexample' | 'input' | 'calls'>> = {},
+    found: Partial<
+      Pick<LabFailure, 'cluster' | 'counterexample' | 'input' | 'calls' | 'site'>
+    > = {},
   ): LabFailure {
     const { violates } = this.#test;
     const ran = this.report();
@@ -108,6 +115,26 @@ export class TestExecution {
       faults: this.#faults,
       fingerprint: this.#fingerprint,
     };
+  }
+
+  /** Outside of a lab, a failed assertion is a finding. In a lab, it guards the test itself. */
+  async #withAssertions(run: () => Promise<void>): Promise<void> {
+    try {
+      await run();
+    } catch (thrown) {
+      if (!isAssertion(thrown)) throw thrown;
+      (this.#open.at(-1) ?? this.#called.at(-1))?.expect(false, thrown.message);
+      throw new Violated({ kind: 'expectation', sentence: thrown.message });
+    }
+  }
+
+  /** Tells the calls of `expect` apart. Those of a lab all say what the test's rule says, so any of them may report it. */
+  #siteOf({ violation, stack = '' }: Violated): string | undefined {
+    if (this.#subject.lab !== NO_LAB || violation.kind !== 'expectation') return undefined;
+    return stack
+      .match(/^ +at .*/gm)
+      ?.slice(0, FRAMES_TO_THE_TEST)
+      .join();
   }
 
   /** A test may mean to catch a broken invariant, so this does not fail it. */

@@ -39,7 +39,7 @@ const answers = (expected: string) =>
   });
 
 await runTestProgram({
-  tests: [answers('yes'), answers('no')],
+  tests: process.env['TURNED'] ? [answers('no'), answers('yes')] : [answers('yes'), answers('no')],
   subject: subjectOf({ echo: Echo }),
   traceDir: process.env['TRACES'] ?? '.netsplit/failures',
 });

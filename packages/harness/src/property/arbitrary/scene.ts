@@ -125,6 +125,8 @@ function expectScene<P extends Protocol>(spec: SceneSpec<P>): void {
     );
   }
   warnOfRoles('the workload', workload?.to);
+  if (workload === undefined && spec.operations !== undefined && spec.operations[1] > 0)
+    warnOnce('a scene has "operations" but no "workload", so it makes no requests');
   if ('except' in faults) return;
   if (!(Symbol.iterator in faults) || faults.some(({ draw }) => draw === undefined)) {
     throw new RangeError(
