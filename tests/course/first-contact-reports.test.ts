@@ -325,6 +325,38 @@ test.each<[id: string, mistake: string, words: RegExp, ...edits: [was: string, n
     /after the addition, not the amount/,
     ["{ kind: 'count', counter, value }", "{ kind: 'count', counter, value: amount }"],
   ],
+  [
+    'A5',
+    'a retry after a millisecond',
+    /it went on like that/,
+    [RETRY, '$& this.setTimer(timer, 0.5);'],
+  ],
+  [
+    'A5',
+    'a timer that is found by one digit',
+    /several digits/,
+    [RETRY, 'this.ask(Number(timer[0]));'],
+  ],
+  [
+    'A5',
+    'an answer without a reply',
+    /responded at once/,
+    ['this.ask(number);', "this.respond(id, { kind: 'echoed', text: request.text });"],
+  ],
+  ['B1', 'a page for each copy', /A copy takes no page/, [RESEND, '$& this.pages += 1;']],
+  [
+    'B1',
+    'an output for each copy',
+    /took no new page/,
+    [RESEND, "$& this.output('printed', { client, line: ask.request.line, page: this.pages });"],
+  ],
+  [
+    'C1',
+    'the sum as the amount',
+    /counter and amount are those of the request/,
+    ['counter, amount, value }', 'counter, amount: value, value }'],
+  ],
+  ['B5', 'an overtaken line', /is not always a copy/, [SERVE, 'session.next = ask.number; $&']],
 ])('%s names %s', async (id, _mistake, words, ...changes) => {
   const edits = changes.map(([was, now]) => ['index.ts', was, now] as const);
   const [failure] = await failuresWith('first-contact', edits, id);

@@ -79,6 +79,14 @@ test.each([
   60_000,
 );
 
+test('B7 waits a second for the confirmation of the last answers', async () => {
+  const edits = confirming(
+    "if (!this.owes) this.setTimer('got', 900); this.owes = true;",
+    'this.owes = false;',
+  );
+  expect(sentencesOf(await failuresWith('first-contact', edits, 'B7'))).toEqual([]);
+});
+
 test.each<[string, Edit[], string]>([
   ['just before the answer', [['index.ts', '2.5 * ROUND_TRIP_MS', '20']], 'asked again at 20 ms'],
   [

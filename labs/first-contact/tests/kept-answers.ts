@@ -7,7 +7,7 @@ import { ask, type Exchange } from './exchange.ts';
 /** A network that loses three messages in ten loses this many in a row less than once in a million times. */
 const CHANCES = 12;
 /** A client may confirm on a timer. */
-const CONFIRM_WITHIN_MS = 1000;
+export const CONFIRM_WITHIN_MS = 1000;
 
 /**
  * While the server remembers more than `most` answers, gives each client further chances to confirm: a request and a pause.

@@ -21,9 +21,10 @@ import { smallestOfNone } from './causes/confirmations.ts';
 import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
 import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
 import { adviceOnChangedRetry } from './causes/changed-retry.ts';
+import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { sizeOf } from './memory.ts';
-import { expectLaterPausesShort } from './part-a/later-pauses.ts';
+import { expectLaterPausesShort, expectNoPauseTooShort } from './part-a/later-pauses.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
 
 // Part A: a request that survives loss.
@@ -306,7 +307,14 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
     cluster.partition(['c1'], [SERVER]);
     const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
     await cluster.runFor(PARTITION_MS);
-    cluster.expect(!hello.answered, `c1 answered ${hello.id} while it was cut off from ${SERVER}`);
+    cluster.expect(
+      !hello.answered,
+      `c1 answered ${hello.id} while it was cut off from ${SERVER}`,
+      hello,
+      hello.answeredAtMs === hello.invokedAtMs
+        ? 'c1 responded at once, without a reply. Call this.respond only in Client.onMessage, with the answer of the server.'
+        : undefined,
+    );
     const copies = cluster.sent(({ node }) => node === 'c1');
     cluster.expect(copies.length > 0, `c1 was asked ${hello.id} and has sent nothing at all`);
     cluster.expect(
@@ -331,6 +339,7 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
     expectEcho(cluster, hello);
     await expectNoGivingUp(subject);
     await expectLaterPausesShort(subject);
+    await expectNoPauseTooShort(subject);
   },
 });
 
@@ -515,6 +524,6 @@ export const partA: readonly LabTest[] = [
     smallestOfNone,
     clientGotARequest,
   ),
-  aPartitionOnlyDelays,
+  ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce),
   everyRequestIsAnswered,
 ];

@@ -3,7 +3,7 @@ import { explained, explainedStops, linkFaults, oneWayCuts, partitions } from '@
 import { requests, scene, type Exploration, type LabTest, type Subject } from '@netsplit/harness';
 import fc from 'fast-check';
 import type { FirstContact } from '../contract.ts';
-import { SERVER } from '../given.ts';
+import { ROUND_TRIP_MS, SERVER } from '../given.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, pageOf, shown } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange } from './exchange.ts';
 import { ANSWER_WITHIN_MS, answeredInTurn } from './exchange.ts';
@@ -13,8 +13,9 @@ import {
   expectALateConfirmationDoesNoHarm,
   expectAnOldCopyGetsItsOwnAnswer,
 } from './part-b/late-confirmation.ts';
+import { expectStoredAnswersTold } from './part-b/exact-count.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
-import { furtherLine, lastingExcess } from './kept-answers.ts';
+import { CONFIRM_WITHIN_MS, furtherLine, lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
@@ -24,11 +25,13 @@ import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
 import {
   CONFIRM_AND_DELETE,
+  copiesTookPages,
   deletedAnOpenAnswer,
   neverDeletes,
   printedAgainAfterAnother,
   whyPrintedAgain,
 } from './causes/remembered-answers.ts';
+import { overtakenLineIsDropped } from './causes/skipped-lines.ts';
 import { firstAnswerIsGone, forgotTooEarly } from './causes/stalls.ts';
 import { aLineIsPrintedOnce, anAnswerNamesItsPage } from './invariants.ts';
 import {
@@ -291,7 +294,7 @@ const memoryStaysBounded = labTest<FirstContact>({
     "deletes those answers, and says how many are left with output('remembers', { answers }).",
   run: async (subject) => {
     const cluster = exchange(subject, { network: { lossProbability: 0.2 } });
-    const grownBy = await growthUnderLines(cluster);
+    const halfway = await sizeAmidLines(cluster);
     const gauge = cluster.outputs('remembers');
     const [printed] = cluster.outputs('printed');
     cluster.expect(
@@ -327,28 +330,32 @@ const memoryStaysBounded = labTest<FirstContact>({
       over,
       (over && adviceOnOddField(cluster)) ?? CONFIRM_AND_DELETE,
     );
-    expectNoGrowth(cluster, grownBy);
+    await expectNoGrowth(cluster, halfway);
     await expectOneCountForAll(subject);
     // Every request comes twice here. A server that puts a copy aside and never takes it out grows.
     const doubling = exchange(subject, { network: { duplicateProbability: 1 } });
-    expectNoGrowth(doubling, await growthUnderLines(doubling));
+    await expectNoGrowth(doubling, await sizeAmidLines(doubling));
     await expectDeletionTold(subject);
+    await expectStoredAnswersTold(subject);
   },
 });
 
-/** Prints many lines, one at a time. Returns by how many characters the server's fields grew during the second half. */
-async function growthUnderLines(cluster: Exchange): Promise<number> {
+/** Prints many lines, one at a time. Returns the size of the server's fields after the first half. */
+async function sizeAmidLines(cluster: Exchange): Promise<number> {
   const lines: Asked[] = [];
-  const sizes: number[] = [];
+  let halfway = 0;
   for (let number = 1; number <= 2 * MANY; number++) {
     lines.push(await ask(cluster, 'c1', { kind: 'print', line: `line ${number}` }));
-    sizes.push(sizeOf(cluster.inspect(SERVER)));
+    if (number === MANY) halfway = sizeOf(cluster.inspect(SERVER));
   }
   expectPrintedOnce(cluster, ...lines);
-  return (sizes.at(-1) ?? 0) - (sizes[MANY - 1] ?? 0);
+  return halfway;
 }
 
-function expectNoGrowth(cluster: Exchange, grownBy: number): void {
+async function expectNoGrowth(cluster: Exchange, halfway: number): Promise<void> {
+  // The confirmation of the last answers may still be due, or under way.
+  await cluster.runFor(CONFIRM_WITHIN_MS + ROUND_TRIP_MS);
+  const grownBy = sizeOf(cluster.inspect(SERVER)) - halfway;
   cluster.expect(
     grownBy < MANY * LESS_THAN_AN_ANSWER,
     `the fields of ${SERVER} grew by ${grownBy} characters in the last ${MANY} requests, though c1 has had ` +
@@ -577,12 +584,13 @@ export const partB: readonly LabTest[] = [
     explainedStops([aRetryDoesNotPrintTwice], takenForAnEcho, kindHasNoResponse, smallestOfNone),
     bareResponse,
     whyPrintedAgain,
+    copiesTookPages,
     firstRequestIsDropped,
   ),
   ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
   ...explained([clientsAreNotConfused], printedAgainAfterAnother, deletedAnOpenAnswer),
   aLateReplyAnswersNothingElse,
-  anAnswerIsKeptWhileItMayBeNeeded,
+  ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped),
   ...explainedStops([anOldCopyIsNotANewRequest], oldCopyHasNoAnswer),
   ...explained([memoryStaysBounded], neverDeletes),
   eachRequestTakesEffectOnce,

@@ -22,6 +22,13 @@ export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, even
         'A retry keeps the number of its request, or the server takes it for a new one. Let onTimer send the stored request again, without a new number. If that number is the same, let the server remember its answer under it.',
     };
   }
+  if (first.data.page === second.data.page) {
+    return {
+      sentence: `${SERVER} took no new page at #${second.event}, and told of the line again`,
+      advice:
+        "Say output('printed', …) only where the server takes a new page. A copy gets the remembered answer, and no output. If the server has no remembered answers yet, store them, and check that each line adds 1 to the page number.",
+    };
+  }
   const [page] = cluster.operations.map(pageOf);
   if (page === first.data.page && page !== second.data.page) {
     return {
@@ -49,6 +56,22 @@ export const whyPrintedAgain: Explainer<FirstContact> = (cluster, { advice, even
   return {
     sentence: `${said} an answer`,
     advice: `Follow #${second.event} through the server. It has to look for the answer before it prints, under the same key as at #${first.event}. If it deletes answers first, it must keep this one: "all below 1" does not include 1.`,
+  };
+};
+
+/** Finds that the page number rose by one with each message, though only the first of them was printed. */
+export const copiesTookPages: Explainer<FirstContact> = (cluster, { event }) => {
+  const [first, second] = cluster.outputs('printed');
+  if (first === undefined || second === undefined || second.event !== event) return undefined;
+  const copies = cluster.delivered(
+    (act) => act.node === SERVER && act.event > first.event && act.event < second.event,
+  );
+  if (copies.length < 2 || second.data.page !== first.data.page + copies.length + 1)
+    return undefined;
+  return {
+    sentence: `Between the two lines, ${SERVER} got ${copies.length} more messages, and it skipped ${copies.length} pages`,
+    advice:
+      'A copy takes no page. Add 1 to the page number only after the server has found that the request is new.',
   };
 };
 

@@ -88,6 +88,9 @@ export const beganAgain: Explainer<FirstContact> = (cluster, { event }) => {
   const { client, counter, amount, value } = last.data;
   const earlier = additions.find(({ data }) => data.counter === counter && data.client !== client);
   if (earlier === undefined || value !== amount) return undefined;
+  // An output with the sum in both fields has a wrong amount, and a right value.
+  const request = cluster.operations.at(-1)?.request;
+  if (request?.kind !== 'add' || request.amount !== amount) return undefined;
   return {
     sentence: `The counter began at 0 again, without the addition of ${earlier.data.client} at #${earlier.event}`,
     advice: `Look at #${earlier.event}. If ${SERVER} did not store the counter's new value there, store it: \`counters.set(name, value)\`. If it did, #${event} has to read it from the same place: all clients share the counters. Then it adds to that value: \`=\` and \`=+\` replace it.`,

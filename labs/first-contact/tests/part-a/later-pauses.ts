@@ -1,10 +1,11 @@
-// Part A: a client retries as soon after many requests as it does for its first one.
+// Part A: the pauses of a client keep their bounds, also after many requests and many attempts.
 
 import type { Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
-import { SERVER } from '../../given.ts';
+import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { LONGEST_PAUSE_MS, WAIT_LESS } from '../causes/long-timer.ts';
 import { ask, exchange, type Exchange } from '../exchange.ts';
+import { sizeOf } from '../memory.ts';
 
 /** This many round trips are longer than the longest pause. */
 const MANY = 80;
@@ -47,12 +48,46 @@ async function expectRetries(
   const last = copies.find(
     ({ atMs }, at) => (copies[at + 1]?.atMs ?? cluster.nowMs) - atMs > LONGEST_PAUSE_MS,
   );
+  const hasTimer = cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1');
+  const fired = cluster.acts.find(
+    ({ kind, node, event }) =>
+      kind === 'timer' && node === 'c1' && event > (last?.event ?? Infinity),
+  );
   cluster.expect(
     last === undefined,
     `${circumstance}. It was cut off, and sent nothing for more than ${LONGEST_PAUSE_MS} ms after #${last?.event}`,
     last,
-    advice,
+    hasTimer || fired === undefined || last !== copies.at(-1)
+      ? advice
+      : `A timer of c1 fired at #${fired.event}. c1 sent nothing, and has no timer now. Check how onTimer finds the request by the name of the timer: a number may have several digits. If you limit the attempts, remove that limit.`,
   );
+}
+
+/**
+ * Fails a client whose pause is sometimes shorter than a round trip, for example because it is drawn from 0 upwards. The first
+ * pause does not count: one timer for all requests may fire soon after a new one. The long text tells a retry from a confirmation.
+ */
+export async function expectNoPauseTooShort(subject: Subject<FirstContact>): Promise<void> {
+  const textLength = 200;
+  const cluster = exchange(subject);
+  cluster.partition(['c1'], [SERVER]);
+  cluster.request('c1', { kind: 'echo', text: 'hello'.padEnd(textLength, '.') });
+  await cluster.runFor(30_000);
+  const retries = cluster
+    .sent(({ node, message }) => node === 'c1' && sizeOf(message) >= textLength)
+    .slice(1);
+  for (const [at, retry] of retries.entries()) {
+    const before = retries[at - 1];
+    if (before === undefined || before.event === retry.event) continue;
+    const pauseMs = retry.atMs - before.atMs;
+    if (Math.round(pauseMs) >= ROUND_TRIP_MS) continue;
+    cluster.expect(
+      false,
+      `c1 sent its request at #${before.event}, and again only ${Math.round(pauseMs)} ms later: a reply may take ${ROUND_TRIP_MS} ms`,
+      retry,
+      'Each pause has to be longer than ROUND_TRIP_MS. If you draw it by chance, add the random part to a pause that is long enough.',
+    );
+  }
 }
 
 function echo(number: number): FirstContact['request'] {

@@ -28,7 +28,7 @@ export const aBusyClientConfirms = labTest<FirstContact>({
       over === undefined,
       `${SERVER} remembers ${over?.data.answers} answers, though nothing was lost and c1 never had more than two requests open: the limit is ${MOST_WHILE_BUSY}`,
       over,
-      'If B7 passes, check whether your code forgets only when the client has no other request open. A busy client never gets there. Let each message carry the smallest open number, and let the server delete all answers below it.',
+      'If B7 passes, check whether your code forgets only when the client has no other request open. A busy client never gets there. A confirmation that waits for a long timer is too late here, too. Let each message carry the smallest open number, and let the server delete all answers below it.',
     );
   },
 });

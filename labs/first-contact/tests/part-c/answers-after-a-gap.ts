@@ -31,6 +31,15 @@ export const eachStoredAnswerIsTold = labTest<FirstContact>({
       made.at(-1),
       "Store the answer to each request, also to one that has waited. Say output('remembers', { answers }) after the last of them is stored.",
     );
+    const tooSoon = cluster
+      .outputs('remembers')
+      .find(({ event, data }) => event < (made[0]?.event ?? 0) && data.answers > 0);
+    cluster.expect(
+      tooSoon === undefined,
+      `${SERVER} has made no addition yet, and its output 'remembers' says ${tooSoon?.data.answers}`,
+      tooSoon,
+      "A request that waits for its turn has no answer yet. Count only the answers for output('remembers', { answers }).",
+    );
     await expectAnEarlyRequestToConfirm(subject);
   },
 });

@@ -1,0 +1,23 @@
+// Part B: the output 'remembers' says how many answers the server keeps at that moment.
+
+import type { Subject } from '@netsplit/harness';
+import type { FirstContact } from '../../contract.ts';
+import { SERVER } from '../../given.ts';
+import { exchange, silence } from '../exchange.ts';
+
+/** Fails a server that counts before it stores an answer. No reply arrives here, so the server has to keep each answer. */
+export async function expectStoredAnswersTold(subject: Subject<FirstContact>): Promise<void> {
+  const cluster = exchange(subject, { faults: [silence(SERVER, 'c1', 1000)] });
+  for (const line of ['one', 'two']) {
+    cluster.request('c1', { kind: 'print', line });
+    await cluster.runFor(8);
+    const printed = cluster.outputs('printed');
+    const told = cluster.outputs('remembers').at(-1)?.data.answers ?? 0;
+    cluster.expect(
+      told >= printed.length,
+      `${SERVER} has printed '${printed.at(-1)?.data.line}', and c1 has no answer yet. By its outputs 'remembers', ${SERVER} keeps ${told}, not ${printed.length}`,
+      printed.at(-1),
+      "Say output('remembers', { answers }) after the server has stored an answer, in the same event. A count from before that is too small.",
+    );
+  }
+}
