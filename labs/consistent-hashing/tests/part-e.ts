@@ -73,7 +73,7 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
   reading: { work: 'decandia-2007', section: '4.5 Execution of get () and put () operations' },
   guide:
     'The member that is asked finds the owner on the ring of membersNow() and sends it a message; the owner answers; only then is the ' +
-    'request answered. It is the ring of part A, with STORE_POINTS points for each member.',
+    'request answered. It is the ring of part A, with STORE_POINTS points for each member. Every node answers a look by itself, also one that is no member.',
   run: async (subject) => {
     const store = await storeOf(subject, { nodes: 4, members: 3, copies: 1 });
     for (const key of KEYS) await stored(store, 'n1', key, `v-${key}`);

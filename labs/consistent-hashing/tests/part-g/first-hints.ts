@@ -40,7 +40,7 @@ export async function expectHintsAfter(
       needless === undefined,
       `${needless?.holder} has k1 for ${needless?.keeper}, which could be reached${instead}: a member stands in only for a keeper that is silent`,
       store.operations.findLast(({ node }) => node === needless?.holder),
-      'Give the keepers a round trip (ROUND_TRIP_MS) to answer. Then ask a stand-in for each silent one, and name that keeper.',
+      'Give the keepers a round trip (ROUND_TRIP_MS) to answer. Then ask a stand-in for each silent one, and name that keeper. The stand-in lists the hint under the name of that keeper in its answer to a look, not under the key or the sender.',
     );
     const doubled = hints.find(({ holder }) => KEEPERS.includes(holder));
     store.expect(
