@@ -14,13 +14,22 @@ command -v gh >/dev/null || { echo "Install GitHub's command first: https://cli.
 
 mkdir -p "$FOLDER"
 TIMES=$FOLDER-times.csv
+# If this run breaks off, new code must not be graded with old times.
+rm -f "$TIMES"
 echo 'student,handed in' > "$TIMES.partial"
+missing=()
 while read -r student || [ -n "$student" ]; do
   student=${student%$'\r'}
   [ -n "$student" ] || continue
   [[ $student =~ ^[A-Za-z0-9_-]+$ ]] || { echo "This is no name on GitHub: $student" >&2; exit 2; }
   repository=$TEMPLATE-$student
-  branch=$(gh repo view "$repository" --json defaultBranchRef --jq .defaultBranchRef.name </dev/null)
+  clone=$FOLDER/${TEMPLATE#*/}-$student
+  if ! branch=$(gh repo view "$repository" --json defaultBranchRef --jq .defaultBranchRef.name </dev/null); then
+    # An earlier clone without its time would count as handed in on time.
+    [ ! -e "$clone" ] || { echo "$repository cannot be read, and $clone has no time without it. Try again, or move that folder away." >&2; exit 1; }
+    missing+=("$student")
+    continue
+  fi
   # The date of a commit is the student's own word; GitHub's record of a push is not.
   pushed=$(gh api "repos/$repository/activity?ref=$branch" </dev/null --jq \
     '[.[] | select(.activity_type | IN("push", "force_push", "pr_merge"))][0].timestamp // empty')
@@ -28,7 +37,6 @@ while read -r student || [ -n "$student" ]; do
     echo "$student has pushed nothing"
     continue
   fi
-  clone=$FOLDER/${TEMPLATE#*/}-$student
   if [ -d "$clone/.git" ]; then
     git -C "$clone" fetch --quiet --depth 1 origin "$branch" </dev/null
     git -C "$clone" reset --quiet --hard FETCH_HEAD </dev/null
@@ -39,3 +47,7 @@ while read -r student || [ -n "$student" ]; do
 done < "$2"
 mv "$TIMES.partial" "$TIMES"
 echo "The hand-ins are in $FOLDER, and their times in $TIMES"
+if [ "${#missing[@]}" -gt 0 ]; then
+  echo "The repositories of these students cannot be read, so they count as having handed in nothing: ${missing[*]}" >&2
+  exit 1
+fi

@@ -92,6 +92,19 @@ describe.skipIf(process.platform === 'win32')('a course in plain GitHub reposito
     ]);
   });
 
+  it('goes on after a student without a repository, and leaves no old times if it breaks off', () => {
+    writeFileSync(join(dir, 'more.txt'), 'dora\nalice\n');
+    const collect = () => run('collect.sh', 'your-org/raft', 'more.txt', 'more');
+    expect(collect()).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/nothing: dora\n/),
+    });
+    expect(readHandInFacts(join(dir, 'more-times.csv'))).toMatchObject([{ name: 'alice' }]);
+    mkdirSync(join(dir, 'more/raft-dora'));
+    expect(collect().status).toBe(1);
+    expect(existsSync(join(dir, 'more-times.csv'))).toBe(false);
+  });
+
   it('refuses a list that holds something else than names', () => {
     writeFileSync(join(dir, 'wrong.txt'), 'alice,alice@uni.example\n');
     const { status, stderr } = run('hand-out.sh', 'your-org/raft', 'wrong.txt');
