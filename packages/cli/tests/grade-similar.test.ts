@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
 
 const LABS = fileURLToPath(new URL('../../../labs', import.meta.url));
 const solution = join(LABS, 'first-contact/solution');
@@ -112,4 +113,14 @@ test('does not overwrite the fingerprints of a past term', async () => {
   await compare('last-year', '--keep', 'all.jsonl');
   await compare('class', '--past', 'all.jsonl', '--keep', 'all.jsonl');
   expect(readFileSync(join(dir, 'all.jsonl'), 'utf8')).toContain('zoe');
+});
+
+test('code that the starter has in its comments is given', async () => {
+  const lab = new LoneLab();
+  const code = readFileSync(join(solution, 'index.ts'), 'utf8');
+  for (const student of ['ada', 'bob']) lab.write(`class/${student}/index.ts`, code);
+  const pairs = async () => (await typed(lab, 'grade', 'similar', 'class', '--lab', '.')).stdout;
+  expect(await pairs()).toContain('1 pairs');
+  lab.write('starter/steps.ts', code.replaceAll(/^/gm, '//   '));
+  expect(await pairs()).toContain('0 pairs');
 });

@@ -60,7 +60,7 @@ export function shownPairs(
 /** A sentence about the students whose code is mostly common; undefined if there are none. */
 export function commonCodeNote(students: readonly string[] = []): string | undefined {
   if (students.length === 0) return undefined;
-  return `These submissions consist mostly of code that many students have, and pairs ignore such code. If you did not hand it out, compare them yourself: ${students.join('; ')}.`;
+  return `These submissions consist mostly of code that many students have, or have a long passage of it, and pairs ignore such code. If you did not hand it out, compare them yourself: ${students.join('; ')}.`;
 }
 
 function withText(lines: Lines, files: readonly ComparedFile[] | undefined): ShownPassage {

@@ -37,10 +37,12 @@ export const fingerprintSchema = z.object({
 export type FilePrint = z.infer<typeof filePrintSchema>;
 export type Fingerprint = z.infer<typeof fingerprintSchema>;
 
-/** Files that `netsplit new` writes for every student of a language. */
-const GENERATED = new Set(
-  Object.values(LANGUAGES).flatMap(({ library, contract }) => [library, contract]),
-);
+/** The libraries that `netsplit new` writes. Students with another version than the grader's would share its differences. */
+const LIBRARIES = new Set(Object.values(LANGUAGES).map(({ library }) => library));
+
+/** A line that only prints. A copy with many of them would have no passage in common with its source. */
+const PRINTING =
+  /^[ \t]*(console\.\w+|print|fmt\.Print\w*|n\.Logf|e?println!)\([^;\n]{0,200}\);?[ \t]*\r?$/gm;
 
 /**
  * The fingerprint of a submission, without code that the lab gives.
@@ -52,7 +54,7 @@ export function fingerprintOf(
   given: ReadonlySet<number>,
 ): Fingerprint {
   const partial: string[] = [];
-  const own = files.filter(({ path }) => !GENERATED.has(path));
+  const own = files.filter(({ path }) => !LIBRARIES.has(path));
   const prints = own.map(({ path, text }): FilePrint => {
     const { codes, fromLines, toLines, isPartial } = tokensIn({ path, text });
     if (isPartial) partial.push(path);
@@ -77,5 +79,6 @@ export function gramsIn(files: readonly ComparedFile[]): Set<number> {
 }
 
 function tokensIn({ path, text }: ComparedFile): Tokens {
-  return tokensOf(LANGUAGES.python.sources.test(path) ? scannablePython(text) : text);
+  const code = LANGUAGES.python.sources.test(path) ? scannablePython(text) : text;
+  return tokensOf(code.replace(PRINTING, ''));
 }

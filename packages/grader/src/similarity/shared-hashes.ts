@@ -96,14 +96,19 @@ export class SharedHashes {
   }
 
   #findCommon(share: number): void {
-    const authors = new Set(this.#authors.subarray(0, this.#inClass)).size;
-    const most = Math.max(COMMON_LEAST, share * authors);
-    const mostOfPast = Math.max(COMMON_LEAST, share * (this.#all.length - this.#inClass));
+    const mostOf = (authors: Int32Array): number =>
+      Math.max(COMMON_LEAST, share * new Set(authors).size);
+    const most = mostOf(this.#authors.subarray(0, this.#inClass));
+    const mostOfPast = mostOf(this.#authors.subarray(this.#inClass));
+    const authorsAmong = (holders: readonly number[]): number =>
+      new Set(holders.map((index) => this.#authors[index])).size;
     for (const [hash, holders] of this.#holders) {
       if (holders.length <= Math.min(most, mostOfPast)) continue;
       const ofClass = holders.filter((index) => index < this.#inClass);
-      const byAuthor = new Set(ofClass.map((index) => this.#authors[index]));
-      if (byAuthor.size > most || holders.length - ofClass.length > mostOfPast) {
+      if (
+        authorsAmong(ofClass) > most ||
+        authorsAmong(holders.slice(ofClass.length)) > mostOfPast
+      ) {
         this.#common.add(hash);
       }
     }

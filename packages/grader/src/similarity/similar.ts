@@ -1,6 +1,7 @@
 import type { Fingerprint } from './fingerprint.ts';
 import { type Passage, passagesOf } from './passages.ts';
 import { authorOf, type Compared, SharedHashes } from './shared-hashes.ts';
+import { WINDOW_GRAMS } from './winnow.ts';
 
 /** One of two similar submissions. */
 export interface SimilarSide {
@@ -33,7 +34,7 @@ export interface Similar {
   readonly pairs: readonly SimilarPair[];
   /** Number of further similar pairs beyond the limit. */
   readonly leftOff: number;
-  /** Students whose code is mostly ignored because many have it, and is no solution of the lab. All may have copied it. */
+  /** Students with much code that is ignored because many have it, and is no solution of the lab. All may have copied it. */
   readonly mostlyCommon?: readonly string[];
   /** Files that could be read only in part, with their students. */
   readonly partial: readonly { readonly student: string; readonly file: string }[];
@@ -109,7 +110,11 @@ export function findSimilar(options: SimilarOptions): Similar {
     pairs,
     leftOff,
     mostlyCommon: submissions
-      .filter(({ student, print }) => !explained.has(student) && isMostlyCommon(print, index))
+      .filter(
+        ({ student, print }) =>
+          !explained.has(student) &&
+          (isMostlyCommon(print, index) || hasLongCommonPassage(print, index)),
+      )
       .map(({ student }) => student),
     partial: submissions.flatMap(({ student, print }) =>
       print.partial.map((file) => ({ student, file })),
@@ -156,6 +161,19 @@ function isMostlyCommon(print: Fingerprint, index: SharedHashes): boolean {
   const hashes = hashesOf(print);
   const common = [...hashes].filter((hash) => index.isCommon(hash)).length;
   return common >= Math.max(MOSTLY_COMMON.hashes, MOSTLY_COMMON.share * hashes.size);
+}
+
+/** Own code beside a long passage that many have copied must not hide that passage. */
+function hasLongCommonPassage({ files }: Fingerprint, index: SharedHashes): boolean {
+  return files.some(({ hashes, tokens }) => {
+    let first = 0;
+    return hashes.some((hash, at) => {
+      // A gap is code that the lab gives.
+      if ((tokens[at] ?? 0) - (tokens[at - 1] ?? 0) > WINDOW_GRAMS) first = at;
+      if (!index.isCommon(hash)) first = at + 1;
+      return (tokens[at] ?? 0) - (tokens[first] ?? Infinity) >= 2 * LEAST_TOKENS;
+    });
+  });
 }
 
 /** A candidate pair. */

@@ -188,3 +188,38 @@ test('comments and docstrings do not hide a copy in Python', () => {
     { one: { share: 1 }, other: { share: 1 } },
   ]);
 });
+
+describe('a copy is not hidden', () => {
+  const shareOf = (copy: readonly ComparedFile[]) =>
+    findSimilar({ lab: LAB, submissions: [by('bob', copy), by('alice', original)] }).pairs[0]?.one
+      .share;
+
+  test('by lines that only print', () => {
+    const noisy = original.map(({ path, text }) => ({
+      path,
+      text: text.replaceAll(';\n', ";\nconsole.log('here');\n"),
+    }));
+    expect(shareOf(noisy)).toBe(1);
+  });
+
+  test('in the file of a lab’s types', () => {
+    expect(shareOf(original.map(({ text }) => ({ path: 'contract.go', text })))).toBe(1);
+  });
+
+  test('by the many hand-ins of one past student', () => {
+    const past = Array.from({ length: 9 }, (_, at) => by(`zoe ${at}`, original, 'zoe'));
+    expect(findSimilar({ lab: LAB, submissions: [by('bob', original)], past }).pairs).toHaveLength(
+      9,
+    );
+  });
+
+  test('by own code, if so many have it that it counts as common', () => {
+    const labs =
+      'raft swim paxos crdts transactions primary-backup sharded-store lamport-clocks consistent-hashing'.split(
+        ' ',
+      );
+    const copied = original.filter(({ path }) => path === 'broadcaster.ts');
+    const submissions = labs.map((lab) => by(lab, [...copied, ...filesOf(lab, 'solution')]));
+    expect(findSimilar({ lab: LAB, submissions }).mostlyCommon).toEqual(labs);
+  });
+});

@@ -4,6 +4,7 @@ import { basename, join } from 'node:path';
 import type { Lab } from '@netsplit/course';
 import type { ComparedFile, Fingerprint, SimilarOptions, SimilarSide } from '@netsplit/grader';
 import { type Language, languageOf, LANGUAGES } from '@netsplit/languages/language';
+import { textIfThere } from '../../workspace/text-if-there.ts';
 
 /** The code of a lab that every student can read: what it gives, and its solutions. */
 export interface PublicCode {
@@ -13,11 +14,16 @@ export interface PublicCode {
   solutionOf(side: SimilarSide): readonly ComparedFile[];
 }
 
-export async function publicCodeOf({ dir }: Lab): Promise<PublicCode> {
+export async function publicCodeOf({ dir, manifest }: Lab): Promise<PublicCode> {
   const { fingerprintOf, gramsIn } = await import('@netsplit/grader');
-  const given = gramsIn(
-    ['contract.ts', 'given.ts', 'given', 'starter'].flatMap((name) => sources(join(dir, name))),
-  );
+  const given = gramsIn([
+    ...['contract.ts', 'given.ts', 'given'].flatMap((name) => sources(join(dir, name))),
+    ...withCodeOfComments(sources(join(dir, 'starter'))),
+    ...[...Object.values(manifest.hints).flat(), ...samplesOfPage(dir)].map((text) => ({
+      path: 'hint.ts',
+      text,
+    })),
+  ]);
   const first = sources(join(dir, 'solution'));
   const second = sources(join(dir, 'another-solution'));
   const starters = new Map<Language, ReadonlySet<number>>();
@@ -25,7 +31,8 @@ export async function publicCodeOf({ dir }: Lab): Promise<PublicCode> {
     async printOf(files) {
       const language = languageOf(files.map(({ path }) => path));
       if (language === undefined) return fingerprintOf(files, given);
-      const starter = starters.get(language) ?? gramsIn(await starterIn(language, dir));
+      const starter =
+        starters.get(language) ?? gramsIn(withCodeOfComments(await starterIn(language, dir)));
       starters.set(language, starter);
       return fingerprintOf(files, starter);
     },
@@ -35,6 +42,20 @@ export async function publicCodeOf({ dir }: Lab): Promise<PublicCode> {
     },
     solutionOf: ({ student }) => (student === '' ? first : second),
   };
+}
+
+/** A starter's comments have code, indented by three spaces, which students use as it is. Adds the files with that code in place. */
+function withCodeOfComments(files: readonly ComparedFile[]): readonly ComparedFile[] {
+  return files.flatMap((file) => [
+    file,
+    { ...file, text: file.text.replace(/^ *(\/\/|#) {3}/gm, '') },
+  ]);
+}
+
+/** The code samples of a lab's page. */
+function samplesOfPage(labDir: string): readonly string[] {
+  const page = textIfThere(join(labDir, 'README.md')) ?? '';
+  return [...page.matchAll(/^ *```ts\r?\n([^]*?)```/gm)].map(([, code = '']) => code);
 }
 
 /** The files that `netsplit new` writes for a language. */
