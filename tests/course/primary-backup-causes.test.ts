@@ -67,6 +67,54 @@ test.each<[string, string, Edit, RegExp]>([
     /s1 does not ask for the state/,
   ],
   [
+    'C8',
+    'a server that asks for the state once',
+    [
+      'chain-server.ts',
+      'this.ping();\n    this.goOn();',
+      'this.ping(); if (this.hasState() || this.life === 0) this.goOn();',
+    ],
+    /s2 restarted at #\d+.*asks s1 for the state again and again/,
+  ],
+  [
+    'C12',
+    'a server that leaves Sent to its timer',
+    [
+      'chain-server.ts',
+      '?? 0;\n    this.ping();\n    this.goOn();',
+      '?? 0; this.ping(); if (!this.hasState()) this.goOn();',
+    ],
+    /s1 heard of chain 4 at #\d+, and sent nothing to s3 then/,
+  ],
+  [
+    'C12',
+    'a master that tells no client',
+    ['chain-master.ts', 'of this.peers', "of this.peers.filter((one) => one.startsWith('s'))"],
+    /did not tell c1 then/,
+  ],
+  [
+    'C20',
+    'a master that dates a ping by its sender',
+    ['chain-master.ts', 'atMs: this.now()', 'atMs: ping.sentAtMs'],
+    /how the master measures silence/,
+  ],
+  [
+    'C25',
+    'a late ping that counts as a restart',
+    ['chain-master.ts', 'life < before.life', 'false'],
+    /a ping from before the restart arrived \(#\d+\), and m1 began chain \d+/,
+  ],
+  [
+    'C31',
+    'an old chain that counts while a write waits',
+    [
+      'chain-server.ts',
+      'message.chain.number > this.chain.number',
+      '$& || (message.chain.number === 1 && this.sent.length > 0)',
+    ],
+    /While that write waited at s1/,
+  ],
+  [
     'D7',
     'a writer that counts for itself',
     ['register-client.ts', 'latest.version.number + 1', 'this.number'],

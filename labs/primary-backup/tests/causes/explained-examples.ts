@@ -10,6 +10,8 @@ import { clientWithAPart } from './client-with-a-part.ts';
 import { earlyMaster } from './early-master.ts';
 import { valueOfAnotherWrite } from './foreign-answers.ts';
 import { timeAsDelay } from './late-timer.ts';
+import { emptyAfterRestart, keptPlace } from './restarted-member.ts';
+import { noNewPlace, slowRepair } from './slow-repair.ts';
 import { skippedWrite } from './skipped-write.ts';
 import { stuckNumbers } from './stuck-numbers.ts';
 import { leftoverWrite } from './earlier-place.ts';
@@ -82,7 +84,10 @@ export const explainedC = explained(
   inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),
   inTests(['C5'], skippedWrite),
   readWithoutState,
+  inTests(['C8'], keptPlace),
   inTests(['C8'], copyOfNoState),
+  inTests(['C8'], emptyAfterRestart),
+  inTests(['C8', 'C9', 'C11'], noNewPlace),
   inTests(['C8'], leftoverWrite),
   inTests(['C8'], noWriteAfterTheCopy),
   stuckLineUp,
@@ -93,6 +98,7 @@ export const explainedC = explained(
   inTests(['C11'], earlyMaster),
   inTests(['C11'], readAfterTheLease),
   inTests(['C11'], readAfterTheReturn),
+  inTests(['C12'], slowRepair),
 );
 
 export const explainedD = explained(

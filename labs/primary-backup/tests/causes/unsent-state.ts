@@ -79,7 +79,14 @@ export function copyOfNoState(cluster: Service): Finding | undefined {
         ({ node, event, data }) =>
           node === message.from && event > message.sentBy && data.chain <= copy.data.chain,
       );
-    if (own === undefined) continue;
+    // After a restart that nobody has noticed, a server takes the state twice for one place.
+    const hadIt = cluster
+      .outputs('joined')
+      .some(
+        ({ node, event, data }) =>
+          node === message.from && event <= message.sentBy && data.chain === own?.data.chain,
+      );
+    if (own === undefined || hadIt) continue;
     return {
       sentence: `${copy.node} took the state at #${copy.event} from ${message.from}, which had sent it at #${message.sentBy}, and got the state for its own place only at #${own.event}`,
       advice:

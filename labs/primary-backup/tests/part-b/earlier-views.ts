@@ -213,6 +213,38 @@ async function restartAlone(subject: Subject<PrimaryBackup>): Promise<void> {
   );
 }
 
+/**
+ * s2 replaces s1, restarts, and gets the old view and its state again. Then s1 asks it to confirm a read.
+ *
+ * @param isFirstCommand whether that read is the first command of the view: a backup that counts commands confirms no later one
+ */
+async function restartAsBackup(
+  subject: Subject<PrimaryBackup>,
+  isFirstCommand: boolean,
+): Promise<void> {
+  const cluster = await beforeTheBackup(subject);
+  await reachView(cluster, 's1', 's2', 's2 pings as well now');
+  // The late view arrives before the late state.
+  await delayToBackup(cluster, 's1', LATE_MS);
+  await delayToBackup(cluster, VIEW_SERVICE, LATE_MS - 10 * PING_EVERY_MS);
+  if (isFirstCommand) await leaveTimeToCopy(cluster);
+  else await done(cluster, 'c1', get('x'));
+  cluster.partition(['s1', 'c1'], [VIEW_SERVICE, 'c2']);
+  await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
+  await done(cluster, 'c2', put('x', 'b'));
+  cluster.crash('s2');
+  cluster.cutOneWay('s2', VIEW_SERVICE);
+  await cluster.runFor(PING_EVERY_MS);
+  cluster.restart('s2');
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(LATE_MS);
+  cluster.expect(
+    !read.answered || read.response?.result === 'b',
+    `c1 reads '${read.response?.result ?? ''}' from x. But s2 had replaced s1 and written 'b', before it restarted and got late messages of the old view`,
+    read,
+  );
+}
+
 const earlierLife = labTest<PrimaryBackup>({
   id: 'B22',
   title: 'a server that has restarted does not act as the primary or backup of an old view',
@@ -220,26 +252,7 @@ const earlierLife = labTest<PrimaryBackup>({
   guide:
     'A late message may bring a restarted server an old view with its name. Let a view name each server with the number that it drew in onStart, and copy or confirm nothing for another number.',
   run: async (subject) => {
-    const cluster = await beforeTheBackup(subject);
-    await reachView(cluster, 's1', 's2', 's2 pings as well now');
-    // The late view arrives before the late state.
-    await delayToBackup(cluster, 's1', LATE_MS);
-    await delayToBackup(cluster, VIEW_SERVICE, LATE_MS - 10 * PING_EVERY_MS);
-    await done(cluster, 'c1', get('x'));
-    cluster.partition(['s1', 'c1'], [VIEW_SERVICE, 'c2']);
-    await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
-    await done(cluster, 'c2', put('x', 'b'));
-    cluster.crash('s2');
-    cluster.cutOneWay('s2', VIEW_SERVICE);
-    await cluster.runFor(PING_EVERY_MS);
-    cluster.restart('s2');
-    const read = cluster.request('c1', get('x'));
-    await cluster.runFor(LATE_MS);
-    cluster.expect(
-      !read.answered || read.response?.result === 'b',
-      `c1 reads '${read.response?.result ?? ''}' from x. But s2 had replaced s1 and written 'b', before it restarted and got late messages of the old view`,
-      read,
-    );
+    for (const isFirstCommand of [false, true]) await restartAsBackup(subject, isFirstCommand);
     await restartAlone(subject);
   },
 });

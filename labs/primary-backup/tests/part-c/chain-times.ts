@@ -1,6 +1,6 @@
 // Part C and time: clocks that differ, delays that clients feel, and retries that have to end.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject, type Violation } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
@@ -8,7 +8,7 @@ import { chainOf, latestChain, reachChain } from '../chain.ts';
 import { answerTo, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { type Asked, cutOff, type Service } from '../service.ts';
-import { explained } from '../causes/explained.ts';
+import { explained, type Finding } from '../causes/explained.ts';
 import { stoppedPings } from '../causes/stopped-pings.ts';
 
 const work = 'vanrenesse-schneider-2004';
@@ -43,6 +43,17 @@ const clocksDiffer = labTest<PrimaryBackup>({
     }
   },
 });
+
+/** Advice if the master begins no chain, or not the next one. With equal clocks, the earlier tests show that it does. */
+function chainByTheClock(_cluster: Service, violation: Violation): Finding | undefined {
+  if (violation.kind !== 'stalled' || !violation.goal.startsWith(`${MASTER} begins`))
+    return undefined;
+  return {
+    sentence: `The clocks of ${MASTER} and a server differ by a minute`,
+    advice:
+      'First make C11 pass. Then check how the master measures silence. It notes its own this.now() when a ping arrives, and compares its clock only with that. A time in a ping is from another clock.',
+  };
+}
 
 const noWaitForATimer = labTest<PrimaryBackup>({
   id: 'C21',
@@ -97,7 +108,12 @@ const retriesDelayNobody = labTest<PrimaryBackup>({
 const LONG_VALUE = 'v'.repeat(2000);
 
 /** Expects that the write is answered in a while, and that no later message is long enough to carry it. */
-async function expectQuiet(cluster: Service, write: Asked, lastFault: string): Promise<void> {
+async function expectQuiet(
+  cluster: Service,
+  write: Asked,
+  lastFault: string,
+  advice?: string,
+): Promise<void> {
   await cluster.runFor(QUIET_AFTER_MS);
   const quietAtMs = cluster.nowMs;
   await cluster.runFor(4 * PING_EVERY_MS);
@@ -109,8 +125,25 @@ async function expectQuiet(cluster: Service, write: Asked, lastFault: string): P
       length < LONG_VALUE.length,
       `the tail has answered a write of ${LONG_VALUE.length} characters. ${act.node} still sends ${act.to} a message of ${length} characters, ${since}`,
       act,
+      advice,
     );
   }
+}
+
+/** The confirmations of two writes are lost, so one later confirmation may have to count for both. */
+async function confirmTwoAtOnce(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 3, clients: 2, invariants });
+  cluster.cutOneWay('s2', 's1');
+  const write = cluster.request('c1', put('x', LONG_VALUE));
+  cluster.request('c2', put('y', LONG_VALUE));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.heal();
+  await expectQuiet(
+    cluster,
+    write,
+    'the link from s2 to s1 healed. The confirmations of two writes were lost on it',
+    'If a confirmation names only the latest write that the tail has, it counts for all earlier ones, too. Take all of them out of Sent, not only the first, or the one with that number.',
+  );
 }
 
 const retriesEnd = labTest<PrimaryBackup>({
@@ -137,11 +170,12 @@ const retriesEnd = labTest<PrimaryBackup>({
     const write = cluster.request('c1', put('x', LONG_VALUE));
     await reachChain(cluster, ['s1', 's2'], 's3 has crashed');
     await expectQuiet(cluster, write, 's2 became the tail');
+    await confirmTwoAtOnce(subject);
   },
 });
 
 export const chainTimes: readonly LabTest[] = [
-  clocksDiffer,
+  ...explained([clocksDiffer], chainByTheClock),
   noWaitForATimer,
   ...explained([retriesDelayNobody], stoppedPings),
   retriesEnd,

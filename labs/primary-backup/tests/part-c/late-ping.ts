@@ -1,9 +1,19 @@
-import { labTest, type Subject } from '@netsplit/harness';
+import {
+  explainedTest,
+  labTest,
+  type LabTest,
+  type Subject,
+  type Violation,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import { latePingCounted } from '../causes/restarted-member.ts';
+import { firstUnanswered } from '../causes/stall.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS, toldChain } from '../chain.ts';
+import type { Finding } from '../causes/explained.ts';
+import type { Service } from '../service.ts';
 import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, put } from '../clients.ts';
 
 /** Long enough for a restarted server to lose its place, get a new one, and copy the state. */
@@ -28,7 +38,7 @@ async function restartBetweenPings(subject: Subject<PrimaryBackup>, server: Node
   await expectValue(cluster, 'c1', 'x', 'ab', `only ${server} has restarted`);
 }
 
-export const latePing = labTest<PrimaryBackup>({
+const lives = labTest<PrimaryBackup>({
   id: 'C25',
   title: 'a server that restarts loses its place, and a late ping does not cost it the new one',
   reading: { work: 'vanrenesse-schneider-2004', section: '3.2, Coping with Server Failures' },
@@ -53,3 +63,12 @@ export const latePing = labTest<PrimaryBackup>({
     for (const server of ['s1', 's2', 's3']) await restartBetweenPings(subject, server);
   },
 });
+
+/** The guide of the test is about late pings, and the scenes with three servers have none. */
+function stuckAfterRestart(cluster: Service, { kind, advice }: Violation): Finding | undefined {
+  if (kind !== 'stalled' || advice !== undefined || !cluster.nodes.includes('s3')) return undefined;
+  const step = firstUnanswered(cluster)?.advice;
+  return step === undefined ? undefined : { advice: step };
+}
+
+export const latePing: LabTest = explainedTest(lives, latePingCounted, stuckAfterRestart);

@@ -18,13 +18,14 @@ import { chainRules } from '../chain-rules.ts';
 import { chainOf, latestChain, NEXT_CHAIN_WITHIN_MS } from '../chain.ts';
 import { append, get, Workers } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
+import { writeBeforeTheState } from '../causes/answer-without-state.ts';
 import { growingSent } from '../causes/backlog.ts';
 import { answerBeforeTheTail, repeatedAppend } from '../causes/chain-writes.ts';
 import { explainedProperties } from '../causes/explained-properties.ts';
 import { answerTakenTwice } from '../causes/foreign-answers.ts';
 import { timeAsDelay } from '../causes/late-timer.ts';
 import { firstUnanswered } from '../causes/stall.ts';
-import { stuckNumbers } from '../causes/stuck-numbers.ts';
+import { stuckInSent, stuckNumbers } from '../causes/stuck-numbers.ts';
 import { commandsTo, cutsOf } from '../weather.ts';
 
 const invariants = chainRules;
@@ -168,10 +169,17 @@ const repeatedCrashes = labTest<PrimaryBackup>({
 
 export const partCProperties: readonly LabTest[] = [
   ...explainedProperties(
-    [explainedTest(linearizable, timeAsDelay, stuckNumbers), linearizableAcrossCrashes],
+    [
+      explainedTest(linearizable, timeAsDelay, stuckNumbers, stuckInSent),
+      linearizableAcrossCrashes,
+    ],
     answerTakenTwice,
     repeatedAppend,
     answerBeforeTheTail,
+    writeBeforeTheState,
   ),
-  ...explainedStops(explained([repeatedCrashes], timeAsDelay, stuckNumbers), growingSent),
+  ...explainedStops(
+    explained([repeatedCrashes], timeAsDelay, stuckNumbers, stuckInSent),
+    growingSent,
+  ),
 ];

@@ -51,6 +51,29 @@ async function missTheSecondServer(pair: Pair, subject: Subject<PrimaryBackup>):
   );
 }
 
+/** A write waits at s1 for s2 when the first view or chain arrives again. */
+async function waitThroughTheFirst(pair: Pair, subject: Subject<PrimaryBackup>): Promise<void> {
+  const { decider, decision } = pair;
+  const cluster = await pair.begin(subject, 1);
+  await done(cluster, 'c1', append('x', 'a'));
+  cluster.inject({ kind: 'link', atMs: cluster.nowMs, from: decider, to: 's1', delayMs: LATE_MS });
+  await cluster.runFor(2 * PING_EVERY_MS);
+  const arrivedMs = cluster.nowMs + LATE_MS;
+  cluster.heal();
+  await join(pair, cluster, 's1', 's2');
+  // After this write, c1 knows of s2, too.
+  await done(cluster, 'c1', append('x', 'b'));
+  await cluster.runFor(Math.max(0, arrivedMs - 4 * PING_EVERY_MS - cluster.nowMs));
+  for (const from of ['s1', 'c1', decider]) cluster.cutOneWay(from, 's2');
+  const write = cluster.request('c1', append('x', 'c'));
+  await cluster.runFor(4 * PING_EVERY_MS + ROUND_TRIP_MS);
+  cluster.expect(
+    !write.answered,
+    `c1 was told that x holds '${write.response?.result ?? ''}', and nothing has come to s2 since c1 asked. While that write waited at s1, the first ${decision} reached s1 again, ${LATE_MS} ms late`,
+    write,
+  );
+}
+
 const lateDecision = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
@@ -78,6 +101,7 @@ const lateDecision = (id: string, pair: Pair): LabTest =>
         write,
       );
       await missTheSecondServer(pair, subject);
+      await waitThroughTheFirst(pair, subject);
     },
   });
 

@@ -1,14 +1,15 @@
 // Parts B and C: the second server is gone, or has not got the state.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest, type Violation } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
+import type { Finding } from '../causes/explained.ts';
 import { append, done, expectValue, get, put } from '../clients.ts';
 import { withReadyBackup } from '../copy.ts';
 import { expectLinearizable } from '../history.ts';
 import { both, pairOfB, pairOfC } from '../pair.ts';
 import { invariants } from '../part-b.ts';
-import { cutOff, NEXT_VIEW_WITHIN_MS, reachView } from '../service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS, reachView, type Service } from '../service.ts';
 
 const noOtherBackup = labTest<PrimaryBackup>({
   id: 'B33',
@@ -53,22 +54,43 @@ const stateOfAnEarlierPlace = labTest<PrimaryBackup>({
   guide:
     'Let each ping name the place for which the server has the state. The master counts that only if it is the present place of the server.',
   run: async (subject) => {
-    const cluster = await both(pairOfC, subject, 1);
-    await done(cluster, 'c1', put('x', 'a'));
-    cutOff(cluster, 's2');
-    await pairOfC.reach(cluster, 's1', null, `${MASTER} hears nothing from s2`);
-    await done(cluster, 'c1', append('x', 'b'));
-    cluster.heal();
-    cluster.partition(['s1'], ['s2']);
-    await cluster.runFor(4 * PING_EVERY_MS);
-    cutOff(cluster, 's1');
-    await cluster.runFor(NEXT_VIEW_WITHIN_MS);
-    cluster.heal();
-    await expectValue(cluster, 'c1', 'x', 'ab', 's1 has it, and was only cut off for a while');
+    // s1 had the state without a copy, as the first server of all.
+    for (const [away, staying] of [
+      ['s2', 's1'],
+      ['s1', 's2'],
+    ] as const) {
+      const cluster = await both(pairOfC, subject, 1);
+      await done(cluster, 'c1', put('x', 'a'));
+      cutOff(cluster, away);
+      await pairOfC.reach(cluster, staying, null, `${MASTER} hears nothing from ${away}`);
+      await done(cluster, 'c1', append('x', 'b'));
+      cluster.heal();
+      cluster.partition(['s1'], ['s2']);
+      await cluster.runFor(4 * PING_EVERY_MS);
+      cutOff(cluster, staying);
+      await cluster.runFor(NEXT_VIEW_WITHIN_MS);
+      cluster.heal();
+      await expectValue(
+        cluster,
+        'c1',
+        'x',
+        'ab',
+        `${staying} has it, and was only cut off for a while`,
+      );
+    }
   },
 });
 
+/** Advice if s1 became head again without a copy. */
+function firstHeadAgain(_cluster: Service, { kind, sentence }: Violation): Finding | undefined {
+  if (kind !== 'invariant' || !sentence.startsWith('s1 is the head')) return undefined;
+  return {
+    advice:
+      's1 needed no copy for its place in the first chain, and has lost that place. For a later place, it needs the state like any other server. Make the exception for that place, not for the name of the server.',
+  };
+}
+
 export const secondServers = {
   B: [noOtherBackup, backupOfThePromoted],
-  C: [stateOfAnEarlierPlace],
+  C: [explainedTest(stateOfAnEarlierPlace, firstHeadAgain)],
 };
