@@ -137,6 +137,12 @@ test('an invariant that reports may return false by the way', async () => {
   expect(await failureOf(short)).toBeUndefined();
 });
 
+test('a user’s own data may have a field "verdict"', async () => {
+  const own = () => ({ verdict: 'commit' });
+  const more = { ...watching(() => own), liveness: { goal: own, withinMs: 1, what: 'an end' } };
+  expect(await failureOf(more)).toBeUndefined();
+});
+
 test('a single case need not meet a need', async () => {
   expect(await failureOf({ needs: [{ mark: 'a crash', when: () => false }] }, 1)).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 import { atOnce } from '@netsplit/simulator/parts';
+import { isBadVerdict } from './returned-finding.ts';
 
 const EMPTY_LIST = 'an empty list, which counts as true: use some, every or length';
 
@@ -12,9 +13,9 @@ export function expectCondition(condition: unknown, sentence: unknown): void {
   if (typeof sentence === 'boolean')
     throw new RangeError('expect() takes the condition first, and then the sentence');
   if (isEmptyList(condition)) throw new RangeError(`expect() got ${EMPTY_LIST}`);
-  if (typeof condition === 'string' && /^(not-(linearizable|sequential)|violated)$/.test(condition))
+  if (isBadVerdict(condition))
     throw new RangeError(
-      `expect() got the verdict "${condition}", which counts as true: compare it`,
+      `expect() got the verdict "${String(condition)}", which counts as true: compare it`,
     );
   if ('verdict' in Object(condition))
     throw new RangeError(
@@ -29,7 +30,7 @@ export function asCondition<Result>(what: string, result: Result): Result {
     throw new RangeError(
       `${what} returned a list with false, which counts as true: use every or some`,
     );
-  if (typeof result === 'object' && result !== null && 'verdict' in result)
+  if (isBadVerdict((Object(result) as { readonly verdict?: unknown }).verdict))
     throw new RangeError(`${what} returned the result of a checker: compare its verdict`);
   return atOnce(what, result);
 }

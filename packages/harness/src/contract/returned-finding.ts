@@ -1,15 +1,26 @@
 import { warnOnce } from '@netsplit/simulator/parts';
 
-/** The verdicts of checkers that let a run pass. */
-const GOOD_VERDICTS = new Set(['holds', 'linearizable', 'sequential']);
+/** The verdicts of checkers that let a run pass, and those that fail it. */
+const GOOD_VERDICTS: readonly unknown[] = ['holds', 'linearizable', 'sequential'];
+const BAD_VERDICTS: readonly unknown[] = ['violated', 'not-linearizable', 'not-sequential'];
 
-/** Describes a result that can only mean a failure: an error, or a checker's verdict that is not good. */
+export const isBadVerdict = (value: unknown): boolean => BAD_VERDICTS.includes(value);
+
+const verdictOf = (value: unknown): unknown =>
+  (Object(value) as { readonly verdict?: unknown }).verdict;
+
+/** Describes a result that can only mean a failure: an error, or a checker's bad verdict. A user's data may have a `verdict` too. */
 export function sureFinding(returned: unknown): string | undefined {
   if (returned instanceof Error) return String(returned);
-  const { verdict } = Object(returned) as { readonly verdict?: unknown };
-  return typeof verdict === 'string' && !GOOD_VERDICTS.has(verdict)
-    ? `the verdict ${verdict}`
-    : undefined;
+  const verdict = verdictOf(returned);
+  return isBadVerdict(verdict) ? `the verdict ${String(verdict)}` : undefined;
+}
+
+/** The sentence for a `check` of a run that returned a verdict which is not good, such as `unknown`. */
+export function doubtOf(returned: unknown): string | undefined {
+  const verdict = verdictOf(returned);
+  const isGood = typeof verdict !== 'string' || GOOD_VERDICTS.includes(verdict);
+  return isGood ? undefined : `check returned the verdict ${verdict}`;
 }
 
 /** The sentence for a `check` that returned its finding, as a property of the explorer does. */

@@ -5,7 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { isAssertion } from '../contract/condition.ts';
-import { complaintOf } from '../contract/returned-finding.ts';
+import { complaintOf, doubtOf } from '../contract/returned-finding.ts';
 
 /** Runs one case from beginning to end. */
 export async function runCase<P extends Protocol>(
@@ -31,7 +31,8 @@ export async function runCase<P extends Protocol>(
     });
   }
   try {
-    const complaint = complaintOf(await spec.check?.(cluster, scene));
+    const returned = await spec.check?.(cluster, scene);
+    const complaint = complaintOf(returned) ?? doubtOf(returned);
     if (complaint !== undefined) cluster.expect(false, complaint);
   } catch (thrown) {
     if (isAssertion(thrown)) cluster.expect(false, thrown.message);

@@ -58,7 +58,11 @@ export interface FunctionNeed<Case> {
 export function functionProperty<P extends Protocol, Case>(
   given: FunctionPropertySpec<P, Case>,
 ): LabTest {
-  const spec = { reading: { work: '', section: '' }, needs: [], ...given };
+  const spec = {
+    ...given,
+    reading: given.reading ?? { work: '', section: '' },
+    needs: given.needs ?? [],
+  };
   const { id, part = partOf(id), title, reading, guide } = spec;
   return {
     id,
