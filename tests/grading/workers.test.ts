@@ -117,6 +117,21 @@ describe.skipIf(!canServe)('several workers at one PostgreSQL', () => {
     expect(code).toBeGreaterThan(1);
   });
 
+  test('a student can be forgotten while an intake is unfinished, and a report is refused', async () => {
+    const database = await openServer(server.url);
+    await database.query(
+      `insert into netsplit.left_out select id, 'more', 'it is being read' from netsplit.round`,
+    );
+    await database.close();
+    const place = ['--out', 'shared', '--database', server.url];
+    expect((await runHere(['grade', 'report', ...place], desk)).output).toContain(
+      'not read to its end',
+    );
+    const student = readVerdicts(join(desk, 'shared'))[0]?.student ?? '';
+    const forgotten = await runHere(['grade', 'forget', student, '--yes', ...place], desk);
+    expect(forgotten.output).toMatch(/reading of more was stopped[^]*Deleted of/);
+  });
+
   test('a worker keeps its lease and its files beside a worker with a shorter lease', async () => {
     const store = await openClass({ url: server.url });
     const [slow, quick] = [await GradingQueue.open(store), await GradingQueue.open(store)];

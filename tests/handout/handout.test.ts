@@ -136,7 +136,7 @@ describe('a handout', () => {
     const { stdout } = await student.netsplit('submit', 'first-contact');
     writeFileSync(join(student.folder, file), original);
     git('--no-assume-unchanged');
-    expect(stdout).toContain('You have changed given.ts.');
+    expect(stdout).toContain('was made: given.ts.');
   });
 
   it('says at the end what is solved, on which seeds, and what to read and do next', async () => {

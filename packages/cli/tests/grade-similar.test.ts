@@ -50,6 +50,11 @@ test('compares with a past term, equally from its folder or its fingerprints', a
     {},
   ]);
   expect(await pastPairs(kept)).toEqual(fromFolder);
+  const notes = async () =>
+    (await typed({ dir }, 'grade', 'similar', 'class', ...LAB, '--past', kept)).stderr;
+  expect(await notes()).not.toContain('earlier version');
+  writeFileSync(kept, readFileSync(kept, 'utf8').replace(',"isWithoutPrints":true', ''));
+  expect(await notes()).toContain('earlier version');
 });
 
 test('names a past term that cannot be compared', async () => {

@@ -46,9 +46,9 @@ test('submit says that grading does not use a changed given.ts', async () => {
   git('init -q');
   git('add given.ts');
   git('-c user.name=a -c user.email=a@b.example -c commit.gpgsign=false commit -qm given');
-  expect((await typed(lab, 'submit', '.')).stdout).not.toContain('You have changed');
+  expect((await typed(lab, 'submit', '.')).stdout).not.toContain('Changed since');
   lab.write('given.ts', 'export const PAUSE_MS = 2;');
-  expect((await typed(lab, 'submit', '.')).stdout).toContain('You have changed given.ts.');
+  expect((await typed(lab, 'submit', '.')).stdout).toContain('was made: given.ts.');
 });
 
 test('a result does not replace source code, and a new program does not go into src', async () => {

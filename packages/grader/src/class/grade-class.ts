@@ -136,7 +136,7 @@ async function takeInClass(
       if (handIn.submission !== '') await queue.askFirst(round, handIn.submission);
       onEvent({ kind: 'taken-in', handIn, of: found.submissions.length });
     }
-    await leaveOut(await endIntake(store, round, paths));
+    await endIntake(store, round, paths);
     if (differing.length > 0) onEvent({ kind: 'other-tests', handIns: differing });
   } finally {
     found.close();

@@ -56,15 +56,16 @@ function reasonOf(grade: StudentGrade, { rubric }: Pick<Gradebook, 'rubric'>): s
   if (!verdicts.every((verdict) => verdict?.status === 'failed' && verdict.why !== 'budget'))
     return undefined;
   const [first] = verdicts;
-  const cause = verdicts.every(
-    (verdict) => verdict?.message === first?.message && verdicts.length > 1,
-  )
+  const isOneError = verdicts.every(
+    (verdict) => verdict?.why === 'threw' && verdict.message === first?.message,
+  );
+  const cause = isOneError
     ? `all say "${first?.message}"`
     : 'this may be the starter, or the wrong folder';
   return `no test passes: ${cause} (${score}${better})`;
 }
 
-/** The first line of a problem. If that ends in a colon, the cause follows: a compiler's first error, or the last line of Python's. */
+/** The first line of a problem. If that ends in a colon, the compiler's first error follows. */
 function shortened(problem: string | undefined): string | undefined {
   if (problem === undefined) return undefined;
   const [first = '', ...rest] = problem.split('\n').map((line) => line.trim());

@@ -11,6 +11,8 @@ const headSchema = z.object({
   term: z.string(),
   gramTokens: z.int(),
   windowGrams: z.int(),
+  /** Absent in files of earlier versions, which counted the lines that only print. */
+  isWithoutPrints: z.boolean().optional(),
 });
 
 const lineSchema = z.object({
@@ -39,13 +41,21 @@ export function fingerprintsText(
     term,
     gramTokens: GRAM_TOKENS,
     windowGrams: WINDOW_GRAMS,
+    isWithoutPrints: true,
   };
   const lines = submissions.map(({ student, group, print }) => ({ student, group, print }));
   return [head, ...lines].map((line) => `${JSON.stringify(line)}\n`).join('');
 }
 
-/** @throws {FingerprintsUnreadable} */
-export function readFingerprints(file: string, lab: string): readonly Compared[] {
+/**
+ * @param onNote gets a sentence if the file is of an earlier version, and matches less well
+ * @throws {FingerprintsUnreadable}
+ */
+export function readFingerprints(
+  file: string,
+  lab: string,
+  onNote?: (note: string) => void,
+): readonly Compared[] {
   const [first = '', ...rest] = readFileSync(file, 'utf8').trimEnd().split('\n');
   const head = headSchema.safeParse(jsonOf(first));
   if (!head.success) {
@@ -62,6 +72,10 @@ export function readFingerprints(file: string, lab: string): readonly Compared[]
       `${file} was made by another version of the grader and cannot be compared. Give the folder of that term’s submissions instead.`,
     );
   }
+  if (head.data.isWithoutPrints !== true)
+    onNote?.(
+      `${file} is of an earlier version: code with many lines that print gets lower shares. If you can, give the folder of that term instead.`,
+    );
   return rest.map((text, index) => {
     const line = lineSchema.safeParse(jsonOf(text));
     if (line.success) return { ...line.data, term };

@@ -31,7 +31,7 @@ test.for([
   );
 });
 
-test('follow-up.csv suspects the starter only if the tests fail in different ways', () => {
+test('follow-up.csv suspects the starter unless all tests fail by one error', () => {
   expect(whyIfAllFail('threw', () => 'Your OnStart failed with an error.')).toBe(
     'no test passes: all say "Your OnStart failed with an error." (0 points)',
   );

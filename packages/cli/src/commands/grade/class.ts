@@ -90,7 +90,8 @@ export async function gradeTheClass(
     // Without hand-ins, a new round would give every student 0.
     if (paths.length === 0) roundNamed(wanted.name, rounds);
     const earlier = rounds.find(({ round }) => round.name === wanted.name);
-    if ('url' in place) expectSameRound(out, wanted.name, earlier);
+    const server = options.database && withoutPassword(options.database);
+    if (server !== undefined) expectSameRound(out, wanted.name, earlier, server);
     const trials: Trial[] = [];
     const round = await grader.openRound(store, {
       ...wanted,
@@ -103,7 +104,7 @@ export async function gradeTheClass(
     });
     const handIns = await store.handIns(round);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
-    noteRound(out, round, options.database && withoutPassword(options.database));
+    noteRound(out, round, server);
     announce(round, context);
     const failed = failedBySolution(round, trials);
     warnOf(failed, round, { ...options, out }, context);
@@ -128,6 +129,7 @@ export async function gradeTheClass(
     // Ctrl-C also ends the processes that compile modules on loading, so an interrupted grading writes no
     // reports.
     if (!signal.aborted) {
+      await grader.expectWholeIntake(store, round);
       const rules = { ...options, out };
       const { book, folder, received, followUps } = await writeRoundReports(
         store,

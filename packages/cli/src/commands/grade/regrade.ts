@@ -6,7 +6,7 @@ import type { Command } from 'commander';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
-import { InputError, MachineError, UsageError } from '../../errors.ts';
+import { InputError, UsageError } from '../../errors.ts';
 import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { expectJail } from './jail.ts';
 import { classCommand } from './class-command.ts';
@@ -107,18 +107,22 @@ async function regrade(
       terminal.say(`Stopped. To finish it: ${resumed}`);
       return ExitCode.interrupted;
     }
-    await expectVerdicts(store, round, chosen);
     const differences = compare(before, await store.verdicts(round), chosen, options.tests);
     for (const { was, is } of differences) {
       terminal.say(`${is.submission.slice(0, 12)} ${is.test}: was ${was.status}, is ${is.status}`);
     }
-    terminal.say(
-      differences.length === 0
-        ? `Graded again: ${chosen.length}. Every verdict and fingerprint is the same.`
-        : `Graded again: ${chosen.length}. ${differences.length} verdicts differ and replace the earlier ones.`,
-    );
+    const fault = await faultOfMachine(store, round, chosen);
+    if (differences.length > 0) {
+      terminal.say(
+        `Graded again: ${chosen.length}. ${differences.length} verdicts differ and replace the earlier ones.`,
+      );
+    } else if (fault === undefined) {
+      terminal.say(`Graded again: ${chosen.length}. Every verdict and fingerprint is the same.`);
+    }
+    if (fault !== undefined) terminal.aside(terminal.asideColours.yellow(fault));
     terminal.answer({
       submissions: chosen,
+      fault,
       differences: differences.map(({ was, is }) => ({
         submission: is.submission,
         test: is.test,
@@ -126,27 +130,26 @@ async function regrade(
         is: { status: is.status, fingerprint: is.fingerprint },
       })),
     });
+    if (fault !== undefined) return ExitCode.machine;
     return differences.every(({ was }) => was.status === 'error') ? ExitCode.ok : ExitCode.failures;
   });
 }
 
-/** @throws {MachineError} if the grader gave a submission up */
-async function expectVerdicts(
+/** Says on how many of these submissions the grader has given up; undefined if on none. */
+async function faultOfMachine(
   store: ClassStore,
   round: KeptRound,
   submissions: readonly string[],
-): Promise<void> {
+): Promise<string | undefined> {
   const latest = new Map(
     (await store.allVerdicts(round)).map(({ verdict }) => [verdict.submission, verdict]),
   );
   const [first, ...others] = submissions
     .flatMap((hash) => latest.get(hash) ?? [])
     .filter(({ why }) => why === 'machine');
-  if (first === undefined) return;
-  throw new MachineError(
-    `The grader itself failed on ${others.length + 1} of ${submissions.length}, whose earlier verdicts stay: ${first.detail?.split('\n')[0] ?? first.message}`,
-    'See npx netsplit doctor --grading, then run this command again.',
-  );
+  if (first === undefined) return undefined;
+  const cause = first.detail?.split('\n')[0] ?? first.message;
+  return `The grader itself failed on ${others.length + 1} of ${submissions.length}, whose earlier verdicts stay: ${cause}\nSee npx netsplit doctor --grading, then run this command again.`;
 }
 
 async function choose(

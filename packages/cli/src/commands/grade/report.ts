@@ -58,7 +58,9 @@ async function report(options: ReportOptions, context: Context): Promise<ExitCod
   if (options.out === undefined && options.to === undefined) {
     throw new UsageError('Say where the reports go.', 'In a folder: --to reports/');
   }
+  const { expectWholeIntake } = await import('@netsplit/grader');
   return withRound(options, context, async (store, round) => {
+    await expectWholeIntake(store, round);
     const { book, folder, received, files, removed, followUps } = await writeRoundReports(
       store,
       round,
@@ -102,9 +104,10 @@ export async function writeRoundReports(
 ) {
   const { desk } = context;
   const lab = labOfRound(round, options, desk);
-  const { anonymised, capWarnings, expectWholeIntake, writeReports } =
-    await import('@netsplit/grader');
-  await expectWholeIntake(store, round);
+  const { anonymised, capWarnings, intakeWarning, writeReports } = await import('@netsplit/grader');
+  const incomplete = await intakeWarning(store, round);
+  if (incomplete !== undefined)
+    context.terminal.aside(context.terminal.asideColours.yellow(incomplete));
   const rules = await readRules(options, context);
   if (options.out === undefined && (rules.roster === undefined || rules.rubricFile === undefined))
     context.terminal.aside(

@@ -16,6 +16,8 @@ function readLine(file: string): { readonly round: string; readonly word: string
   return round === undefined || word === undefined ? undefined : { round, word };
 }
 
+const asWord = (address: string): string => address.replaceAll(' ', '%20');
+
 /** The name of the round that was last graded into a folder. */
 export function lastRoundIn(out: string): string | undefined {
   return readLine(join(out, COMMITMENT))?.round;
@@ -24,8 +26,7 @@ export function lastRoundIn(out: string): string | undefined {
 /** Writes the commitment to a round's seeds, and the address of its server, which must have no password. */
 export function noteRound(out: string, { round, commitment }: KeptRound, server?: string): void {
   writeWhole(join(out, COMMITMENT), `${round.name} ${commitment}\n`);
-  if (server !== undefined)
-    writeWhole(join(out, SERVER), `${round.name} ${server.replaceAll(' ', '%20')}\n`);
+  if (server !== undefined) writeWhole(join(out, SERVER), `${round.name} ${asWord(server)}\n`);
 }
 
 /** @throws {InputError} if the folder's class is on a server, unless another round is named */
@@ -39,7 +40,14 @@ export function expectNoServer(out: string, round: string | undefined): void {
 }
 
 /** @throws {InputError} if the folder has a round of this name that is not the server's */
-export function expectSameRound(out: string, name: string, onServer: KeptRound | undefined): void {
+export function expectSameRound(
+  out: string,
+  name: string,
+  onServer: KeptRound | undefined,
+  server: string,
+): void {
+  // `forget --whole-round` has deleted it there.
+  if (onServer === undefined && readLine(join(out, SERVER))?.word === asWord(server)) return;
   const last = readLine(join(out, COMMITMENT));
   if (last?.round !== name || last.word === onServer?.commitment) return;
   throw new InputError(

@@ -91,7 +91,8 @@ async function similar(
   }
   const submissions = await collected.folders(folders.map(inCwd), undefined, roster);
   const past: Compared[] = [];
-  for (const path of options.past ?? []) past.push(...(await collected.past(inCwd(path))));
+  for (const path of options.past ?? [])
+    past.push(...(await collected.past(inCwd(path), (note) => terminal.aside(note))));
   terminal.status('comparing');
   const found = findSimilar({
     lab: lab.name,
@@ -135,14 +136,14 @@ class Collected {
   readonly filesOf: FilesOfSide = (side) =>
     side.from === 'reference' ? this.#code.solutionOf(side) : this.#files.get(keyOf(side));
 
-  async past(path: string): Promise<readonly Compared[]> {
+  async past(path: string, onNote: (note: string) => void): Promise<readonly Compared[]> {
     if (!existsSync(path)) throw new InputError(`There is no ${path}.`);
     if (statSync(path).isDirectory() || /\.(zip|tar|tgz|tar\.gz)$/i.test(path)) {
       return this.folders([path], basename(path));
     }
     const { FingerprintsUnreadable, readFingerprints } = await import('@netsplit/grader');
     try {
-      return readFingerprints(path, this.#lab.name);
+      return readFingerprints(path, this.#lab.name, onNote);
     } catch (error) {
       if (error instanceof FingerprintsUnreadable) throw new InputError(error.message);
       throw error;

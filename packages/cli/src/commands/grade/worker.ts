@@ -63,6 +63,10 @@ async function work(options: WorkerOptions, { desk, terminal }: Context): Promis
   const unjailed = new Set<string>();
   try {
     terminal.say('Waiting for submissions. Ctrl-C ends this; what is under way goes back.');
+    if (options.round !== undefined && (await store.round(options.round)) === undefined)
+      terminal.aside(
+        `The database has no round ${options.round} yet, and this worker serves no other.`,
+      );
     const { leaseSeconds } = options;
     await serveClasses({
       store,

@@ -10,11 +10,22 @@ export function changedGivenFiles(lab: Lab): readonly string[] {
   const course = resolve(lab.dir, '../..');
   const list = [GIVEN_LIST, COURSE_LIST].map((name) => join(course, name)).find(existsSync);
   if (list === undefined) return uncommitted(lab);
+  const hashes = readableHashesIn(list);
+  if (hashes === undefined) return uncommitted(lab);
   const prefix = `labs/${basename(lab.dir)}/`;
-  return Object.entries(hashesIn(list))
+  return Object.entries(hashes)
     .filter(([path]) => path.startsWith(prefix) && GIVEN_FILE.test(path))
     .filter(([path, hash]) => fileHash(textIfThere(join(course, path)) ?? '') !== hash)
     .map(([path]) => path.slice(prefix.length));
+}
+
+/** A damaged list must not keep a student from handing in. */
+function readableHashesIn(list: string): ReturnType<typeof hashesIn> | undefined {
+  try {
+    return hashesIn(list);
+  } catch {
+    return undefined;
+  }
 }
 
 /** A clone has no list, and its history does not tell the course's commits from the student's. */

@@ -36,7 +36,7 @@ export function typeScriptWarnings(lab: Lab, desk: Desk): readonly string[] {
     ...(changed.length === 0
       ? []
       : [
-          `You have changed ${changed.join(', ')}. Grading uses the original: move your code into src/.`,
+          `Changed since the course was made: ${changed.join(', ')}. Grading uses the staff's version, so move code of yours from there into src/.`,
         ]),
   ];
 }
