@@ -24,7 +24,63 @@ function oneTable(merged: string): Edit[] {
   ];
 }
 
+/** The old group sends its shards unasked, and the new one confirms each copy that it does not wait for. */
+const UNASKED = [
+  inServer("this.sendTo(group, { kind: 'give', number, shard });", 'void [shard, group];'),
+  inServer('shard, to } of this.leaving', 'shard, to, data } of this.leaving'),
+  inServer("kind: 'have-you', number: left, shard", "kind: 'given', number: left, shard, data"),
+  inServer(
+    'if (this.isAwaited(message)) this.append(message);',
+    `$& else if (message.number <= this.configuration.number)
+      this.send(from, { kind: 'has-it', number: message.number, shard: message.shard });`,
+  ),
+];
+
+/** A server keeps the shards that come before their configuration. `use` is what it does with each at a new configuration. */
+function keptEarly(use: string): Edit[] {
+  return [
+    ...UNASKED,
+    before('ticks = 0;', 'early = new Map();'),
+    inServer(
+      "case 'given':",
+      '$& if (message.number > this.configuration.number) this.early.set(message.shard, message);',
+    ),
+    inServer(
+      'return this.configure(entry.configuration);',
+      `this.configure(entry.configuration);
+      for (const given of this.early.values()) if (this.isAwaited(given)) { ${use} }
+      return;`,
+    ),
+  ];
+}
+
 const MISTAKES = {
+  'an early shard that is served without the log': keptEarly(
+    'this.append(given); this.early.delete(given.shard); this.onEntry(given);',
+  ),
+  'an early shard that is kept for ever': keptEarly('this.append(given);'),
+  'a confirmation by the old owner of a shard': [
+    ...UNASKED,
+    inServer('message.number <= this.configuration.number', '$& || this.shards.has(message.shard)'),
+  ],
+  'a late confirmation of a shard that is sent unasked': [
+    ...UNASKED,
+    inServer('!isSame(one, entry)', 'one.shard !== entry.shard'),
+  ],
+  'a client that stays with the last master': [
+    [
+      'client.ts',
+      'this.attempts % servers.length',
+      'group === MASTERS ? Math.min(this.attempts, 1) : $&',
+    ],
+  ],
+  'a put that gets a new number at the next group': [
+    [
+      'client.ts',
+      'this.configuration = message.configuration;',
+      "if (this.waiting[0]?.command.kind === 'put') this.number += 1; $&",
+    ],
+  ],
   'a stored refusal': [
     ...oneTable('answer'),
     inServer('!this.shards.has(shardOf(command.key))', 'false'),
@@ -181,6 +237,12 @@ test.each<[string, Mistake, RegExp, RegExp]>([
   ['C5', 'an error on a shard that has not come', /TypeError/, /still waits for that shard/],
   ['D3', 'shard 0 without a confirmation', /'leaving' .* value of shard 0,/, /Each shard/],
   ['D19', 'a copy for members only', /given back to g1\. (?!When)/, /A group that has left/],
+  ['C45', 'an early shard that is served without the log', /s3 restarted/, /out of the log/],
+  ['D23', 'an early shard that is kept for ever', /still keeps/, /drop that copy/],
+  ['D8', 'a confirmation by the old owner of a shard', /s1 replied to such/, /confirms nothing/],
+  ['D14', 'a late confirmation of a shard that is sent unasked', /got entries/, /removes the copy/],
+  ['C11', 'a client that stays with the last master', /sends to m2, which/, /first one again/],
+  ['C26', 'a put that gets a new number at the next group', /with number/, /also for a put/],
 ])('%s names %s', async (id, mistake, sentence, advice) => {
   const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
   expect(failure?.violation.sentence).toMatch(sentence);
@@ -211,6 +273,7 @@ test.each([
   ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
   ['C6', 'a-new-number-for-the-next-group', /keeps\s+the\s+number\s+of\s+its\s+command/],
   ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],
+  ['C8', 'the-answers-stay-behind', /another one at (#\d+).*gave shard \d away.*\n +\1 /s],
   ['C9', 'a-late-get-lowers-the-number', /at (#\d+), came a different entry.*\n +\1 /s],
   ['C9', 'checks-the-shard-on-arrival-only', /\n +(#\d+) .*stopped serving the shard at \1\./s],
   ['C18', 'the-answers-stay-behind', /came out of the log at (#\d+) \(s1\).*\n +\1 /s],
@@ -220,6 +283,7 @@ test.each([
   ['C27', 'gives-nothing-while-it-waits', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got give/s],
   ['D10', 'confirms-no-past-move', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got have-you/s],
   ['D11', 'deletes-in-order-only', /At (#\d+), an entry .*\n +\1 [^\n]*delete/s],
+  ['D11', 'gives-up-on-old-confirmations', /Neither group has sent the other anything/],
   ['D19', 'asks-an-earlier-owner-to-confirm', /no field of g1 had the value.*confirmed\s+nothing/s],
   ['D19', 'does-not-wait-for-its-shards', /give away only data that it has/],
   ['D19', 'skips-configurations', /never got that configuration/],
@@ -230,6 +294,11 @@ test.each([
     subject: await loadSubject({ labDir, source: { mutant } }),
   });
   expect(result?.failure?.text).toMatch(said);
+});
+
+test('a server may keep a shard that comes before its configuration', async () => {
+  const edits = keptEarly('this.append(given); this.early.delete(given.shard);');
+  expect(await failuresWith('sharded-store', edits, 'C45 D23')).toEqual([]);
 });
 
 test('B4 tells a wrong answer after a restart from a lost value', async () => {

@@ -1,12 +1,12 @@
 // Finds the step at which the talk about the move of SHARD from g1 to g2 ends each time. For scenes whose network has healed.
 
-import type { Act, DeliveredAct, Explainer } from '@netsplit/harness';
+import type { Act, DeliveredAct, Explainer, Finding } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { groupOf, LOG } from '../../given.ts';
 import { KEY, SHARD } from '../one-shard.ts';
 import type { Store } from '../store.ts';
 import { fieldsIn, valuesIn } from './contents.ts';
-import { alone, arrivals, group, isRecent, type Party } from './traffic.ts';
+import { alone, arrivals, group, isRecent, type Party, toldSince } from './traffic.ts';
 
 type Arrival = DeliveredAct<ShardedStore>;
 
@@ -38,7 +38,9 @@ export const ignoredConfirmation: Explainer<ShardedStore> = (cluster, violation)
   const [old, next] = [group(cluster, 'g1'), group(cluster, 'g2')];
   const answers = aboutMove(cluster, next, old, number);
   if (!isRecent(cluster, answers.at(-1))) {
-    const at = firstIgnored(cluster, aboutMove(cluster, old, next, number));
+    const questions = aboutMove(cluster, old, next, number);
+    if (!isRecent(cluster, questions.at(-1))) return endedTalk(cluster, number);
+    const at = firstIgnored(cluster, questions);
     return (
       at && {
         sentence: `The move to g2 was that of configuration ${number}. ${toldIdle(at)}`,
@@ -69,6 +71,21 @@ export const ignoredConfirmation: Explainer<ShardedStore> = (cluster, violation)
   );
 };
 
+/** Neither group sends anything about the move any more. Silent if no message of the run names that move. */
+function endedTalk(cluster: Store, number: number): Finding<ShardedStore> | undefined {
+  const groups = ['g1', 'g2'].flatMap((name) => group(cluster, name).nodes);
+  const at = cluster
+    .sent(({ node, to }) => groups.includes(node) && groups.includes(to))
+    .findLast(({ message }) => isAboutMove(message, number));
+  if (at === undefined || isRecent(cluster, at)) return undefined;
+  return {
+    sentence: `The move to g2 was that of configuration ${number}. Neither group has sent the other anything about it${toldSince(cluster, at)}`,
+    at,
+    advice:
+      'If a server still has the copy among those that wait for a confirmation, find the condition that ends these messages: repeat them until the confirmation has come out of the log, however many configurations follow. If not, find the other field that keeps the value.',
+  };
+}
+
 /** The configuration in which g1 first gave the shard away after the scene had written to it. */
 function numberOfMove(cluster: Store): number | undefined {
   const write = cluster.acts.find(({ kind, node }) => kind === 'responded' && node === 'c1');
@@ -82,9 +99,12 @@ function numberOfMove(cluster: Store): number | undefined {
 
 /** The arrivals that name both the shard and the configuration. */
 function aboutMove(cluster: Store, from: Party, to: Party, number: number): readonly Arrival[] {
-  return arrivals(cluster, from, to).filter(
-    ({ message }) =>
-      valuesIn(message).includes(SHARD) && fieldsIn(message).some(([, value]) => value === number),
+  return arrivals(cluster, from, to).filter(({ message }) => isAboutMove(message, number));
+}
+
+function isAboutMove(message: unknown, number: number): boolean {
+  return (
+    valuesIn(message).includes(SHARD) && fieldsIn(message).some(([, value]) => value === number)
   );
 }
 

@@ -4,6 +4,7 @@ import type { Explainer } from '@netsplit/harness';
 import type { ShardedStore } from '../../contract.ts';
 import { groupOf, MASTERS, shardOf } from '../../given.ts';
 import { commandsOf } from '../history.ts';
+import { unfinishedMoves } from './moves.ts';
 import { alone, arrivals, group, isRecent, messages } from './traffic.ts';
 
 /** Finds a client that has sent its command only before the group had the shard. */
@@ -29,19 +30,33 @@ export const askedTooEarly: Explainer<ShardedStore> = (cluster, { kind }) => {
   };
 };
 
-/** Finds a client that keeps asking the same master, although none of its messages has got there. */
-export const asksOneMaster: Explainer<ShardedStore> = (cluster, { kind }) => {
+/** With fewer messages, a client that asks in turn may not have come to the other server yet. */
+const OFTEN = 4;
+
+/** Finds a client that keeps sending to the same master or server, although its messages do not get there. */
+export const asksOneOnly: Explainer<ShardedStore> = (cluster, { kind }) => {
   const asked = commandsOf(cluster).find(({ answered }) => !answered);
   if (kind !== 'stalled' || asked === undefined) return undefined;
-  const [client, masters] = [alone(asked.node), group(cluster, MASTERS)];
-  const questions = messages(cluster, client, masters);
-  const at = questions.at(-1);
-  const other = masters.nodes.find((node) => questions.every(({ to }) => to !== node));
-  if (at === undefined || other === undefined || !isRecent(cluster, at)) return undefined;
-  if (arrivals(cluster, client, masters).length > 0) return undefined;
-  return {
-    sentence: `${asked.node} sends to ${at.to}, which it does not reach, and never to ${other}`,
-    at,
-    advice: 'Any one master may be away. Ask the masters in turn, or all of them.',
-  };
+  // A client also waits while its shard is on its way, whomever it asks.
+  const shard = shardOf(asked.request.key);
+  if (unfinishedMoves(cluster).some((move) => move.shard === shard)) return undefined;
+  const client = alone(asked.node);
+  for (const name of new Set([MASTERS, ...cluster.nodesOf('server').map(groupOf)])) {
+    const party = group(cluster, name);
+    const sent = messages(cluster, client, party);
+    const recent = sent.filter((act) => isRecent(cluster, act));
+    const at = recent.at(-1);
+    const other = party.nodes.find((node) => recent.every(({ to }) => to !== node));
+    if (at === undefined || other === undefined || recent.length < OFTEN) continue;
+    if (isRecent(cluster, arrivals(cluster, client, party).at(-1))) continue;
+    const last = sent.findLast(({ to }) => to === other);
+    const [one, all] =
+      name === MASTERS ? ['master', 'the masters'] : ['server', `the servers of ${name}`];
+    return {
+      sentence: `${asked.node} sends to ${at.to}, which it does not reach, and ${last === undefined ? `never to ${other}` : `not to ${other} since #${last.event}`}`,
+      at,
+      advice: `Any one ${one} may be away. Ask ${all} in turn, or all of them. After the last one, begin with the first one again.`,
+    };
+  }
+  return undefined;
 };

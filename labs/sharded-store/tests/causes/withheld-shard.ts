@@ -35,7 +35,7 @@ export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
 };
 
 /** Whether a message has both the shard and the number of the configuration. */
-function names(message: unknown, { shard, number }: Move): boolean {
+export function names(message: unknown, { shard, number }: Move): boolean {
   const values = valuesIn(message);
   const place = values.indexOf(shard);
   return place >= 0 && values.some((value, at) => value === number && at !== place);

@@ -34,6 +34,29 @@ async function expectChange(
   );
 }
 
+/** Asks m2 for a change of two groups. One of them seems to need none, because m2 has missed the change before. */
+async function expectWholeChange(
+  subject: Subject<ShardedStore>,
+  missed: MasterRequest,
+  request: MasterRequest,
+  due: readonly string[],
+): Promise<void> {
+  const cluster = store(subject, { invariants: [mastersAgree] });
+  await ask(cluster, join('g1', 'g2'), { master: 'm2' });
+  for (const from of [LOG, 'm1']) cluster.cutOneWay(from, 'm2');
+  await ask(cluster, missed);
+  const asked = cluster.request('m2', request);
+  await cluster.runFor(200);
+  cluster.heal();
+  const groups = (await configurationFrom(cluster, asked)).groups.toSorted();
+  cluster.expect(
+    groups.join() === due.join(),
+    `m2 answers ${toldRequest(request)} with the groups ${groups.join(', ')}, and not with ${due.join(', ')}. When m2 was asked, it had not heard of ${toldRequest(missed)}`,
+    asked,
+    'A master may be behind its log. Append a request with all the groups that it names, and decide in onEntry which of them to skip.',
+  );
+}
+
 /** `needless` changes nothing after the `earlier` changes. A copy of it reaches the log after `later`, which it would undo. */
 async function expectIdleCopy(
   subject: Subject<ShardedStore>,
@@ -75,6 +98,13 @@ const decidedInTheLog = labTest<ShardedStore>({
       await expectChange(subject, missed, request);
     await expectIdleCopy(subject, [join('g1', 'g2')], join('g2'), leave('g2'));
     await expectIdleCopy(subject, [], leave('g2'), join('g1', 'g2'));
+    await expectIdleCopy(subject, [join('g1')], leave('g1'), join('g2'));
+    await expectIdleCopy(subject, [join('g1', 'g2'), move(0, 'g1')], move(0, 'g1'), move(0, 'g2'));
+    // The join may give g2 one of these shards, and then the copy has nothing to change.
+    for (const shard of [0, SHARDS - 1])
+      await expectIdleCopy(subject, [join('g1')], move(shard, 'g2'), join('g2'));
+    await expectWholeChange(subject, leave('g2'), join('g2', 'g3'), ['g1', 'g2', 'g3']);
+    await expectWholeChange(subject, join('g3'), leave('g2', 'g3'), ['g1']);
   },
 });
 

@@ -59,5 +59,14 @@ export const mixedChanges = labTest<ShardedStore>({
     before = await expectFewestMoves(cluster, before, leave('g4', 'g5'), ['g2', 'g3']);
     // An earlier configuration had the same groups, and divided the shards in another way.
     await expectFewestMoves(cluster, before, join('g1'), ['g1', 'g2', 'g3']);
+    // If two groups joined one by one, the spare shard could go to the first of them, whichever name wins a tie.
+    for (const [old, one, other] of [
+      ['g1', 'g2', 'g3'],
+      ['g3', 'g1', 'g2'],
+    ] as const) {
+      const fresh = store(subject, { invariants: [mastersAgree] });
+      const alone = await ask(fresh, join(old));
+      await expectFewestMoves(fresh, alone, join(one, other), ['g1', 'g2', 'g3']);
+    }
   },
 });

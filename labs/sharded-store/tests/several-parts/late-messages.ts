@@ -7,6 +7,7 @@ import { LOG, shardOf } from '../../given.ts';
 import { expectLinearizable } from '../history.ts';
 import { doneWithLateCopy } from './late-copy.ts';
 import { sizeOf } from '../memory.ts';
+import { storeWithShard } from '../one-shard.ts';
 import { invariants } from '../rules.ts';
 import {
   answerTo,
@@ -83,6 +84,20 @@ function expectNoOldServing(cluster: Store): void {
   }
 }
 
+/** The copy of an append arrives when its client has gone on to another shard of the same group. */
+async function expectOnceAfterOtherShard(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1']);
+  await doneWithLateCopy(cluster, append(KEY, '2'), LATE_MS / 3);
+  await done(cluster, put('b', '1'));
+  await cluster.runFor(LATE_MS / 3);
+  const why = `c1 appended 2 once, and then wrote to shard ${shardOf('b')}. Afterwards a copy of the append arrived`;
+  await expectValue(cluster, KEY, '12', why, 'c1', (result) =>
+    result === '122'
+      ? 'A command for one shard must not remove the number that the client has in another shard. That number marks a late copy as old.'
+      : undefined,
+  );
+}
+
 export const lateCommand = labTest<ShardedStore>({
   id: 'B8',
   title: 'a late copy of a command has no effect, and a retry gets the first result',
@@ -109,6 +124,7 @@ export const lateCommand = labTest<ShardedStore>({
     cluster.heal();
     await answerTo(cluster, retried);
     expectLinearizable(cluster);
+    await expectOnceAfterOtherShard(subject);
   },
 });
 

@@ -1,0 +1,20 @@
+// Tests of part B with the explainers that fit their scenes.
+
+import { explained } from '@netsplit/harness';
+import { lostAppend } from '../causes/lost-append.ts';
+import { onlyIn } from '../causes/only-in.ts';
+import { askedTooEarly } from '../causes/unserved-client.ts';
+import { doubledAppend } from '../causes/write-steps.ts';
+import { servedWithoutLog } from '../causes/wrong-takeover.ts';
+import { wrongWrite } from '../causes/wrong-write.ts';
+import { partB } from '../part-b.ts';
+import { twoLateCopies } from '../several-parts/last-answers.ts';
+
+export const firstCommands = explained(
+  partB,
+  askedTooEarly,
+  servedWithoutLog,
+  onlyIn(['B1'], wrongWrite),
+);
+
+export const overtakenCommands = explained([twoLateCopies], doubledAppend, lostAppend);

@@ -1,0 +1,79 @@
+// Tests of part C with the explainers that fit their scenes.
+
+import { explained, explainedStops } from '@netsplit/harness';
+import { earlyServes } from '../causes/early-serves.ts';
+import { endedSending } from '../causes/ended-sending.ts';
+import { firstMove } from '../causes/first-move.ts';
+import { hastyConfiguration } from '../causes/hasty-configuration.ts';
+import { ignoredRequest } from '../causes/idle-steps.ts';
+import { lostAppend } from '../causes/lost-append.ts';
+import { missedConfiguration, overtakenConfiguration, stuckStep } from '../causes/move-steps.ts';
+import { onlyIn } from '../causes/only-in.ts';
+import { repeatedConfiguration } from '../causes/repeated-configuration.ts';
+import { appendAgain, renumberedPut } from '../causes/repeated-write.ts';
+import { asksOneOnly } from '../causes/unserved-client.ts';
+import { vanishedValue } from '../causes/vanished-value.ts';
+import { withheldShard } from '../causes/withheld-shard.ts';
+import { doubledAppend, writeSteps } from '../causes/write-steps.ts';
+import { servedAfterStop, stoppedUnserved } from '../causes/wrong-owner.ts';
+import { servedTwice, servedWithoutLog } from '../causes/wrong-takeover.ts';
+import { wrongWrite } from '../causes/wrong-write.ts';
+import { partC } from '../part-c.ts';
+import { unusualKeysMove } from '../several-parts/any-text.ts';
+import { farBehind, largeShard } from '../several-parts/crowds.ts';
+import { lateEntries, outdatedRefusal } from '../several-parts/lagging-servers.ts';
+import { movingAnswers } from '../several-parts/last-answers.ts';
+import { longScenes } from '../several-parts/long-scenes.ts';
+import { answersTravelOn, emptyAnswerMoves } from '../several-parts/repeated-writes.ts';
+import { crossingMoves } from './crossing-moves.ts';
+import { fullRestart } from './full-restart.ts';
+import { oldCopy } from './old-copy.ts';
+
+export const firstMoves = explained(
+  explainedStops(partC, hastyConfiguration),
+  wrongWrite,
+  earlyServes,
+  servedAfterStop,
+  stoppedUnserved,
+  firstMove,
+  servedWithoutLog,
+  servedTwice,
+  missedConfiguration,
+  overtakenConfiguration,
+  endedSending,
+  onlyIn(['C3'], doubledAppend),
+  onlyIn(['C3'], lostAppend),
+  onlyIn(['C3'], stuckStep),
+  onlyIn(['C3', 'C4'], writeSteps),
+  onlyIn(['C5', 'C8'], withheldShard),
+  onlyIn(['C7'], vanishedValue),
+  onlyIn(['C8'], appendAgain),
+);
+
+export const movesUnderLoad = explained(
+  longScenes,
+  asksOneOnly,
+  wrongWrite,
+  servedTwice,
+  repeatedConfiguration,
+  endedSending,
+  onlyIn(['C14'], writeSteps),
+);
+
+export const doubledShard = explained([lateEntries], servedTwice);
+
+export const travellingAnswers = explained([answersTravelOn], renumberedPut, writeSteps);
+
+export const waitingGroups = explained([crossingMoves], ignoredRequest, endedSending);
+
+export const unusualShards = explained([unusualKeysMove, emptyAnswerMoves, largeShard], writeSteps);
+
+export const lateGroup = explained([farBehind], withheldShard, endedSending);
+
+export const mergedAnswers = explained(movingAnswers, writeSteps);
+
+export const keptCopy = explained([oldCopy], withheldShard);
+
+export const laggingServer = explained([outdatedRefusal], endedSending);
+
+export const restartedGroups = explained([fullRestart], endedSending);
