@@ -212,7 +212,8 @@ export class Stages {
 export function stagedSearch<P extends Protocol>(
   spec: ClusterExplorationSpec<P> & { readonly stages: (stages: Stages) => void },
 ): LabTest {
-  const test = clusterExploration({ ...spec, explore: { ...spec.explore, network: 'set' } });
+  const { stages: _, ...whole } = spec;
+  const test = clusterExploration({ ...whole, explore: { ...spec.explore, network: 'set' } });
   return {
     ...test,
     // `netsplit explore` knows no stages.
