@@ -264,3 +264,12 @@ test('ends although each entry causes another, or each message a new one', async
   expect((await search(AppendsForEver))?.status).toBe('passed');
   expect((await search(SendsForEver))?.explored).toMatchObject({ complete: false });
 });
+
+test.each([
+  [{ Kind: 'append-to-log', Entry: 1 }, "'Kind' has to be spelled 'kind'"],
+  [{ kind: 'append-to-log', Entry: 1 }, "without the field 'entry'"],
+  [{ kind: 'read-log', After: 0 }, "without the field 'after'"],
+])('the log names the slip in %j', (message, words) => {
+  const log = Object.create(Log.prototype) as Log;
+  expect(() => log.onMessage('s1', message as never)).toThrow(words);
+});

@@ -443,6 +443,8 @@ func (e encoder) encode(v reflect.Value) string {
 	switch {
 	case !v.IsValid(), v.Type() == valueType && v.Len() == 0:
 		return "null"
+	case v.Type() == valueType && !json.Valid([]byte(v.String())):
+		return e.withoutJSON(v.String(), "a Value holds JSON, so make it with netsplit.ValueOf, not netsplit.Value")
 	case v.Type() == valueType:
 		return v.String()
 	case e.above == nil && encodesItself(v):

@@ -20,6 +20,7 @@ const NAMES: readonly (readonly [typescript: string, Words])[] = [
   ['this.id', { python: 'self.id', go: 'n.ID', rust: 'node.id' }],
   ['console.log', { python: 'print', go: 'n.Logf', rust: 'node.log' }],
   ['digestOf', { python: 'digest_of', go: 'netsplit.DigestOf', rust: 'netsplit::digest_of' }],
+  ['Math.ceil', { python: 'math.ceil', go: 'math.Ceil', rust: 'f64::ceil' }],
   ['Math.floor', { python: 'math.floor', go: 'math.Floor', rust: 'f64::floor' }],
   ['Math.max', { python: 'max', go: 'math.Max', rust: 'f64::max' }],
   ['Math.min', { python: 'min', go: 'math.Min', rust: 'f64::min' }],

@@ -150,6 +150,12 @@ describe.skipIf(!isInstalled('go'))('only the library for Go', () => {
     expect(error?.message).toContain('this is a copy of the node');
   });
 
+  test('names ValueOf if a text was converted to a Value', () => {
+    expect(program.ask('call', { type: 'call', name: 'converted', args: ['milk'] })).toMatchObject({
+      error: { message: expect.stringContaining('netsplit.ValueOf') },
+    });
+  });
+
   test('agrees with encoding/json', () => {
     const record = { client: 'c1', sequence: 1, Level: 'high', Value: { kind: 'get' } };
     expect(program.ask('call', { type: 'call', name: 'both', args: [record.Value] })).toEqual({

@@ -105,3 +105,27 @@ test('advice that names given functions reminds a program of its own versions', 
   ])
     expect(remind(other)).toBe(other);
 });
+
+test.each([
+  [
+    'paxos',
+    'acceptor',
+    { kind: 'accepted', ballot: 1, value: 'a' },
+    /has to be spelled 'Accepted'/,
+  ],
+  ['paxos', 'acceptor', { kind: 'Promised', ballot: 1 }, /without the field 'accepted'/],
+  ['paxos', 'acceptor', { kind: 'Promised', ballot: 1, accepted: null }, /^$/],
+  ['paxos', 'patient-proposer', { kind: 'Alive' }, /^$/],
+  ['paxos', 'replica', { kind: 'accepted' }, /^$/],
+  ['transactions', 'any', { kind: 'write-row', if_version: 0 }, /in the field 'ifVersion'/],
+  ['transactions', 'any', { kind: 'write-row', ifVersion: 0 }, /^$/],
+])(
+  'in lab %s, a node of the role %s that sends %j gets the advice %s',
+  async (lab, role, message, advice) => {
+    const event: LifeEvent = {
+      line: { type: 'start', nowMs: 0, role },
+      answer: { effects: [{ do: 'broadcast', message }] },
+    };
+    expect(await adviceOnEvent(lab, 'n1', event)).toMatch(advice);
+  },
+);

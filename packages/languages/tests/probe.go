@@ -54,6 +54,7 @@ func main() {
 			message.Entries = append([]Entry(nil), message.Entries...)
 			return message
 		},
+		"converted": func(text string) netsplit.Value { return netsplit.Value(text) },
 		"both": func(value netsplit.Value) []any {
 			record := struct {
 				*Session

@@ -8,7 +8,7 @@ export function compareThePoints(membership: Membership, howMany = 'points'): st
   const points = pointsOf(membership).map(({ name, place }) => `${name} at ${place}`);
   return (
     `Print your sorted points with console.log. They should be: ${points.join(', ')}. ` +
-    `If yours differ, number the points of a member from 0 to below \`${howMany}\`, and sort their places as numbers: sort() alone compares texts. ` +
+    `If yours differ, number the points of a member from 0 to below \`${howMany}\`, place them with placeOf, and sort their places as numbers: sort() alone compares texts. ` +
     'If they are the same, check the place of the key and your search: it must end at the first point whose place is not below the key’s.'
   );
 }

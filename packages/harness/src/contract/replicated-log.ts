@@ -26,6 +26,7 @@ export abstract class ReplicatedLog extends Node<ToLog | FromLog> {
 
   /** Stores an entry and sends it to the group, or sends a server the entries that it lacks. */
   override onMessage(from: NodeId, message: ToLog | FromLog | null): void {
+    expectFields(from, Object(message) as Readonly<Record<string, unknown>>);
     // A message to all nodes reaches the log, too. It is not for the log.
     if (message?.kind !== 'append-to-log' && message?.kind !== 'read-log') return;
     const group = this.groupOf(from);
@@ -56,4 +57,24 @@ export abstract class ReplicatedLog extends Node<ToLog | FromLog> {
     this.logs.set(group, log);
     return log;
   }
+}
+
+/** The field that each message to the log needs besides its kind. */
+const FIELDS = new Map([
+  ['append-to-log', 'entry'],
+  ['read-log', 'after'],
+]);
+
+/** A program in another language writes these messages itself. @throws {Misuse} */
+function expectFields(from: NodeId, message: Readonly<Record<string, unknown>>): void {
+  const { kind, Kind: misspelled } = message;
+  const cure = 'name the fields as "A replicated log" in docs/guides/student/any-language.md does';
+  if (FIELDS.has(misspelled as string))
+    throw new Misuse(
+      `${from} sent the log a message in which 'Kind' has to be spelled 'kind'`,
+      cure,
+    );
+  const field = FIELDS.get(kind as string);
+  if (field !== undefined && !(field in message))
+    throw new Misuse(`${from} sent the log ${String(kind)} without the field '${field}'`, cure);
 }
