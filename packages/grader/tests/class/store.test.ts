@@ -1,7 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { labHash } from '@netsplit/harness';
 import {
   bundleHidden,
   checkAudit,
@@ -10,6 +12,7 @@ import {
   commitTo,
   type Database,
   drawSeeds,
+  expectSameLab,
   expectWholeIntake,
   gradeClass,
   GradingQueue,
@@ -356,6 +359,42 @@ describe('a round that goes on', () => {
     ]);
     await takeIn(round, 'halted');
     expect(await store.leftOut(round)).toEqual([]);
+  });
+
+  test('a submission gets no verdict if the grader’s temporary folder is deleted', async () => {
+    const round = await begin('cleaned');
+    write('cleaned/ada', 'export {};');
+    const temporary = mkdtempSync(join(folder, 'tmp-'));
+    vi.stubEnv('TMPDIR', temporary);
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const onEvent = ({ kind }: { readonly kind: string }): void => {
+      for (const name of kind === 'began' ? readdirSync(temporary) : [])
+        rmSync(join(temporary, name), { recursive: true });
+    };
+    const grading = gradeClass({
+      store,
+      round,
+      labDir,
+      jobs: 1,
+      paths: [join(folder, 'cleaned')],
+      onEvent,
+    });
+    await expect(grading).rejects.toThrow('was deleted during the grading');
+    expect(await store.verdicts(round)).toEqual([]);
+  });
+
+  test('a file such as .DS_Store makes no other lab, also for a round that counted it', () => {
+    const lab = write('hashed/tests', 'the tests').replace(/tests$/, '');
+    const plain = labHash(lab);
+    writeFileSync(join(lab, 'tests/.DS_Store'), 'x');
+    const counted = createHash('sha256')
+      .update('["tests/.DS_Store","x"]["tests/index.ts","the tests"]""')
+      .digest('hex');
+    const check = (hash: string) => () =>
+      expectSameLab({ round: { labHash: hash }, settings: {} } as KeptRound, lab);
+    expect(check(plain)).not.toThrow();
+    expect(check(counted)).not.toThrow();
+    expect(check('other')).toThrow('have changed');
   });
 
   test('a second file with the same code is accounted for', async () => {
