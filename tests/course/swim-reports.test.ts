@@ -551,6 +551,74 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /with nothing as `by`/,
     ['prober.ts', ', by: this.name()', ''],
   ],
+  [
+    "an ack with the number of its sender's last ping",
+    'A2',
+    /answered its ping at #\d+ with the number.*repeats the number/,
+    ['member.ts', "kind: 'ack', number: message.number", "kind: 'ack', number: this.lastNumber"],
+  ],
+  [
+    'a place that stays empty',
+    'B2',
+    /the fullest message had 5 of its 6 places/,
+    ['dissemination.ts', '=== MOST_UPDATES', '=== MOST_UPDATES - 1'],
+  ],
+  [
+    'a sender that gets the incarnation of the receiver',
+    'C2',
+    /no update had named it.*shows no incarnation of its sender/,
+    [
+      'believer.ts',
+      "from, state: 'alive', incarnation: 0",
+      "from, state: 'alive', incarnation: this.incarnation",
+    ],
+  ],
+  [
+    'an ack that is forwarded in the name of its target',
+    'D4',
+    /with "m4#2" as `from`.*an ack that you forward/,
+    ['believer.ts', 'from: this.name()', "from: words.kind === 'ack' ? words.member : this.name()"],
+  ],
+  [
+    'a first name that is not on the disk',
+    'D4',
+    /had not synced its write.*the first name too/,
+    ['member.ts', 'this.disk.sync();', 'if (generation > 1) this.disk.sync();'],
+  ],
+  [
+    'a confirmation that is final for the node',
+    'D4',
+    /got a message from m4#2.*not for its node/,
+    [
+      'believer.ts',
+      'if (!overrides(',
+      "if (this.recordOf(node)?.state === 'confirmed' || !overrides(",
+    ],
+  ],
+  [
+    'a timer in the past',
+    'E2',
+    /began to suspect m6.*over already/,
+    ['lifeguard.ts', 'Math.max(0, endsAtMs - this.now())', 'endsAtMs - this.now()'],
+  ],
+  [
+    'a witness whose name is not passed on',
+    'E3',
+    /named m\d+ in `by`.*not the one that you kept/,
+    ['lifeguard.ts', 'update: { member, state, incarnation, by }', 'update: known'],
+  ],
+  [
+    'a first witness that counts as a further one',
+    'E4',
+    /the wait with one further witness.*less 1/,
+    ['lifeguard.ts', 'otherWitnesses + 1', 'otherWitnesses + 2'],
+  ],
+  [
+    'a wait that begins anew with a witness',
+    'E8',
+    /after it heard of the suspicion again.*does not begin it anew/,
+    ['lifeguard.ts', 'suspicion.sinceMs +', 'this.now() +'],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

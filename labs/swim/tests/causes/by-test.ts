@@ -1,7 +1,13 @@
 // Says which causes each test looks for after a failure.
 
 import { explained, explainedStops, type LabTest } from '@netsplit/harness';
-import { needlessReport, needlessRequest, reportOfItself, shiftedPeriod } from './calm-probes.ts';
+import {
+  needlessReport,
+  needlessRequest,
+  reportOfItself,
+  reportOfTheLiving,
+  shiftedPeriod,
+} from './calm-probes.ts';
 import {
   idleLeaver,
   misreadDeparture,
@@ -10,6 +16,7 @@ import {
 } from './departures.ts';
 import { earlyRetirement } from './early-retirement.ts';
 import { emptyPeriod } from './empty-period.ts';
+import { fewPlaces } from './few-places.ts';
 import { missedIntroduction } from './introductions.ts';
 import {
   activeAfterLeaving,
@@ -34,10 +41,17 @@ import {
 } from './refutations.ts';
 import { missedReunion } from './reunions.ts';
 import { reusedName } from './reused-name.ts';
+import { borrowedName, ignoredLife, inventedIncarnation } from './senders.ts';
 import { lostRefutation, lostVerdict } from './skipped-steps.ts';
 import { keptNews, mishandledNews } from './stopped-news.ts';
 import { idleTimer, raisedSuspicion, restartedByAProbe, wrongUnit } from './suspicion-timers.ts';
 import { unreadNews } from './unread-news.ts';
+import {
+  firstWitnessCounts,
+  repeatedWitness,
+  timerInThePast,
+  waitFromAWitness,
+} from './witness-waits.ts';
 import { unheardWitnesses } from './witnesses.ts';
 import { probeOfItself, shortRounds } from './wrong-rounds.ts';
 import {
@@ -53,7 +67,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'A1':
       return explained([test], needlessReport, needlessRequest, shiftedPeriod, stoppedPeriods);
     case 'A2':
-      return explained([test], reportOfItself);
+      return explained([test], reportOfItself, reportOfTheLiving);
     case 'A3':
       return explained(
         [test],
@@ -71,7 +85,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
     case 'B1':
       return explained([test], mishandledNews, keptNews, earlyRetirement);
     case 'B2':
-      return explained([test], repeatedBelief, echoedUpdates, replacedNews);
+      return explained([test], repeatedBelief, echoedUpdates, replacedNews, fewPlaces);
     case 'B3':
       return explained([test], repeatedBelief);
     case 'B4':
@@ -80,6 +94,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       return explained(
         [test],
         noSuspicion,
+        inventedIncarnation,
         unjudgedProbe,
         wrongUnit,
         wrongAnswer,
@@ -124,11 +139,19 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         ackOfALaterLife,
       );
     case 'D4':
-      return explained([test], firstNameInAMessage, wrongOwnName, missedIntroduction);
+      return explained(
+        [test],
+        borrowedName,
+        firstNameInAMessage,
+        reusedName,
+        wrongOwnName,
+        ignoredLife,
+        missedIntroduction,
+      );
     case 'D5':
       return explained([test], missedReunion, forgottenFailure);
     case 'D10':
-      return explained([test], reusedName);
+      return explained([test], borrowedName, reusedName);
     case 'E1':
       return explained(
         [test],
@@ -139,11 +162,23 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         idleNackTimer,
       );
     case 'E2':
-      return explained([test], emptyPeriod, lostVerdict, lostRefutation, wrongPace);
+      return explained(
+        explainedStops([test], timerInThePast),
+        emptyPeriod,
+        lostVerdict,
+        lostRefutation,
+        wrongPace,
+      );
     case 'E3':
-      return explained([test], lostVerdict);
+      return explained(explainedStops([test], timerInThePast), lostVerdict, repeatedWitness);
     case 'E4':
-      return explained([test], unheardWitnesses);
+      return explained(
+        explainedStops([test], timerInThePast),
+        unheardWitnesses,
+        firstWitnessCounts,
+      );
+    case 'E8':
+      return explained(explainedStops([test], timerInThePast), waitFromAWitness);
     default:
       return [test];
   }

@@ -1,9 +1,9 @@
-// Finds the first wrong step of a probe in a group in which every member is up.
+// Finds the first wrong step of a probe of a member that is up.
 
 import type { Explainer, Finding } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { PERIOD_MS } from '../../given.ts';
-import { isReport, probesOf, type Group, type Report } from '../group.ts';
+import { isReport, live, probesOf, type Group, type Report } from '../group.ts';
 import { numberOf } from '../puppets.ts';
 import { ackDuring } from './evidence.ts';
 
@@ -11,6 +11,23 @@ import { ackDuring } from './evidence.ts';
 export const needlessReport: Explainer<Swim> = (cluster, { event }) => {
   const report = cluster.outputs('believes').find(isReport);
   if (report === undefined || (event ?? Infinity) < report.event) return undefined;
+  return whyReported(cluster, report);
+};
+
+/** For a group with a crash: the test failed at the report of a member that is up, when its probe ended. */
+export const reportOfTheLiving: Explainer<Swim> = (cluster, { event }) => {
+  const up = live(cluster);
+  const report = cluster
+    .outputs('believes')
+    .find((act) => isReport(act) && up.includes(act.data.member));
+  if (report === undefined || report.event !== event) return undefined;
+  const wasTarget = probesOf(cluster, report.node).some(
+    ({ to, atMs }) => to === report.data.member && atMs + PERIOD_MS === report.atMs,
+  );
+  return wasTarget ? whyReported(cluster, report) : undefined;
+};
+
+function whyReported(cluster: Group, report: Report): Finding<Swim> | undefined {
   const found = wrongStep(cluster, report);
   return (
     found && {
@@ -20,7 +37,7 @@ export const needlessReport: Explainer<Swim> = (cluster, { event }) => {
       at: report,
     }
   );
-};
+}
 
 function wrongStep(cluster: Group, report: Report): Finding<Swim> | undefined {
   const { node, data } = report;

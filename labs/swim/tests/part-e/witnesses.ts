@@ -94,7 +94,7 @@ async function passAWitnessOn(subject: Subject<Swim>): Promise<void> {
     carriers.length === times,
     `m1 heard that m3 suspects m7, too, and passed that on ${howOften(carriers.length)} instead of ${times}`,
     carriers.at(-1) ?? heard,
-    SPREAD,
+    `${SPREAD} The witness is the member in \`by\`, whoever sent the message.`,
   );
 }
 
