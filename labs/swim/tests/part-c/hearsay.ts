@@ -3,7 +3,12 @@ import type { Swim } from '../../contract.ts';
 import { spreadRounds, type Update } from '../../given.ts';
 import { beliefs, FIRST_INCARNATION, names, periods, probesOf, type Group } from '../group.ts';
 import { countNoFailed, countTheSuspects, overtakeASuspicion } from './group-size.ts';
-import { refuteAmongFailures, refuteASimilarName, waitInALargeGroup } from './large-groups.ts';
+import {
+  refuteAmongFailures,
+  refuteASimilarName,
+  refuteWithoutABroadcast,
+  waitInALargeGroup,
+} from './large-groups.ts';
 import { expectPlainWait } from './plain-wait.ts';
 import {
   amongPuppets,
@@ -61,6 +66,7 @@ const lateNewsChangesNothing = labTest<Swim>({
     await countAnew(subject);
     await countInAShrunkenGroup(subject);
     await refuteAmongFailures(subject);
+    await refuteWithoutABroadcast(subject);
   },
 });
 
@@ -98,6 +104,12 @@ async function refuteAgain(subject: Subject<Swim>): Promise<void> {
     `m1 heard an old suspicion again, and went back from incarnation ${incarnation} to ${own().incarnation}`,
     late,
     REFUTE,
+  );
+  cluster.expect(
+    own().incarnation === incarnation,
+    `m1 had come to incarnation ${incarnation}, and heard ${inWords(news('m1', 'suspect'))} again. It had refuted that already, and raised its incarnation once more`,
+    late,
+    'Refute only a suspicion of your present incarnation or a greater one. An older one is old news: your last refutation overrides it. Many members repeat a suspicion, and each new incarnation is news for the whole group.',
   );
 }
 

@@ -25,6 +25,20 @@ export async function refuteAmongFailures(subject: Subject<Swim>): Promise<void>
   );
 }
 
+/** A member may send a few messages for its refutation. Their number must not grow with the group. */
+export async function refuteWithoutABroadcast(subject: Subject<Swim>): Promise<void> {
+  const size = 30;
+  const cluster = await amongPuppets(subject, size);
+  const heard = await tell(cluster, [news('m1', 'suspect')]);
+  const sent = sentSince(cluster, heard);
+  cluster.expect(
+    sent.length < size - 1,
+    `m1 heard that it is suspected (#${heard.event}), and sent ${sent.length} messages at once in a group of ${size}`,
+    heard,
+    'Spread a refutation like any other update, on the messages that you send anyway. With a message to each member, your load grows with the group.',
+  );
+}
+
 export async function waitInALargeGroup(subject: Subject<Swim>): Promise<void> {
   const size = 70;
   const cluster = await amongPuppets(subject, size);

@@ -62,6 +62,8 @@ async function comeBack(cluster: Group, how: Return): Promise<void> {
 
 /** In so many periods, random draws among seven peers all hit one peer in less than one of a million runs. */
 const UNWELCOME_PERIODS = 10;
+/** One hello in each period is due. A few more do no harm, as long as their number does not grow with the group. */
+const MOST_HELLOS = 4 * UNWELCOME_PERIODS;
 
 const KEEP_THE_DEPARTED =
   'Record and output that a member left or failed, even if you never knew it. Otherwise a late update that it is alive would bring it back.';
@@ -85,6 +87,12 @@ async function askUntilWelcomed(
     `m1 ${how} and got a ping, but no welcome. In the next ${UNWELCOME_PERIODS} periods it sent 'hello' ${howOften(hellos.length)}, to ${[...asked].join(', ') || 'nobody'}: any of these may be lost, and any peer may be down`,
     hellos.at(-1) ?? pinged,
     adviceOnAsking(cluster, how, hellos.length),
+  );
+  cluster.expect(
+    hellos.length <= MOST_HELLOS,
+    `m1 ${how}, and sent 'hello' ${howOften(hellos.length)} in ${UNWELCOME_PERIODS} periods without a welcome`,
+    hellos[MOST_HELLOS],
+    "Send 'hello' to one peer in each period, drawn at random. If you ask all, each of them answers with a list of the whole group.",
   );
   cluster.expect(
     sentSince(cluster, pinged, 'ack').length > 0,
