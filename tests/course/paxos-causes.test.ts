@@ -33,6 +33,64 @@ test.each<[string, string, Edit[], RegExp]>([
     // With a crash in the story, an extra sync would hide the mistake, and the report would recommend it.
     /^(?!.*crashed).*took over only up to slot/,
   ],
+  [
+    'A7',
+    'an acceptor that keeps the first ballot of a value',
+    [['acceptor.ts', 'accepted: { ballot, value }', 'accepted: accepted ?? { ballot, value }']],
+    /sent Accepted at #\d+, and has not restarted since/,
+  ],
+  [
+    'A9',
+    'an acceptor that saves no vote',
+    [['acceptor.ts', "'acceptor', memory)", "'acceptor', { ...memory, accepted: null })"]],
+    /sent Accepted at #\d+, and crashed at #\d+/,
+  ],
+  [
+    'B1',
+    'followers that refuse the ballot that they have promised',
+    [
+      [
+        ACCEPTOR,
+        'entry: Entry): void {',
+        '$& if (from !== this.id && ballot <= this.promised) return this.tell(from, { kind: "refused", ballot, promised: this.promised });',
+      ],
+    ],
+    /vote for its own proposal\. r\d got the proposal of r\d/,
+  ],
+  [
+    'B1',
+    'a request that is passed on without its client',
+    [
+      ['client.ts', 'client: this.id', "client: ''"],
+      [
+        REPLICA,
+        'this.onRequestOf(from, message)',
+        'this.leader === null || this.leader === this.id ? this.onRequestOf(from, { ...message, client: from }) : this.send(this.leader, message)',
+      ],
+    ],
+    /passed that command on at #\d+, without the name c\d/,
+  ],
+  [
+    'B2',
+    'promises without the slots that their sender has applied',
+    [[ACCEPTOR, 'slot >= first', '$& && this.isOpen(slot)']],
+    /no message had brought it .* has answered r\d since, first at #\d+$/,
+  ],
+  [
+    'B4',
+    'a leader that takes the request of another client for a copy',
+    [[REPLICA, 'entry.client === client && ', '']],
+    /had led for the previous command of c\d/,
+  ],
+  [
+    'B1',
+    'a client that never asks another replica',
+    [
+      ['client.ts', 'this.send(this.leader,', "this.send('r1',"],
+      [REPLICA, "this.tell(client, { kind: 'not-leader', number, leader: this.leader });", ''],
+    ],
+    /c1 has sent \d+ messages, all to r1/,
+  ],
 ])('%s names %s', async (id, _, edits, sentence) => {
   expect(sentencesOf(await failuresWith('paxos', edits, id)).join()).toMatch(sentence);
 });

@@ -99,3 +99,30 @@ test.each<[string, Edit]>([
 ])('D25 rejects %s also if each copy of a request takes a slot', async (_, edit) => {
   expect(await failuresWith('paxos', [EACH_COPY_TAKES_A_SLOT, edit], 'D25')).toHaveLength(1);
 });
+
+test.each<[string, Edit[]]>([
+  [
+    'takes the longest log',
+    [
+      [
+        'replica.ts',
+        '[...this.promises.values()].flat()',
+        '[...this.promises.values()].reduce((one, other) => (other.length > one.length ? other : one))',
+      ],
+    ],
+  ],
+  [
+    'repeats its old proposals before it drops them',
+    [
+      [
+        'replica.ts',
+        'this.proposals.clear();',
+        'for (const [slot, { entry }] of this.proposals) if (this.isOpen(slot)) this.tellAll({ kind: "accept", ballot: this.ballot, slot, entry }); $&',
+      ],
+    ],
+  ],
+])('B87 fails a new leader that %s', async (_, edits) => {
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B87')).join()).toMatch(
+    /^B87: .* for chosen/,
+  );
+});

@@ -161,3 +161,19 @@ test('patience may begin at three seconds, and grow in small steps', async () =>
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, 'F14'))).toEqual([]);
 });
+
+test('a proposer of part C may tell the others the chosen value', async () => {
+  const edits: Edit[] = [
+    [
+      'proposer.ts',
+      'this.chosen = value;',
+      "if (this.chosen === null) for (const to of proposersOf(this.peers)) this.send(to, { kind: 'Learn', value }); $&",
+    ],
+    [
+      'proposer.ts',
+      "if (message.kind === 'Refused')",
+      "if (message.kind === 'Learn') this.learn(message.value); else $&",
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('paxos', edits, 'A36 C2 C3'))).toEqual([]);
+});

@@ -203,6 +203,8 @@ const twoAreEnough = labTest<FlexibleSynod>({
     'Each phase has quorums of its own. Look for the places where your proposer of part A asks for a majority, and ask there whether all of some quorum have answered.',
   run: async (subject) => {
     const cluster = six(subject);
+    // p1 may tell p2 with Learn, and an acceptor with Accepted. Then p2 would need no promises.
+    cutOff(cluster, 'p2');
     for (const to of ['a3', 'a4', 'a5', 'a6']) {
       cluster.inject({ kind: 'rule', atMs: 0, message: 'Accept', to, verdict: 'drop' });
     }
@@ -212,7 +214,7 @@ const twoAreEnough = labTest<FlexibleSynod>({
 
     // The next proposer needs a promise of a1 or a2. The four others are a majority, and not enough.
     cluster.heal();
-    cutOff(cluster, 'a1', 'a2');
+    cutOff(cluster, 'a1', 'a2', 'p1');
     const late = propose(cluster, 'p2', 'blue', FEW_ACCEPT);
     await cluster.runFor(1000);
     cluster.expect(

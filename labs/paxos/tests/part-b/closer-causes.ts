@@ -2,21 +2,30 @@
 
 import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
+import {
+  asksOneReplica,
+  forwardedWithoutClient,
+  ignoredRequest,
+  onlyOwnVotes,
+} from '../causes/healthy-log.ts';
 import { deletedWhileLacking } from '../causes/lacking-replica.ts';
 import { slotLeftOpen } from '../causes/open-slot.ts';
 import { ownVoteTaken } from '../causes/own-vote.ts';
 import { raisedVote } from '../causes/raised-vote.ts';
 import { namedSlotReused, unfilledHole } from '../causes/short-takeovers.ts';
 import { deletedUnheard } from '../causes/unheard-replica.ts';
+import { uninformedLeader } from '../causes/uninformed-leader.ts';
 import { leftInTheQueue } from '../causes/unsent-command.ts';
 import { chosenSlotReused } from '../causes/used-slot.ts';
 import { withExplainedProperties } from './explained-properties.ts';
 import { missedNoOp } from './missed-no-op.ts';
 
 const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
-  B1: [leftInTheQueue],
-  B2: [chosenSlotReused, deletedUnheard, deletedWhileLacking],
-  B3: [ownVoteTaken],
+  B1: [leftInTheQueue, asksOneReplica, onlyOwnVotes, forwardedWithoutClient],
+  B2: [chosenSlotReused, deletedUnheard, deletedWhileLacking, uninformedLeader],
+  B3: [ownVoteTaken, uninformedLeader],
+  B4: [ignoredRequest],
+  B5: [chosenSlotReused],
   B6: [chosenSlotReused],
   B10: [slotLeftOpen],
   B15: [raisedVote, namedSlotReused],
