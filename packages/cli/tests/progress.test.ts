@@ -31,16 +31,18 @@ describe('a student’s progress', () => {
   test('does not count for tests that have changed since', async () => {
     const lab = new LoneLab();
     lab.solve();
-    await typed(lab, 'test');
+    lab.write('tests/limits.ts', 'export const MOST = 2;');
+    lab.write('tests/index.ts', `import './limits.ts';\n${lab.read('tests/index.ts')}`);
+    await typed(lab, 'test', '--seed', '7');
     lab.write('tests/unused.ts', '// Nothing imports this file.');
     expect((await typed(lab, 'submit', '.')).stdout).toContain('2 of 2 tests passed');
-    lab.write('tests/index.ts', `${lab.read('tests/index.ts')}\n// stricter\n`);
+    lab.write('tests/limits.ts', 'export const MOST = 1;');
     expect((await typed(lab, 'submit', '.')).stdout).toContain(
       'not been tested since the lab last changed',
     );
     expect((await typed(lab)).stdout).toMatch(/The lab .* has changed since its tests passed/);
     expect((await typed(lab, 'test', 'A1')).stdout).toContain('have changed since B1 passed');
-    expect((await typed(lab, 'test', 'B1')).stdout).toContain('is solved');
+    expect((await typed(lab, 'test', 'B1')).stdout).toContain('Solved on seed 1.');
   });
 
   test('has each seed of --repeat, and forgets a failure that did not come again', async () => {

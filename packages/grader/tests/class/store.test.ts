@@ -397,6 +397,13 @@ describe('a round that goes on', () => {
     expect(check('other')).toThrow('have changed');
   });
 
+  test('a hand-in keeps the name of a program beside its solution', async () => {
+    const round = await begin('beside');
+    writeFileSync(join(write('beside/ada', 'A'), 'node.py'), '');
+    await takeIn(round, 'beside');
+    expect(await store.handIns(round)).toMatchObject([{ passedOver: ['node.py'] }]);
+  });
+
   test('a second file with the same code is accounted for', async () => {
     const round = await begin('copied');
     write('copied/ada', 'A');

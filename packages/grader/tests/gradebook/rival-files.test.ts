@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { anonymised } from '../../src/gradebook/pseudonyms.ts';
 import { receivedOf } from '../../src/gradebook/received.ts';
 import { followUps } from '../../src/report/follow-up.ts';
 import { book, handIn, verdicts } from './a-class.ts';
@@ -34,4 +35,9 @@ it('names a file that the intake passed over, unless all tests pass', () => {
 it('a file that was ignored and is a hand-in now has one row', () => {
   const rows = receivedOf(classWith('in/final.zip'), [{ path: 'in/final.zip', why: 'a copy' }]);
   expect(rows.map(({ result }) => result)).toEqual(['graded']);
+});
+
+it('an anonymous gradebook has none of these names of files', () => {
+  const handIns = [handIn('ada', { files: ['lovelace.zip'], passedOver: ['lovelace/node.go'] })];
+  expect(JSON.stringify(anonymised(book({ handIns }), 'a secret'))).not.toContain('lovelace');
 });
