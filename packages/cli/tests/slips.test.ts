@@ -30,3 +30,28 @@ test('an empty catch around a refused message is named', async () => {
   expect(await output('')).toMatch(/empty\s+catch\s+hides\s+the\s+error\s+if\s+this.send/);
   expect(await output("this.note('refused');")).not.toContain('catch hides');
 });
+
+test('a constant that is undefined because two files import each other is named', async () => {
+  const lab = new LoneLab();
+  const solution = lab.read('solution/index.ts').replace('this.send(from, word);', 'limit();');
+  const imports = "import { limit } from './limit.ts';\nexport const MOST = 2;";
+  lab.write('solution/index.ts', `${imports}\n${solution}`);
+  const slipsWith = async (code: string): Promise<unknown> => {
+    lab.write('solution/limit.ts', `import { MOST } from './index.ts';\n${code}`);
+    return asked(lab, 'test', '--solution');
+  };
+  expect(
+    await slipsWith('const TWICE = 2 * MOST;\nexport const limit = () => TWICE;'),
+  ).toMatchObject({
+    slips: [
+      {
+        file: 'solution/limit.ts',
+        line: 2,
+        what: expect.stringContaining('`MOST` is still undefined'),
+      },
+    ],
+  });
+  const later =
+    'const NAMES = Object.freeze({ MOST: 1 });\nclass Box { most = MOST; }\nexport const limit = () => [MOST, NAMES, Box];';
+  expect(await slipsWith(later)).toMatchObject({ slips: [] });
+});

@@ -10,12 +10,13 @@ import { Realm, type RunnableCode } from './context.ts';
 import { type CheckCache, collectFiles, type SubjectFiles } from './files.ts';
 import { withCountedLoops } from './counted-loops.ts';
 import { definitionOf } from './definition.ts';
+import { earlyRead } from './early-reads.ts';
 import { guard } from './guard.ts';
 import { applyMutant, readMutant } from './mutant.ts';
 import { repeatIfPaused } from './pauses.ts';
 import { scaledTimeout } from './scaled-timeout.ts';
 import { type LoadableScript, SharedCode } from './shared-code.ts';
-import { SubjectError } from './problem.ts';
+import { type Problem, SubjectError } from './problem.ts';
 import { type ExportFacts, factsOf } from './facts.ts';
 import { classNamesOf, expectExports, type MissingExports, throwIfMissing } from './roles.ts';
 import { type MappedError, StackMapper } from './stack.ts';
@@ -85,6 +86,8 @@ export interface BundledSubject extends Pick<
   define(member: string, role: string): CodePlace | undefined;
   /** The student's line at an offset in the bundle. */
   placeAt?(offset: number): CodePlace | undefined;
+  /** The first line that reads an imported value before its file has run. */
+  earlyRead?(): Problem | undefined;
   /** Checks the exports of the evaluated bundle, and returns the missing ones. @throws {SubjectError} */
   expectExports(facts: ExportFacts): Promise<MissingExports>;
   /** The problem to report if the bundle cannot be evaluated. */
@@ -123,7 +126,8 @@ async function bundleFrom(
     define: (member, role) => definitionOf(member, role, contract, sources),
     placeAt: (offset) => stack.placeAt(offset),
     expectExports: (facts) => expectExports(facts, files, contract),
-    failedToLoad: (thrown) => failedToLoad(thrown, stack),
+    earlyRead: () => earlyRead(bundle, stack),
+    failedToLoad: (thrown) => failedToLoad(thrown, bundle, stack),
   };
 }
 
@@ -240,12 +244,14 @@ async function tryOut(code: RunnableCode, bundled: BundledSubject): Promise<Miss
   return bundled.expectExports(factsOf(evaluated));
 }
 
-function failedToLoad(thrown: unknown, stack: StackMapper): SubjectError {
+function failedToLoad(thrown: unknown, bundle: Bundle, stack: StackMapper): SubjectError {
   const { message, frames } = stack.map(thrown);
   const [top] = frames;
   const file = top?.file ?? 'index.ts';
   const where = { file, line: top?.line, column: top?.column, excerpt: top?.codeFrame };
-  return new SubjectError([{ ...where, what: `fails while it is loaded: ${message}` }]);
+  const failure = { ...where, what: `fails while it is loaded: ${message}` };
+  const cause = earlyRead(bundle, stack);
+  return new SubjectError(cause === undefined ? [failure] : [failure, cause]);
 }
 
 /**

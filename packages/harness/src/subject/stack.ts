@@ -44,6 +44,13 @@ const UNNAMED: ReadonlySet<string> = new Set([
   'ValueError',
 ]);
 
+/** A place in a student's file. Lines and columns count from 1. */
+export interface Origin {
+  readonly file: SourceFile;
+  readonly line: number;
+  readonly column: number;
+}
+
 /** Finds the student's lines in an error's stack. Node.js does not map the frames of `vm` scripts. */
 export class StackMapper {
   readonly #bundle: Bundle;
@@ -81,12 +88,17 @@ export class StackMapper {
 
   /** The student's line at an offset in the bundle; undefined if the code there is not the student's. */
   placeAt(offset: number): CodePlace | undefined {
-    const lines = this.#bundle.code.slice(0, offset).split('\n');
-    const found = this.#origin(lines.length, (lines.at(-1)?.length ?? 0) + 1);
+    const found = this.originAt(offset);
     if (found === undefined) return undefined;
     const { file, line, column } = found;
     const place = placeText({ file: file.name, line, column });
     return { place, excerpt: codeFrame(file.text, line, column, 2) };
+  }
+
+  /** Like {@link placeAt}, as data. */
+  originAt(offset: number): Origin | undefined {
+    const lines = this.#bundle.code.slice(0, offset).split('\n');
+    return this.#origin(lines.length, (lines.at(-1)?.length ?? 0) + 1);
   }
 
   #frames(stack: string): readonly Frame[] {
@@ -108,10 +120,7 @@ export class StackMapper {
     };
   }
 
-  #origin(
-    line: number,
-    column: number,
-  ): { file: SourceFile; line: number; column: number } | undefined {
+  #origin(line: number, column: number): Origin | undefined {
     this.#map ??= new SourceMap(JSON.parse(this.#bundle.map) as SourceMapPayload);
     const entry = this.#map.findEntry(line - 1, column - 1);
     if (!('originalSource' in entry)) return undefined;

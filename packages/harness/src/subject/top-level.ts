@@ -31,7 +31,7 @@ export function topLevelNames(
 }
 
 /** The statements of esbuild's function, which stands in the function of `bundle.ts`. */
-function topStatements(root: ScriptNode): readonly ScriptNode[] {
+export function topStatements(root: ScriptNode): readonly ScriptNode[] {
   const [outer] = outermostBlocks(root);
   const [inner] = outer === undefined ? [] : partsOf(outer).flatMap(outermostBlocks);
   return (inner && statementsOf(inner)) ?? [];

@@ -83,6 +83,18 @@ test('a file that throws while it is loaded is an error at its line', async () =
   expect(problems[0]?.what).toBe('fails while it is loaded: odd 3');
 });
 
+test('a class that extends one of a file that imports it is told about the cycle', async () => {
+  const index = serverWith(
+    'made = new Part();',
+    "import { Part } from './part.ts';\nexport class Base {}",
+  );
+  const part = "import { Base as Above } from './index.ts';\nexport class Part extends Above {}";
+  const { message } = await refusalOf(load(index, { 'src/part.ts': part }));
+  expect(message).toContain(
+    'src/part.ts:2:27 `Above` is still undefined here, because src/index.ts imports this file and has not run yet',
+  );
+});
+
 test('the code hash follows the student’s files and what the lab gives, and nothing else', async () => {
   const labDir = await labFolder({ 'src/index.ts': serverWith('') });
   const hash = async (): Promise<string> =>

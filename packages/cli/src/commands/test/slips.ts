@@ -18,13 +18,16 @@ export async function saySlips(
   lab: Lab,
   { desk, terminal }: Context,
 ): Promise<readonly Problem[]> {
-  const { findSlips, findSlipsInRun } = await import('@netsplit/harness');
+  const { findImportSlip, findSlips, findSlipsInRun } = await import('@netsplit/harness');
   const { failure, failedSeed: seed = how.seed } = shown ?? {};
   const inRun =
     failure === undefined || isProgram(source)
       ? []
       : await findSlipsInRun({ ...how, labDir: lab.dir, source, failure, seed });
-  const slips = [...inRun, ...findSlips(how.files)];
+  const ofImport = isProgram(source)
+    ? undefined
+    : await findImportSlip({ labDir: lab.dir, source, files: how.files });
+  const slips = [...(ofImport === undefined ? [] : [ofImport]), ...inRun, ...findSlips(how.files)];
   if (slips.length === 0) return slips;
   const { bold, cyan, dim, yellow } = terminal.colours;
   terminal.say();
