@@ -13,6 +13,8 @@ export const auditEntrySchema = z.object({
   what: z.enum([
     'round-began',
     'handed-in',
+    /** A later download of a platform had another late mark for a hand-in. */
+    'late-mark-changed',
     /** A person named the student of some hand-ins. */
     'assigned',
     'grading-asked',

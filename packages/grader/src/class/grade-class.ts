@@ -127,7 +127,7 @@ async function takeInClass(
       let handIn = earlierRecord(taken, before) ?? (await store.addHandIn(round, taken));
       kept.set(handIn.id, handIn);
       const marked = withOtherLateMark(taken, before);
-      if (marked !== undefined) await store.markLate(marked, taken.isLate === true);
+      if (marked !== undefined) await store.markLate(round, marked, taken.isLate === true);
       if (handIn.path !== taken.path) await store.leaveOut(round, repeatedFiles(taken, handIn));
       if (lastOf.get(handedIn.name) === handedIn) {
         const theirs = [...kept.values()].filter(({ student }) => student === taken.student);

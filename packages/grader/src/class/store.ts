@@ -178,7 +178,7 @@ export class ClassStore {
   }
 
   /** Changes a platform's mark for a late hand-in, and records that it was changed. */
-  async markLate({ id }: KeptHandIn, isLate: boolean): Promise<void> {
+  async markLate({ round }: KeptRound, { id }: KeptHandIn, isLate: boolean): Promise<void> {
     await this.database.transaction(async (sql) => {
       const rows = await sql.query(
         'select id, record from netsplit.hand_in where id = $1 for update',
@@ -187,6 +187,8 @@ export class ClassStore {
       for (const { id: _id, ...handIn } of rows.map(handInOf)) {
         const record: HandIn = { ...handIn, isLate, hasLateMarkChanged: true };
         await replaceRecord(sql, id, record);
+        const details = { handIn: id, isLate };
+        await this.log({ round: round.name, what: 'late-mark-changed', details }, sql);
       }
     });
   }

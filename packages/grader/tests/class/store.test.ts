@@ -349,6 +349,11 @@ describe('a round that goes on', () => {
     await download('canvas-excused', 'ada_7_10_index.ts', 'A');
     const [excused] = await store.handIns(round);
     expect(excused).toMatchObject({ isLate: false, hasLateMarkChanged: true });
+    const { entries } = await checkAudit(database);
+    expect(entries.findLast(({ entry }) => entry.round === 'canvas')?.entry).toMatchObject({
+      what: 'late-mark-changed',
+      details: { handIn: excused?.id, isLate: false },
+    });
     await takeIn(round, 'canvas-first');
     expect((await store.handIns(round))[0]).toMatchObject({ isLate: true });
     await download('canvas-again', 'ada_7_11_index.ts', 'A');
