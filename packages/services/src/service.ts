@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import { relative, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { Script } from 'node:vm';
 import type { NodeFactory } from '@netsplit/simulator';
 import { expectOptions } from '@netsplit/simulator/parts';
@@ -35,13 +36,18 @@ export interface Service {
  * numbers, `fetch`, `node:http` and `node:net` are those of the simulation that runs it; each start evaluates the code
  * afresh, as a process does.
  *
+ * @param place a path, or a `file:` URL
  * @throws {ServiceError} for code that cannot be bundled
  * @example
  * const store = await loadService('src/store.ts', {
  *   env: ({ peers }) => ({ PORT: '80', PEERS: peers.join(',') }),
  * });
  */
-export async function loadService(file: string, options: ServiceOptions = {}): Promise<Service> {
+export async function loadService(
+  place: string | URL,
+  options: ServiceOptions = {},
+): Promise<Service> {
+  const file = String(place).startsWith('file:') ? fileURLToPath(place) : String(place);
   expectOptions('loadService()', options, { env: true });
   const { env = () => ({}) } = options;
   const { script, map } = await bundleService(file, GLOBAL_NAMES);
