@@ -155,3 +155,16 @@ describe('netsplit simulate', () => {
     expect(exitCode).toBe(1);
   });
 });
+
+test('simulate names the first caption that has no event in a run of the student’s code', async () => {
+  const lab = new LoneLab();
+  lab.write('src/index.ts', lab.read('solution/index.ts'));
+  expect((await typed(lab, 'simulate', '.')).stdout).not.toContain('has no event');
+  const story = "story: [{ when: (act) => act.kind === 'crashed', say: 'It is gone.' }],";
+  const other = new LoneLab();
+  other.write('src/index.ts', other.read('solution/index.ts'));
+  other.write('scenarios/index.ts', other.read('scenarios/index.ts').replace(/story: .*/, story));
+  expect((await typed(other, 'simulate', '.')).stdout).toMatch(
+    /no event for the caption “It is gone\.”.*--for\s+2s/s,
+  );
+});

@@ -126,6 +126,7 @@ async function simulate(
   sayRun(trace, recorded.report, sentenceOf, terminal);
   const { report } = recorded;
   if (report.violation !== undefined) terminal.say(red(report.violation.sentence));
+  else if (source !== 'solution') sayMissingCaption(report, terminal);
   terminal.say(
     `${report.events} events in ${report.virtualMs} ms of virtual time, fingerprint ${bold(report.fingerprint)}`,
   );
@@ -211,6 +212,15 @@ function sayRun(
   }
   steps.slice(next).forEach(sayCaption);
   terminal.say();
+}
+
+/** A scenario has a fixed length, so slow code may only need more time. */
+function sayMissingCaption({ story, virtualMs }: ScenarioReport, terminal: Terminal): void {
+  const first = story.find(({ missing }) => missing === true);
+  if (first === undefined) return;
+  const longer = `--for ${Math.ceil((2 * virtualMs) / 1000) + 1}s`;
+  const words = `Your run has no event for the caption “${first.say}” Your code may work in another way, or be slower: ${longer} lets the run go on.`;
+  terminal.say(wrap(words, terminal.columns, ''));
 }
 
 function documentOf(
