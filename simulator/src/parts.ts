@@ -12,5 +12,6 @@ export {
   type OptionNames,
   warnOnce,
 } from './value/slips.ts';
+export { kindOf } from './network/rules.ts';
 export { SIMULATOR_REVISION } from './trace/revision.ts';
 export { fieldsOfInstance } from './state/instance.ts';

@@ -76,6 +76,14 @@ test('each of two calls in a program searches the seeds of its own tests', () =>
   expect(status).toBe(1);
 });
 
+test('each of two calls keeps its own trace, and only that call replays it', () => {
+  const [first = '', second] = run('two-calls.mjs').stdout.match(/(?<= --replay )\S+/g) ?? [];
+  expect(first).not.toBe(second);
+  const { stdout } = run('two-calls.mjs', '--replay', first);
+  expect(stdout).toMatch(/the first is wrong[^]*skipped: "first"/);
+  expect(stdout).not.toContain('second');
+});
+
 test('a failing program fails the test of a test runner that calls it', async () => {
   vi.spyOn(process.stderr, 'write').mockReturnValueOnce(true);
   const running = runTestProgram({ tests: [], subject: subjectOf({}) });

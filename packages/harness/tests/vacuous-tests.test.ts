@@ -17,6 +17,7 @@ import {
   partitions,
   pauses,
   requests,
+  rules,
   runTests,
   scene,
   subjectOf,
@@ -63,6 +64,10 @@ test.each<[string, () => unknown]>([
   ['linkFaults() needs options', () => linkFaults(undefined as never)],
   ['swarm() by itself', () => sceneWith({ faults: [swarm()] })],
   ['[0.3, 0.3]', () => sceneWith({ network: { lossProbability: 0.3 } })],
+  ['needs "to"', () => requests({ role: 'store', request: fc.constant(1) } as never)],
+  ['such as fc.constant', () => requests({ to: 'store', request: 'read' as never })],
+  ["write ['grant']", () => rules({ messages: 'grant' as never })],
+  ['whole milliseconds', () => sceneWith({ withinMs: 0.5 })],
   ['the same names', () => sceneWith({ nodes: { store: 1, s: 1 } })],
 ])('a description is refused: %s', (words, describe) => {
   expect(describe).toThrow(words);
@@ -86,6 +91,17 @@ test.each<[string, object]>([
   ['returned Error: stale', checking(() => new Error('stale'))],
   ['invariant returned Error: stale', watching(() => () => new Error('stale'))],
   ['returned the verdict violated', watching(() => () => ({ verdict: 'violated' }))],
+  ['compares no values', checking((cluster) => cluster.expect(2 as never, 99 as never))],
+  ['compares no values', checking((cluster) => cluster.expect('a' as never, 'b', 'c' as never))],
+  [
+    'only a sentence',
+    checking((cluster) => cluster.expect(...(['two holders'] as never as [true, '']))),
+  ],
+  ['a list with false', checking((cluster) => cluster.expect([false] as never, 'stale'))],
+  ['returned a function', { liveness: { goal: () => () => false, withinMs: 1, what: 'an end' } }],
+  ['the goal is reached', { needs: undefined, liveness: { goal: () => false, withinMs: 1 } }],
+  ['two holders The rule', watching((report) => () => report(new Error('two holders') as never))],
+  ['this rule is broken', watching((report) => () => report(undefined as never))],
   ['and no condition', watching((report) => () => report(true as never))],
   ['compare it', checking((cluster) => cluster.expect('not-linearizable' as never, 'stale'))],
   ['a list with false', { liveness: { goal: () => [false], withinMs: 1, what: 'an end' } }],
@@ -138,6 +154,45 @@ test.each<[string, () => unknown]>([
           setTimer(): void {}
         } as never,
       }),
+  ],
+  ['labTest() ignores', () => labTest({ title: 'reads', run: async () => {}, check: 1 } as never)],
+  ['runTests() ignores', () => runTests({ tests: [], invariants: [] } as never)],
+  ['liveness ignores', () => property({ liveness: { goal: () => true, invariants: [] } })],
+  ['has no return', () => property({ needs: [{ mark: 'a read', when: () => {} }] })],
+  ['changes nothing', () => linkFaults({ forMs: [1, 2] })],
+  ['check returned a function', () => failureOf(checking(() => () => false))],
+  ['got false', () => failureOf(checking((cluster) => void cluster.need(false, 'stale')))],
+  [
+    '"in words" is ignored',
+    () =>
+      failureOf({
+        invariants: [
+          invariant('in words', (report) => (act) => (act ? 'a stale read' : report(''))),
+        ],
+      }),
+  ],
+  [
+    'names the message "Grant"',
+    () =>
+      failureOf(
+        { scene: sceneWith({ nodes: { store: 2 }, faults: [rules({ messages: ['Grant'] })] }) },
+        30,
+      ),
+  ],
+  [
+    'no option "lossProbability"',
+    () =>
+      subjectOf({ store: Store }).cluster({ nodes: { a: 'store' }, lossProbability: 1 } as never),
+  ],
+  [
+    'no event ran',
+    () =>
+      violationOf(
+        labTest({
+          title: 'idle',
+          run: async (subject) => void subject.cluster({ nodes: { a: 'store' } }).request('a', 1),
+        }),
+      ),
   ],
   ['it is called runs', () => runTests({ tests: [], numRuns: 1 } as never)],
   ['no option "workload"', () => exploring({ workload: [], properties: [] })],
@@ -292,4 +347,17 @@ test('tests without ids get different ones, which name their traces', async () =
     runs: 1,
   });
   expect(results.map(({ id }) => id)).toEqual(['property', 'property-2']);
+});
+
+test('an example without an id and a reading fails by returning false', async () => {
+  const example = labTest({ title: 'reads', run: (async () => false) as never });
+  expect(await violationOf(example)).toMatchObject({ sentence: 'the test returned false' });
+});
+
+test('a seed and a count from the environment count as numbers', async () => {
+  const subject = subjectOf({ store: Store });
+  const texts = { seed: '7', repeat: '3' } as object;
+  expect(await runTests({ tests: [property({})], subject, runs: 1, ...texts })).toMatchObject([
+    { seeds: 3 },
+  ]);
 });

@@ -17,7 +17,7 @@ import type {
   RespondedAct,
   SentAct,
 } from '../contract/act.ts';
-import { expectNoNearMiss, warnOnce } from '@netsplit/simulator/parts';
+import { expectNoNearMiss, expectOptions, warnOnce } from '@netsplit/simulator/parts';
 import { ActLog } from './act-log.ts';
 import { BoundedRun, boundsOf } from './bounded-run.ts';
 import { capitalized } from './capitalized.ts';
@@ -84,7 +84,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     place: ClusterPlace = { ordinal: 0 },
     origin?: HostedCluster<P>,
   ) {
-    expectNoNearMiss('a cluster', spec, OPTIONS);
+    const isOfLab = hosting.contract.lab !== NO_LAB;
+    (isOfLab ? expectNoNearMiss : expectOptions)('a cluster', spec, OPTIONS);
     this.spec = spec;
     this.nodes = Object.keys(spec.nodes);
     this.#hosting = hosting;
@@ -194,11 +195,12 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     goal: () => boolean,
     options: Parameters<Cluster<P>['runUntil']>[1],
   ): Promise<void> {
+    const { what = 'the goal is reached' } = options;
     try {
       if (await this.#run.until(() => asCondition('the goal', goal()), options.withinMs)) return;
     } catch (thrown) {
       if (!(thrown instanceof Violated) || thrown.violation.kind !== 'code') throw thrown;
-      const doing = `was waiting for this: ${options.what}`;
+      const doing = `was waiting for this: ${what}`;
       throw new Violated({ ...thrown.violation, doing }, thrown.cluster);
     }
     const cause = options.cause?.();
@@ -206,8 +208,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     throw new Violated(
       {
         kind: 'stalled',
-        sentence: `this did not happen within ${Math.max(0, Math.round(options.withinMs))} ms: ${options.what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
-        goal: options.what,
+        sentence: `this did not happen within ${Math.max(0, Math.round(options.withinMs))} ms: ${what}${cause ? `. ${capitalized(cause.sentence, this.nodes)}` : ''}`,
+        goal: what,
         withinMs: options.withinMs,
         waiting: describeWaiting(this, this.#simulation.pending(), {
           heldCount: this.#simulation.heldCount,
@@ -311,7 +313,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
   }
 
   expect(condition: boolean, violated: string, at?: Evidence<P>, advice?: string): void {
-    expectCondition(condition, violated);
+    expectCondition(condition, violated, at);
     if (!condition) this.#fail(violated, at, advice);
   }
 
@@ -322,6 +324,10 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     advice?: string,
   ): Value {
     if (value === undefined || value === null) return this.#fail(violated, at, advice);
+    if (value === false && this.#hosting.contract.lab === NO_LAB)
+      warnOnce(
+        'need() fails only for undefined and null, and got false: use expect() for a condition',
+      );
     return value;
   }
 

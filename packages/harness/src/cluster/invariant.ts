@@ -5,7 +5,7 @@ import type { Protocol } from '../contract/contract.ts';
 import type { Violation } from '../contract/violation.ts';
 import type { Cluster, Invariant, Report } from './cluster.ts';
 import { isAssertion } from '../contract/condition.ts';
-import { sureFinding } from '../contract/returned-finding.ts';
+import { isLikeFinding, sureFinding } from '../contract/returned-finding.ts';
 
 /**
  * Makes an invariant. `watch` is called once for each cluster, and returns a function that gets each act, in order, right
@@ -56,7 +56,7 @@ export function invariantObserver<P extends Protocol>(
     const violation = {
       kind: 'invariant',
       rule,
-      sentence,
+      sentence: sentenceOf(sentence, rule),
       event: at?.event,
       atMs: at?.atMs,
     } as const;
@@ -73,9 +73,8 @@ export function invariantObserver<P extends Protocol>(
       atOnce('an invariant', returned);
       const finding = sureFinding(returned);
       if (finding !== undefined) return report(`the invariant returned ${finding}`);
-      if (returned !== false && typeof returned !== 'string') return;
-      isPredicate ??= cannotComplain(watch);
-      if (isPredicate)
+      const isAnswer = returned === false || typeof returned === 'string';
+      if (isLikeFinding(returned) || (isAnswer && (isPredicate ??= cannotComplain(watch))))
         warnOnce(`the result of the invariant "${rule}" is ignored: call report(sentence) to fail`);
     } catch (error) {
       if (isAssertion(error)) return report(error.message);
@@ -86,6 +85,13 @@ export function invariantObserver<P extends Protocol>(
       onViolation({ kind: 'test-error', sentence, stack: error.stack ?? '', event, atMs });
     }
   };
+}
+
+/** A test without types may report an error, some data or nothing. */
+function sentenceOf(reported: unknown, rule: string): string {
+  if (typeof reported === 'string') return reported;
+  if (reported instanceof Error) return reported.message;
+  return reported === undefined ? `this rule is broken: ${rule}` : brief(reported);
 }
 
 /**

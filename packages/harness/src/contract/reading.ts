@@ -5,3 +5,6 @@ export interface Reading {
   /** The place in the work, in its own numbering: `§3`, `IR2`, `Figure 1`. */
   readonly section: string;
 }
+
+/** The reading of a test of one's own protocol, which cites nothing. */
+export const NO_READING: Reading = { work: '', section: '' };

@@ -36,6 +36,18 @@ export function complaintOf(returned: unknown): string | undefined {
     one === false || typeof one === 'string' || sureFinding(one) !== undefined;
   if (ok === false || (Array.isArray(returned) && returned.some(isFinding)))
     warnOnce('check returned findings that fail no run: report each with cluster.expect');
-  const finding = returned === false ? 'false' : sureFinding(returned);
+  if (typeof returned === 'function' && !('__flags' in returned))
+    warnOnce('check returned a function, and nothing calls it: only an invariant returns one');
+  const finding = falseOrFinding(returned);
   return finding && `check returned ${finding}`;
+}
+
+/** Like {@link sureFinding}, for a function that returns false only if it fails. */
+export function falseOrFinding(returned: unknown): string | undefined {
+  return returned === false ? 'false' : sureFinding(returned);
+}
+
+/** Whether a result looks like a finding, though it may be other data: a sentence, or `{ ok: false }`. */
+export function isLikeFinding(returned: unknown): boolean {
+  return typeof returned === 'string' ? returned.includes(' ') : fieldsOf(returned).ok === false;
 }

@@ -40,8 +40,8 @@ let calls = 0;
  */
 export async function runTestProgram(program: TestProgram): Promise<void> {
   expectOptions('runTestProgram()', program, { tests: true, subject: true, traceDir: true });
-  const given = named(program);
   const call = calls++;
+  const given = named(program, call);
   const { netsplit } = Object(workerData) as { readonly netsplit?: SeedThread };
   if (!isMainThread && netsplit !== undefined) {
     if (call !== netsplit.search.call) return;
@@ -70,9 +70,9 @@ function fail(exitCode: number): void {
 }
 
 /** Gives each test an id, and the subject the name of the program, because traces are named after both. */
-function named({ tests, subject, ...more }: TestProgram): TestProgram {
-  const { name } = parse(ownFile());
-  return { ...more, tests: withOwnIds(tests), subject: { ...subject, name: name || subject.name } };
+function named({ tests, subject, ...more }: TestProgram, call: number): TestProgram {
+  const name = `${parse(ownFile()).name || subject.name}${call === 0 ? '' : `-call${call + 1}`}`;
+  return { ...more, tests: withOwnIds(tests), subject: { ...subject, name } };
 }
 
 /** Runs the tests that the options select. @returns whether all passed */
@@ -141,11 +141,22 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
   if (origin?.kind !== 'test') {
     throw new ProgramOptionError(`${file} has no run of a test: ${problems[0]?.message ?? ''}`);
   }
+  const titled = tests.filter(({ title }) => title === origin.title);
+  if (
+    origin.title !== undefined &&
+    titled.length === 0 &&
+    isOtherCall(trace?.header.subject, subject.name)
+  ) {
+    process.stdout.write(`skipped: "${origin.title}" is a test of another runTestProgram()\n`);
+    return true;
+  }
   // A number in an id depends on the order of the tests, which may have changed.
   const broken = trace?.violations[0]?.rule;
   const numbered = tests.find(({ id }) => id === origin.test);
   const withRule = tests.filter((test) => broken !== undefined && rulesOf(test).includes(broken));
   const drawn =
+    titled.find((test) => test === numbered) ??
+    titled[0] ??
     withRule.find((test) => test === numbered) ??
     withRule.find(({ id }) => stemOf(id) === stemOf(origin.test)) ??
     numbered;
@@ -166,6 +177,12 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
   }
   process.stdout.write(`passed: the case of ${file} no longer fails "${drawn.title}"\n`);
   return true;
+}
+
+/** Whether two subjects have the names of different calls in one program. */
+function isOtherCall(recorded: string | undefined, own: string): boolean {
+  const programOf = (name = ''): string => name.replace(/-call\d+$/, '');
+  return recorded !== own && programOf(recorded) === programOf(own);
 }
 
 const stemOf = (id: string): string => id.replace(/-\d+$/, '');

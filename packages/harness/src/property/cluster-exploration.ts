@@ -13,6 +13,7 @@ import { playBroken } from './broken-property.ts';
 import { checkedSearch } from './checked-search.ts';
 import type { BrokenProperty, Exploration } from './exploration.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
+import { NO_READING } from '../contract/reading.ts';
 import { Violated } from '../contract/violation.ts';
 
 /** An exhaustive test: every run of a small cluster, or as many as its bounds allow. */
@@ -93,7 +94,8 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
     sized: true,
   });
   expectOptions('the "explore" of clusterExploration()', spec.explore, EXPLORE_OPTIONS);
-  const { id, part = partOf(id), title, reading, guide, violates, explore: cluster, sized } = spec;
+  const { id, part = partOf(id), title, guide, violates, explore: cluster, sized } = spec;
+  const { reading = NO_READING } = spec;
   return {
     id,
     part,
@@ -102,7 +104,7 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
     guide,
     kind: 'exhaustive',
     exploration: { violates, cluster, ...(sized === undefined ? {} : { sized }) },
-    run: (subject, options) => exploreAll(spec, subject, options),
+    run: (subject, options) => exploreAll({ ...spec, reading }, subject, options),
   };
 }
 

@@ -1,4 +1,7 @@
 import { expectOptions } from '@netsplit/simulator/parts';
+import { warnOfMissingReturn } from '../contract/condition.ts';
+import { warnOfMisplaced } from '../contract/misplaced.ts';
+import { NO_READING } from '../contract/reading.ts';
 import type { Protocol } from '../contract/contract.ts';
 import type { Invariant } from '../cluster/cluster.ts';
 import type { LabTest, PropertyFace } from '../testing/lab-test.ts';
@@ -59,11 +62,12 @@ export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P
   // A property of your own code needs no id and no reading.
   const spec = {
     id: 'property',
-    reading: { work: '', section: '' },
-    needs: [],
+    reading: NO_READING,
     faultSet: given.id === undefined ? ('simple' as const) : ('swarm' as const),
     ...given,
+    needs: given.needs ?? [],
   };
+  warnOfSlips(spec);
   const { id, part = partOf(id), title, reading, guide } = spec;
   return {
     id,
@@ -75,6 +79,13 @@ export function clusterProperty<P extends Protocol>(given: ClusterPropertySpec<P
     property: faceOf(spec),
     run: (subject, options) => checkCases(spec, subject, options),
   };
+}
+
+function warnOfSlips<P extends Protocol>({ liveness, needs = [] }: ClusterPropertySpec<P>): void {
+  for (const { mark, when } of needs) warnOfMissingReturn(`the need "${mark}"`, when);
+  if (liveness === undefined) return;
+  warnOfMisplaced('liveness', liveness);
+  warnOfMissingReturn('the goal of liveness', liveness.goal);
 }
 
 function faceOf<P extends Protocol>(spec: ClusterPropertySpec<P>): PropertyFace {

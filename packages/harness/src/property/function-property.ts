@@ -3,6 +3,7 @@ import { atOnce, warnOnce } from '@netsplit/simulator/parts';
 import type { CalledFunctions } from '../subject/called-functions.ts';
 import type { Subject } from '../subject/subject.ts';
 import { asCondition } from '../contract/condition.ts';
+import { NO_READING } from '../contract/reading.ts';
 import { complaintOf } from '../contract/returned-finding.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -61,7 +62,7 @@ export function functionProperty<P extends Protocol, Case>(
 ): LabTest {
   const spec = {
     ...given,
-    reading: given.reading ?? { work: '', section: '' },
+    reading: given.reading ?? NO_READING,
     needs: given.needs ?? [],
   };
   const { id, part = partOf(id), title, reading, guide } = spec;

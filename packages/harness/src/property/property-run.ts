@@ -3,12 +3,13 @@ import { asCondition } from '../contract/condition.ts';
 import type { SceneCase } from './arbitrary/scene.ts';
 import { runCase } from './case-run.ts';
 import type { CompletePropertySpec } from './cluster-property-spec.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { checkDrawn } from './drawn-cases.ts';
+import { IdleRules } from './idle-rules.ts';
 import { warnOfSharedState } from './shared-state.ts';
 import { isWithoutRun } from './shrinking.ts';
 
@@ -40,10 +41,13 @@ export async function checkCases<P extends Protocol>(
   const isUnmet = (): boolean => [...marks.values()].some((count) => count === 0);
   const set = options.faultSet ?? spec.faultSet ?? 'swarm';
   const kinds = new Map<string, number>();
+  // The students of a lab name their own messages.
+  const idleRules = anySubject.lab === NO_LAB ? new IdleRules() : undefined;
 
   const runAndMark = (scene: SceneCase<P>): Promise<void> =>
     session.attempt(async () => {
       const cluster = await runCase(spec, subject, scene);
+      idleRules?.see(cluster);
       for (const { mark, when } of spec.needs) {
         if (asCondition('a need', when(cluster, scene)))
           marks.set(mark, (marks.get(mark) ?? 0) + 1);
@@ -85,6 +89,7 @@ export async function checkCases<P extends Protocol>(
   }
   if (kinds.size > 0 && runs >= ENOUGH_FOR_A_FAULT && session.report().faults === 0)
     warnOnce(`no run of "${title}" had a fault: do its faults need more nodes, or other roles?`);
+  if (runs >= ENOUGH_FOR_A_FAULT) idleRules?.warn(title);
   return {
     ...session.report(),
     marks: Object.fromEntries(marks),

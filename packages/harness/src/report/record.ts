@@ -13,7 +13,7 @@ import type { BrokenProperty, PlayedCluster } from '../property/exploration.ts';
 import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { ClusterRecorder } from '../cluster/cluster-place.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import type { Subject } from '../subject/subject.ts';
+import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { traceAbout } from '../subject/trace-about.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
@@ -25,6 +25,8 @@ export type Origin =
   | {
       readonly kind: 'test';
       readonly test: string;
+      /** The title of a test outside a lab, whose id may depend on the order of the tests. */
+      readonly title?: string;
       readonly seed: number;
       /** The case of a property, the course of a random walk, or the variation of an example. */
       readonly case?: unknown;
@@ -92,6 +94,7 @@ export async function recordFailure(
   const origin: Origin = {
     kind: 'test',
     test: test.id,
+    ...(subject.lab === NO_LAB && { title: test.title }),
     seed,
     ...(scene === undefined ? {} : { case: scene }),
     cluster: ordinal,

@@ -4,6 +4,8 @@ import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { Exploration } from '../property/exploration.ts';
 import type { Protocol } from '../contract/contract.ts';
+import { warnOfMisplaced } from '../contract/misplaced.ts';
+import { NO_READING } from '../contract/reading.ts';
 import type { Invariant } from '../cluster/cluster.ts';
 import { partOf, type TestDescription, type TestKind } from './test-description.ts';
 import { TestExecution } from './test-execution.ts';
@@ -91,8 +93,13 @@ export interface ExampleSpec<P extends Protocol> extends TestDescription {
  *   },
  * });
  */
-export function labTest<P extends Protocol>(spec: ExampleSpec<P>): LabTest {
-  const { run, ...description } = spec;
+export function labTest<P extends Protocol>(
+  spec: Omit<ExampleSpec<P>, 'id' | 'reading'> & Partial<Pick<ExampleSpec<P>, 'id' | 'reading'>>,
+): LabTest {
+  warnOfMisplaced('labTest()', spec);
+  // An example of your own code needs no id and no reading.
+  const { run, id = 'example', reading = NO_READING, ...more } = spec;
+  const description = { id, reading, ...more };
   return {
     ...description,
     part: description.part ?? partOf(description.id),

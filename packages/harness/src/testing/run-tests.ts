@@ -1,5 +1,6 @@
-import { warnOnce } from '@netsplit/simulator/parts';
-import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
+import { expectOneOf, warnOnce } from '@netsplit/simulator/parts';
+import { warnOfMisplaced } from '../contract/misplaced.ts';
+import { type FaultSetName, faultSets } from '../property/arbitrary/fault-set.ts';
 import { repeatIfPaused } from '../subject/pauses.ts';
 import type { Subject } from '../subject/subject.ts';
 import type { FailureReport } from '../report/failure-report.ts';
@@ -91,8 +92,12 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
   for (const name of ['runs', 'repeat'] as const) {
     if (!((run[name] ?? 1) >= 1)) throw new RangeError(`${name} is ${run[name]}: give 1 or more`);
   }
-  if (Number.isNaN(run.seed)) throw new RangeError('seed is NaN: give a number');
-  for (const [name, meant] of Object.entries({ numRuns: 'runs', faults: 'faultSet' })) {
+  if (Number.isNaN(Number(run.seed ?? 0)))
+    throw new RangeError(`seed is ${run.seed}: give a number`);
+  if (run.faultSet !== undefined) expectOneOf('faultSet', run.faultSet, Object.keys(faultSets));
+  warnOfMisplaced('runTests()', run, ['faults']);
+  const otherNames = { numRuns: 'runs', faults: 'faultSet', repeats: 'repeat', seeds: 'repeat' };
+  for (const [name, meant] of Object.entries(otherNames)) {
     if (name in run && !(meant in run))
       warnOnce(`runTests() has no option "${name}": it is called ${meant}`);
   }
@@ -108,7 +113,8 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
 }
 
 async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
-  const { seed: firstSeed = DEFAULT_SEED, repeat = 1 } = run;
+  // A value from the environment is a text.
+  const [firstSeed, repeat] = [Number(run.seed ?? DEFAULT_SEED), Number(run.repeat ?? 1)];
   const { id, part, title, kind } = test;
   const began = performance.now();
   const before: RunReport[] = [];
@@ -129,7 +135,7 @@ async function runTest(test: LabTest, run: TestRun): Promise<TestResult> {
   };
   for (let seed = firstSeed; ; seed++) {
     const { report, failure } = await repeatIfPaused(() => runSeed(test, run, seed, onProgress));
-    if (failure !== undefined || seed === firstSeed + repeat - 1) return finish(report, failure);
+    if (failure !== undefined || seed >= firstSeed + repeat - 1) return finish(report, failure);
     before.push(report);
     onProgress({ runs: 1, of: 1 });
   }

@@ -13,6 +13,7 @@ import { HostedCluster } from '../cluster/hosted-cluster.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
+import { falseOrFinding } from '../contract/returned-finding.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
 
@@ -73,7 +74,7 @@ export class TestExecution {
   }
 
   /** @throws {LabFailure} for every error of `run` except a `ReplayDivergence`, which it throws unchanged */
-  async attempt(run: () => Promise<void>): Promise<void> {
+  async attempt(run: () => Promise<unknown>): Promise<void> {
     this.#attempts += 1;
     this.#callLog = new CallLog();
     try {
@@ -121,15 +122,26 @@ export class TestExecution {
     };
   }
 
-  /** Outside of a lab, a failed assertion is a finding. In a lab, it guards the test itself. */
-  async #withAssertions(run: () => Promise<void>): Promise<void> {
+  /** Outside of a lab, a failed assertion is a finding, as is a result such as false. In a lab, an assertion guards the test itself. */
+  async #withAssertions(run: () => Promise<unknown>): Promise<void> {
+    let sentence: string | undefined;
     try {
-      await run();
+      const finding = falseOrFinding(await run());
+      sentence = finding && `the test returned ${finding}`;
     } catch (thrown) {
       if (!isAssertion(thrown)) throw thrown;
-      (this.#open.at(-1) ?? this.#called.at(-1))?.expect(false, thrown.message);
-      throw new Violated({ kind: 'expectation', sentence: thrown.message });
+      sentence = thrown.message;
     }
+    if (sentence === undefined) return this.#warnOfIdleClusters();
+    (this.#open.at(-1) ?? this.#called.at(-1))?.expect(false, sentence);
+    throw new Violated({ kind: 'expectation', sentence });
+  }
+
+  #warnOfIdleClusters(): void {
+    if (this.#open.some(({ eventCount, operations }) => eventCount === 0 && operations.length > 0))
+      warnOnce(
+        `the test "${this.#test.title}" made requests, and no event ran: call runFor or runUntil`,
+      );
   }
 
   /** Tells the calls of `expect` apart. Those of a lab all say what the test's rule says, so any of them may report it. */

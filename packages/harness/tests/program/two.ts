@@ -24,7 +24,7 @@ class Echo extends Node<never, string, string> {
 const answers = (expected: string) =>
   clusterProperty<Question>({
     title: `the answer is ${expected}`,
-    violates: `the answer is ${expected}`,
+    violates: 'the answer is right',
     scene: scene<Question>({
       nodes: { echo: 1 },
       workload: requests<Question>({ to: 'echo', request: fc.constant('yes') }),

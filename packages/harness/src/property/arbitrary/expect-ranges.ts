@@ -10,7 +10,9 @@ const SINGLE_NUMBERS = new Set([
   'withinMs',
 ]);
 
-/** @throws {RangeError} for a misspelt option of a scene or a fault, or a number in the place of a range */
+const LISTS = new Set(['delayShapes', 'messages', 'roles', 'verdicts']);
+
+/** @throws {RangeError} for a misspelt option of a scene or a fault, or a single value in the place of a range or a list */
 export function expectRanges<Options extends object>(
   owner: string,
   given: Options,
@@ -25,6 +27,10 @@ export function expectRanges<Options extends object>(
         `${name} of ${owner} is always 0, because it is drawn in hundredths: let its range reach 0.01`,
       );
     }
+    if (typeof value === 'string' && LISTS.has(name))
+      throw new RangeError(`${name} of ${owner} is a list: write ['${value}']`);
+    if (name === 'withinMs' && value !== undefined && !Number.isInteger(value))
+      throw new RangeError(`withinMs of ${owner} is ${value}: give whole milliseconds`);
     if (typeof value !== 'number' || SINGLE_NUMBERS.has(name) || !Object.hasOwn(known, name))
       continue;
     throw new RangeError(

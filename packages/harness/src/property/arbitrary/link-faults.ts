@@ -1,3 +1,4 @@
+import { warnOnce } from '@netsplit/simulator/parts';
 import fc from 'fast-check';
 import type { FaultArbitrary, Range } from './fault-arbitrary.ts';
 import { duration, moment } from './moment.ts';
@@ -33,6 +34,8 @@ export interface LinkFaultOptions {
 /** For a while, one direction between two nodes is slow or has little bandwidth, or loses, duplicates or changes messages. */
 export function linkFaults(options: LinkFaultOptions): FaultArbitrary {
   expectRanges('linkFaults()', options, { ...LINK_RANGES, forMs: true });
+  if (Object.keys(options).every((name) => name === 'forMs'))
+    warnOnce('linkFaults() changes nothing: give it a condition, such as lossProbability');
   const { delayMs, delayShapes = ['uniform'], longestMs } = options;
   const { lossProbability, duplicateProbability } = options;
   return {

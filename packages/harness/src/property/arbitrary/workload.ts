@@ -19,5 +19,8 @@ export function requests<P extends Protocol>(workload: {
   readonly request: Arbitrary<P['request']>;
 }): Workload<P> {
   const { to, request } = workload;
+  if (to === undefined) throw new RangeError('requests() needs "to": the role that gets them');
+  if (!('generate' in Object(request)))
+    throw new RangeError('the "request" of requests() is a generator, such as fc.constant(…)');
   return { to: typeof to === 'string' ? [to] : to, request };
 }
