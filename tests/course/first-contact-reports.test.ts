@@ -364,3 +364,9 @@ test.each<[id: string, mistake: string, words: RegExp, ...edits: [was: string, n
   const [failure] = await failuresWith('first-contact', edits, id);
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(words);
 });
+
+test('A5 marks the timer at which the client gave up', async () => {
+  const givesUp = `if (this.now() < 120) ${RETRY}`;
+  const [failure] = await failuresWith('first-contact', [['index.ts', RETRY, givesUp]], 'A5');
+  expect(failure?.violation.atMs).toBe(150);
+});

@@ -317,12 +317,14 @@ const aPartitionOnlyDelays = labTest<FirstContact>({
     );
     const copies = cluster.sent(({ node }) => node === 'c1');
     cluster.expect(copies.length > 0, `c1 was asked ${hello.id} and has sent nothing at all`);
+    const hasTimer = cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1');
+    const lastFired = cluster.acts.findLast(({ kind, node }) => kind === 'timer' && node === 'c1');
     cluster.expect(
       copies.some(({ atMs }) => atMs >= PARTITION_MS - LONGEST_PAUSE_MS),
       `c1 tried ${copies.length} times, and not once in the last ${LONGEST_PAUSE_MS} ms of the partition: it gave up, or ` +
         'pauses too long to notice soon that the network has healed',
-      copies.at(-1),
-      cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1')
+      (hasTimer ? undefined : lastFired) ?? copies.at(-1),
+      hasTimer
         ? `Only an answer ends the retries. ${WAIT_LESS}`
         : 'Only an answer ends the retries, but c1 has no timer now. A timer fires once: set it again with each attempt, however many there were.',
     );
