@@ -341,7 +341,8 @@ describe.sequential('a class that is graded', () => {
     expect((await typed({ dir }, 'grade', 'forget', 'alice', '--yes', ...options)).exitCode).toBe(
       0,
     );
-    expect(pseudonyms()).toEqual(before);
+    expect(pseudonyms()).toHaveLength(1);
+    expect(before).toContain(pseudonyms()[0]);
   });
 
   test('says which override holds again after one is withdrawn', async () => {

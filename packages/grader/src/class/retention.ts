@@ -22,9 +22,14 @@ export async function forgetStudent(
   store: ClassStore,
   round: KeptRound,
   plan: Pick<ForgetPlan, 'handIns' | 'submissions' | 'decisions'> &
-    Partial<Pick<ForgetPlan, 'names'>>,
+    Partial<Pick<ForgetPlan, 'names' | 'heir'>>,
   by: string,
 ): Promise<Forgotten> {
+  for (const name of plan.heir?.names ?? []) await store.assign(round, name, plan.heir?.id);
+  // Names of ignored files may contain the student's name.
+  const ignored = (await store.leftOut(round))
+    .filter(({ path, why }) => plan.names?.some((name) => hasName(`${path} ${why}`, name)))
+    .map(({ path }) => path);
   const forgotten = await store.database.transaction(async (sql) => {
     await allowForgetting(sql);
     const handIns: SqlRow[] = [];
@@ -63,12 +68,10 @@ export async function forgetStudent(
          and id::text in (select json_array_elements_text($2::json)) returning id`,
       [round.id, JSON.stringify(plan.decisions.map(String))],
     );
-    // Names of ignored files may contain the student's name.
     await sql.query(
-      `delete from netsplit.left_out where round = $1 and exists (
-         select from json_array_elements_text($2::json) as name
-         where position(lower(name) in lower(path || ' ' || why)) > 0)`,
-      [round.id, JSON.stringify(plan.names ?? [])],
+      `delete from netsplit.left_out where round = $1
+         and path in (select json_array_elements_text($2::json))`,
+      [round.id, JSON.stringify(ignored)],
     );
     const counts = {
       handIns: handIns.length,
@@ -91,6 +94,23 @@ export async function forgetStudent(
   });
   await sweep(store);
   return forgotten;
+}
+
+/** A shorter name may be part of another student's: `ann` of `joanna`. */
+const DISTINCT_LENGTH = 6;
+
+/** A short name and a number must stand alone. A long name need not, because platforms join the parts of names. */
+function hasName(text: string, name: string): boolean {
+  const parts = text.toLowerCase().split(name.toLowerCase());
+  if (name.length >= DISTINCT_LENGTH && /\D/.test(name)) return parts.length > 1;
+  const joins = (own: string, next: string): boolean => /^(\p{L}{2}|\d{2})$/u.test(own + next);
+  return parts
+    .slice(1)
+    .some(
+      (after, at) =>
+        !joins(name.slice(0, 1), parts[at]?.slice(-1) ?? '') &&
+        !joins(name.slice(-1), after.slice(0, 1)),
+    );
 }
 
 /** Deletes a round with all of its data except the audit log. */

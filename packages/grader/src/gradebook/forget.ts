@@ -1,5 +1,5 @@
 import type { Decision, HandIn } from '../class/records.ts';
-import { attribute } from './attribution.ts';
+import { attribute, studentsNamed } from './attribution.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
 
@@ -14,6 +14,8 @@ export interface ForgetPlan {
   /** Numbers of decisions about the student. */
   readonly decisions: readonly number[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
+  /** A partner in the student's group. Shared hand-ins under these names go to that partner, or else they would leave with the student. */
+  readonly heir?: { readonly id: string; readonly names: readonly string[] };
 }
 
 /** Plans the deletion of one student's data. */
@@ -36,15 +38,23 @@ export function forgetPlan(
   const others = new Set(
     kept.handIns.filter((handIn) => !gone.has(handIn)).map((handIn) => handIn.submission),
   );
+  const heir = party?.members.find((member) => member !== known);
   const hashes = new Set(handIns.map(({ submission }) => submission));
+  // Earlier versions kept the student of a regrade as it was typed.
+  const isAbout = ({ kind, student: name = '' }: Decision): boolean =>
+    name.trim().toLowerCase() === student.trim().toLowerCase() ||
+    (kind === 'regrade' &&
+      name !== '' &&
+      studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
   return {
     student: known?.id ?? student,
     names: known === undefined ? [student] : namesOf(known),
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
     decisions: withCurrentIds(kept.decisions, kept.handIns, kept.roster)
-      .filter((decision) => decision.student?.trim().toLowerCase() === student.trim().toLowerCase())
+      .filter(isAbout)
       .map(({ id }) => id),
+    ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
     kept: [
       ...(isShared
         ? theirs.map((handIn) => ({ handIn, why: 'it also belongs to the others of the group' }))
@@ -57,6 +67,19 @@ export function forgetPlan(
         })),
     ],
   };
+}
+
+/** The names of the hand-ins that have no owner on a roster without this student. */
+function orphanNames(
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+  leaving: Student | undefined,
+): readonly string[] {
+  const { unclaimed } = attribute(
+    handIns,
+    roster?.filter((one) => one !== leaving),
+  );
+  return [...new Set(unclaimed.map(({ handIn }) => handIn.student))];
 }
 
 function namesOf({

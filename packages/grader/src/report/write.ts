@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, rmSync } from 'node:fs';
-import { join, normalize, sep } from 'node:path';
+import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { dirname, join, normalize, sep } from 'node:path';
 import { writeWhole } from '@netsplit/course/durable';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
@@ -80,6 +80,10 @@ export async function writeReports(
   }
   const removed = before.filter((path) => !files.has(path));
   for (const path of removed) rmSync(join(folder, path), { force: true });
+  // The name of an empty folder would still tell of a student.
+  for (const own of new Set(removed.map((path) => join(folder, dirname(path))))) {
+    if (existsSync(own) && readdirSync(own).length === 0) rmdirSync(own);
+  }
   writeWhole(join(folder, LIST), fileList([...files.keys()]));
   return {
     files: [...files.keys()],

@@ -1,7 +1,14 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
-import type { GradedClass, KeptRound, RoundOptions, StudentVerdict, Trial } from '@netsplit/grader';
+import type {
+  ClassStore,
+  GradedClass,
+  KeptRound,
+  RoundOptions,
+  StudentVerdict,
+  Trial,
+} from '@netsplit/grader';
 import { type Lab, workTitles } from '@netsplit/course';
 import { withoutPassword } from '@netsplit/grader/address';
 import type { Language } from '@netsplit/languages/language';
@@ -107,8 +114,9 @@ export async function gradeTheClass(
     const rules = options.resume === true ? await asInLastReports(given, round, context) : given;
     const handIns = await store.handIns(round);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
+    await warnOfLeftDecisions(store, round, lastRoundIn(out), context);
     noteRound(out, round, server);
-    announce(round, context);
+    announce(round, earlier !== undefined && (await areSeedsTold(store, round)), context);
     const failed = failedBySolution(round, trials);
     warnOf(failed, round, { ...options, out }, context);
     const progress = new ClassProgress(terminal);
@@ -218,15 +226,53 @@ function warnOfOtherRound(
   );
 }
 
+/** Warns that the decisions of the folder's last round do not hold in a new round of the same lab. */
+async function warnOfLeftDecisions(
+  store: ClassStore,
+  { round: { name, lab } }: KeptRound,
+  last: string | undefined,
+  { terminal }: Context,
+): Promise<void> {
+  const before = (await store.rounds()).find(({ round }) => round.name === last);
+  if (before === undefined || last === name || before.round.lab !== lab) return;
+  const { rulingsOf } = await import('@netsplit/grader');
+  const { voided, overrides, comments } = rulingsOf(await store.decisions(before));
+  const left = [
+    count(voided.size, 'void test'),
+    count(overrides.length, 'override'),
+    count(comments.length, 'comment'),
+  ].filter((words) => !words.startsWith('0 '));
+  if (left.length === 0) return;
+  terminal.aside(
+    terminal.asideColours.yellow(
+      `The decisions of round ${last} do not hold in this round: ${left.join(', ')}. Make them again where they still apply.`,
+    ),
+  );
+}
+
 /** Prints the commitment to the seeds before the grading begins. */
-function announce({ round, commitment }: KeptRound, { terminal }: Context): void {
-  const { dim } = terminal.colours;
+function announce({ round, commitment }: KeptRound, isTold: boolean, { terminal }: Context): void {
+  const { dim, yellow } = terminal.colours;
   terminal.say(
     `Round ${round.name}: ${count(round.tests.length, 'test')} of ${round.lab}, ${count(round.seeds.length, 'seed')}`,
   );
   terminal.say(
-    dim(`The seeds are bound to ${commitment}: publish that now, the seeds afterwards.`),
+    isTold
+      ? yellow(
+          'grade seeds has printed the seeds of this round. If students know them, new code may be made to fit them.',
+        )
+      : dim(`The seeds are bound to ${commitment}: publish that now, the seeds afterwards.`),
   );
+}
+
+async function areSeedsTold(store: ClassStore, { round }: KeptRound): Promise<boolean> {
+  const { checkAudit } = await import('@netsplit/grader');
+  const { entries } = await checkAudit(store.database);
+  // A deleted round may have had the same name.
+  const last = entries.findLast(
+    ({ entry }) => entry.round === round.name && ['round-began', 'seeds-told'].includes(entry.what),
+  );
+  return last?.entry.what === 'seeds-told';
 }
 
 /** For each test that the lab's own solution fails: with how many seeds of the round. */

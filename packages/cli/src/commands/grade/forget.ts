@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { userInfo } from 'node:os';
-import { resolve } from 'node:path';
+import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Student } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -8,7 +7,9 @@ import { InputError, UsageError } from '../../errors.ts';
 import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
-import { asInLastReports, writeRoundReports } from './report.ts';
+import type { Terminal } from '../../terminal/terminal.ts';
+import { writeOwnFiles } from './after-forgetting.ts';
+import { asInLastReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
 
 interface ForgetOptions extends PlaceOptions, RulesOptions {
@@ -52,71 +53,126 @@ async function forget(
   given: ForgetOptions,
   context: Context,
 ): Promise<ExitCode> {
-  const { desk, terminal } = context;
   if ((student === undefined) === (given.wholeRound !== true)) {
     throw new UsageError('Name a student, or say --whole-round.');
   }
-  const { by = userInfo().username } = given;
-  const { forgetPlan, forgetRound, forgetStudent, studentsNamed, writeResults } =
-    await import('@netsplit/grader');
-  return withRound(given, context, async (store, round) => {
-    const options = student === undefined ? given : await asInLastReports(given, round, context);
-    const handIns = await store.handIns(round);
-    const decisions = await store.decisions(round);
-    const listed = await rosterFor(options, context);
-    // The roster may have lost a student who left the class.
-    const roster = studentsNamed(student ?? '', handIns, listed).length > 0 ? listed : undefined;
-    const isKnown = studentsNamed(student ?? '', handIns, roster).length > 0;
-    const plan =
-      student === undefined
-        ? undefined
-        : forgetPlan(isKnown ? (await studentNamed(student, round, handIns, roster)).id : student, {
-            handIns,
-            decisions,
-            ...(roster === undefined ? {} : { roster }),
-          });
-    if (plan?.handIns.length === 0 && plan.decisions.length === 0 && plan.kept.length === 0) {
-      throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
-    }
-    const whose = plan?.student ?? `everybody in round ${round.round.name}`;
-    for (const { handIn, why } of plan?.kept ?? []) {
-      terminal.say(`Hand-in ${handIn.attempt} of ${handIn.student}: ${why}.`);
-    }
-    if (options.yes !== true) {
-      const wouldDelete = (plan?.handIns ?? handIns).length;
-      terminal.say(
-        `Would delete ${count(wouldDelete, 'hand-in')} of ${whose}, with code and verdicts.`,
-      );
-      terminal.say('To do it, add --yes. It cannot be undone.');
-      terminal.answer({ wouldDelete });
-      return ExitCode.ok;
-    }
-    const forgotten =
-      plan === undefined
-        ? await forgetRound(store, round, by)
-        : await forgetStudent(store, round, plan, by);
-    if (student !== undefined && options.out !== undefined) {
-      await writeResults(store, round, resolve(desk.cwd, options.out));
-      await writeRoundReports(store, round, options, context);
-      if (existsSync(resolve(desk.cwd, options.out, 'anonymous')))
-        await writeRoundReports(store, round, { ...options, anonymous: true }, context);
-    }
-    terminal.say(
-      `Deleted of ${whose}: ${count(forgotten.handIns, 'hand-in')}, ${count(forgotten.submissions, 'solution')} that no other student handed in, ${count(forgotten.verdicts, 'verdict')}, ${count(forgotten.decisions, 'decision')}.`,
-    );
-    terminal.say(
-      student === undefined || options.out === undefined
-        ? 'The files that students handed in, and existing reports, are not changed.'
-        : 'The reports in the results are written again without their work. Copies elsewhere, and the files that students handed in, are not changed.',
-    );
-    if (listed?.some(({ id }) => id === plan?.student) === true) {
-      terminal.say(
-        terminal.colours.yellow(
-          `The roster still has ${whose}, so reports and import files name them, as having handed in nothing. Remove that line, and run grade report.`,
-        ),
-      );
-    }
-    terminal.answer({ ...forgotten, by });
-    return ExitCode.ok;
-  });
+  const options = { ...given, by: given.by ?? userInfo().username };
+  await withRound(given, context, async (store, round) =>
+    student === undefined
+      ? forgetEverybody(store, round, options, context)
+      : forgetOne(student, store, round, await asInLastReports(options, round, context), context),
+  );
+  return ExitCode.ok;
+}
+
+type SignedOptions = ForgetOptions & { readonly by: string };
+
+async function forgetEverybody(
+  store: ClassStore,
+  round: KeptRound,
+  { yes, by }: SignedOptions,
+  { terminal }: Context,
+): Promise<void> {
+  const whose = `everybody in round ${round.round.name}`;
+  const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
+  if (yes !== true) return sayPreview(whose, { handIns, decisions }, terminal);
+  const { forgetRound } = await import('@netsplit/grader');
+  sayDeleted(whose, await forgetRound(store, round, by), by, terminal);
+  terminal.say(
+    'The files that students handed in are not changed. Neither are reports, verdicts.jsonl and the tables in the results, which name students.',
+  );
+}
+
+async function forgetOne(
+  student: string,
+  store: ClassStore,
+  round: KeptRound,
+  options: SignedOptions,
+  context: Context,
+): Promise<void> {
+  const { terminal } = context;
+  const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
+  const listed = await rosterFor(options, context);
+  const plan = await planFor(student, store, round, listed);
+  if (isEmpty(plan)) throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
+  const whose = plan.student;
+  const isListed = listed?.some(({ id }) => id === whose) === true;
+  for (const { handIn, why } of plan.kept) {
+    terminal.say(`Hand-in ${handIn.attempt} of ${handIn.student}: ${why}.`);
+  }
+  if (!isListed && listed?.some(({ group }) => group !== undefined) === true)
+    warn(`The roster lacks ${whose}. If a group shares this work, put that line back first.`);
+  const others = await otherRoundsOf(whose, store, round, listed);
+  if (others.length > 0)
+    warn(`Other rounds have data of ${whose}, too: ${others.join(', ')}. Name each with --round.`);
+  if (options.yes !== true) return sayPreview(whose, plan, terminal);
+  const { forgetStudent } = await import('@netsplit/grader');
+  const forgotten = await forgetStudent(store, round, plan, options.by);
+  const hasReports = await writeOwnFiles(store, round, options, context);
+  sayDeleted(whose, forgotten, options.by, terminal);
+  terminal.say(
+    hasReports
+      ? 'The reports in the results are written again without the deleted data. Copies elsewhere, and the files that students handed in, are not changed.'
+      : 'The files that students handed in, and existing reports, are not changed.',
+  );
+  if (!isListed) return;
+  const how = plan.heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
+  warn(
+    `The roster still has ${whose}, so reports and import files name them, ${how}. Remove that line, and run grade report.`,
+  );
+}
+
+/** @throws {InputError} for the name of a group */
+async function planFor(
+  student: string,
+  store: ClassStore,
+  round: KeptRound,
+  listed: readonly Student[] | undefined,
+): Promise<ForgetPlan> {
+  const { forgetPlan, studentsNamed } = await import('@netsplit/grader');
+  const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
+  // The roster may have lost a student who left the class.
+  const roster = studentsNamed(student, handIns, listed).length > 0 ? listed : undefined;
+  const isKnown = studentsNamed(student, handIns, roster).length > 0;
+  const id = isKnown ? (await studentNamed(student, round, handIns, roster)).id : student;
+  return forgetPlan(id, { handIns, decisions, ...(roster === undefined ? {} : { roster }) });
+}
+
+function isEmpty({ handIns, decisions, kept }: ForgetPlan): boolean {
+  return handIns.length + decisions.length + kept.length === 0;
+}
+
+/** The names of the other rounds from which something of the student can be deleted. */
+async function otherRoundsOf(
+  id: string,
+  store: ClassStore,
+  own: KeptRound,
+  listed: readonly Student[] | undefined,
+): Promise<readonly string[]> {
+  const names = [];
+  for (const round of await store.rounds()) {
+    if (round.id === own.id) continue;
+    const { handIns, decisions } = await planFor(id, store, round, listed);
+    if (handIns.length + decisions.length > 0) names.push(round.round.name);
+  }
+  return names;
+}
+
+function sayPreview(
+  whose: string,
+  { handIns, decisions }: Record<'handIns' | 'decisions', readonly unknown[]>,
+  terminal: Terminal,
+): void {
+  terminal.say(
+    `Would delete ${count(handIns.length, 'hand-in')} of ${whose}, with code and verdicts, and ${count(decisions.length, 'decision')}.`,
+  );
+  terminal.say('To do it, add --yes. It cannot be undone.');
+  terminal.answer({ wouldDelete: handIns.length });
+}
+
+function sayDeleted(whose: string, forgotten: Forgotten, by: string, terminal: Terminal): void {
+  terminal.say(
+    `Deleted of ${whose}: ${count(forgotten.handIns, 'hand-in')}, ${count(forgotten.submissions, 'solution')} that no other student handed in, ${count(forgotten.verdicts, 'verdict')}, ${count(forgotten.decisions, 'decision')}.`,
+  );
+  terminal.answer({ ...forgotten, by });
 }

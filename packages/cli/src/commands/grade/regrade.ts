@@ -7,7 +7,7 @@ import { shellWord } from '@netsplit/harness/shell-word';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
 import { InputError, UsageError } from '../../errors.ts';
-import { rosterFor, type RulesOptions } from './gradebook.ts';
+import { gradebookFor, readRules, type RulesOptions } from './gradebook.ts';
 import { expectJail } from './jail.ts';
 import { classCommand } from './class-command.ts';
 import { optionsOf, type PlaceOptions, untilStopped, withRound } from './chosen-class.ts';
@@ -29,7 +29,9 @@ interface RegradeOptions extends PlaceOptions, RulesOptions {
 export function defineRegrade(command: Command, context: Context, finish: Finish): void {
   command
     .command('regrade')
-    .description('Grade a student’s latest hand-in again and compare the verdicts.')
+    .description(
+      'Grade a student’s latest hand-in, and the one that counts, again. Compare the verdicts.',
+    )
     .argument(
       '[student]',
       'any name that the roster has: id, email, login, number (default: everybody)',
@@ -70,7 +72,29 @@ async function regrade(
     const asBefore = await asInLastReports(options, round, context);
     if (round.settings.host === 'jail') await expectJail();
     const before = await store.verdicts(round);
-    const chosen = await choose(store, round, before, student, options, context);
+    const rules = await readRules(asBefore, context);
+    const handIns = await store.handIns(round);
+    const named =
+      student === undefined ? undefined : await studentNamed(student, round, handIns, rules.roster);
+    expectTests(round, options.tests);
+    const candidates = await candidatesOf(named, handIns, rules.roster, options.errors === true);
+    const { students } = await gradebookFor(store, round, rules, lab, context);
+    const counted = students.flatMap(({ student: { id }, attempt }) =>
+      attempt !== undefined && (named === undefined || named.id === id) ? attempt.handIn : [],
+    );
+    const chosen = submissionsOf([...candidates, ...counted], before, options.errors === true);
+    if (chosen.length === 0) {
+      throw new InputError(
+        student === undefined
+          ? 'There is nothing to grade again.'
+          : `Round ${round.round.name} has no hand-in of ${student} to grade again.`,
+      );
+    }
+    if (named !== undefined && options.errors !== true && chosen.length > 1) {
+      terminal.say(
+        `Hand-in ${counted[0]?.attempt} counts, and hand-in ${candidates[0]?.attempt} is the latest. Both are graded again.`,
+      );
+    }
     const queue = await GradingQueue.open(store);
     for (const submission of chosen) await queue.askAgain(round, submission, options.tests);
     await queue.close();
@@ -78,12 +102,12 @@ async function regrade(
       kind: 'regrade',
       by: options.by ?? userInfo().username,
       why: options.why ?? (options.errors === true ? 'the grader had failed' : 'asked for'),
-      ...(student === undefined ? {} : { student }),
+      ...(named === undefined ? {} : { student: named.id }),
       ...(options.tests === undefined ? {} : { data: { tests: [...options.tests] } }),
     });
     const { signal, release } = untilStopped();
     const progress = new ClassProgress(terminal);
-    progress.remember(await store.handIns(round));
+    progress.remember(handIns);
     const graded = await gradeClass({
       store,
       round,
@@ -156,45 +180,46 @@ async function faultOfMachine(
   return `The grader itself failed on ${others.length + 1} of ${submissions.length}, whose earlier verdicts stay: ${cause}\nSee npx netsplit doctor --grading, then run this command again.`;
 }
 
-async function choose(
-  store: ClassStore,
-  round: KeptRound,
-  before: readonly Verdict[],
-  student: string | undefined,
-  options: RegradeOptions,
-  context: Context,
-): Promise<readonly string[]> {
-  const { errors, tests } = options;
-  for (const id of tests ?? []) {
-    if (!round.round.tests.some((test) => test.id === id)) {
-      throw new UsageError(`Round ${round.round.name} has no test ${id}.`);
+/** @throws {UsageError} for a test that the round lacks */
+function expectTests({ round }: KeptRound, tests: readonly string[] = []): void {
+  for (const id of tests) {
+    if (!round.tests.some((test) => test.id === id)) {
+      throw new UsageError(`Round ${round.name} has no test ${id}.`);
     }
   }
-  const handIns = await store.handIns(round);
-  const roster = await rosterFor(options, context);
-  const named =
-    student === undefined ? undefined : await studentNamed(student, round, handIns, roster);
-  const theirs = named === undefined ? handIns : await latestReadable(named, handIns, roster);
-  const latest = new Map<string, string>();
-  for (const handIn of theirs) {
-    if (handIn.submission !== '') latest.set(handIn.student, handIn.submission);
-  }
+}
+
+/** The latest hand-in of a student, or of each student. After errors of the grader, an earlier one may count once it is graded. */
+async function candidatesOf(
+  student: Student | undefined,
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+  isForErrors: boolean,
+): Promise<readonly HandIn[]> {
+  const readable =
+    student === undefined
+      ? handIns.filter(({ submission }) => submission !== '')
+      : await readableOf(student, handIns, roster);
+  if (isForErrors) return readable;
+  if (student !== undefined) return readable.slice(-1);
+  return [...new Map(readable.map((handIn) => [handIn.student, handIn])).values()];
+}
+
+function submissionsOf(
+  handIns: readonly HandIn[],
+  before: readonly Verdict[],
+  isForErrors: boolean,
+): readonly string[] {
   const failed = new Set(
     before.filter(({ status }) => status === 'error').map(({ submission }) => submission),
   );
-  const own = [...latest].filter(([, submission]) => errors !== true || failed.has(submission));
-  if (own.length === 0) {
-    throw new InputError(
-      student === undefined
-        ? 'There is nothing to grade again.'
-        : `Round ${round.round.name} has no hand-in of ${student} to grade again.`,
-    );
-  }
-  return [...new Set(own.map(([, submission]) => submission))];
+  return [...new Set(handIns.map(({ submission }) => submission))].filter(
+    (submission) => submission !== '' && (!isForErrors || failed.has(submission)),
+  );
 }
 
 /** @throws {InputError} if the student has only hand-ins that could not be read */
-async function latestReadable(
+async function readableOf(
   student: Student,
   handIns: readonly HandIn[],
   roster: readonly Student[] | undefined,
@@ -203,7 +228,7 @@ async function latestReadable(
   const own = attribute(handIns, roster)
     .parties.filter(({ members }) => members.some(({ id }) => id === student.id))
     .flatMap((party) => party.handIns);
-  const readable = own.filter(({ submission }) => submission !== '').slice(-1);
+  const readable = own.filter(({ submission }) => submission !== '');
   const problem = own.at(-1)?.problem;
   if (readable.length > 0 || problem === undefined) return readable;
   throw new InputError(

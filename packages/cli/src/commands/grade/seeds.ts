@@ -19,6 +19,11 @@ export function defineSeeds(command: Command, context: Context, finish: Finish):
         terminal.say();
         terminal.say('The commitment is their SHA-256. To check it:');
         terminal.say(`  printf '%s' '${salt} ${round.seeds.join(',')}' | sha256sum`);
+        terminal.say();
+        terminal.say('A student repeats the graded runs with this command, once for each seed:');
+        terminal.say(
+          `  npx netsplit test ${round.lab} --runs ${round.runs} --seed ${round.seeds[0]}`,
+        );
         terminal.answer({ round: round.name, seeds: round.seeds, salt, commitment });
       });
       finish(ExitCode.ok);

@@ -1,0 +1,39 @@
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import type { ClassStore, KeptRound } from '@netsplit/grader';
+import type { Context } from '../../command.ts';
+import { textIfThere } from '../../workspace/text-if-there.ts';
+import type { RulesOptions } from './gradebook.ts';
+import { writeRoundReports } from './report.ts';
+import { lastRoundIn } from './results-folder.ts';
+
+/** Writes a round's files in the results again after a deletion. Those of another round stay. @returns whether it wrote reports */
+export async function writeOwnFiles(
+  store: ClassStore,
+  round: KeptRound,
+  options: RulesOptions,
+  context: Context,
+): Promise<boolean> {
+  if (options.out === undefined) return false;
+  const out = resolve(context.desk.cwd, options.out);
+  const isOwn = (name: string | undefined): boolean =>
+    (name ?? round.round.name) === round.round.name;
+  const { writeResults } = await import('@netsplit/grader');
+  if (isOwn(lastRoundIn(out))) await writeResults(store, round, out);
+  const hasReports = isOwn(reportedRound(join(out, 'reports')));
+  if (hasReports) await writeRoundReports(store, round, options, context);
+  const anonymous = join(out, 'anonymous');
+  if (existsSync(anonymous) && isOwn(reportedRound(anonymous)))
+    await writeRoundReports(store, round, { ...options, anonymous: true }, context);
+  return hasReports;
+}
+
+/** The name of the round whose reports a folder has. */
+function reportedRound(folder: string): string | undefined {
+  const [line = ''] = (textIfThere(join(folder, 'grades.jsonl')) ?? '').split('\n', 1);
+  try {
+    return (JSON.parse(line) as { readonly round?: string }).round;
+  } catch {
+    return undefined;
+  }
+}
