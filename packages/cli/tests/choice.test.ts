@@ -92,3 +92,23 @@ describe('netsplit test --repeat', () => {
     expect((await typed(lab, 'test', 'A1', '--seed', String(failedSeed))).exitCode).toBe(1);
   });
 });
+
+test.each([
+  [
+    ['-t', 'A1', '-t', 'B1'],
+    ['A1', 'B1'],
+  ],
+  [
+    ['.', 'B', '--test', 'A1'],
+    ['A1', 'B1'],
+  ],
+  [['.', 'A', '--test', 'A1'], ['A1']],
+])('the choices %j add up', async (words, ids) => {
+  const { tests } = await results(new LoneLab(), ...words, '--solution');
+  expect(tests.map(({ id }) => id)).toEqual(ids);
+});
+
+test('a repeated --skip adds up', async () => {
+  const { trouble } = await typed(new LoneLab(), 'test', '--skip', 'A1', '--skip', 'B1');
+  expect(trouble?.message).toBe('--skip leaves no test to run.');
+});

@@ -21,12 +21,14 @@ const verdictSchema = z.looseObject({
   isOfSrc: z.boolean().optional(),
   /** The folder of that program, relative to the folder that contains `.netsplit`. */
   program: z.string().optional(),
-  /** Whether the test had fewer or easier cases than usual. */
+  /** Whether the test had fewer or easier cases than usual, or needed a higher limit of events. */
   isEased: z.boolean().optional(),
   /** The options that gave the test other cases than usual, as typed: `--faults harsh`. */
   options: z.string().optional(),
   /** The time, in ISO 8601. */
   at: z.string(),
+  /** The time at which the code was read. Earlier versions kept none. */
+  readAt: z.string().optional(),
 });
 
 const seedSchema = verdictSchema.pick({ status: true, runs: true, options: true });

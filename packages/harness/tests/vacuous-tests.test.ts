@@ -361,3 +361,24 @@ test('a seed and a count from the environment count as numbers', async () => {
     { seeds: 3 },
   ]);
 });
+
+test('a report names a seed from 2³¹ on as it was given', async () => {
+  const subject = subjectOf({ store: Store });
+  const [result] = await runTests({
+    tests: [property(checking(() => false))],
+    subject,
+    seed: 2 ** 31,
+  });
+  expect(result?.failure?.text).toContain('with seed 2147483648');
+});
+
+test('the kinds of fault are counted over all seeds', async () => {
+  const tests = [property({ scene: sceneWith({ faults: [pauses()] }) })];
+  const [result] = await runTests({
+    tests,
+    subject: subjectOf({ store: Store }),
+    runs: 2,
+    repeat: 3,
+  });
+  expect(result?.drawn?.kinds).toEqual({ pause: 6 });
+});

@@ -87,7 +87,7 @@ function after(all: number, seen: number, shown: number): string {
     return 'There is no hint for this test. The failure itself and `npx netsplit view` tell you most.';
   if (shown < all) return `Run this again for a more concrete hint (${all - shown} left).`;
   return seen === all
-    ? 'You have seen all hints for this test. Step through its failure with `npx netsplit view`.'
+    ? 'You have seen all hints for this test. Its failure names the commands that show the run.'
     : 'That was the last hint for this test.';
 }
 

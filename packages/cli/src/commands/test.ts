@@ -5,10 +5,11 @@ import type { Lab } from '@netsplit/course';
 import { Option, type Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { sayCallLines } from './test/call-lines.ts';
-import { choiceOf } from './test/choice.ts';
+import { choiceOf, withTests } from './test/choice.ts';
 import { clearestOf } from './test/clearest.ts';
 import { updateAdviceInTraces, withOpenAdvice } from './test/open-advice.ts';
 import { sayCoverage } from './test/coverage.ts';
+import { effortOf } from './test/effort.ts';
 import { totalsOf } from './test/totals.ts';
 import { diagnosisOf, isDiagnosisOn, sayDiagnosis } from './test/diagnosis.ts';
 import { sayLocated } from './test/locate.ts';
@@ -30,7 +31,7 @@ import {
 } from '../workspace/code-under-test.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
 import { runSavedSessions, saySessions } from '../runs/saved-sessions.ts';
-import { type Target, targetIn, targetsOf } from '../workspace/target.ts';
+import { type Target, targetsOf } from '../workspace/target.ts';
 import {
   ResultLines,
   resultDocument,
@@ -40,6 +41,7 @@ import {
 } from './test/report.ts';
 import { runSession, whyLeftOut } from './test/run.ts';
 import { InputError, troubleOf, UsageError } from '../errors.ts';
+import { hashOfOwnCode } from '../workspace/changed-code.ts';
 import { testFileChangedSince } from '../workspace/changed-tests.ts';
 import { startTypeCheck } from '../workspace/type-check.ts';
 import { sayWhatNow } from './test/next-step.ts';
@@ -72,7 +74,7 @@ export function define(command: Command, context: Context, finish: Finish): void
   command
     .argument('[lab]', 'the lab; without it, the lab you are in, or the last one')
     .argument('[parts...]', 'parts (A) or tests (A2); without any, all of them')
-    .option('-t, --test <id>', 'only this test')
+    .option('-t, --test <id>', 'only this test', together)
     .option('-w, --watch', 'run again at every save')
     .option('-s, --seed <n>', 'draw other cases (default 1)', wholeNumber('--seed', 0))
     .option(
@@ -80,7 +82,7 @@ export function define(command: Command, context: Context, finish: Finish): void
       'run each test, and each saved session, with this many seeds',
       wholeNumber('--repeat', 1, 100_000),
     )
-    .option('--skip <ids>', 'leave out these tests, parts or saved sessions: B14,C')
+    .option('--skip <ids>', 'leave out these tests, parts or saved sessions: B14,C', together)
     .option('--session [name]', 'only your saved sessions, or the one of this name')
     .option('-r, --runs <n>', 'cases that a property draws (default 100)', wholeNumber('--runs', 1))
     .addOption(
@@ -151,6 +153,11 @@ export function define(command: Command, context: Context, finish: Finish): void
     );
 }
 
+/** Joins the values of an option that is given several times. */
+function together(value: string, earlier: string | undefined): string {
+  return earlier === undefined ? value : `${earlier},${value}`;
+}
+
 async function test(
   words: readonly string[],
   options: TestOptions,
@@ -159,10 +166,7 @@ async function test(
   const { terminal, desk } = context;
   const named = targetsOf(desk, words);
   const [{ lab }] = named;
-  // --test narrows a lab or a part, and stands beside other tests.
-  const others = named.filter(({ test }) => test !== undefined);
-  const targets =
-    options.test === undefined ? named : ([targetIn(lab, options.test), ...others] as const);
+  const targets = options.test === undefined ? named : withTests(named, options.test);
   const source = codeSource(options, desk.cwd);
   for (const option of ['lines', 'coverage', 'locate'] as const) {
     if (options[option] !== undefined && isProgram(source))
@@ -177,9 +181,10 @@ async function test(
   if (terminal.json)
     throw new UsageError('--watch and --json do not go together: watching never ends.');
   const { watchFolder } = await import('../workspace/watch.ts');
-  return watchFolder(folderOf(lab, source), terminal, async () => {
+  return watchFolder(folderOf(lab, source), terminal, async (outdated) => {
     try {
-      await runOnce(targets, options, context);
+      // A program may write files beside itself, and would never get its verdict.
+      await runOnce(targets, options, context, isProgram(source) ? undefined : outdated);
       const changed = testFileChangedSince(lab, performance.timeOrigin);
       if (changed !== undefined) {
         const stale = `${changed} has changed, and this command may still run the old tests. Start it again.`;
@@ -199,9 +204,11 @@ async function runOnce(
   targets: readonly [Target, ...Target[]],
   options: TestOptions,
   context: Context,
+  signal?: AbortSignal,
 ): Promise<ExitCode> {
   const { terminal, desk } = context;
   const [{ lab }] = targets;
+  const readAt = new Date().toISOString();
   const source = codeSource(options, desk.cwd);
   const typeCheck = source === 'src' ? startTypeCheck(lab) : undefined;
   let code: CodeUnderTest | undefined;
@@ -244,11 +251,16 @@ async function runOnce(
     const stopsAtHangs = options.all !== true && !terminal.json;
     // A script may read the trace of any failure.
     const showsOne = options.all !== true && terminal.interactive;
-    for await (const result of runSession({ ...session, stopsAtHangs, showsOne }, desk, terminal)) {
+    for await (const result of runSession(
+      { ...session, stopsAtHangs, showsOne, readAt, signal },
+      desk,
+      terminal,
+    )) {
       results.push(result);
       lines.say(result);
       if (options.verbose === true) sayDrawn(result, terminal);
     }
+    if (signal?.aborted === true) return ExitCode.interrupted;
     const notRun = tests.length - results.length;
     const sessions = await runSavedSessions(lab, all, subject, desk, {
       isChosen: notRun > 0 ? () => false : chosen.hasSession,
@@ -307,6 +319,8 @@ async function runOnce(
     const { codeHash } = subject;
     const { language } = loaded;
     const hasCoverage = options.coverage === true;
+    const isOutdated =
+      source === 'src' && (await hashOfOwnCode(lab, codeHash, Date.parse(readAt))) !== codeHash;
     if (results.length > 0)
       sayWhatNow(
         {
@@ -318,7 +332,11 @@ async function runOnce(
           codeHash,
           language,
           hasCoverage,
-          locatesWith: diagnoses && located === undefined ? options : undefined,
+          isOutdated,
+          isWatched: options.watch === true,
+          // The search for a line has its own limit of events.
+          locatesWith:
+            diagnoses && located === undefined && maxEvents === undefined ? options : undefined,
           hasFailedSession,
         },
         context,
@@ -327,8 +345,11 @@ async function runOnce(
       hasCoverage && !isProgram(source)
         ? await sayCoverage(results, { labDir: lab.dir, source, codeHash, how }, jobs, terminal)
         : undefined;
+    const { DEFAULT_RUNS } = await import('@netsplit/harness');
     terminal.answer({
       ...documentOf(lab, subject, results, problems, options),
+      notRun: all.filter(({ id }) => !results.some((one) => one.id === id)).map(({ id }) => id),
+      eased: results.filter((one) => effortOf(one, how, DEFAULT_RUNS).isEased).map(({ id }) => id),
       sessions,
       calls,
       coverage,

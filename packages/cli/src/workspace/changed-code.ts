@@ -1,4 +1,4 @@
-import { lstatSync, readdirSync } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lab, Progress } from '@netsplit/course';
 import { troubleOf } from '../errors.ts';
@@ -23,11 +23,20 @@ async function presentHash(lab: Lab, progress: Progress): Promise<string | undef
     return hashOfProgram(program.folder);
   }
   if (latest?.isOfSrc !== true) return latest?.codeHash;
-  if (!hasOwnCode(lab)) return undefined;
   const results = Object.values(progress.labs[lab.name]?.tests ?? {});
-  const firstMs = Math.min(...results.map(({ at }) => Date.parse(at)));
+  const firstMs = Math.min(...results.map(({ at, readAt = at }) => Date.parse(readAt)));
+  return hashOfOwnCode(lab, latest.codeHash, firstMs);
+}
+
+/** The hash of a lab's `src`, which had the hash `known` at a time. Undefined for code that does not load. */
+export async function hashOfOwnCode(
+  lab: Lab,
+  known: string,
+  sinceMs: number,
+): Promise<string | undefined> {
+  if (!hasOwnCode(lab)) return undefined;
   // To load the code of every lab would take seconds.
-  if (!isTouchedSince(ownCode(lab), firstMs)) return latest.codeHash;
+  if (!isTouchedSince(ownCode(lab), sinceMs)) return known;
   const { loadSubject } = await import('@netsplit/harness');
   try {
     return (await loadSubject({ labDir: lab.dir, source: 'src' })).codeHash;
@@ -39,6 +48,13 @@ async function presentHash(lab: Lab, progress: Progress): Promise<string | undef
 
 function isTouchedSince(folder: string, sinceMs: number): boolean {
   return ['.', ...readdirSync(folder, { recursive: true, encoding: 'utf8' })].some(
-    (name) => (lstatSync(join(folder, name), { throwIfNoEntry: false })?.ctimeMs ?? 0) > sinceMs,
+    (name) => changedMs(join(folder, name)) > sinceMs,
   );
+}
+
+/** The time of the last change of a file, or of a link and its target. */
+function changedMs(path: string): number {
+  const own = lstatSync(path, { throwIfNoEntry: false });
+  const target = own?.isSymbolicLink() === true && existsSync(path) ? statSync(path) : undefined;
+  return Math.max(own?.ctimeMs ?? 0, target?.ctimeMs ?? 0);
 }

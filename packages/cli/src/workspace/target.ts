@@ -56,7 +56,10 @@ function isInCurrentLab(desk: Desk, word: string): boolean {
 export function targetIn(lab: Lab, word: string): Target {
   const found = lookUp(lab, word);
   if (found !== undefined) return found;
-  const meant = nearest(word, namesIn(lab));
+  const dotted = namesIn(lab).find(
+    (id) => id.replace('.', '').toLowerCase() === word.toLowerCase(),
+  );
+  const meant = dotted ?? nearest(word, namesIn(lab));
   const parts = lab.manifest.parts.map(({ id }) => id).join(', ');
   const tests = lab.manifest.tests.map(({ id }) => id).join(', ');
   throw new UsageError(

@@ -1,5 +1,5 @@
 import { existsSync, type FSWatcher, readdirSync, statSync, watch } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ExitCode } from '../exit-code.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -10,14 +10,19 @@ const QUIET_MS = 15;
 const LOOK_EVERY_MS = 250;
 const RETURN_WITHIN_MS = 1000;
 
-/** Runs `work` now and after every change in `folder`, one at a time, until the process is stopped. */
+/**
+ * Runs `work` now and after every change in `folder`, one at a time, until the process is stopped.
+ *
+ * @param work gets a signal of the next change, after which its result is out of date
+ */
 export async function watchFolder(
   folder: string,
   terminal: Terminal,
-  work: () => Promise<void>,
+  work: (outdated: AbortSignal) => Promise<void>,
 ): Promise<ExitCode> {
   let running = false;
-  let changed = false;
+  let changed = new AbortController();
+  let changedFile: string | undefined;
   let timer: NodeJS.Timeout | undefined;
   let fail: (error: unknown) => void = () => {};
 
@@ -26,9 +31,12 @@ export async function watchFolder(
     running = true;
     try {
       do {
-        changed = false;
+        changed = new AbortController();
         terminal.clearScreen();
-        await work();
+        // A program that writes a file beside itself starts run after run.
+        if (changedFile !== undefined)
+          terminal.say(terminal.colours.dim(`${changedFile} has changed.`));
+        await work(changed.signal);
         // Git may be about to make the folder anew.
         if (!existsSync(folder)) await sleep(RETURN_WITHIN_MS);
         // The watcher of a folder ends with the folder, without an event.
@@ -39,7 +47,7 @@ export async function watchFolder(
           );
         }
         terminal.say(terminal.colours.dim(`Watching ${folder}; Ctrl-C ends.`));
-      } while (changed);
+      } while (changed.signal.aborted);
     } finally {
       running = false;
     }
@@ -47,8 +55,9 @@ export async function watchFolder(
 
   return new Promise<never>((_, reject) => {
     fail = reject;
-    new Folders(folder, fail).onChange(() => {
-      changed = true;
+    new Folders(folder, fail).onChange((name) => {
+      changedFile = name;
+      changed.abort();
       clearTimeout(timer);
       timer = setTimeout(() => void run().catch(fail), QUIET_MS);
     });
@@ -67,6 +76,8 @@ export class Folders {
     string,
     { readonly identity: string; readonly watcher: FSWatcher }
   >();
+  /** The links to files, with the times at which their targets changed. No watcher of a folder sees such a change. */
+  readonly #links = new Map<string, number | undefined>();
   #looking: NodeJS.Timeout | undefined;
 
   constructor(folder: string, fail: (error: unknown) => void) {
@@ -74,10 +85,14 @@ export class Folders {
     this.#fail = fail;
   }
 
-  onChange(tell: () => void): void {
+  onChange(tell: Tell): void {
     this.#watchAll(tell);
     // Git and `netsplit reset` remove the folder and make it anew, which no watcher of the old one sees.
     this.#looking = setInterval(() => {
+      for (const [link, knownMs] of this.#links) {
+        this.#links.set(link, targetChangedMs(link));
+        if (this.#links.get(link) !== knownMs) tell(basename(link));
+      }
       const identity = identityOf(this.#folder);
       if (identity === undefined || identity === this.#watchers.get(this.#folder)?.identity) return;
       this.#watchAll(tell);
@@ -90,7 +105,7 @@ export class Folders {
     for (const { watcher } of this.#watchers.values()) watcher.close();
   }
 
-  #watchAll(tell: () => void): void {
+  #watchAll(tell: Tell): void {
     try {
       this.#watchNew(tell);
     } catch (error) {
@@ -99,8 +114,11 @@ export class Folders {
     }
   }
 
-  #watchNew(tell: () => void): void {
+  #watchNew(tell: Tell): void {
     for (const path of foldersIn(this.#folder)) {
+      for (const link of linksIn(path)) {
+        if (!this.#links.has(link)) this.#links.set(link, targetChangedMs(link));
+      }
       const identity = identityOf(path);
       const known = this.#watchers.get(path);
       if (identity === undefined || known?.identity === identity) continue;
@@ -109,7 +127,7 @@ export class Folders {
       const watcher = watch(path, (_, name) => {
         if (name !== null && isOfTools(name)) return;
         this.#watchAll(tell);
-        tell();
+        tell(name ?? undefined);
       });
       watcher.on('error', (error) => {
         watcher.close();
@@ -119,6 +137,20 @@ export class Folders {
       this.#watchers.set(path, { identity, watcher });
     }
   }
+}
+
+/** Gets the name of the changed file, if it is known. */
+type Tell = (name?: string) => void;
+
+function linksIn(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isSymbolicLink() && !isOfTools(entry.name))
+    .map(({ name }) => join(folder, name));
+}
+
+function targetChangedMs(link: string): number | undefined {
+  const target = existsSync(link) ? statSync(link, { throwIfNoEntry: false }) : undefined;
+  return target?.isFile() === true ? target.ctimeMs : undefined;
 }
 
 /** A new folder often gets the inode of one that was just removed. */

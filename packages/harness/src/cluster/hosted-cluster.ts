@@ -37,6 +37,9 @@ import { Violated } from '../contract/violation.ts';
 import { unansweredBy, waitingLongest, describeWaiting } from './waiting.ts';
 import { asCondition, expectCondition } from '../contract/condition.ts';
 
+/** The limit of a cluster that names none. */
+export const DEFAULT_MAX_EVENTS = 100_000;
+
 const OPTIONS = {
   nodes: true,
   seed: true,
@@ -92,7 +95,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     this.#operations = new Operations<P>(hosting.contract);
     this.#ordinal = place.ordinal;
     this.#outside = place.outside;
-    const { seed = 1, network, faults = [], maxEvents = 100_000 } = spec;
+    const { seed = 1, network, faults = [], maxEvents = DEFAULT_MAX_EVENTS } = spec;
     this.#byHand = spec.isByHand === true ? new ManualScheduler() : undefined;
     const bounds = boundsOf(spec);
     const members = Object.entries(spec.nodes);

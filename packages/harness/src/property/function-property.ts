@@ -116,9 +116,9 @@ async function checkFunctions<P extends Protocol, Case>(
   if (counterexample !== null && errorInstance instanceof LabFailure) {
     if (isWithoutRun(errorInstance)) throw errorInstance;
     const [input] = counterexample;
-    const { seed, numRuns: run, numShrinks: shrinks } = details;
+    const { numRuns: run, numShrinks: shrinks } = details;
     const failure = session.failure(errorInstance.violation, {
-      input: { case: input, told: spec.told(input), seed, run, shrinks },
+      input: { case: input, told: spec.told(input), seed: options.seed, run, shrinks },
       calls: errorInstance.calls,
     });
     await warnOfSharedState(spec.title, anySubject, passed, runAndMark);

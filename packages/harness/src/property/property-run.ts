@@ -72,7 +72,9 @@ export async function checkCases<P extends Protocol>(
   if (counterexample !== null && errorInstance instanceof LabFailure) {
     if (isWithoutRun(errorInstance)) throw errorInstance;
     const [scene] = counterexample;
-    const { seed, counterexamplePath: path, numRuns: run, numShrinks: shrinks } = details;
+    // The seed of `details` has a sign from 2³¹ on.
+    const { seed } = options;
+    const { counterexamplePath: path, numRuns: run, numShrinks: shrinks } = details;
     const failure = session.failure(errorInstance.violation, {
       cluster: errorInstance.cluster,
       counterexample: { scene, drawn: first ?? scene, seed, path, run, shrinks },

@@ -51,6 +51,10 @@ export async function collectFiles(
     const { path, text } = found;
     const file = { path, name: shownName(folders.labDir, path), text };
     files.set(path, file);
+    if (UTF_16.test(text)) {
+      problems.push({ file: file.name, what: 'is saved as UTF-16', cure: 'save it as UTF-8' });
+      continue;
+    }
     if (path.endsWith('.json')) {
       // A list also reads as TypeScript, and has always loaded here.
       if (!text.trimStart().startsWith('[')) {
@@ -78,6 +82,9 @@ export async function collectFiles(
     warnings,
   };
 }
+
+/** The byte-order mark of UTF-16, read as UTF-8. */
+const UTF_16 = /^\uFFFD{2}/;
 
 /** The last code is for a name with a zero byte. */
 const NO_SUCH_FILE = new Set([

@@ -179,8 +179,13 @@ async function runSeed(
 
 /** Adds up the totals of two runs of a test. */
 function sumOfReports(one: RunReport, other: RunReport): RunReport {
+  const kinds = { ...one.drawn?.kinds };
+  for (const [kind, cases] of Object.entries(other.drawn?.kinds ?? {}))
+    kinds[kind] = (kinds[kind] ?? 0) + cases;
   return {
     ...other,
+    ...(one.isOverLimit && { isOverLimit: true }),
+    ...(other.drawn && { drawn: { ...other.drawn, kinds } }),
     runs: one.runs + other.runs,
     clusters: one.clusters + other.clusters,
     events: one.events + other.events,

@@ -9,7 +9,7 @@ import { NO_LAB, type Subject } from '../subject/subject.ts';
 import { isAssertion } from '../contract/condition.ts';
 import type { Protocol } from '../contract/contract.ts';
 import { combineFingerprints } from '../cluster/fingerprint.ts';
-import { HostedCluster } from '../cluster/hosted-cluster.ts';
+import { DEFAULT_MAX_EVENTS, HostedCluster } from '../cluster/hosted-cluster.ts';
 import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
@@ -32,6 +32,9 @@ export class TestExecution {
   readonly #subject: Subject;
   readonly #options: RunOptions;
   #open: Cluster[] = [];
+  /** The test's own limit of events for each open cluster. */
+  #limits: number[] = [];
+  #isOverLimit = false;
   #called: CalledFunctions[] = [];
   #callLog = new CallLog();
   #attempts = 0;
@@ -62,6 +65,7 @@ export class TestExecution {
           { ordinal: this.#open.length, recorder, scheduler },
         );
         this.#open.push(cluster);
+        this.#limits.push(spec.maxEvents ?? DEFAULT_MAX_EVENTS);
         return cluster;
       },
       functions: () => {
@@ -119,6 +123,7 @@ export class TestExecution {
       operations: this.#operations,
       faults: this.#faults,
       fingerprint: this.#fingerprint,
+      ...(this.#isOverLimit && { isOverLimit: true }),
     };
   }
 
@@ -168,6 +173,7 @@ export class TestExecution {
     const violated = thrown instanceof Violated ? thrown : undefined;
     for (const [ordinal, cluster] of this.#open.entries()) {
       this.#clusters += 1;
+      this.#isOverLimit ||= cluster.eventCount > (this.#limits[ordinal] ?? Infinity);
       this.#events += cluster.eventCount;
       this.#operations += cluster.operations.length;
       this.#faults += cluster.faults.filter(isHarm).length;
@@ -176,6 +182,7 @@ export class TestExecution {
       cluster.close(reason, isFailing ? recordable(violated.violation, this.#test) : undefined);
     }
     this.#open = [];
+    this.#limits = [];
     for (const { fingerprint } of this.#called) {
       if (fingerprint !== '') {
         this.#fingerprint = combineFingerprints(this.#fingerprint, fingerprint);

@@ -47,6 +47,8 @@ export interface RunReport {
   readonly faults: number;
   /** The fingerprint of all its clusters and function results: sixteen hexadecimal digits. */
   readonly fingerprint: string;
+  /** A cluster had more events than the test allows, under a higher `maxEvents` of the caller. */
+  readonly isOverLimit?: true;
   /** Mark of a need → the number of runs that met it. */
   readonly marks?: Readonly<Record<string, number>>;
   /** The states that an exhaustive test explored. If `complete` is false, nothing is known about the others. */

@@ -1,4 +1,4 @@
-import { rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadSubject } from '../../src/subject/index.ts';
@@ -25,6 +25,13 @@ describe('a subject that is not there', () => {
     const { message } = await refusalOf(loadSubject({ labDir, source: 'src', contract }));
     expect(message).toContain('src/index.ts is missing');
   });
+});
+
+test('a file in UTF-16 is refused with its encoding', async () => {
+  const labDir = await labFolder({ 'src/index.ts': '' });
+  await writeFile(join(labDir, 'src/index.ts'), `\uFEFF${serverWith('')}`, 'utf16le');
+  const { message } = await refusalOf(loadSubject({ labDir, source: 'src', contract }));
+  expect(message).toBe('src/index.ts is saved as UTF-16: save it as UTF-8');
 });
 
 test('an import of JSON is refused at its line', async () => {

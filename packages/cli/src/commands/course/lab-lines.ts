@@ -72,7 +72,7 @@ export function doubtsOf(
   const sentences: string[] = [];
   if (eased.length > 0) {
     sentences.push(
-      `${eased.join(', ')} passed only with fewer or easier cases than usual: npx netsplit test ${lab}`,
+      `${eased.join(', ')} passed only with fewer cases, easier ones or a higher limit than usual: npx netsplit test ${lab}`,
     );
   }
   for (const { test, seed, options } of failedOn.slice(0, 3)) {

@@ -13,6 +13,19 @@ export interface Choice {
   hasSession(name: string): boolean;
 }
 
+/** Applies `--test`, which narrows a lab or the parts of its tests, and stands beside other targets. @throws {UsageError} */
+export function withTests(
+  named: readonly [Target, ...Target[]],
+  ids: string,
+): readonly [Target, ...Target[]] {
+  const [{ lab }] = named;
+  const [first = ids, ...more] = ids.match(/[^,]+/g) ?? [];
+  const tests = [targetIn(lab, first), ...more.map((id) => targetIn(lab, id))] as const;
+  const isNarrowed = ({ part, test }: Target): boolean =>
+    test === undefined && (part === undefined || tests.some((one) => one.part === part));
+  return [...tests, ...named.filter((target) => !isNarrowed(target))];
+}
+
 /**
  * Applies the targets, `--skip` and `--session`.
  *

@@ -5,15 +5,16 @@ import type { TestResult, TestRun } from '@netsplit/harness';
 export type Effort = Pick<TestVerdict, 'isEased' | 'options'>;
 
 export function effortOf(
-  { kind, explored }: TestResult,
+  { kind, explored, isOverLimit }: TestResult,
   how: Pick<TestRun, 'runs' | 'faultSet' | 'states' | 'twice'>,
   usualRuns: number,
 ): Effort {
   const { runs = usualRuns, faultSet = 'swarm', states, twice } = how;
   const isProperty = kind === 'property';
-  const isEased = isProperty
+  const hasFewerCases = isProperty
     ? runs < usualRuns || faultSet === 'lite'
     : explored?.isShortened === true;
+  const isEased = hasFewerCases || isOverLimit === true;
   const options = [
     isProperty && runs !== usualRuns && `--runs ${runs}`,
     isProperty && faultSet !== 'swarm' && `--faults ${faultSet}`,

@@ -20,6 +20,9 @@ interface Outcome {
   readonly source: CodeSource;
   readonly codeHash: string;
   readonly hasCoverage: boolean;
+  /** The code was saved again while the tests ran. */
+  readonly isOutdated: boolean;
+  readonly isWatched: boolean;
   /** The options that repeat the failure, if `--locate` is to be offered. */
   readonly locatesWith: Repeating | undefined;
   readonly hasFailedSession: boolean;
@@ -33,6 +36,10 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
   const failed = results.filter(({ status }) => status === 'failed');
   const count = `${results.length - failed.length} of ${results.length} tests pass`;
   terminal.say();
+  if (outcome.isOutdated) {
+    terminal.say(`${count}. ${yellow('Your code has changed during this run: test it again.')}`);
+    return;
+  }
   if (shown !== undefined) {
     terminal.say(bold(`${count}.`));
     // If all of several tests fail, the code is usually not written yet.
@@ -62,6 +69,11 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
   if (unjudged.length > 0) {
     terminal.say(yellow(`Of these, ${unjudged.join(', ')} could not judge your code: see above.`));
   }
+  const overLimit = results.filter(({ isOverLimit }) => isOverLimit).map(({ id }) => id);
+  if (overLimit.length > 0)
+    terminal.say(
+      yellow(`Without --max-events, these have too many events: ${overLimit.join(', ')}.`),
+    );
   const tried = totalsText(totalsOf(results));
   if (tried !== '') terminal.say(dim(`${tried}.`));
   if (source !== 'solution') sayNextStep(outcome, { desk, terminal });
@@ -83,7 +95,7 @@ function isUnjudged({ explored }: TestResult): boolean {
 }
 
 function sayNextStep(
-  { lab, results, source, codeHash, hasCoverage }: Outcome,
+  { lab, results, source, codeHash, hasCoverage, isWatched }: Outcome,
   { desk, terminal }: Pick<Context, 'desk' | 'terminal'>,
 ): void {
   const progress = desk.progressOf(lab).read();
@@ -136,6 +148,8 @@ function sayNextStep(
   terminal.say(`${lab.manifest.title} is solved. Hand it in with: npx netsplit submit ${word}`);
   for (const sentence of known === undefined ? [] : seedSentences(known, word))
     terminal.say(terminal.colours.dim(sentence));
+  // More lines would push the verdict off the screen.
+  if (isWatched) return;
   if (!hasCoverage)
     terminal.say(`List the code that no test has tried: npx netsplit test ${word} --coverage`);
   // A handout has no mutants to hunt.

@@ -51,6 +51,10 @@ export interface TestSession {
   readonly jobs?: number;
   /** Leaves out the remaining tests once {@link MOST_HANGS} have met code that never returned: each takes seconds. */
   readonly stopsAtHangs?: boolean;
+  /** The time at which the code was read, in ISO 8601. */
+  readonly readAt?: string;
+  /** Ends the session after the next result. */
+  readonly signal?: AbortSignal | undefined;
   /** Only the clearest failure is printed, so the tests after it get less effort. */
   readonly showsOne?: boolean;
 }
@@ -122,6 +126,7 @@ export async function* runSession(
   let hangs = 0;
   for await (const [piece, carried] of shareOut(work)) {
     terminal.clearStatus();
+    if (session.signal?.aborted === true) return;
     ended += 1;
     const test = order[piece];
     if (test === undefined || carried === undefined) continue;
@@ -197,7 +202,7 @@ function progressLine(
 /** Stores a verdict right after its test, so that it is not lost when the command is stopped. */
 function keepVerdict(
   result: TestResult,
-  { lab, subject, source, seed = 1, effort }: TestSession & { readonly effort: Effort },
+  { lab, subject, source, seed = 1, effort, readAt }: TestSession & { readonly effort: Effort },
   desk: Desk,
   terminal: Terminal,
 ): void {
@@ -216,6 +221,7 @@ function keepVerdict(
     ...(program !== undefined && { program }),
     ...effort,
     at: new Date().toISOString(),
+    ...(readAt !== undefined && { readAt }),
     ...(trace !== undefined && { trace: relative(homeOf(lab), trace) }),
   };
   try {
