@@ -7,7 +7,7 @@ interface Write {
   readonly isDeletion: boolean;
 }
 
-/** More unsynced writes are written back, as in the simulator. Otherwise a node that never syncs fills the memory. */
+/** More unsynced writes are written back. Otherwise a node that never syncs fills the memory. */
 const MOST_UNSYNCED = 2048;
 /** The log is compacted when it has doubled, and grown by this much more. */
 const COMPACTION_BYTES = 1024 * 1024;
