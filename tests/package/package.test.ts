@@ -222,6 +222,32 @@ describe('a course that the package begins in an empty folder', () => {
     expect(refused.exitCode).toBe(4);
   });
 
+  it.runIf(process.platform === 'linux')(
+    'grades a class once those packages are installed',
+    async () => {
+      const grade = [
+        'grade',
+        'class',
+        '--lab',
+        'first-contact',
+        '--tests',
+        'A1',
+        '--out',
+        'results',
+      ];
+      outsider.write(
+        'mon cours/class/ada/index.ts',
+        readFileSync(ours('labs/first-contact/solution/index.ts'), 'utf8'),
+      );
+      const [, wanted = ''] = /npm install (.*)/.exec((await inCourse(...grade)).text) ?? [];
+      const flags = ['--prefix', 'mon cours', '--prefer-offline', '--no-audit', '--no-fund'];
+      expect((await outsider.npm('install', ...wanted.split(' '), ...flags)).exitCode).toBe(0);
+      const graded = await inCourse(...grade, '--jobs', '1', '--seeds', '1');
+      expect(graded.exitCode, graded.text).toBe(0);
+      expect(outsider.read('mon cours/results/verdicts.jsonl')).toContain('"status":"passed"');
+    },
+  );
+
   it('does not begin where there are files', async () => {
     const refused = await outsider.node(`${PACKAGE}/bin/netsplit.mjs`, 'begin', 'mon cours');
     expect(refused.text).toContain('has files in it');

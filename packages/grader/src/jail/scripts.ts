@@ -1,6 +1,6 @@
 import { build, type Plugin } from 'esbuild';
 import { createRequire } from 'node:module';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, extname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The scripts of the jail. */
@@ -22,9 +22,11 @@ export function jailScripts(): Promise<JailScripts> {
 }
 
 async function bundleAll(): Promise<JailScripts> {
-  const here = dirname(fileURLToPath(import.meta.url));
   const require = createRequire(import.meta.url);
-  const codec = resolve(dirname(require.resolve('@netsplit/simulator/host')), '../value/codec.ts');
+  const codec = resolve(
+    dirname(require.resolve('@netsplit/simulator/host')),
+    `../value/codec${extname(import.meta.url)}`,
+  );
   const common = { bundle: true, write: false, charset: 'utf8', logLevel: 'silent' } as const;
   const tsconfigRaw = { compilerOptions: { target: 'ES2023', useDefineForClassFields: true } };
   const program = { platform: 'node', format: 'cjs', target: 'node20' } as const;
@@ -32,7 +34,7 @@ async function bundleAll(): Promise<JailScripts> {
     build({
       ...common,
       tsconfigRaw,
-      entryPoints: [join(here, 'child/main.ts')],
+      entryPoints: [fileURLToPath(new URL('child/main.ts', import.meta.url))],
       ...program,
       banner: { js: "'use strict';" },
       plugins: [codecOnly(codec)],
@@ -40,7 +42,7 @@ async function bundleAll(): Promise<JailScripts> {
     build({
       ...common,
       tsconfigRaw,
-      entryPoints: [join(here, 'inside/realm.ts')],
+      entryPoints: [fileURLToPath(new URL('inside/realm.ts', import.meta.url))],
       format: 'iife',
       target: 'es2023',
       globalName: 'bundle',
@@ -51,7 +53,7 @@ async function bundleAll(): Promise<JailScripts> {
     build({
       ...common,
       tsconfigRaw,
-      entryPoints: [join(here, 'warden/worker.ts')],
+      entryPoints: [fileURLToPath(new URL('warden/worker.ts', import.meta.url))],
       ...program,
     }),
   ]);
