@@ -72,4 +72,9 @@ describe.sequential('after the grading', () => {
     await grade('forget', 'ann', '--round', 'mended', '--yes');
     expect(read('received.csv').match(/\w+-notes/g)).toEqual(['joanna-notes']);
   });
+
+  test('the work of a group can be deleted once all its members have left', async () => {
+    write('results/roster.csv', 'student\nzoe\n');
+    expect(await grade('forget', 'cleo', '--round', LAB, '--yes')).toContain('cleo: 1 hand-in');
+  });
 });

@@ -103,7 +103,10 @@ function gradeOf(student: Student, party: Party, rules: Rules): StudentGrade {
   const due = dueFor(party.members, rubric);
   const scored = party.handIns.map((handIn) => {
     const lateness = latenessOf(handIn.handedInAt, due, rubric, handIn.isLate);
-    return { handIn, lateness, ...scoreWith(student, handIn, lateness, overrides, rules) };
+    const score = scoreWith(student, handIn, lateness, overrides, rules);
+    const byRules =
+      overrides.length === 0 ? score : scoreWith(student, handIn, lateness, [], rules);
+    return { handIn, lateness, ...score, pointsByRules: byRules.points };
   });
   const counted = countedHandIn(scored, rubric);
   const score = counted ?? {
@@ -128,6 +131,7 @@ function gradeOf(student: Student, party: Party, rules: Rules): StudentGrade {
     handIn: attempt.handIn,
     lateness: attempt.lateness,
     points: attempt.points,
+    ...(overrides.length > 0 && { pointsByRules: attempt.pointsByRules }),
     isCounted: attempt === counted,
   }));
   const mistakes =
@@ -195,6 +199,7 @@ function scoreWith(
 interface Scored extends FullScore {
   readonly handIn: HandIn;
   readonly lateness: Lateness;
+  readonly pointsByRules: number;
 }
 
 /** The hand-in that counts: an unreadable one only if there is no other. */
@@ -205,8 +210,10 @@ function countedHandIn(scored: readonly Scored[], { counts }: Rubric): Scored | 
   if (counts === 'last') return candidates.at(-1);
   return candidates.reduce<Scored | undefined>((best, one) => {
     if (best === undefined || one.points > best.points) return one;
-    // Of equal points, take the one with fewer late days.
-    return one.points === best.points && one.lateDaysUsed < best.lateDaysUsed ? one : best;
+    if (one.points < best.points) return best;
+    // Of equal points, take the one with fewer late days. An override gives equal points to unequal code.
+    const lead = best.lateDaysUsed - one.lateDaysUsed || one.pointsByRules - best.pointsByRules;
+    return lead > 0 ? one : best;
   }, undefined);
 }
 

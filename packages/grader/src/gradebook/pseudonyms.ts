@@ -139,7 +139,8 @@ function redactor(students: readonly Student[], secret: string): Redact {
     for (const spelling of [id, name, turned, ...words, email, login, github, group]) {
       // Names of two letters are often ordinary words.
       if (spelling === undefined || keyOf(spelling).length <= 2) continue;
-      names.set(keyOf(spelling), pseudonym);
+      const isOfGroup = spelling === group && spelling !== id;
+      names.set(keyOf(spelling), isOfGroup ? (names.get(keyOf(spelling)) ?? '[group]') : pseudonym);
       spellings.add(spelling.trim());
     }
   }

@@ -165,8 +165,6 @@ function scorePart(
     return { ...base, earned: value, because: undefined };
   });
   const plain = tests.filter(({ because, status }) => because === undefined && status === 'passed');
-  const count = results.filter(({ status }) => status === 'passed').length;
-  const isCounted = unmetNeeds.length === 0 && !isAllWithheld;
   for (const [isExtra, kind] of [
     [false, 'part'],
     [true, 'extra'],
@@ -187,7 +185,8 @@ function scorePart(
       points: sumOf(own.map(({ earned }) => earned)),
     });
   }
-  if (!isCounted && count > 0) lines.push(withheld(part, results, unmetNeeds));
+  const kept = tests.filter(({ isWithheld }) => isWithheld);
+  if (kept.length > 0) lines.push(withheld(part, kept, unmetNeeds));
   for (const { test, earned, because, isVoided } of tests) {
     const byHand = overrides.find((override) => override.test === test.id);
     if (byHand === undefined && !isVoided) continue;
@@ -213,12 +212,10 @@ function scorePart(
 
 function withheld(
   part: PartWorth,
-  raw: readonly { readonly worth: TestWorth; readonly status: TestScore['status'] }[],
+  tests: readonly TestScore[],
   unmetNeeds: readonly string[],
 ): Line {
-  const value = sumOf(
-    raw.filter(({ status }) => status === 'passed').map(({ worth }) => worth.points),
-  );
+  const value = sumOf(tests.map((test) => test.points));
   const why =
     unmetNeeds.length > 0
       ? `until part ${unmetNeeds.join(' and ')} passes`

@@ -10,6 +10,8 @@ export interface Attempt {
   readonly handIn: HandIn;
   readonly lateness: Lateness;
   readonly points: number;
+  /** The points that it would earn without the student's overrides. Absent if there are none. */
+  readonly pointsByRules?: number;
   readonly isCounted: boolean;
 }
 

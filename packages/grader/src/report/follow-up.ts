@@ -9,6 +9,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { passedOverWarning } from '../intake/passed-over.ts';
 import { csvLine } from './csv.ts';
 import { whyNoScore } from './imported-score.ts';
+import { lackingFeedback } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
 import { timeDoubts } from './time-doubts.ts';
 import { whyUnrun } from './unrun.ts';
@@ -26,6 +27,7 @@ export interface FollowUp {
 export function followUps(book: Book): readonly FollowUp[] {
   const waitingFileOf = waitingFiles(book.unclaimed ?? []);
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
+  const withoutFeedback = new Set(lackingFeedback(book));
   return book.students.flatMap((grade) => {
     const { student } = grade;
     const noRow = without.get(student);
@@ -36,8 +38,11 @@ export function followUps(book: Book): readonly FollowUp[] {
       ...timeDoubts(grade, book.rubric),
       waitingFileOf(grade),
       disagreement(grade),
-      loweredByHand(grade),
+      loweredByHand(grade, book),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
+      withoutFeedback.has(grade)
+        ? 'not in moodle-feedback.zip: use the assignment’s grading worksheet as the roster'
+        : undefined,
     ].filter((reason) => reason !== undefined);
     return reasons.length === 0 ? [] : [{ student, why: reasons.join('; ') }];
   });
@@ -105,11 +110,17 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   return `the group "${student.group}" has different code from ${size} members, and that of ${sender} counts for all`;
 }
 
-/** A better hand-in may have come after the decision. */
-function loweredByHand({ lines, attempts, points }: StudentGrade): string | undefined {
-  const last = lines.at(-1);
-  if (attempts.length < 2 || last?.kind !== 'override' || last.points >= 0) return undefined;
-  return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(points - last.points)}`;
+/** A better hand-in or a void may have come after an override. */
+function loweredByHand(grade: StudentGrade, { rubric }: Book): string | undefined {
+  const { attempts, tests, points } = grade;
+  const hasLoweredVoid = tests.some((test) => test.isVoided && test.earned < test.points);
+  if (attempts.length < 2 && !hasLoweredVoid) return undefined;
+  const rivals = attempts.filter(({ isCounted, lateness }) =>
+    rubric.counts === 'last' ? isCounted : !lateness.isClosed,
+  );
+  const most = Math.max(...rivals.map(({ pointsByRules = 0 }) => pointsByRules));
+  if (most <= points) return undefined;
+  return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
 }
 
 /** Right code may be slow, or the machine. */

@@ -43,6 +43,17 @@ export async function moodleFeedback(
   return buffer(zip.outputStream);
 }
 
+/** The members of groups whose number on Moodle is unknown, although their hand-in came from there. */
+export function lackingFeedback({
+  students,
+}: Pick<Gradebook, 'students'>): readonly StudentGrade[] {
+  return students.filter(
+    (grade) =>
+      participantOf(grade) === undefined &&
+      grade.attempts.some(({ handIn }) => handIn.who?.moodleParticipant !== undefined),
+  );
+}
+
 function participantOf({ student, attempts }: StudentGrade): string | undefined {
   // A group's hand-in names only the one who uploaded it.
   if (student.group !== undefined) return student.moodleParticipant;

@@ -2,6 +2,7 @@ import type { Gradebook } from '../gradebook/gradebook.ts';
 import { pointsText } from '../gradebook/points.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { commentsText } from './comments.ts';
 import { csvLine, isFormula } from './csv.ts';
 import { scoreSteps } from './score-steps.ts';
 import { whyNoScore } from './imported-score.ts';
@@ -108,7 +109,7 @@ function feedbackOf(grade: StudentGrade): string {
     grade.attempt?.handIn.problem === undefined ? (whyUnrun(grade)?.split('\n', 1) ?? []) : [];
   return [
     `${pointsText(grade.points)} of ${pointsText(grade.worth)} points`,
-    ...grade.comments.map(({ text }) => text.trim()),
+    ...grade.comments.map((comment) => commentsText({ ...grade, comments: [comment] })),
     ...unloaded,
     ...steps,
   ]

@@ -54,7 +54,7 @@ export function studentPage(
   const body = html`${masthead(round, titles)}
     <main class="narrow">
       ${hero(grade, rubric)} ${warnings(grade, unrun, round)}
-      ${partsOf(tests, titles, unrun === undefined)} ${commentsOf(grade, timeZone)}
+      ${partsOf(tests, titles, rubric, unrun === undefined)} ${commentsOf(grade, timeZone)}
       ${section('How the score came about', stepsOf(grade))}
       ${unrun === undefined ? failuresOf(tests, round, stories) : undefined}
       ${round.isExam ? undefined : mistakesOf(grade)} ${passedOf(tests)}
@@ -130,12 +130,14 @@ function markOf({ status }: ReportedTest): Mark {
 function partsOf(
   tests: readonly ReportedTest[],
   titles: Titles | undefined,
+  rubric: Rubric | undefined,
   isLinked: boolean,
 ): Markup {
   const parts = [...new Set(tests.map(({ part }) => part))];
   const cards = parts.map((part) => {
     const own = tests.filter((test) => test.part === part);
-    const earned = sumOf(own.map((test) => test.earned));
+    const cap = rubric?.parts[part]?.cap ?? Infinity;
+    const earned = Math.min(cap, sumOf(own.map((test) => test.earned)));
     const worth = sumOf(own.filter(({ isExtra }) => !isExtra).map((test) => test.points));
     const title = titles?.parts[part];
     return html`<li>

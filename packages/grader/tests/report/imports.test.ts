@@ -311,6 +311,30 @@ describe('a second hand-in', () => {
     ]);
   });
 
+  it('counts as the best although an override gives both the same points', () => {
+    const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 4 } })];
+    const one = book({ ...twice('bad', 'good'), decisions, rubric: { counts: 'best' } });
+    expect(one.students[0]?.attempt?.handIn.submission).toBe('good');
+    expect(followUps(one)[0]?.why).toContain('the hand-in earns 6');
+  });
+
+  it('is followed up if an override of one test lowers it, as is a void test', () => {
+    const half = decision(1, {
+      kind: 'override',
+      student: 'ada',
+      test: 'A1',
+      data: { points: 0.5 },
+    });
+    const why = 'an override sets 5.5 points, and the hand-in earns 6';
+    expect(followUps(book({ ...twice('bad', 'good'), decisions: [half] }))).toMatchObject([
+      { why },
+    ]);
+    const once = { ...twice('bad', 'good'), handIns: [handIn('ada', { submission: 'good' })] };
+    const decisions = [half, decision(2, { kind: 'void', test: 'A1' })];
+    expect(followUps(book({ ...once, decisions: [half] }))).toEqual([]);
+    expect(followUps(book({ ...once, decisions }))).toMatchObject([{ why }]);
+  });
+
   it('that cannot run is listed with the one that it replaces', () => {
     const all = book(twice('good', 'bad'));
     expect(followUps(all)).toMatchObject([

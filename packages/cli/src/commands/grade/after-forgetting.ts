@@ -5,9 +5,8 @@ import type { Context } from '../../command.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
 import type { RulesOptions } from './gradebook.ts';
 import { writeRoundReports } from './report.ts';
-import { lastRoundIn } from './results-folder.ts';
 
-/** Writes a round's files in the results again after a deletion. Those of another round stay. @returns whether it wrote reports */
+/** Writes a round's files in the results again after a deletion. The reports of another round stay. @returns whether it wrote reports */
 export async function writeOwnFiles(
   store: ClassStore,
   round: KeptRound,
@@ -19,7 +18,7 @@ export async function writeOwnFiles(
   const isOwn = (name: string | undefined): boolean =>
     (name ?? round.round.name) === round.round.name;
   const { writeResults } = await import('@netsplit/grader');
-  if (isOwn(lastRoundIn(out))) await writeResults(store, round, out);
+  await writeResults(store, round, out);
   const hasReports = isOwn(reportedRound(join(out, 'reports')));
   if (hasReports) await writeRoundReports(store, round, options, context);
   const anonymous = join(out, 'anonymous');

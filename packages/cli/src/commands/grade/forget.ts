@@ -129,10 +129,14 @@ async function planFor(
   round: KeptRound,
   listed: readonly Student[] | undefined,
 ): Promise<ForgetPlan> {
-  const { forgetPlan, studentsNamed } = await import('@netsplit/grader');
-  const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
-  // The roster may have lost a student who left the class.
-  const roster = studentsNamed(student, handIns, listed).length > 0 ? listed : undefined;
+  const { attribute, forgetPlan, studentsNamed } = await import('@netsplit/grader');
+  const [stored, decisions] = [await store.handIns(round), await store.decisions(round)];
+  // The roster may have lost a student who left the class, and the partner who got the group's hand-ins.
+  const roster = studentsNamed(student, stored, listed).length > 0 ? listed : undefined;
+  const orphans = new Set(attribute(stored, listed).unclaimed.map(({ handIn }) => handIn));
+  const handIns = stored.map((handIn) =>
+    roster !== listed && orphans.has(handIn) ? { ...handIn, belongsTo: undefined } : handIn,
+  );
   const isKnown = studentsNamed(student, handIns, roster).length > 0;
   const id = isKnown ? (await studentNamed(student, round, handIns, roster)).id : student;
   return forgetPlan(id, { handIns, decisions, ...(roster === undefined ? {} : { roster }) });

@@ -20,7 +20,7 @@ export function defineVoid(command: Command, context: Context, finish: Finish): 
           const id = testNamed(test, round);
           return Promise.resolve({
             decided: { kind: 'void', test: id, why },
-            message: `Every hand-in gets the points of test ${id}.`,
+            message: `Every hand-in gets the points of test ${id}, unless an override sets them.`,
           });
         }),
       );
