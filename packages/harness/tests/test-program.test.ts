@@ -62,6 +62,15 @@ test('tests without ids get different ones, and their traces the name of the pro
   expect(recorded).not.toContain('reading');
 });
 
+test('of two tests with one title, a replay runs the one whose rule broke', () => {
+  vi.stubEnv('ONE_TITLE', '1');
+  const [, trace = ''] = / --replay (\S+)/.exec(run('two.ts', '--runs', '1').stdout) ?? [];
+  vi.stubEnv('TURNED', '1');
+  const { stdout } = run('two.ts', '--replay', trace);
+  vi.unstubAllEnvs();
+  expect(stdout).toContain('it was yes, not no');
+});
+
 test('a program fails if a seed fails only once', () => {
   const { stdout, status } = run('once.ts', '--repeat', '2', '--runs', '1', '--jobs', '2');
   expect(stdout).toContain('failed once, then passed');

@@ -15,7 +15,7 @@ export function expectCondition(condition: unknown, sentence: unknown, at?: unkn
     throw new RangeError('expect() got a promise as its condition: await it');
   if (typeof sentence === 'boolean')
     throw new RangeError('expect() takes the condition first, and then the sentence');
-  if (typeof sentence === 'number' || typeof at === 'string')
+  if (typeof sentence === 'number' || (typeof condition === 'string' && typeof at === 'string'))
     throw new RangeError('expect() compares no values: give it a condition, and then a sentence');
   if (sentence === undefined && typeof condition === 'string' && condition.includes(' '))
     throw new RangeError('expect() got only a sentence: give it a condition first');

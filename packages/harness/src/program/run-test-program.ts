@@ -153,12 +153,14 @@ async function replayCase({ tests, subject }: TestProgram, file: string): Promis
   // A number in an id depends on the order of the tests, which may have changed.
   const broken = trace?.violations[0]?.rule;
   const numbered = tests.find(({ id }) => id === origin.test);
-  const withRule = tests.filter((test) => broken !== undefined && rulesOf(test).includes(broken));
+  const withRule = (titled.length > 0 ? titled : tests).filter(
+    (test) => broken !== undefined && rulesOf(test).includes(broken),
+  );
   const drawn =
-    titled.find((test) => test === numbered) ??
-    titled[0] ??
     withRule.find((test) => test === numbered) ??
     withRule.find(({ id }) => stemOf(id) === stemOf(origin.test)) ??
+    titled.find((test) => test === numbered) ??
+    titled[0] ??
     numbered;
   if (drawn === undefined) throw new ProgramOptionError(`there is no test "${origin.test}" here`);
   const { seed, case: scene, maxEvents } = origin;

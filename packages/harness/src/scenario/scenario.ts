@@ -23,7 +23,7 @@ export interface ScenarioSpec<P extends Protocol> {
   /** The captions of the run. */
   readonly story: readonly StoryStep<P>[];
   /**
-   * Hide the messages and fields of the reference, because students design their own. Default: show them.
+   * `simulate` hides the messages and fields of the reference, because students design their own. Traces and the viewer have them.
    */
   readonly hidesDesign?: boolean;
   /** What a person who goes on by hand from the end of the run should reach. */
@@ -63,7 +63,7 @@ export interface Scenario {
   readonly id: string;
   readonly title: string;
   readonly story: readonly string[];
-  /** Runs of the reference are shown without the contents of messages and the fields of nodes. */
+  /** `simulate` prints runs of the reference without the contents of messages and the fields of nodes. */
   readonly hidesDesign?: boolean;
   readonly game?: Game;
   /** Runs it; `options` may replace its seed, add faults, or let it go on for longer. */

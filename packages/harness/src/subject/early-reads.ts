@@ -6,8 +6,12 @@ import { codeFrame, type Problem } from './problem.ts';
 import type { Origin, StackMapper } from './stack.ts';
 import { topStatements } from './top-level.ts';
 
+/** The grader searches outside the jail. The bundle of a whole Raft has about 60,000 characters. */
+const LONGEST_BUNDLE = 300_000;
+
 /** Finds the first line that reads a value of another file while the files are loaded, before that file has run. */
 export function earlyRead(bundle: Bundle, stack: StackMapper): Problem | undefined {
+  if (bundle.code.length > LONGEST_BUNDLE) return undefined;
   try {
     return firstEarlyRead(bundle, stack);
   } catch (error) {
@@ -25,9 +29,9 @@ function firstEarlyRead(bundle: Bundle, stack: StackMapper): Problem | undefined
       .flatMap(partsOf)
       .map((declarator) => [(declarator['id'] as ScriptNode)['name'], declarator.start]),
   );
-  const read = statements
-    .flatMap(namesReadAtOnce)
-    .find(({ name, start }) => (declaredAt.get(name) ?? 0) > start);
+  const names: ScriptNode[] = [];
+  for (const statement of statements) addNamesReadAtOnce(statement, names);
+  const read = names.find(({ name, start }) => (declaredAt.get(name) ?? 0) > start);
   if (read === undefined) return undefined;
   const reader = stack.originAt(read.start);
   const owner = stack.originAt(declaredAt.get(read['name']) ?? 0);
@@ -38,22 +42,22 @@ function firstEarlyRead(bundle: Bundle, stack: StackMapper): Problem | undefined
     file: file.name,
     line,
     column,
-    what: `\`${wordAt(reader)}\` is still undefined here, because ${owner.file.name} imports this file and has not run yet`,
-    cure: 'move it into a file that imports neither of the two',
+    what: `\`${wordAt(reader)}\` is still undefined here, because the imports form a circle and ${owner.file.name} has not run yet`,
+    cure: 'move it into a file outside that circle',
     excerpt: codeFrame(file.text, line, column, 0),
   };
 }
 
-/** The names that code reads as soon as it is reached. Functions and the fields of instances run later. */
-function namesReadAtOnce(node: ScriptNode): readonly ScriptNode[] {
-  if (node.type === 'Identifier') return [node];
-  if (/Function/.test(node.type)) return [];
-  if (node.type === 'PropertyDefinition' && node['static'] !== true) return [];
+/** Adds the names that code reads as soon as it is reached. Functions and the fields of instances run later. */
+function addNamesReadAtOnce(node: ScriptNode, names: ScriptNode[]): void {
+  if (node.type === 'Identifier') names.push(node);
+  if (/Function/.test(node.type)) return;
+  if (node.type === 'PropertyDefinition' && node['static'] !== true) return;
   const isKey = (part: ScriptNode): boolean =>
     node['computed'] !== true && (part === node['key'] || part === node['property']);
-  return partsOf(node)
-    .filter((part) => part !== node['id'] && !isKey(part))
-    .flatMap(namesReadAtOnce);
+  for (const part of partsOf(node)) {
+    if (part !== node['id'] && !isKey(part)) addNamesReadAtOnce(part, names);
+  }
 }
 
 /** The bundle may have another name for a value than the student's file. */

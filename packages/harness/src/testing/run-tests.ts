@@ -94,7 +94,7 @@ export async function runTests(run: TestRun): Promise<TestResult[]> {
   }
   if (Number.isNaN(Number(run.seed ?? 0)))
     throw new RangeError(`seed is ${run.seed}: give a number`);
-  if (run.faultSet !== undefined) expectOneOf('faultSet', run.faultSet, Object.keys(faultSets));
+  expectOneOf('faultSet', run.faultSet ?? 'swarm', Object.keys(faultSets));
   warnOfMisplaced('runTests()', run, ['faults']);
   const otherNames = { numRuns: 'runs', faults: 'faultSet', repeats: 'repeat', seeds: 'repeat' };
   for (const [name, meant] of Object.entries(otherNames)) {

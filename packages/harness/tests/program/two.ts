@@ -23,8 +23,9 @@ class Echo extends Node<never, string, string> {
 
 const answers = (expected: string) =>
   clusterProperty<Question>({
-    title: `the answer is ${expected}`,
-    violates: 'the answer is right',
+    // Either the title or the rule tells the two tests apart.
+    title: `the answer is ${process.env['ONE_TITLE'] ? 'right' : expected}`,
+    violates: `the answer is ${process.env['ONE_TITLE'] ? expected : 'right'}`,
     scene: scene<Question>({
       nodes: { echo: 1 },
       workload: requests<Question>({ to: 'echo', request: fc.constant('yes') }),

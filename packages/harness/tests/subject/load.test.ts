@@ -98,7 +98,7 @@ test('a class that extends one of a file that imports it is told about the cycle
   const part = "import { Base as Above } from './index.ts';\nexport class Part extends Above {}";
   const { message } = await refusalOf(load(index, { 'src/part.ts': part }));
   expect(message).toContain(
-    'src/part.ts:2:27 `Above` is still undefined here, because src/index.ts imports this file and has not run yet',
+    'src/part.ts:2:27 `Above` is still undefined here, because the imports form a circle and src/index.ts has not run yet',
   );
 });
 

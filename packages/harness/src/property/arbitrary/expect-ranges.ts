@@ -29,8 +29,6 @@ export function expectRanges<Options extends object>(
     }
     if (typeof value === 'string' && LISTS.has(name))
       throw new RangeError(`${name} of ${owner} is a list: write ['${value}']`);
-    if (name === 'withinMs' && value !== undefined && !Number.isInteger(value))
-      throw new RangeError(`withinMs of ${owner} is ${value}: give whole milliseconds`);
     if (typeof value !== 'number' || SINGLE_NUMBERS.has(name) || !Object.hasOwn(known, name))
       continue;
     throw new RangeError(

@@ -3,6 +3,8 @@ import type { Range } from './fault-arbitrary.ts';
 
 /** When something begins: a whole number of virtual milliseconds from 0 on. */
 export function moment(withinMs: number): Arbitrary<number> {
+  if (!Number.isInteger(withinMs))
+    throw new RangeError(`withinMs is ${withinMs}: give whole milliseconds`);
   return fc.integer({ min: 0, max: withinMs });
 }
 
