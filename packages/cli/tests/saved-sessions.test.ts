@@ -32,6 +32,21 @@ const LOST = {
 };
 const FIRES = { do: 'take', event: { name: [3, 1], kind: 'timer', node: 'c1', of: 'hello' } };
 
+/** A1 always fails, and every answer breaks the rule of B1. */
+const WITH_A_RULE = `import { clusterProperty, invariant, labTest, requests, scene } from '@netsplit/harness';
+import fc from 'fast-check';
+const reading = { work: 'waldo-1994', section: '4.3' };
+const silence = invariant('no word comes back', (report) => (act) => {
+  if (act.kind === 'responded') report('it came back');
+});
+export const tests = [
+  labTest({ id: 'A1', title: 'fails', reading, run: async (subject) => subject.cluster({ nodes: { c1: 'client' } }).expect(false, 'no') }),
+  clusterProperty({
+    id: 'B1', title: 'silence', reading, violates: 'silence', invariants: [silence],
+    scene: scene({ nodes: { client: 1, server: 1 }, workload: requests({ to: 'client', request: fc.constant('hello') }) }),
+  }),
+];`;
+
 interface Verdicts {
   readonly sessions: readonly { readonly status: string; readonly why?: string }[];
 }
@@ -57,7 +72,29 @@ describe('sessions that a student saved', () => {
     const { sessions } = (await asked(lab, 'test')) as unknown as Verdicts;
     expect(sessions).toMatchObject([{ status: 'unfit' }]);
     expect(sessions[0]?.why).toContain("was c1's timer hello");
-    expect(sessions[0]?.why).toContain('(choice 5 of 5)');
+    expect(sessions[0]?.why).toContain('(choice 5 of 5). It checks nothing now');
+  });
+
+  test('guard the rule that they broke while an earlier part fails', async () => {
+    const lab = new LoneLab();
+    lab.solve();
+    lab.write('tests/index.ts', WITH_A_RULE);
+    const saved = JSON.parse(session([{ do: 'run', forMs: 100 }])) as object;
+    lab.write('sessions/echo.json', JSON.stringify({ ...saved, broke: 'no word comes back' }));
+    await typed(lab, 'test');
+    expect(await asked(lab, 'test', '--session', 'sessions/echo.json')).toMatchObject({
+      sessions: [{ status: 'failed', rule: 'no word comes back' }],
+    });
+  });
+
+  test('are not the files that editors keep beside them', async () => {
+    const lab = new LoneLab();
+    lab.write('sessions/._lost.json', '');
+    lab.write('sessions/folder.json/lost.json', '');
+    lab.write('sessions/null.json', session([]).replace('{', '{"network":null,'));
+    expect(await asked(lab, 'test', '--session')).toMatchObject({
+      sessions: [{ title: 'null', status: 'unreadable' }],
+    });
   });
 
   test('that fail say how to see the run, also with a byte order mark', async () => {

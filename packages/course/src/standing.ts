@@ -32,16 +32,20 @@ export function standing(lab: Lab, progress: Progress): PartStanding[] {
 
 /**
  * The parts that a student has not reached; none if no test has run. A part is reached if it needs no other, if most of its tests
- * pass, or if the student has solved the parts that it needs and run one of its tests.
+ * have ever passed, or if the student has solved the parts that it needs and run one of its tests.
  */
 export function laterParts(lab: Lab, progress: Progress): string[] {
   const results = progress.labs[lab.name]?.tests ?? {};
   if (Object.keys(results).length === 0) return [];
   return standing(lab, progress).flatMap(({ part, solved, unsolved, waitsFor }) => {
     const isTried = [...solved, ...unsolved].some(({ id }) => id in results);
+    const passedOnce = [
+      ...solved,
+      ...unsolved.filter(({ id }) => results[id]?.solvedAt !== undefined),
+    ];
     const isReached =
       part.needs.length === 0 ||
-      solved.length > unsolved.length ||
+      2 * passedOnce.length > solved.length + unsolved.length ||
       (isTried && waitsFor.length === 0);
     return isReached ? [] : [part.id];
   });

@@ -86,7 +86,10 @@ export const savedSessionSchema = z.strictObject({
       clock: z.json().optional(),
     }),
   ),
-  network: z.unknown().optional(),
+  network: z
+    .unknown()
+    .refine((value) => value !== null, 'is null')
+    .optional(),
   syncMs: z.unknown().optional(),
   faults: faultPlanSchema,
   choices: z.array(sessionChoiceSchema),

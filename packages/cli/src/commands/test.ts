@@ -30,7 +30,7 @@ import {
   patience,
 } from '../workspace/code-under-test.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
-import { runSavedSessions, saySessions } from '../runs/saved-sessions.ts';
+import { HOW_TO_SAVE, runSavedSessions, saySessions } from '../runs/saved-sessions.ts';
 import { type Target, targetsOf } from '../workspace/target.ts';
 import {
   ResultLines,
@@ -74,7 +74,7 @@ export function define(command: Command, context: Context, finish: Finish): void
   command
     .argument('[lab]', 'the lab; without it, the lab you are in, or the last one')
     .argument('[parts...]', 'parts (A) or tests (A2); without any, all of them')
-    .option('-t, --test <id>', 'only this test', together)
+    .option('-t, --test <id>', 'only this test of the lab or of its part', together)
     .option('-w, --watch', 'run again at every save')
     .option('-s, --seed <n>', 'draw other cases (default 1)', wholeNumber('--seed', 0))
     .option(
@@ -267,9 +267,7 @@ async function runOnce(
       repeat,
     });
     if (wanted.length === 0 && sessions.length === 0) {
-      context.terminal.aside(
-        `${lab.name} has no saved session to run. The step debugger saves them.`,
-      );
+      context.terminal.aside(`${lab.name} has no saved session to run. ${HOW_TO_SAVE}`);
     }
     const hasFailedSession = sessions.some(
       ({ status }) => status !== 'passed' && status !== 'unfit',
@@ -338,6 +336,7 @@ async function runOnce(
           locatesWith:
             diagnoses && located === undefined && maxEvents === undefined ? options : undefined,
           hasFailedSession,
+          unfitSessions: sessions.filter(({ status }) => status === 'unfit').length,
         },
         context,
       );

@@ -10,6 +10,18 @@ import { wrap } from '../terminal/wrap.ts';
 /** The folder of a student's saved sessions. Git ignores it, like `src/`. */
 export const sessionsOf = (lab: Lab): string => join(lab.dir, 'sessions');
 
+export const HOW_TO_SAVE = 'In npx netsplit view, "Save as test" saves one.';
+
+/** The names of a lab's saved sessions, in order. Editors and macOS keep files of their own there, whose names begin with a dot. */
+export function sessionNames(lab: Lab): readonly string[] {
+  if (!existsSync(sessionsOf(lab))) return [];
+  return readdirSync(sessionsOf(lab), { withFileTypes: true })
+    .filter((entry) => /^[^.].*\.json$/.test(entry.name) && !entry.isDirectory())
+    .map(({ name }) => name)
+    .toSorted()
+    .map((name) => basename(name, '.json'));
+}
+
 /** The result of running a saved session, as reports and `--json` show it. */
 export interface SessionVerdict {
   readonly file: string;
@@ -40,18 +52,19 @@ export async function runSavedSessions(
   desk: Desk,
   { isChosen = () => true, repeat = 1 }: SessionOptions = {},
 ): Promise<readonly SessionVerdict[]> {
-  const folder = sessionsOf(lab);
-  if (!existsSync(folder)) return [];
-  const files = readdirSync(folder).filter(
-    (name) => name.endsWith('.json') && isChosen(basename(name, '.json')),
-  );
-  if (files.length === 0) return [];
+  const names = sessionNames(lab).filter((name) => isChosen(name));
+  if (names.length === 0) return [];
   const { lawsOf } = await import('@netsplit/harness');
   const later = subject.name === 'solution' ? [] : laterParts(lab, desk.progressOf(lab).read());
-  const laws = lawsOf(tests, later);
+  const [reached, all] = [lawsOf(tests, later), lawsOf(tests)];
+  // A session guards the rule that it broke, even if the tests of that part fail again.
+  const lawsFor = (broke: string | undefined): readonly Law[] =>
+    reached.map((law) => all.find(({ rule }) => rule === broke && rule === law.rule) ?? law);
   const verdicts: SessionVerdict[] = [];
-  for (const name of files.toSorted()) {
-    verdicts.push(await runFile(join(folder, name), subject, laws, desk, repeat));
+  for (const name of names) {
+    verdicts.push(
+      await runFile(join(sessionsOf(lab), `${name}.json`), subject, lawsFor, desk, repeat),
+    );
   }
   return verdicts;
 }
@@ -63,7 +76,7 @@ const UNCHECKED =
 async function runFile(
   path: string,
   subject: Subject,
-  laws: readonly Law[],
+  lawsFor: (broke: string | undefined) => readonly Law[],
   desk: Desk,
   repeat: number,
 ): Promise<SessionVerdict> {
@@ -78,6 +91,7 @@ async function runFile(
       const why = `it is a session of ${saved.lab}, not of ${subject.lab}`;
       return { file, title, status: 'unreadable', why };
     }
+    const laws = lawsFor(saved.broke);
     let result = runSavedSession(subject, saved, laws);
     let seed = '';
     // With another seed some choices may no longer apply. That does not count as a failure.
@@ -97,7 +111,7 @@ async function runFile(
         file,
         title,
         status: 'unfit',
-        why: `${result.why} (choice ${result.choice} of ${result.of})`,
+        why: `${result.why} (choice ${result.choice} of ${result.of}). It checks nothing now: save the session anew, or delete its file.`,
       };
     }
     const { violation, rule } = result;

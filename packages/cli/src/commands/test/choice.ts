@@ -1,9 +1,8 @@
-import { existsSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { nearest } from '@netsplit/course';
 import type { LabTest } from '@netsplit/harness';
 import { UsageError } from '../../errors.ts';
-import { sessionsOf } from '../../runs/saved-sessions.ts';
+import { HOW_TO_SAVE, sessionNames } from '../../runs/saved-sessions.ts';
 import { type Target, targetIn } from '../../workspace/target.ts';
 
 /** Which tests and saved sessions of a lab a command runs. */
@@ -33,18 +32,19 @@ export function withTests(
  */
 export function choiceOf(
   targets: readonly [Target, ...Target[]],
-  { skip, session }: { readonly skip?: string; readonly session?: string | true },
+  { skip, session: named }: { readonly skip?: string; readonly session?: string | true },
 ): Choice {
   const [target] = targets;
   const { lab } = target;
-  const names = existsSync(sessionsOf(lab))
-    ? readdirSync(sessionsOf(lab)).map((file) => basename(file, '.json'))
-    : [];
+  const names = sessionNames(lab);
+  // A report names a session by the path of its file.
+  const session =
+    typeof named === 'string' && !names.includes(named) ? basename(named, '.json') : named;
   if (typeof session === 'string' && !names.includes(session)) {
     const meant = nearest(session, names);
     throw new UsageError(
       `${lab.name} has no saved session "${session}".${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
-      names.length === 0 ? 'The step debugger saves them.' : `It has ${names.join(', ')}.`,
+      names.length === 0 ? HOW_TO_SAVE : `It has ${names.join(', ')}.`,
     );
   }
   const words = (skip ?? '').split(/[\s,]+/).filter((word) => word !== '');

@@ -26,6 +26,8 @@ interface Outcome {
   /** The options that repeat the failure, if `--locate` is to be offered. */
   readonly locatesWith: Repeating | undefined;
   readonly hasFailedSession: boolean;
+  /** The number of saved sessions that no longer fit the code. */
+  readonly unfitSessions: number;
   readonly language?: string | undefined;
 }
 
@@ -69,6 +71,12 @@ export function sayWhatNow(outcome: Outcome, { desk, terminal }: Context): void 
   if (unjudged.length > 0) {
     terminal.say(yellow(`Of these, ${unjudged.join(', ')} could not judge your code: see above.`));
   }
+  if (outcome.unfitSessions > 0)
+    terminal.say(
+      yellow(
+        `Saved sessions that no longer fit your code, and check nothing: ${outcome.unfitSessions}.`,
+      ),
+    );
   const overLimit = results.filter(({ isOverLimit }) => isOverLimit).map(({ id }) => id);
   if (overLimit.length > 0)
     terminal.say(
