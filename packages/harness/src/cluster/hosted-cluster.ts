@@ -198,7 +198,8 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
     goal: () => boolean,
     options: Parameters<Cluster<P>['runUntil']>[1],
   ): Promise<void> {
-    const { what = 'the goal is reached' } = options;
+    // A test that nothing type-checks may leave the text out.
+    const { what = 'the goal is reached' } = options as Partial<typeof options>;
     try {
       if (await this.#run.until(() => asCondition('the goal', goal()), options.withinMs)) return;
     } catch (thrown) {

@@ -95,7 +95,7 @@ export function clusterExploration<P extends Protocol>(spec: ClusterExplorationS
   });
   expectOptions('the "explore" of clusterExploration()', spec.explore, EXPLORE_OPTIONS);
   const { id, part = partOf(id), title, guide, violates, explore: cluster, sized } = spec;
-  const { reading = NO_READING } = spec;
+  const { reading = NO_READING } = spec as Partial<TestDescription>;
   return {
     id,
     part,

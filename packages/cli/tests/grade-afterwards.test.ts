@@ -1,18 +1,19 @@
 // Appeals, new rounds and deletions must lose no work, and say what they leave.
-import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { typed } from '../../packages/cli/tests/in-process.ts';
-import { LAB, makeEmptyDesk } from './a-class.ts';
+import { typed } from './in-process.ts';
 
-const dir = makeEmptyDesk();
+const LAB = 'first-contact';
+const dir = mkdtempSync(join(tmpdir(), 'netsplit-afterwards-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
 const write = (path: string, text: string): void => writeFileSync(join(dir, path), text);
 const read = (path: string): string => readFileSync(join(dir, 'results', path), 'utf8');
 
 function handIn(student: string, code: 'solution' | 'starter'): void {
-  const from = resolve(import.meta.dirname, '../../labs', LAB, code);
+  const from = resolve(import.meta.dirname, '../../../labs', LAB, code);
   cpSync(from, join(dir, 'class', student), { recursive: true });
 }
 

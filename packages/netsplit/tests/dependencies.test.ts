@@ -2,13 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ROOMS } from '../../packages/netsplit/build/rooms.ts';
+import { ROOMS } from '../build/rooms.ts';
 
 type Manifest = Partial<Record<'dependencies' | 'peerDependencies', Record<string, string>>>;
 
 const manifestOf = (folder: string): Manifest =>
   JSON.parse(
-    readFileSync(join(import.meta.dirname, '../..', folder, 'package.json'), 'utf8'),
+    readFileSync(join(import.meta.dirname, '../../..', folder, 'package.json'), 'utf8'),
   ) as Manifest;
 
 test.each(ROOMS)('the package lists every dependency of $folder', ({ folder }) => {
