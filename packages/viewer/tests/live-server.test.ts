@@ -2,6 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
 import { serveLive, serveViewer, type ServeOptions, type Viewer } from '../src/index.ts';
 import type { PageWord, ServerWord } from '../src/live/protocol.ts';
+import { urlToShare } from '../src/server/serve.ts';
 import { forgetful, liveLab } from './live-lab.ts';
 import { asking } from './trace-lines.ts';
 
@@ -191,6 +192,32 @@ describe('a class', () => {
     await reader.until(isWord('recorded', ({ mayAct }) => !mayAct));
     presenter.say({ say: 'at', fork: 'a', n: 4 });
     expect(await reader.until(isWord('go'))).toMatchObject({ n: 4 });
+  });
+
+  it('gives the class’s address to the presenter, and the last position to a late reader', async () => {
+    const { url, classUrls } = await serve({ isForClass: true });
+    const [readersUrl = ''] = classUrls;
+    const presenter = new Line(url);
+    await presenter.until(isWord('session'));
+    expect(presenter.words[0]).toEqual({ say: 'class', url: readersUrl });
+    presenter.say({ say: 'at', fork: 'a', n: 2 });
+    presenter.say({ say: 'at', fork: 'a', n: 3 });
+    presenter.say({ say: 'pending', fork: 'a', n: 3 });
+    await presenter.until(isWord('pending'));
+    const [late, second] = [new Line(readersUrl), new Line(url)];
+    for (const line of [late, second]) {
+      await line.until(isWord('session'));
+      line.say({ say: 'pending', fork: 'a', n: 1 });
+      await line.until(isWord('pending'));
+    }
+    expect(late.words.filter(isWord('go'))).toEqual([{ say: 'go', fork: 'a', n: 3 }]);
+    expect(second.words.some(isWord('go'))).toBe(false);
+  });
+
+  it('is given an address that other machines can reach, if there is one', () => {
+    const [own, outer] = ['http://127.0.0.1:80/t/', 'http://192.0.2.7:80/t/'];
+    expect(urlToShare([own, outer])).toBe(outer);
+    expect(urlToShare([own])).toBe(own);
   });
 
   it('gives the presenter an address on which the server listens', async () => {

@@ -13,7 +13,7 @@ interface CoachStep {
   readonly text: string;
 }
 
-function stepsFor(isLive: boolean): readonly CoachStep[] {
+function stepsFor(mayAct: boolean): readonly CoachStep[] {
   return [
     {
       place: 'diagram',
@@ -30,7 +30,7 @@ function stepsFor(isLive: boolean): readonly CoachStep[] {
       title: 'Where it went wrong',
       text: 'v goes to the failure. w asks why: it goes back through the events that led there.',
     },
-    isLive
+    mayAct
       ? {
           place: 'dock',
           title: 'You choose what happens',
@@ -65,7 +65,7 @@ function endCoach(): void {
 /** The tour of the first visit. It has a row of its own, so that it covers nothing that it explains. */
 export function Coach({ session }: { readonly session: Session }) {
   const { value: at } = coachStep;
-  const steps = stepsFor(session.live.value !== undefined);
+  const steps = stepsFor(session.live.value?.mayAct === true);
   const step = at === undefined ? undefined : steps[at];
   if (at === undefined || step === undefined) return null;
   const isLast = at === steps.length - 1;

@@ -22,6 +22,10 @@ export function ExportDialog({ session }: { readonly session: Session }) {
 
 function Choices({ session }: { readonly session: Session }) {
   const [message, setMessage] = useState('');
+  // The presenter's own address would give control of the class away.
+  const { value: readersUrl } = session.classroom.readersUrl;
+  const link = (): string =>
+    readersUrl === undefined ? location.href : readersUrl + location.hash;
   const run = async (act: Promise<void>, done: string): Promise<void> => {
     try {
       await act;
@@ -47,10 +51,14 @@ function Choices({ session }: { readonly session: Session }) {
         <li>
           <button
             type="button"
-            onClick={() => void run(navigator.clipboard.writeText(location.href), 'Link: copied')}
+            onClick={() => void run(navigator.clipboard.writeText(link()), 'Link: copied')}
           >
             <b>Link</b>
-            <small>copies the address of this page at this step</small>
+            <small>
+              {readersUrl === undefined
+                ? 'copies the address of this page at this step'
+                : 'copies the address for the class, which only follows'}
+            </small>
           </button>
         </li>
       </ul>

@@ -58,6 +58,7 @@ export function Header({ session }: { readonly session: Session }) {
         </button>
       )}
       <span class="space" />
+      {session.classroom.isFollowing.value && <Following session={session} />}
       <label class="quiet open" title="Open a trace, or two to compare them">
         Open
         <input
@@ -91,6 +92,16 @@ export function Header({ session }: { readonly session: Session }) {
         <span class="unseen">Keys</span>
       </button>
     </header>
+  );
+}
+
+/** The mark of a reader's page. When the reader has stepped away, it leads back. */
+function Following({ session: { classroom } }: { readonly session: Session }) {
+  if (!classroom.isAway.value) return <span class="following">Following the presenter</span>;
+  return (
+    <button type="button" class="following main" onClick={() => classroom.catchUp()}>
+      Back to the presenter
+    </button>
   );
 }
 

@@ -13,7 +13,7 @@ export function bindKeys(session: Session): void {
     const prefix = session.prefix.peek();
     session.prefix.value = undefined;
     const meaning = meaningOf(event, prefix, (action) => session.actions.can(action));
-    if (meaning === undefined) return;
+    if (meaning === undefined) return explainKey(session, event);
     // In a dialog, the browser handles all keys but the one for help. On a button, Space presses the button.
     const isHelp = meaning.kind === 'action' && meaning.action === 'help';
     if (session.dialog.peek() !== undefined && !isHelp) return;
@@ -22,4 +22,15 @@ export function bindKeys(session: Session): void {
     if (meaning.kind === 'prefix') session.prefix.value = meaning.prefix;
     else session.do(meaning.action);
   });
+}
+
+/** Tells a reader who follows a live session why a key of the presenter does nothing. */
+function explainKey({ actions, dialog, live }: Session, press: KeyboardEvent): void {
+  const followed = live.peek();
+  if (followed === undefined || followed.mayAct || dialog.peek() !== undefined) return;
+  if (meaningOf(press, undefined, (action) => !actions.can(action)) === undefined) return;
+  followed.note.value = {
+    tone: 'word',
+    text: 'Only the presenter can change the run: this page follows.',
+  };
 }

@@ -26,8 +26,6 @@ const TABS: readonly (readonly [Tab, string])[] = [
   ['events', 'Events'],
 ];
 
-const LIVE_TAB = ['live', 'Act'] as const;
-
 export function Page({ session }: { readonly session: Session }) {
   const { value: live } = session.live;
   const isOpen = session.model.value !== undefined && session.model.value.count > 0;
@@ -64,13 +62,14 @@ function Workbench({ session }: { readonly session: Session }) {
   const { value: live } = session.live;
   const isActing = live !== undefined && session.isActing.value;
   const { side, now } = widths.value;
+  const liveTab = ['live', live?.mayAct === true ? 'Act' : 'Pending'] as const;
   return (
     <main
       class={`workbench on-${tab} ${isActing ? 'is-acting' : ''}`}
       style={{ '--side-width': pixels(side), '--now-width': pixels(now) }}
     >
       <nav class="tabs" role="tablist" aria-label="Views">
-        {(live === undefined ? TABS : [...TABS, LIVE_TAB]).map(([name, label]) => (
+        {(live === undefined ? TABS : [...TABS, liveTab]).map(([name, label]) => (
           <button
             type="button"
             key={name}
@@ -135,7 +134,7 @@ function SideSwitch({ session }: { readonly session: Session }) {
           side.value = 'act';
         }}
       >
-        Act by hand
+        {session.classroom.isFollowing.value ? 'Pending' : 'Act by hand'}
       </button>
     </div>
   );

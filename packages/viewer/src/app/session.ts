@@ -9,6 +9,7 @@ import { DiagramView } from './diagram-view.ts';
 import type { LiveSession } from './live/live-session.ts';
 import { OtherPane } from './other-pane.ts';
 import { ActionTable, type Actions } from './session/actions.ts';
+import { Classroom } from './session/classroom.ts';
 import { Explain } from './session/explain.ts';
 import { Navigation } from './session/navigation.ts';
 import { Playback } from './session/playback.ts';
@@ -32,6 +33,7 @@ export class Session {
   readonly explain = new Explain(this.runs, this.navigation);
   readonly searching = new Searching(this.runs, this.navigation);
   readonly actions = new ActionTable();
+  readonly classroom = new Classroom(this);
 
   readonly problems = signal<readonly TraceProblem[]>([]);
   /** The name of the file that a reader opened by hand. */

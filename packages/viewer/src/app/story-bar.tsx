@@ -9,7 +9,8 @@ export function StoryBar({ session }: { readonly session: Session }) {
   if (story.length === 0) return null;
   const here = session.event.value?.n ?? 0;
   const { say, about, number, of, previous, next } = chapterAt(story, here);
-  const caveat = caveatOf(session.model.value?.trace.header ?? {});
+  const whose = session.classroom.isFollowing.value ? 'the presenter’s' : 'your';
+  const caveat = caveatOf(session.model.value?.trace.header ?? {}, whose);
   return (
     <aside class="story" aria-label="The story">
       <b class="story-place">

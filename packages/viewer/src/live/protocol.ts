@@ -172,6 +172,8 @@ export interface PendingList {
 export type ServerWord =
   /** The server shows a recorded trace at the path `trace`. Traces for comparison are at `trace-1` and so on. */
   | { readonly say: 'recorded'; readonly mayAct: boolean; readonly beside: readonly string[] }
+  /** To the presenter's page, before all else: the address at which readers follow. */
+  | { readonly say: 'class'; readonly url: string }
   /** The trace file has changed. */
   | { readonly say: 'changed' }
   | {

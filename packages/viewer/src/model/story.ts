@@ -19,10 +19,13 @@ export interface Chapter {
 }
 
 /** A caveat for a run of other code than the reference: a caption is bound to an event, and cannot tell whether that went wrong. */
-export function caveatOf({ subject }: Pick<TraceHeader, 'subject'>): string | undefined {
+export function caveatOf(
+  { subject }: Pick<TraceHeader, 'subject'>,
+  whose = 'your',
+): string | undefined {
   return subject === undefined || subject === 'solution'
     ? undefined
-    : 'The captions tell what right code does. The events are those of your code.';
+    : `The captions tell what right code does. The events are those of ${whose} code.`;
 }
 
 /** Finds the latest sentence up to event `here`. Sentences about the same event are joined. */

@@ -29,6 +29,8 @@ const READERS_WORDS: readonly PageWord['say'][] = ['pending'];
 /** The connected pages. Checks their messages and limits how many they send. */
 export class Pages {
   readonly #pages = new Map<WebSocket, Page>();
+  /** The presenter's latest position, for readers who come later. */
+  #place: ServerWord | undefined;
 
   /** Sends a message to every page, or only to readers' pages. */
   tell(word: ServerWord, isForReaders = false): void {
@@ -37,8 +39,12 @@ export class Pages {
     }
   }
 
-  /** Adds a page. An invalid message is refused, but does not disconnect the page. */
-  add(socket: WebSocket, mayAct: boolean, show: Show): void {
+  /**
+   * Adds a page. An invalid message is refused, but does not disconnect the page.
+   *
+   * @param readersUrl the address that the presenter gives away; undefined without readers
+   */
+  add(socket: WebSocket, mayAct: boolean, show: Show, readersUrl: string | undefined): void {
     const page: Page = {
       mayAct,
       reply: (word) => {
@@ -62,12 +68,15 @@ export class Pages {
       } else if (!mayAct && !READERS_WORDS.includes(word.say) && word.say !== 'hello') {
         page.reply(problem('only the presenter can change the run: this page follows'));
       } else if (word.say === 'at') {
-        this.tell({ say: 'go', fork: word.fork, n: word.n }, true);
+        this.#place = { say: 'go', fork: word.fork, n: word.n };
+        this.tell(this.#place, true);
       } else if (mayAct || word.say !== 'hello') {
         void show.hear(word, page);
       }
     });
+    if (mayAct && readersUrl !== undefined) page.reply({ say: 'class', url: readersUrl });
     for (const word of show.greet(page)) page.reply(word);
+    if (!mayAct && this.#place !== undefined) page.reply(this.#place);
   }
 
   /** Disconnects all pages. */

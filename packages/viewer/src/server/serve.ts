@@ -94,6 +94,11 @@ export async function serve(
   // Disconnect clients that do not speak HTTP, and keep serving.
   server.on('clientError', (_error, socket) => socket.destroy());
   const port = await listen(server, options.port ?? 0, host);
+  const { token, readersToken } = access;
+  const readersUrls =
+    readersToken === undefined
+      ? []
+      : namesOf(host).map((name) => `http://${name}:${port}/${readersToken}/`);
   const sockets = new WebSocketServer({ noServer: true, maxPayload: LONGEST_FRAME });
   server.on('upgrade', (request, socket, head) => {
     socket.on('error', () => socket.destroy());
@@ -103,19 +108,15 @@ export async function serve(
       return;
     }
     sockets.handleUpgrade(request, socket, head, (client) =>
-      pages.add(client, requested.mayAct, show),
+      pages.add(client, requested.mayAct, show, urlToShare(readersUrls)),
     );
   });
-  const { token, readersToken } = access;
   const place = writeLink({ n: options.at });
   const here = host === '0.0.0.0' ? '127.0.0.1' : host;
   return {
     url: `http://${here}:${port}/${token}/${place}`,
     port,
-    classUrls:
-      readersToken === undefined
-        ? []
-        : namesOf(host).map((name) => `http://${name}:${port}/${readersToken}/${place}`),
+    classUrls: readersUrls.map((url) => url + place),
     close: async () => {
       show.close();
       pages.close();
@@ -124,6 +125,11 @@ export async function serve(
       await new Promise((done) => server.close(done));
     },
   };
+}
+
+/** The first address that other machines can reach, or else the first. */
+export function urlToShare(urls: readonly string[]): string | undefined {
+  return urls.find((url) => !url.startsWith('http://127.')) ?? urls[0];
 }
 
 async function answer(

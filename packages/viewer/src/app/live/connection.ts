@@ -1,3 +1,4 @@
+import { effect } from '@preact/signals';
 import type { PageWord, ServerWord } from '../../live/protocol.ts';
 import { readAnyFrom } from '../../model/any-trace.ts';
 import { readLink, type PageLink } from '../../model/link.ts';
@@ -23,11 +24,13 @@ export function connect(session: Session): void {
   const url = new URL('live', location.href);
   url.protocol = url.protocol.replace('http', 'ws');
   url.hash = '';
+  const { classroom } = session;
   let live: LiveSession | undefined;
   let delayMs = FIRST_DELAY_MS;
   let beside: readonly string[] = [];
   const open = (): void => {
     const socket = new WebSocket(url);
+    let stopReporting: (() => void) | undefined;
     const say = (word: PageWord): void => {
       if (socket.readyState === socket.OPEN) socket.send(JSON.stringify(word));
     };
@@ -37,17 +40,22 @@ export function connect(session: Session): void {
     socket.addEventListener('message', ({ data }) => {
       const word = JSON.parse(String(data)) as ServerWord;
       switch (word.say) {
+        case 'class':
+          classroom.readersUrl.value = word.url;
+          return;
         case 'recorded':
+          classroom.isFollowing.value = !word.mayAct;
           beside = word.beside;
           if (session.model.peek() === undefined) {
             void load(session, readLink(location.hash), beside);
           }
-          reportPlace(session, word.mayAct, say);
+          if (word.mayAct) stopReporting = reportPlace(session, say);
           return;
         case 'changed':
           void load(session, placeOf(session), beside);
           return;
         case 'session': {
+          classroom.isFollowing.value = !word.mayAct;
           const isFirst = live === undefined;
           live ??= new LiveSession(session, readLink(location.hash));
           session.live.value = live;
@@ -58,14 +66,17 @@ export function connect(session: Session): void {
           return;
         }
         case 'go':
-          if (live === undefined) session.seekNumber(word.n);
-          else live.hear(word);
+          if (classroom.isFollowing.peek()) {
+            classroom.presenter.value = word;
+            classroom.catchUp();
+          } else live?.hear(word);
           return;
         default:
           live?.hear(word);
       }
     });
     socket.addEventListener('close', ({ code }) => {
+      stopReporting?.();
       live?.lose();
       if (code === MESSAGE_TOO_BIG) live?.hear({ say: 'told', tone: 'problem', text: TOO_LONG });
       if (session.model.peek() === undefined && live === undefined) {
@@ -78,14 +89,11 @@ export function connect(session: Session): void {
   open();
 }
 
-let isReporting = false;
-
-/** Sends the presenter's position to the server, so that readers' pages can follow. */
-function reportPlace(session: Session, mayAct: boolean, say: (word: PageWord) => void): void {
-  if (!mayAct || isReporting) return;
-  isReporting = true;
-  session.event.subscribe((event) => {
-    if (event !== undefined) say({ say: 'at', fork: 'a', n: event.n });
+/** Sends the presenter's position to the server, so that readers' pages can follow, until the returned function is called. */
+function reportPlace({ runs, event }: Session, say: (word: PageWord) => void): () => void {
+  return effect(() => {
+    const [fork, n] = [runs.fork.value?.id, event.value?.n];
+    if (fork !== undefined && n !== undefined) say({ say: 'at', fork, n });
   });
 }
 
@@ -107,6 +115,8 @@ async function load(session: Session, link: PageLink, beside: readonly string[])
     if (link.fork !== undefined && link.n !== undefined) {
       session.navigation.seekIn(link.fork, link.n);
     }
+    // The presenter's position may have come before the traces.
+    session.classroom.catchUp();
   } catch {
     session.fail(
       'the trace could not be fetched: is the command that opened this page still running?',

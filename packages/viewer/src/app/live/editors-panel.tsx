@@ -22,13 +22,15 @@ export function EditorsPanel({
       ))}
       <div class="editors-link">
         <span role="status">{isCut ? 'The link is cut' : 'The link works'}</span>
-        <button
-          type="button"
-          disabled={!mayEdit}
-          onClick={() => live.actInEditor({ do: isCut ? 'heal' : 'cut' })}
-        >
-          {isCut ? 'Heal the link' : 'Cut the link'}
-        </button>
+        {live.mayAct && (
+          <button
+            type="button"
+            disabled={!mayEdit}
+            onClick={() => live.actInEditor({ do: isCut ? 'heal' : 'cut' })}
+          >
+            {isCut ? 'Heal the link' : 'Cut the link'}
+          </button>
+        )}
       </div>
     </section>
   );

@@ -51,7 +51,7 @@ export function LiveNote({ live }: { readonly live: LiveSession }) {
           )}
         </div>
       )}
-      {fork?.game !== undefined && <GameNote game={fork.game} />}
+      {fork?.game !== undefined && <GameNote game={fork.game} isPlayer={live.mayAct} />}
       {fork?.editors !== undefined && <EditorsPanel live={live} editors={fork.editors} />}
       {fork?.misfit !== undefined && (
         <div class="live-note problem" role="alert">
@@ -63,7 +63,8 @@ export function LiveNote({ live }: { readonly live: LiveSession }) {
       {fork?.end !== undefined && live.isAtEnd.value && (
         <div class="live-note problem" role="alert">
           <p>
-            <b>Your code ended this run.</b> {fork.end.sentence}
+            <b>{live.mayAct ? 'Your' : 'The presenter’s'} code ended this run.</b>{' '}
+            {fork.end.sentence}
             {fork.end.place !== undefined && <code> {fork.end.place}</code>}
             {fork.end.cure !== undefined && `\nWhat to do: ${fork.end.cure}`}
           </p>
