@@ -1,4 +1,4 @@
-// Two shortcuts that the reference of paxos does not take, and their usual mistakes.
+// Shortcuts that the reference of paxos does not take, and their usual mistakes.
 
 import { expect, test } from 'vitest';
 import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
@@ -81,4 +81,42 @@ test('D30 accepts a read that the members confirm, and no other', async () => {
   expect(await failuresWith('paxos', READS_WITHOUT_A_SLOT, 'D30')).toEqual([]);
   const failures = await failuresWith('paxos', [...READS_WITHOUT_A_SLOT, anyTwo], 'D30');
   expect(sentencesOf(failures).join()).toMatch(/c1 read 'old'/);
+});
+
+/** A replica deletes each slot that it has applied, and sends its store to whoever is behind. */
+const DELETES_EARLY: Edit[] = [
+  ...SENDS_ITS_STORE,
+  [REPLICA, 'asked - applied > 20', 'asked > applied'],
+  [REPLICA, 'Math.min(message.everywhere, this.applied)', 'this.applied'],
+];
+
+const STORE_WITH_THE_PROMISE: Edit[] = [
+  ['log-acceptor.ts', "kind: 'promised', ballot,", '$& state: this.state(),'],
+  [
+    REPLICA,
+    "case 'promised':",
+    '$& if (this.promises !== null && message.state.applied > this.applied) this.install(message.state);',
+  ],
+];
+
+const NO_PROMISE_FOR_WHO_IS_BEHIND: Edit = [
+  REPLICA,
+  "case 'prepare':",
+  '$& if (message.from <= this.applied) return;',
+];
+
+test.each<[string, Edit[]]>([
+  ['reads without a slot, and a whole store', BOTH],
+  ['early deletion, with the store in each promise', [...DELETES_EARLY, ...STORE_WITH_THE_PROMISE]],
+  [
+    'early deletion, with no promise for a candidate that is behind',
+    [...DELETES_EARLY, NO_PROMISE_FOR_WHO_IS_BEHIND],
+  ],
+])('B89 to B92 accept %s', { timeout: 60_000 }, async (_, edits) => {
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B89 B90 B91 B92'))).toEqual([]);
+});
+
+test('B92 rejects a promise that is silent about deleted slots', async () => {
+  const failures = await failuresWith('paxos', DELETES_EARLY, 'B92');
+  expect(sentencesOf(failures).join()).toMatch(/for chosen in slot \d+/);
 });

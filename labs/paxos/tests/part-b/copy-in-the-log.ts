@@ -1,8 +1,9 @@
 // Part B: the log holds a command twice, and replicas apply it in one go after a restart.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { wrongAnswer } from '../causes/wrong-results.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -34,7 +35,7 @@ function toldCopies(cluster: LogCluster, { request }: Asked): string {
     : `. ${told(request)} is chosen for the slots ${slots.join(' and ')}`;
 }
 
-export const copyInTheLog: LabTest = labTest<ReplicatedLog>({
+const behindACopy = labTest<ReplicatedLog>({
   id: 'B88',
   title: 'a copy of a command in the log does not hold up the slots behind it',
   reading: { work: 'lamport-2001', section: '§3' },
@@ -74,3 +75,6 @@ export const copyInTheLog: LabTest = labTest<ReplicatedLog>({
     );
   },
 });
+
+/** A client that takes a late reply for the next one never gets the last command chosen. */
+export const copyInTheLog: LabTest = explainedTest(behindACopy, wrongAnswer);

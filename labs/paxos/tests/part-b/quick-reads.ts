@@ -78,8 +78,12 @@ async function unfinishedSlot(subject: Subject<ReplicatedLog>, seed: number): Pr
   );
 }
 
-/** A follower's replies from before a change of the leader reach the old leader while it has a get. */
-async function lateConfirmation(subject: Subject<ReplicatedLog>): Promise<void> {
+/**
+ * A follower's replies from before a change of the leader reach the old leader around the time of a get.
+ *
+ * @param afterMs the time from the first of these replies to the get. It is negative if the get comes first
+ */
+async function lateConfirmation(subject: Subject<ReplicatedLog>, afterMs: number): Promise<void> {
   const cluster = logCluster(subject, { clients: 2 });
   await getDone(cluster, 'c1', put('x', 'old'));
   const leader = lastHeardBy(cluster, 'c1');
@@ -104,7 +108,7 @@ async function lateConfirmation(subject: Subject<ReplicatedLog>): Promise<void> 
     }
   }
   await getDone(cluster, 'c2', WRITE);
-  await cluster.runFor(Math.max(1, lateAtMs - cluster.nowMs - ROUND_TRIP_MS));
+  await cluster.runFor(Math.max(1, lateAtMs + afterMs - cluster.nowMs));
   const read = cluster.request('c1', get('x'));
   await cluster.runFor(4 * HEARTBEAT_MS);
   if (!read.answered) return;
@@ -122,7 +126,8 @@ export const quickReads: LabTest = labTest<ReplicatedLog>({
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
   guide: 'First make B3, B16 and B24 pass.',
   run: async (subject, { seed }) => {
-    await lateConfirmation(subject);
+    await lateConfirmation(subject, -ROUND_TRIP_MS);
+    await lateConfirmation(subject, HEARTBEAT_MS + ROUND_TRIP_MS);
     for (let round = 0; round < ROUNDS; round++) await unfinishedSlot(subject, seed + round);
   },
 });
