@@ -157,6 +157,20 @@ describe('the package netsplit, installed elsewhere', () => {
   });
 });
 
+describe('the command in a project that has no course', () => {
+  const netsplit = (...args: string[]) => outsider.node(`${PACKAGE}/bin/netsplit.mjs`, ...args);
+
+  it.each([
+    ['verify', 3],
+    ['update', 3],
+    ['hint first-contact', 2],
+  ])('answers %s with the way to begin one', async (command, exitCode) => {
+    const refused = await netsplit(...command.split(' '));
+    expect(refused.text).toContain('npx netsplit begin my-course');
+    expect(refused.exitCode).toBe(exitCode);
+  });
+});
+
 describe('a course that the package begins in an empty folder', () => {
   const inCourse = (...args: string[]) => outsider.node('--eval', IN_COURSE, '--', ...args);
   // The program that was installed there, in the folder of the course.

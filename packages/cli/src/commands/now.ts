@@ -8,6 +8,7 @@ import { isAllSolved, sayChangedLabs } from './course/changed-labs.ts';
 import { binOption, type CodeSource, isProgram, loadCode } from '../workspace/code-under-test.ts';
 import { lastSource } from '../workspace/last-program.ts';
 import { loadTests } from '../workspace/lab-code.ts';
+import { NO_COURSE_HINT } from '../workspace/desk.ts';
 import { sayLab, sayLabInShort } from './course/lab-lines.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
 import { resultDocument, sayFailure } from './test/report.ts';
@@ -36,10 +37,7 @@ async function offerToBegin(context: Context): Promise<ExitCode> {
   const { desk, terminal } = context;
   const { begin, isFree } = await import('./begin.ts');
   if (!terminal.interactive || !isFree(desk.cwd)) {
-    throw new InputError(
-      `There is no lab in ${desk.cwd}.`,
-      'Run this in the folder of a course, or begin one: npx netsplit begin my-course',
-    );
+    throw new InputError(`There is no lab in ${desk.cwd}.`, NO_COURSE_HINT);
   }
   const { confirm, isCancel } = await import('@clack/prompts');
   const answer = await confirm({ message: `Begin the course here, in ${desk.cwd}?` });

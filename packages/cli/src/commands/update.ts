@@ -3,6 +3,7 @@ import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
 import { ExitCode } from '../exit-code.ts';
 import { InputError } from '../errors.ts';
+import { NO_COURSE_HINT } from '../workspace/desk.ts';
 import { OWN_COURSE, OWN_PACKAGE } from '../workspace/own-course.ts';
 import {
   COURSE_LIST,
@@ -33,7 +34,7 @@ async function update(install: boolean, { desk, terminal }: Context): Promise<Ex
   if (OWN_PACKAGE === undefined || !isBegun(folder)) {
     throw new InputError(
       `${folder} is no course that netsplit begin has made${OWN_PACKAGE === undefined ? '' : `: it has no ${COURSE_LIST}`}.`,
-      'A clone is brought up to date with: git pull',
+      OWN_PACKAGE === undefined ? 'A clone is brought up to date with: git pull' : NO_COURSE_HINT,
     );
   }
   const lost = labsToLose(OWN_COURSE, folder);

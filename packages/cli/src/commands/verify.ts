@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../command.ts';
-import { UsageError } from '../errors.ts';
+import { InputError, UsageError } from '../errors.ts';
+import { NO_COURSE_HINT } from '../workspace/desk.ts';
 import { ExitCode } from '../exit-code.ts';
 import { warnOfUnused } from '../terminal/unused-options.ts';
 import { wholeNumber } from '../terminal/number-option.ts';
@@ -114,6 +115,8 @@ async function verify(
   const { seeds, record = false, diagnose = false, mistakes = 40 } = options;
   const { jobs = availableParallelism(), runs = labName === undefined ? 100 : 1000 } = options;
   const labs = labName === undefined ? desk.soundLabs : [desk.lab(labName)];
+  if (labs.length === 0)
+    throw new InputError(`There is no lab in ${desk.home.dir}.`, NO_COURSE_HINT);
   const lacking = labs.find(lacksReference);
   if (lacking !== undefined && desk.handout !== undefined) throw noReference(lacking);
   if (options.habits === true) {

@@ -24,6 +24,10 @@ import type { Terminal } from '../terminal/terminal.ts';
 import { OWN_CLONE, OWN_COURSE } from './own-course.ts';
 import { InputError, UsageError } from '../errors.ts';
 
+/** The advice where the package is installed, and there is no course. */
+export const NO_COURSE_HINT =
+  'Run this in the folder of a course, or begin one: npx netsplit begin my-course';
+
 /** A student's desk: the course around the working folder, its labs, and what the student keeps in `.netsplit`. */
 export class Desk {
   readonly cwd: string;
@@ -98,7 +102,7 @@ export class Desk {
       `There is no lab "${name}".${meant === undefined ? '' : ` Did you mean ${meant}?`}`,
       names.length > 0
         ? `The labs are: ${names.join(', ')}. A path to a lab’s folder will do too.`
-        : undefined,
+        : NO_COURSE_HINT,
     );
   }
 
