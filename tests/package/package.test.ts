@@ -1,5 +1,5 @@
 import { transform } from 'esbuild';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -168,6 +168,14 @@ describe('the command in a project that has no course', () => {
     const refused = await netsplit(...command.split(' '));
     expect(refused.text).toContain('npx netsplit begin my-course');
     expect(refused.exitCode).toBe(exitCode);
+  });
+
+  it('names a package that a lab imports in vain, and not those of graders', async () => {
+    cpSync(ours('packages/cli/templates/lab'), join(outsider.folder, 'own'), { recursive: true });
+    outsider.write('own/tests/index.ts', "import 'not-installed';");
+    const { text } = await netsplit('test', './own', '--solution');
+    expect(text).toContain("'not-installed'");
+    expect(text).not.toContain('pg-boss');
   });
 });
 

@@ -144,7 +144,7 @@ function machineTrouble(error: Error): Trouble | undefined {
     };
   }
   if (code === 'ERR_MODULE_NOT_FOUND' && OWN_PACKAGE !== undefined) {
-    return missingPackages(OWN_PACKAGE);
+    return missingPackages(error, OWN_PACKAGE);
   }
   const known = MACHINE[code];
   if (known === undefined) return undefined;
@@ -157,12 +157,20 @@ function machineTrouble(error: Error): Trouble | undefined {
   };
 }
 
-/** Names the packages that only graders need, which are not installed with netsplit. */
-function missingPackages(folder: string): Trouble {
+/** Names what an import did not find. The packages that only graders need are not installed with netsplit, and are named together. */
+function missingPackages({ message }: Error, folder: string): Trouble {
   const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
     peerDependencies?: Readonly<Record<string, string>>;
   };
   const { vitest: _, ...optional } = manifest.peerDependencies ?? {};
+  if (!Object.keys(optional).some((name) => message.includes(`'${name}'`))) {
+    return {
+      kind: 'machine',
+      message,
+      hint: 'Correct that import, or install what it names. If the import is one of Netsplit itself, run: npm ci',
+      exitCode: ExitCode.machine,
+    };
+  }
   const wanted = Object.entries(optional).map(([name, range]) => `${name}@${range.slice(1)}`);
   return {
     kind: 'machine',
