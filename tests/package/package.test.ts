@@ -177,6 +177,12 @@ describe('the command in a project that has no course', () => {
     expect(text).toContain("'not-installed'");
     expect(text).not.toContain('pg-boss');
   });
+
+  it('gives no example with a file that only a clone has', async () => {
+    const { text } = await netsplit('explore', '--help');
+    expect(text).toContain('my-model.ts');
+    expect(text).not.toContain('packages/');
+  });
 });
 
 describe('a course that the package begins in an empty folder', () => {

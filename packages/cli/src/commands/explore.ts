@@ -34,7 +34,12 @@ import {
   patience,
 } from '../workspace/code-under-test.ts';
 import { ensureOwnCode, ownCode } from '../workspace/own-code.ts';
+import { OWN_CLONE } from '../workspace/own-course.ts';
 import { InputError, UsageError } from '../errors.ts';
+
+/** The installed package has no sources of models. */
+const MODEL =
+  OWN_CLONE === undefined ? 'my-model.ts' : 'packages/explorer/models/two-phase-commit.ts';
 
 interface ExploreOptions {
   readonly test?: string;
@@ -100,10 +105,7 @@ export function define(command: Command, context: Context, finish: Finish): void
           'npx netsplit explore first-contact --nodes 3 --faults drops=2',
           'a larger cluster with more faults',
         ],
-        [
-          'npx netsplit explore packages/explorer/models/two-phase-commit.ts',
-          'every run of a model',
-        ],
+        [`npx netsplit explore ${MODEL}`, 'every run of a model'],
         ['npx netsplit explore my-model.ts --states 1000000 --time 30s', 'within bounds'],
         [
           'npx netsplit explore my-model.ts --strategy random --seed 7',
