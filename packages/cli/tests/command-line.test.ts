@@ -16,6 +16,7 @@ describe('what is typed wrongly', () => {
     [['simulate', '.', '--scenario', 'one-wrd'], 'Did you mean one-word?'],
     [['simulate', '.', '--for', 'ages'], 'is not a duration'],
     [['verify', 'a', 'b'], 'Too many arguments'],
+    [['grade', 'worker'], '--database postgres://'],
   ])('netsplit %j is answered in a sentence, with exit code 2', async (args, says) => {
     const { exitCode, stdout, stderr } = await new NearLab().netsplit(args);
     const told = stderr === '' ? stdout : stderr;

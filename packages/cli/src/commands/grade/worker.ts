@@ -45,8 +45,8 @@ export function defineWorker(command: Command, context: Context, finish: Finish)
 }
 
 async function work(options: WorkerOptions, { desk, terminal }: Context): Promise<ExitCode> {
-  const place = placeOf(options, desk.cwd);
-  if (!('url' in place)) {
+  const place = options.database === undefined ? undefined : placeOf(options, desk.cwd);
+  if (place?.url === undefined) {
     throw new UsageError(
       'A worker needs a database that others can reach, too.',
       'For one: --database postgres://grader@db/class. On one machine, --jobs says how many at once.',
