@@ -163,6 +163,7 @@ describe('the command in a project that has no course', () => {
   it.each([
     ['verify', 3],
     ['update', 3],
+    ['course', 3],
     ['hint first-contact', 2],
   ])('answers %s with the way to begin one', async (command, exitCode) => {
     const refused = await netsplit(...command.split(' '));

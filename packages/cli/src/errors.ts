@@ -118,10 +118,6 @@ const MACHINE: Readonly<Record<string, readonly [what: string, todo: string]>> =
     'Too many files are open on this machine',
     'Close other programs, or raise the limit: ulimit -n 4096.',
   ],
-  ERR_MODULE_NOT_FOUND: [
-    'A package that this command needs is missing or only half there',
-    'Remove the folder node_modules, then run: npm start',
-  ],
   EADDRINUSE: [
     'The port is taken',
     'Choose another with --port, or leave --port out to get a free one.',
@@ -143,8 +139,14 @@ function machineTrouble(error: Error): Trouble | undefined {
       exitCode: ExitCode.machine,
     };
   }
-  if (code === 'ERR_MODULE_NOT_FOUND' && OWN_PACKAGE !== undefined) {
-    return missingPackages(error, OWN_PACKAGE);
+  if (code === 'ERR_MODULE_NOT_FOUND') {
+    if (OWN_PACKAGE !== undefined) return missingPackages(error, OWN_PACKAGE);
+    return {
+      kind: 'machine',
+      message: error.message,
+      hint: 'If you wrote that import, correct it. Else remove the folder node_modules, then run: npm start',
+      exitCode: ExitCode.machine,
+    };
   }
   const known = MACHINE[code];
   if (known === undefined) return undefined;

@@ -15,6 +15,7 @@ import { sayLab } from './course/lab-lines.ts';
 import { sayOverview } from './course/overview.ts';
 import { InputError } from '../errors.ts';
 import { wrap } from '../terminal/wrap.ts';
+import { NO_COURSE_HINT } from '../workspace/desk.ts';
 import { solvedToday } from '../workspace/solved-today.ts';
 
 export function define(command: Command, context: Context, finish: Finish): void {
@@ -57,10 +58,7 @@ function sayParts(lab: Lab, isNext: boolean, context: Context): void {
 async function course(showsParts: boolean, context: Context): Promise<ExitCode> {
   const { desk, terminal } = context;
   if (desk.labs.length === 0) {
-    throw new InputError(
-      `There is no lab in ${desk.home.dir}.`,
-      'Run this in the folder of the course.',
-    );
+    throw new InputError(`There is no lab in ${desk.home.dir}.`, NO_COURSE_HINT);
   }
   const { green } = terminal.colours;
   const step = desk.next();

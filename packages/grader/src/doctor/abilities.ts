@@ -55,7 +55,7 @@ export async function examineJail(): Promise<readonly Ability[]> {
         what: 'Linux',
         holds: false,
         found: process.platform,
-        todo: 'The jail needs Linux. Grade in the container: packages/grader/containers/linux/README.md',
+        todo: 'The jail needs Linux. Grade in the container, from a clone: packages/grader/containers/linux/README.md',
       },
     ];
   }
