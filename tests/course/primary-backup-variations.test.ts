@@ -33,7 +33,7 @@ describe('if a primary waits half a second before it sends the state again', () 
     ['the primary hears of a view first', 'B21', THE_PRIMARY_HEARS_FIRST],
     [
       'both of these hold',
-      'B2 B5 B7 B8 B23 B30 B32 B34 B35 B37 B42 B49 B50 B54 B55',
+      'A2 A4 A5 A7 A13 B2 B5 B7 B8 B23 B30 B32 B34 B35 B37 B42 B49 B50 B54 B55 B64',
       [...PINGS_WAIT_FOR_THE_TIMER, ...THE_PRIMARY_HEARS_FIRST],
     ],
   ])('and %s, %s pass', { timeout: 60_000 }, async (_how, ids, edits) => {
@@ -70,7 +70,9 @@ test('a server of a chain may wait half a second before it sends anything again'
     ],
   ];
   expect(
-    sentencesOf(await failuresWith('primary-backup', edits, 'C25 C28 C31 C34 C36 C42 C43 C49')),
+    sentencesOf(
+      await failuresWith('primary-backup', edits, 'C25 C28 C31 C34 C36 C42 C43 C49 C59 C60 C61'),
+    ),
   ).toEqual([]);
 });
 

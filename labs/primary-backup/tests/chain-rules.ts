@@ -65,7 +65,7 @@ const theHeadHasTheState = invariant<PrimaryBackup>(
   },
   {
     advice:
-      'When the head fails, the next head is the first server that has said that it took over the state. One that has come back with nothing begins anew at the end.',
+      "The tests see a copy of the state only by output('joined', { chain }). A server that has not said so must not become head: if the next head would lack the state, the chain stays as it is. A new server gets its place behind the tail, and so does one that has come back with nothing.",
   },
 );
 

@@ -15,6 +15,7 @@ import {
 import type { PrimaryBackup } from '../contract.ts';
 import { PING_EVERY_MS, VIEW_SERVICE } from '../given.ts';
 import { whyNoBackup } from './causes/lonely-primary.ts';
+import { leaveTimeToCopy, withReadyBackup } from './copy.ts';
 import { MANY_EVENTS, OVER_A_MINUTE_MS } from './long-runs.ts';
 import { aBackupTookOver, aPrimaryWasCutOff, aServerCameBack } from './needs.ts';
 import {
@@ -72,6 +73,7 @@ const theBackupTakesOver = labTest<PrimaryBackup>({
   run: async (subject) => {
     const cluster = service(subject, { servers: 3, invariants });
     await settleAs(cluster, 's2', 's3');
+    await leaveTimeToCopy(cluster);
     cluster.crash('s2');
     await reachView(cluster, 's3', 's1', 's2 has crashed, s3 was its backup, and s1 is idle');
     await cluster.runFor(A_WHILE_MS);
@@ -117,7 +119,7 @@ const theOldPrimaryComesBack = labTest<PrimaryBackup>({
   guide:
     'It was taken for dead, and its backup is primary now. A server that is heard again is an idle server like any other.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { invariants });
+    const cluster = await withReadyBackup(subject, { invariants });
     cutOff(cluster, 's1');
     await reachView(cluster, 's2', null, `${VIEW_SERVICE} hears nothing from s1`);
     await cluster.runFor(A_WHILE_MS);
@@ -149,6 +151,7 @@ const aViewWaitsForItsPrimary = labTest<PrimaryBackup>({
     // s2 becomes primary, and crashes before it has heard of that.
     const cluster = service(subject, { servers: 3, invariants });
     await settleAs(cluster, 's1', 's2');
+    await leaveTimeToCopy(cluster);
     cluster.crash('s1');
     cluster.cutOneWay(VIEW_SERVICE, 's2');
     await reachView(cluster, 's2', undefined, 's1 has crashed');
@@ -230,7 +233,7 @@ const aRestartIsADeath = labTest<PrimaryBackup>({
     'It pings again before anybody misses it, and it has lost all that it stored. Let each server draw a number in onStart and send it with ' +
     'each ping: another number is another server.',
   run: async (subject) => {
-    const cluster = await primaryAndBackup(subject, { invariants });
+    const cluster = await withReadyBackup(subject, { invariants });
     restart(cluster, 's1');
     await reachView(cluster, 's2', undefined, 's1 has restarted with nothing, and s2 has the data');
     await reachView(cluster, 's2', 's1', 's1 can be the backup now');
@@ -240,6 +243,12 @@ const aRestartIsADeath = labTest<PrimaryBackup>({
     await cluster.runUntil(() => (latestView(cluster)?.data.number ?? 0) > before, {
       withinMs: NEXT_VIEW_WITHIN_MS,
       what: `there is a view after view ${before}: its backup s1 has restarted, and has to copy the data again`,
+      cause: () => ({
+        sentence: `${VIEW_SERVICE} noticed the restart of s1 when s1 was the primary`,
+        at: cluster.delivered(({ from, node }) => from === 's1' && node === VIEW_SERVICE).at(-1),
+        advice:
+          'Check the backup for a restart as you check the primary. A restarted backup may be chosen again at once. That is a new view, although it has the same names.',
+      }),
     });
 
     const alone = service(subject, { servers: 1, invariants });
@@ -285,7 +294,7 @@ const pingsAreFew = labTest<PrimaryBackup>({
         ({ node, to, atMs }) => node === server && to === VIEW_SERVICE && atMs > fromMs,
       ).length;
       cluster.expect(
-        pings >= 50 && pings <= 200,
+        pings >= 75 && pings <= 200,
         `${server} sent ${pings} messages to ${VIEW_SERVICE} in 100 intervals: a ping in each is due`,
       );
     }

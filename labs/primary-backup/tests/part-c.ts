@@ -276,6 +276,8 @@ const aNewTailCatchesUp = labTest<PrimaryBackup>({
     await expectValue(cluster, 'c1', 'x', 'ab', 's3 was the tail when c1 was told so');
     await expectValue(cluster, 'c1', 'y', '1', 's2 had it when s3 became the tail');
     // s1 and s2 come back with no data, and copy the state from s3. Then s3 crashes.
+    // They wait until they have lost their places: the master need not notice a restart before a later step of the handout.
+    await reachChain(cluster, ['s3'], 's1 and s2 have crashed');
     for (const server of ['s1', 's2']) cluster.restart(server);
     await cluster.runFor(NEXT_CHAIN_WITHIN_MS);
     await done(cluster, 'c1', append('x', 'c'));

@@ -2,6 +2,11 @@
 
 import { explained as explainedWithRules, explainedTest } from '@netsplit/harness';
 import { chainPlaces } from '../part-c/chain-places.ts';
+import { quickRestarts } from '../part-c/quick-restarts.ts';
+import { missingFields } from './fields-of-a-view.ts';
+import { clientWithoutAChain, slowNewHead } from './late-commands.ts';
+import { answerOfAnotherClient } from './mixed-clients.ts';
+import { copyOfTheTail } from './new-tail.ts';
 import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
 import { overlookedValue } from './overlooked-value.ts';
 import { copyOfNoState, unsentValues } from './unsent-state.ts';
@@ -43,7 +48,7 @@ import {
 import { lostState } from '../several-parts/state-transfer.ts';
 
 export const explainedA = explained(
-  explainedWithRules(partA, ownBackup, timeAsDelay),
+  explainedWithRules(partA, missingFields, ownBackup, timeAsDelay),
   noFirstLineUp,
   silentBackup,
   stuckLineUp,
@@ -61,6 +66,7 @@ export const explainedB = explained(
       inTests(['B10'], stuckNumbers),
       inTests(['B1'], noServerAsked),
       inTests(['B2'], copyWithoutOutput),
+      inTests(['B7'], answerOfAnotherClient),
     ),
     lostState,
   ],
@@ -83,6 +89,7 @@ export const explainedC = explained(
   inTests(['C5'], lostWithTheMiddle),
   inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),
   inTests(['C5'], skippedWrite),
+  inTests(['C5'], clientWithoutAChain),
   readWithoutState,
   inTests(['C8'], keptPlace),
   inTests(['C8'], copyOfNoState),
@@ -90,6 +97,7 @@ export const explainedC = explained(
   inTests(['C8', 'C9', 'C11'], noNewPlace),
   inTests(['C8'], leftoverWrite),
   inTests(['C8'], noWriteAfterTheCopy),
+  inTests(['C8'], copyOfTheTail),
   stuckLineUp,
   stuckCommand,
   stuckQueue,
@@ -99,6 +107,16 @@ export const explainedC = explained(
   inTests(['C11'], readAfterTheLease),
   inTests(['C11'], readAfterTheReturn),
   inTests(['C12'], slowRepair),
+  inTests(['C12'], slowNewHead),
+);
+
+export const explainedRestarts = explained(
+  [quickRestarts],
+  keptPlace,
+  copyOfNoState,
+  emptyAfterRestart,
+  stuckLineUp,
+  stuckCommand,
 );
 
 export const explainedD = explained(

@@ -1,0 +1,104 @@
+import { expect, test } from 'vitest';
+import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+
+// Each case makes a beginner's mistake in the reference, and reads the report of the first example that it fails.
+
+const NO_LIVES: Edit = ['chain-server.ts', 'this.life = this.now();', ''];
+
+test.each<[string, string, Edit[], RegExp]>([
+  [
+    'A1',
+    'an output that holds the view in one field',
+    [['view-service.ts', "'view', {\n      number: number + 1,", "'view', { view: this.view,"]],
+    /lacks number.*three fields side by side/,
+  ],
+  [
+    'A7',
+    'a restart that only counts for the primary',
+    [
+      [
+        'view-service.ts',
+        'return this.isAlive(backup) &&',
+        'return backup !== null && this.isAlive({ ...backup, life: this.heard.get(backup.server)?.life ?? 0 }) &&',
+      ],
+    ],
+    /noticed the restart of s1 when.*Check the backup for a restart/,
+  ],
+  [
+    'A8',
+    'a ping in every second interval',
+    [['server.ts', "'ping', PING_EVERY_MS", "'ping', 2 * PING_EVERY_MS"]],
+    /sent 50 messages to v1 in 100 intervals/,
+  ],
+  [
+    'B7',
+    'one last answer for all clients',
+    [
+      ['server.ts', 'answered.get(client)', "answered.get('all')"],
+      ['server.ts', 'answered.set(client,', "answered.set('all',"],
+    ],
+    /the answer that c1 got at #\d+.*under the name of each client/,
+  ],
+  [
+    'B64',
+    'an output before the copy',
+    [
+      ['server.ts', "this.output('copied', { view });", ''],
+      [
+        'server.ts',
+        'this.view = view;',
+        "$& if (this.is(view.backup)) this.output('copied', { view: view.number });",
+      ],
+    ],
+    /cannot have the state.*when the state has arrived/,
+  ],
+  [
+    'C5',
+    'a master that does not tell the clients',
+    [
+      ['chain-master.ts', 'of this.peers', "of this.peers.filter((id) => id.startsWith('s'))"],
+      ['chain-client.ts', "return this.send(MASTER, { kind: 'which-chain' });", 'return;'],
+    ],
+    /had told c2 of no chain.*the clients too/,
+  ],
+  [
+    'C8',
+    'a copy without the store',
+    [['chain-server.ts', 'new Map(message.store)', 'new Map()']],
+    /should have brought x ← a.*its whole store/,
+  ],
+  [
+    'C8',
+    'a second copy that counts',
+    [['chain-server.ts', 'since === undefined || this.hasState()', 'since === undefined']],
+    /had sent before that write.*once for each place/,
+  ],
+  [
+    'C8',
+    'a copy without its output',
+    [['chain-server.ts', "this.output('joined', { chain: since });", '']],
+    /only by output\('joined'/,
+  ],
+  [
+    'C12',
+    'a new head with a counter of its own',
+    [
+      ['chain-server.ts', 'applied = 0;', '$& numbered = 0;'],
+      [
+        'chain-server.ts',
+        'if (!isUnderWay) this.follow([{ ...asked, place: this.applied + 1 }]);',
+        'if (!isUnderWay) this.follow([{ ...asked, place: ++this.numbered }]);',
+      ],
+    ],
+    /the new head s2 got it at #\d+.*a counter of its own/,
+  ],
+  ['C59', 'pings that show no restart', [NO_LIVES], /pings .*show the restart/],
+])('%s names %s', async (id, _mistake, edits, said) => {
+  const [failure] = await failuresWith('primary-backup', edits, id);
+  expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+});
+
+test('the tests of step 5 of part C pass before the master notices a restart', async () => {
+  const failures = await failuresWith('primary-backup', [NO_LIVES], 'C8 C9 C10');
+  expect(sentencesOf(failures)).toEqual([]);
+});
