@@ -619,6 +619,51 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     /after it heard of the suspicion again.*does not begin it anew/,
     ['lifeguard.ts', 'suspicion.sinceMs +', 'this.now() +'],
   ],
+  [
+    'a first failed probe that is forgiven',
+    'A4',
+    /got no message of m2.*One probe without an ack is enough/,
+    ['prober.ts', 'lastNumber = 0;', 'lastNumber = 0; forgiven = new Set<string>();'],
+    [
+      'prober.ts',
+      'this.learn({ ...known,',
+      'if (!this.forgiven.has(known.member)) this.forgiven.add(known.member); else this.learn({ ...known,',
+    ],
+  ],
+  [
+    'pings that take their number from the clock',
+    'A13',
+    /share a number.*The clock will not do/,
+    ['prober.ts', 'return this.lastNumber;', 'return Math.floor(this.now());'],
+  ],
+  [
+    'ping-reqs that are repeated',
+    'A13',
+    /sent 9 ping-reqs in that period.*once in each probe/,
+    ['prober.ts', 'this.hasAsked(proxies);', "this.setTimer('no ack', ACK_WITHIN_MS);"],
+  ],
+  [
+    'no ack for a member that is leaving',
+    'D2',
+    /did not ack its ping.*also if you believe that its sender has left/,
+    ['member.ts', 'this.hear(message);', "$& if (this.recordOf(from)?.state === 'left') return;"],
+  ],
+  [
+    'no suspicion while the proxies are silent',
+    'E4',
+    /got neither ack nor nack.*also if no proxy answered/,
+    ['lifeguard.ts', 'health = 0;', 'health = 0; isDeaf = false;'],
+    [
+      'lifeguard.ts',
+      'this.suffer(isAnswered ? -1 : 1);',
+      '$& this.isDeaf = this.silentProxies.length === 3;',
+    ],
+    [
+      'lifeguard.ts',
+      'super.learn(update);',
+      'if (this.isDeaf && update.by === this.id) return; $&',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {
@@ -639,4 +684,14 @@ it.each([
   expect(
     `${failure?.events.at(-1)?.sentence}. ${failure?.violation.sentence}. ${failure?.advice}`,
   ).toMatch(said);
+});
+
+it.each([
+  ['D2 D9 D13 D18 D21', 'serf-gossip', 'Serf-Specific Messages'],
+  ['D10 D17', 'das-2002', '§3.2, Dissemination Component and Dynamic Membership'],
+])('%s cite the section that has their subject', async (ids, work, section) => {
+  const tests = await testsOf('swim');
+  for (const id of ids.split(' ')) {
+    expect(tests.find((one) => one.id === id)?.reading).toEqual({ work, section });
+  }
 });

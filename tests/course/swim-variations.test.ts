@@ -109,7 +109,27 @@ const NEW_PERIOD = afterANewName(
   'this.probe = undefined; this.silentProxies = []; this.beginPeriod();',
 );
 
+const READ_UPDATES = 'for (const update of updates) this.learn(update);';
+const READ_SENDER = "this.learn({ member: from, state: 'alive', incarnation: 0 });";
+const RECORD_SENDER = `{ const was = this.rumours.get(nodeOf(from)); ${READ_SENDER} if (this.rumours.get(nodeOf(from)) !== was) this.rumours.delete(nodeOf(from)); }`;
+
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
+  [
+    'a life that is known only from a `from` is not passed on',
+    'D20',
+    [['believer.ts', READ_SENDER, RECORD_SENDER]],
+  ],
+  [
+    'a departure is passed on at once, in pings of its own',
+    'D21',
+    [
+      [
+        'member.ts',
+        'this.isLeaving = true;\n    this.spread(this.myself());',
+        "$& const all = this.others(); for (let sent = 0; all.length > 0 && this.rumours.has(this.id); sent++) this.say(all[sent % all.length], { kind: 'ping', number: this.nextNumber() }); this.goOut();",
+      ],
+    ],
+  ],
   ...['0', 'this.periodMs()'].map((delay): (typeof ALLOWED)[number] => [
     `a new name begins a period by a timer of ${delay}`,
     'E2 E7',
@@ -564,6 +584,84 @@ const HARMFUL: readonly (readonly [name: string, ids: string, edits: Edit[], adv
     /as two numbers/,
   ],
   ['its own probe does not tell a suspect first', 'E3', buddyIf('!this.isProbing'), /suspected/],
+  [
+    'it keeps a second suspicion to itself',
+    'C13',
+    [
+      [
+        'believer.ts',
+        'this.records.set(node, update);\n    this.spread(update);',
+        "const isQuiet = update.state === 'suspect' && this.recordOf(node)?.state === 'suspect'; $& if (isQuiet) this.rumours.delete(node);",
+      ],
+    ],
+    /though the state stays the same/,
+  ],
+  [
+    'it believes nothing that a suspect says of others',
+    'C13',
+    [
+      [
+        'member.ts',
+        'this.hear(message);',
+        "this.hear(this.recordOf(from)?.state === 'suspect' ? { ...message, updates: message.updates.filter(({ member }) => [from, this.id].includes(member.split('#')[0])) } : message);",
+      ],
+    ],
+    /also if you suspect its sender/,
+  ],
+  [
+    'its own refutation always gets a place',
+    'C13',
+    [
+      [
+        'believer.ts',
+        'this.urgentFor(to));',
+        "$& const own = this.rumours.get(this.id); if (own?.update.state === 'alive' && !updates.includes(own.update)) { const out = this.rumours.get(nodeOf(updates.pop().member)); if (out) out.sent -= 1; updates.push(own.update); if (++own.sent >= limit) this.rumours.delete(this.id); }",
+      ],
+    ],
+    /lowest counts go first/,
+  ],
+  [
+    'its welcome leaves out the asker',
+    'D19',
+    [
+      [
+        'member.ts',
+        'updates: this.allKnown()',
+        '$&.filter(({ member }) => member !== message.from)',
+      ],
+    ],
+    /the asker too/,
+  ],
+  [
+    'it only records a sender, and then reads its update',
+    'D20',
+    [['believer.ts', READ_UPDATES, `${RECORD_SENDER} $&`]],
+    /read the updates first/,
+  ],
+  [
+    'its departure replaces all other news',
+    'D21',
+    [['member.ts', 'this.isLeaving = true;', '$& this.rumours.clear();']],
+    /keep the others/,
+  ],
+  [
+    'it asks no proxy while it leaves',
+    'D21',
+    [['prober.ts', 'this.probe === undefined || this.probe.isAnswered', '$& || this.isLeaving']],
+    /a whole probe/,
+  ],
+  [
+    'it judges no probe that ends at the worst health',
+    'E14',
+    [
+      [
+        'prober.ts',
+        'this.hasProbed(probe.isAnswered);',
+        'const isUnwell = this.health === 8; $& if (isUnwell) return;',
+      ],
+    ],
+    /never its verdict/,
+  ],
 ];
 
 describe('the tests accept a member', { timeout: TIMEOUT_MS }, () => {

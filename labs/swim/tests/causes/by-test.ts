@@ -45,6 +45,7 @@ import { borrowedName, ignoredLife, inventedIncarnation } from './senders.ts';
 import { lostRefutation, lostVerdict } from './skipped-steps.ts';
 import { keptNews, mishandledNews } from './stopped-news.ts';
 import { idleTimer, raisedSuspicion, restartedByAProbe, wrongUnit } from './suspicion-timers.ts';
+import { deafAndSilent, forgivenSilence, ignoredLeaver } from './unanswered-pings.ts';
 import { unreadNews } from './unread-news.ts';
 import {
   firstWitnessCounts,
@@ -79,7 +80,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
       );
     case 'A4':
       // With part D built, the members of this test take new names.
-      return explainedStops([test], sentToAMember);
+      return explained(explainedStops([test], sentToAMember), forgivenSilence);
     case 'A5':
       return explained([test], probeOfItself, shortRounds);
     case 'B1':
@@ -127,6 +128,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         idleLeaver,
         unansweredLeave,
         misreadDeparture,
+        ignoredLeaver,
       );
     case 'D3':
       return explained(
@@ -176,6 +178,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         explainedStops([test], timerInThePast),
         unheardWitnesses,
         firstWitnessCounts,
+        deafAndSilent,
       );
     case 'E8':
       return explained(explainedStops([test], timerInThePast), waitFromAWitness);

@@ -8,7 +8,7 @@ import { amongPuppets, carries, news, sentSince, tell } from '../puppets.ts';
 export const lastMembers = labTest<Swim>({
   id: 'D13',
   title: 'a member that is left alone ends its departure, or goes on contacting the failed',
-  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  reading: { work: 'serf-gossip', section: 'Serf-Specific Messages' },
   guide:
     'A departure is over when no other member is left to tell, and a suspect is a member. A member that stays contacts the failed even if it has nobody to probe.',
   run: async (subject) => {

@@ -26,7 +26,7 @@ const LEFT = news('m1', 'left');
 export const leaving = labTest<Swim>({
   id: 'D9',
   title: 'a departure is final whatever arrives meanwhile, and leaves nothing unfinished',
-  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  reading: { work: 'serf-gossip', section: 'Serf-Specific Messages' },
   guide:
     "Spread that you have left. Meanwhile ignore news about yourself and a late 'welcome'. When your departure has been passed on spreadRounds(n) times, respond once, stop your timers, and ignore all messages.",
   run: async (subject) => {

@@ -22,7 +22,7 @@ import { loseALaterLife } from './later-target.ts';
 const scenes = labTest<Swim>({
   id: 'D10',
   title: 'a member tells the lives of a node apart, its own and those of others',
-  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
   guide:
     'When you hear that your present name is confirmed, whatever the incarnation in that update, take the next name, with the first incarnation. Sync it to the disk, output it and spread it. Ignore news about your earlier names.',
   run: async (subject) => {

@@ -21,7 +21,7 @@ const NAME = 'm1#2';
 export const presentName = labTest<Swim>({
   id: 'D17',
   title: 'a later life uses its present name, knows it in an update, and finishes what is open',
-  reading: { work: 'serf-gossip', section: 'SWIM Modifications' },
+  reading: { work: 'das-2002', section: '§3.2, Dissemination Component and Dynamic Membership' },
   guide:
     "First make D8 pass. this.id names only your first life. Put your present name, identity(this.id, generation), into `from` of every message, and list yourself under it in a 'welcome'.",
   run: async (subject) => {
