@@ -432,6 +432,14 @@ test.each([
     /only the writes up to its number/,
   ],
   [
+    'C5',
+    'a middle server that passes a confirmation on with the number of its own last write',
+    'chain-server.ts',
+    'place > message.place);\n      this.report();',
+    'place > message.place); const before = this.neighbour(-1); if (before) this.send(before.server, { ...message, place: this.applied });',
+    /only the writes that the tail has/,
+  ],
+  [
     'C8',
     'a copy without the number of the last write',
     'chain-server.ts',

@@ -1,6 +1,7 @@
 // Part C: a chain of servers. Writes go in at its head, and reads come out at its tail.
 
 import { explained, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { PrimaryBackup } from '../contract.ts';
 import { DEAD_AFTER_MS, MASTER, PING_EVERY_MS } from '../given.ts';
 import { chainRules } from './chain-rules.ts';
@@ -173,25 +174,51 @@ const theMiddleFails = labTest<PrimaryBackup>({
     await done(cluster, 'c2', append('x', 'd'), ', though s2 has crashed');
     await expectValue(cluster, 'c3', 'x', 'abcd', 'each was appended once');
     expectLinearizable(cluster);
-    await confirmOneOfTwo(subject);
+    for (const loss of LOSSES_OF_THE_SECOND_WRITE) await confirmOneOfTwo(subject, loss);
   },
 });
 
+/** Where the second of two writes is lost. Times count from the request for the first. */
+interface Loss {
+  readonly link: readonly [from: NodeId, to: NodeId];
+  readonly askedAfterMs: number;
+  readonly cutAfterMs: number;
+  readonly advice: string;
+}
+
+const LOSSES_OF_THE_SECOND_WRITE: readonly Loss[] = [
+  {
+    link: ['s1', 's2'],
+    askedAfterMs: 2 * MESSAGE_MS + 1,
+    cutAfterMs: 2 * MESSAGE_MS + 1,
+    advice:
+      'Check that s1 still has that write in Sent, and sends it to its new neighbour. A confirmation takes out only the writes up to its number: later ones stay.',
+  },
+  // s2 has the second write by the time that the tail's confirmation of the first reaches it.
+  {
+    link: ['s2', 's3'],
+    askedAfterMs: MESSAGE_MS + 2,
+    cutAfterMs: 3 * MESSAGE_MS + 1,
+    advice:
+      'Check that s1 still has that write in Sent. s2 may confirm to s1 only the writes that the tail has: it passes on the number that the tail confirmed, and not that of its own last write.',
+  },
+];
+
 /** Two writes are in Sent at the head. The first reaches the tail, and the second is lost with the middle server. */
-async function confirmOneOfTwo(subject: Subject<PrimaryBackup>): Promise<void> {
+async function confirmOneOfTwo(subject: Subject<PrimaryBackup>, loss: Loss): Promise<void> {
+  const { link, askedAfterMs, cutAfterMs, advice } = loss;
   const cluster = await chainOf(subject, { servers: 3, clients: 2, invariants });
   for (const client of ['c1', 'c2']) await done(cluster, client, put('x', 'a'));
   const first = cluster.request('c1', put('x', 'b'));
-  await cluster.runFor(2 * MESSAGE_MS + 1);
-  cluster.cutOneWay('s1', 's2');
+  await cluster.runFor(askedAfterMs);
   const second = cluster.request('c2', put('y', 'c'));
+  await cluster.runFor(cutAfterMs - askedAfterMs);
+  cluster.cutOneWay(...link);
   await cluster.runFor(2 * PING_EVERY_MS);
   cluster.crash('s2');
   await reachChain(cluster, ['s1', 's3'], 's2 has crashed');
   await answerTo(cluster, first);
-  const advice =
-    'Check that s1 still has that write in Sent, and sends it to its new neighbour. A confirmation takes out only the writes up to its number: later ones stay.';
-  const lost = 'its write was lost between s1 and s2, while the write before it reached the tail';
+  const lost = `its write was lost between ${link.join(' and ')}, while the write before it reached the tail`;
   await cluster.runUntil(() => second.answered, {
     withinMs: ANSWER_WITHIN_MS,
     what: `c2 answers ${told(second.request)}`,
