@@ -664,6 +664,30 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'if (this.isDeaf && update.by === this.id) return; $&',
     ],
   ],
+  ...['E2', 'E7'].map((id): (typeof MISTAKES)[number] => [
+    'a refutation that stretches the open period',
+    id,
+    /refuted a suspicion during that period \(#\d+\).*counts from the next period/,
+    ['lifeguard.ts', 'health = 0;', 'health = 0; beganMs = 0;'],
+    ['lifeguard.ts', 'return super.periodMs()', 'this.beganMs = this.now(); $&'],
+    [
+      'lifeguard.ts',
+      'hasRefuted(): void {\n    this.suffer(1);',
+      "$& this.setTimer('period', this.beganMs + PERIOD_MS * (this.health + 1) - this.now());",
+    ],
+  ]),
+  [
+    'a sender that is recorded and not passed on',
+    'C5',
+    /a life that you learn from the `from` of a message/,
+    [
+      'believer.ts',
+      'for (const update of updates) this.learn(update);',
+      `const sender = { member: from, state: 'alive', incarnation: 0 } as const;
+      const isNew = overrides(sender, this.recordOf(nodeOf(from)));
+      this.learn(sender); if (isNew) this.rumours.delete(nodeOf(from)); $&`,
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('swim reports %s in %s', async ([, id, said, ...edits]) => {

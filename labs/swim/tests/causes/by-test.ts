@@ -29,7 +29,7 @@ import { hastyRequest, idleNackTimer, missedNack, sharedNackTimer } from './nack
 import { ackOfALaterLife, nodeInAnOutput, sentToAMember } from './names.ts';
 import { echoedUpdates, repeatedBelief, replacedNews } from './news-queue.ts';
 import { forgottenFailure, unannouncedName, wrongOwnName } from './own-names.ts';
-import { wrongPace } from './pace.ts';
+import { stretchedOpenPeriod, wrongPace } from './pace.ts';
 import { overwrittenAck, stoppedPeriods, unaskedProxies } from './probes.ts';
 import { earlyVerdict, misdirectedErrand, missingAckTimer, secondNumber } from './proxy-steps.ts';
 import {
@@ -169,6 +169,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         emptyPeriod,
         lostVerdict,
         lostRefutation,
+        stretchedOpenPeriod,
         wrongPace,
       );
     case 'E3':
@@ -180,6 +181,8 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         firstWitnessCounts,
         deafAndSilent,
       );
+    case 'E7':
+      return explained([test], stretchedOpenPeriod);
     case 'E8':
       return explained(explainedStops([test], timerInThePast), waitFromAWitness);
     default:

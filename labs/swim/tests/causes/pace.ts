@@ -2,17 +2,44 @@
 
 import type { Explainer, Finding } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { ACK_WITHIN_MS, PERIOD_MS } from '../../given.ts';
-import { probesOf, type Group } from '../group.ts';
-import { paceFollowsHealth } from '../part-e/health.ts';
+import { ACK_WITHIN_MS, nodeOf, PERIOD_MS } from '../../given.ts';
+import { FIRST_INCARNATION, periods, probesOf, type Group } from '../group.ts';
+import { COUNT_THE_HEALTH, paceFollowsHealth } from '../part-e/health.ts';
 import { toldOfItself } from './evidence.ts';
 
 const STRETCH = 'A period lasts PERIOD_MS * (health + 1), and the health begins at 0.';
 
+const WRONG_PERIOD = /^(\S+) began a period at (\d+) ms that lasted (\d+) ms.* should last (\d+)/;
+
+/** A period was too long by no more than the refutations during it would add. */
+export const stretchedOpenPeriod: Explainer<Swim> = (cluster, violation) => {
+  if (violation.kind !== 'invariant' || violation.rule !== paceFollowsHealth.rule) return undefined;
+  const [, node, ...times] = WRONG_PERIOD.exec(violation.sentence) ?? [];
+  const [sinceMs = 0, lastedMs = 0, dueMs = 0] = times.map(Number);
+  const refutations = cluster
+    .outputs('believes')
+    .filter(
+      ({ node: author, data, atMs }) =>
+        author === node &&
+        nodeOf(data.member) === node &&
+        data.incarnation > FIRST_INCARNATION &&
+        atMs > sinceMs &&
+        atMs < sinceMs + dueMs,
+    );
+  const [first] = refutations;
+  const extraMs = lastedMs - dueMs;
+  if (first === undefined || extraMs <= 0 || extraMs > periods(refutations.length))
+    return undefined;
+  return {
+    sentence: `${node} refuted a suspicion during that period (#${first.event})`,
+    advice: `A change of health counts from the next period. If that refutation made the open period longer, compute the period and the wait for an ack once, when the period begins. Otherwise the health was wrong before. ${COUNT_THE_HEALTH}`,
+  };
+};
+
 export const wrongPace: Explainer<Swim> = (cluster, violation) => {
   if (violation.kind !== 'invariant' || violation.rule !== paceFollowsHealth.rule) return undefined;
   const { sentence } = violation;
-  const period = /^(\S+) began a period at (\d+) ms that lasted (\d+) ms/.exec(sentence);
+  const period = WRONG_PERIOD.exec(sentence);
   // If the other rule fits this period, the mistake may be in an earlier one.
   if (period === null || sentence.includes('the other rule')) return undefined;
   const [, node = '', sinceMs, lastedMs] = period;

@@ -1,19 +1,23 @@
 // Says why a message may lack news that its sender has never passed on.
 
 import type { SentAct } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Swim } from '../../contract.ts';
-import { MOST_UPDATES } from '../../given.ts';
-import type { Group } from '../group.ts';
+import { MOST_UPDATES, nodeOf } from '../../given.ts';
+import { FIRST_INCARNATION, type Group } from '../group.ts';
 
 const QUEUE =
   'Every change of a belief is news with a count of 0, also a confirmation by your own timer.';
+const SENDER =
+  'Every change of a belief is news with a count of 0, also a life that you learn from the `from` of a message.';
 const SORT =
   'Sort your news before each message, the lowest count first, and take the first MOST_UPDATES.';
 
-/** The sender of `act` learned the news in the event `learned`. */
+/** The sender of `act` learned its news of `about` in the event `learned`. */
 export function whyLeftOut(
   cluster: Group,
   act: SentAct<Swim>,
+  about: NodeId,
   learned: number,
 ): { sentence: string; advice: string } {
   const full = cluster
@@ -29,9 +33,20 @@ export function whyLeftOut(
     };
   }
   if (act.message.updates.length < MOST_UPDATES) {
+    const [source] = cluster.delivered(({ event }) => event === learned);
+    const isOfTheSender = cluster
+      .outputs('believes')
+      .some(
+        ({ event, data }) =>
+          event === learned &&
+          data.member === source?.message.from &&
+          nodeOf(data.member) === about &&
+          data.state === 'alive' &&
+          data.incarnation === FIRST_INCARNATION,
+      );
     return {
       sentence: 'The message had room for it',
-      advice: `${QUEUE} Fill each message with up to MOST_UPDATES pieces.`,
+      advice: `${isOfTheSender ? SENDER : QUEUE} Fill each message with up to MOST_UPDATES pieces.`,
     };
   }
   return {

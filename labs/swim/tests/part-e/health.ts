@@ -80,7 +80,7 @@ interface Patient {
   heard?: { readonly event: number; readonly name: MemberId; errand: NodeId | undefined };
 }
 
-const COUNT_THE_HEALTH =
+export const COUNT_THE_HEALTH =
   'When a period ends, subtract 1 from health if the probe was acked, directly or through a proxy, however many acks came. If it failed, the paper adds 1, and 1 more if a proxy sent neither ack nor nack; memberlist adds 1 for each such proxy, or 1 if there was no proxy. Follow one of the two. Both add 1 for each suspicion of yourself that you refute, and nothing when you hear it again. A proxy that forwards the ack of another life is not silent. A ping for another member changes nothing, with an ack or without. The best health is 0, and the worst is 8.';
 
 const STRETCH_THE_WAIT =
