@@ -11,6 +11,7 @@ import {
   TraceWriter,
   type Fault,
 } from '../src/index.ts';
+import { actsOf, scene } from './cluster.ts';
 
 /** Sets a timer of 100 ms repeatedly, and notes the time on its clock. */
 class Ticking extends Node<never> {
@@ -181,4 +182,25 @@ test('a clock predicts the first true time at which it shows a given time', () =
     }),
     { seed: 1 },
   );
+});
+
+test.each([
+  [0, 0],
+  [0.0001, 0.001],
+  [10 / 3, 3.334],
+  [0.1 + 0.2, 0.301],
+])('a node that sets its timer for the rest of %d ms gets there at %d ms', (deadlineMs, atMs) => {
+  class Waiting extends Node<never> {
+    override onStart(): void {
+      this.setTimer('deadline', deadlineMs);
+    }
+
+    override onTimer(): void {
+      if (this.now() < deadlineMs) this.setTimer('deadline', deadlineMs - this.now());
+      else this.output('reached', {});
+    }
+  }
+  const { simulation, acts } = scene(['n1'], Waiting);
+  simulation.run({ maxEvents: 10 });
+  expect(actsOf(acts, 'output')).toMatchObject([{ atMs }]);
 });

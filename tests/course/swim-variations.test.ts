@@ -115,6 +115,19 @@ const RECORD_SENDER = `{ const was = this.rumours.get(nodeOf(from)); ${READ_SEND
 
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
   [
+    'a timer is set again for the last fraction of a microsecond',
+    'E8',
+    [
+      [
+        'lifeguard.ts',
+        'if (!timer.startsWith(NACK))',
+        `const open = this.suspicions.get(timer.split(' ').at(-1) ?? '');
+        const leftMs = open ? open.sinceMs + this.waitMs(open.witnesses.length - 1) - this.now() : 0;
+        if (leftMs > 0 && leftMs < 1) return this.setTimer(timer, leftMs); $&`,
+      ],
+    ],
+  ],
+  [
     'a life that is known only from a `from` is not passed on',
     'D20',
     [['believer.ts', READ_SENDER, RECORD_SENDER]],

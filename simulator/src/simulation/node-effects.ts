@@ -137,7 +137,8 @@ export class NodeEffects implements NodeContext {
     if (replaced !== undefined) kernel.kill(replaced);
     const { clock } = node;
     const localUs = clock === undefined ? kernel.nowUs : clock.at(kernel.nowUs);
-    const localDueUs = localUs + toMicroseconds(delayMs, 'delayMs');
+    // A timer for the rest of a rounded wait must let time pass, or its node would set it again for ever.
+    const localDueUs = localUs + Math.max(toMicroseconds(delayMs, 'delayMs'), delayMs > 0 ? 1 : 0);
     const dueUs =
       clock === undefined ? localDueUs : Math.max(kernel.nowUs, clock.trueTimeOf(localDueUs));
     const timer = kernel.consequence('timer', dueUs, node.index);

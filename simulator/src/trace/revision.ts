@@ -6,5 +6,6 @@
  * 2. In a crash with `disk: 'reordered'`, no write overtakes a slow sync. The journal that lab raft gives syncs its records at a restart.
  * 3. A message that meets a full queue uses no bandwidth. A property restarts all nodes that recover before it checks its goal.
  * 4. A jump of the clock moves neither a service's timers nor its `performance.now()`, which begins at 0 after a restart. Runs of labs are unchanged.
+ * 5. A timer with a positive delay waits at least a microsecond. Before, a delay below half of one was rounded to 0.
  */
-export const SIMULATOR_REVISION = 4;
+export const SIMULATOR_REVISION = 5;
