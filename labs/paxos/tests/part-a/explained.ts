@@ -18,6 +18,7 @@ import {
   refusalHidesPromise,
 } from '../causes/wrong-fields.ts';
 import { noRetry, silentAfterChoice } from '../causes/idle-proposer.ts';
+import { silentAcceptor } from '../causes/silent-acceptor.ts';
 import { waitingRequests } from './waiting-requests.ts';
 
 const causes = [
@@ -27,6 +28,7 @@ const causes = [
   answersAnotherValue,
   refusalHidesPromise,
   tooLow,
+  silentAcceptor,
   noRetry,
 ];
 

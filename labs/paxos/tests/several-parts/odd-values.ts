@@ -36,7 +36,7 @@ export const emptyValue: LabTest = labTest<Synod>({
   run: async (subject) => {
     const invariants = synodLaws.map((law) => ({
       ...law,
-      advice: `${EMPTY_IS_A_VALUE} In general: ${law.advice ?? ''}`,
+      advice: `First make A9 pass. ${EMPTY_IS_A_VALUE} In general: ${law.advice ?? ''}`,
     }));
     const cluster = synod(subject, { invariants });
     cutOff(cluster, 'p2');

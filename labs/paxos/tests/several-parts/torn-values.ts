@@ -1,6 +1,7 @@
 // Parts A and B: a crash tears a write to a key that has a value, so the old value is lost, too. Code that uses `save` never overwrites one.
 
 import {
+  explainedTest,
   forEachOverwrite,
   labTest,
   type LabTest,
@@ -11,6 +12,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog, Synod } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
+import { silentAcceptor } from '../causes/silent-acceptor.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -42,7 +44,7 @@ const reading = { work: 'lamport-2001', section: '§2.5' };
 export const NEW_KEYS =
   'Write no key twice. Use save and load of given/memory.ts, or do as they do: write each version under a new key, sync, and only then delete the old one.';
 
-export const tornAcceptor: LabTest = withTornValue(
+const tornSynod: LabTest = withTornValue(
   labTest<Synod>({
     id: 'A33',
     title: 'a vote, a promise and a used ballot survive a crash that tears a later write',
@@ -56,6 +58,8 @@ export const tornAcceptor: LabTest = withTornValue(
   }),
   NEW_KEYS,
 );
+
+export const tornAcceptor: LabTest = explainedTest(tornSynod, silentAcceptor);
 
 async function tearAnAcceptor(subject: Subject<Synod>, runAndTear: RunAndTear): Promise<void> {
   const cluster = synod(subject, { proposers: 3, invariants: synodLaws });
