@@ -177,3 +177,44 @@ test('a proposer of part C may tell the others the chosen value', async () => {
   ];
   expect(sentencesOf(await failuresWith('paxos', edits, 'A36 C2 C3'))).toEqual([]);
 });
+
+test('a replica may poll the others before it begins a ballot', async () => {
+  const subject = await editedReference('paxos', [
+    ['replica.ts', 'override onTimer(', 'polls = 0; $&'],
+    [
+      'replica.ts',
+      "if (timer === 'leader') this.standForLeader();",
+      `if (timer === 'leader') {
+        this.polls += 1;
+        for (const to of replicasOf(this.peers)) this.send(to, { kind: 'poll', number: this.polls });
+        this.setTimer('leader', this.random.integer(150, 300));
+      }`,
+    ],
+    [
+      'replica.ts',
+      "case 'prepare':",
+      `case 'poll':
+        if (this.leader === this.id) return;
+        return this.send(from, { kind: 'polled', number: message.number });
+      case 'polled':
+        if (message.number !== this.polls) return;
+        this.polls += 1;
+        return this.standForLeader();
+      $&`,
+    ],
+  ]);
+  const tests = (await testsOf('paxos')).filter(({ id }) => id === 'B54');
+  const [result] = await runTests({ tests, subject, twice: false });
+  expect(result?.status).toBe('passed');
+  // Each poll adds messages, so a stage that uses up its 10,000 states takes many minutes.
+  expect(result?.explored?.states).toBeLessThan(10_000);
+});
+
+test('a proposer may wait before its first ballot', async () => {
+  const edit: Edit = [
+    'proposer.ts',
+    'this.wish = value;\n      this.prepare();',
+    "this.wish = value; this.setTimer('retry', this.random.integer(30, 60));",
+  ];
+  expect(sentencesOf(await failuresWith('paxos', [edit], 'A11'))).toEqual([]);
+});

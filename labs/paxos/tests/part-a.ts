@@ -344,10 +344,12 @@ const twoRoundTrips = labTest<Synod>({
     cutOff(cluster, 'a4', 'a5');
     const asked = propose(cluster, 'p1', 'red');
     await chosenFor(cluster, asked);
-    const tookMs = (asked.answeredAtMs ?? 0) - asked.invokedAtMs;
+    // A proposer may wait before its first ballot, as before any other.
+    const [first] = cluster.sent(({ message }) => message.kind === 'Prepare');
+    const tookMs = (asked.answeredAtMs ?? 0) - (first?.atMs ?? asked.invokedAtMs);
     cluster.expect(
       tookMs <= 2 * ROUND_TRIP_MS,
-      `a message takes 5 ms, so two round trips take 20; p1 answered after ${Math.round(tookMs)} ms`,
+      `a message takes 5 ms, so two round trips take 20; p1 answered ${Math.round(tookMs)} ms after its first Prepare`,
     );
     // A proposer that goes on after its answer sends more and more.
     await cluster.runFor(2000);

@@ -92,13 +92,17 @@ export function hear(stages: Stages, leader: NodeId, voter: NodeId): void {
   }
 }
 
+/** A candidate that waits for an answer before it begins a ballot may send new messages for ever, and each makes a state dearer. */
+const MOST_NEW_MESSAGES = 100;
+
 /** A replica begins a ballot, and another one promises it. The candidate's older messages never arrive. */
 export function stand(stages: Stages, candidate: NodeId, other: NodeId): void {
   const [alone, toOther] = [around(candidate, []), between([candidate], other)];
   stages.drop(({ from }) => from === candidate);
+  const most = (stages.state?.messages.length ?? 0) + MOST_NEW_MESSAGES;
   stages.reach(
     `${other} saves a promise to ${candidate}`,
-    (step, state) => alone(step, state) || toOther(step, state),
+    (step, state) => state.messages.length < most && (alone(step, state) || toOther(step, state)),
     savesMore(stages, other),
   );
 }
