@@ -90,7 +90,8 @@ async function sit(url: string, window = desk): Promise<Page> {
 /** A story begins with its events; the panels for acting take their place. */
 async function actByHand(page: Page): Promise<void> {
   await page.locator('.plot').waitFor();
-  await page.getByRole('button', { name: 'Act by hand' }).click();
+  // A page that follows cannot act, so its button has another name.
+  await page.getByRole('button', { name: /^(Act by hand|Pending)$/ }).click();
   await page.locator('.pending-item').first().waitFor();
 }
 
