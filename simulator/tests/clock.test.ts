@@ -11,7 +11,7 @@ import {
   TraceWriter,
   type Fault,
 } from '../src/index.ts';
-import { actsOf, scene } from './cluster.ts';
+import { scene } from './cluster.ts';
 
 /** Sets a timer of 100 ms repeatedly, and notes the time on its clock. */
 class Ticking extends Node<never> {
@@ -190,6 +190,7 @@ test.each([
   [10 / 3, 3.334],
   [0.1 + 0.2, 0.301],
 ])('a node that sets its timer for the rest of %d ms gets there at %d ms', (deadlineMs, atMs) => {
+  let reachedAtMs: number | undefined;
   class Waiting extends Node<never> {
     override onStart(): void {
       this.setTimer('deadline', deadlineMs);
@@ -197,10 +198,9 @@ test.each([
 
     override onTimer(): void {
       if (this.now() < deadlineMs) this.setTimer('deadline', deadlineMs - this.now());
-      else this.output('reached', {});
+      else reachedAtMs = this.now();
     }
   }
-  const { simulation, acts } = scene(['n1'], Waiting);
-  simulation.run({ maxEvents: 10 });
-  expect(actsOf(acts, 'output')).toMatchObject([{ atMs }]);
+  scene(['n1'], Waiting).simulation.run({ maxEvents: 10 });
+  expect(reachedAtMs).toBe(atMs);
 });
