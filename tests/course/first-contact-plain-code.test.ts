@@ -62,6 +62,7 @@ test.each([
     'this.todo[n] = null; (this.old ??= []).push(open);',
     /fields of c1 grew/,
   ],
+  ['A4', 'delete this.todo[n];', 'this.todo[n] = null;', /field todo went from 300 to 600 entries/],
   ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
   [
     'B1',
@@ -113,12 +114,6 @@ test('A2 blames a client that ignores the reply to an older request', async () =
     'if (!open || n < this.last) return; this.last = n;',
   );
   expect(await reportOn(code, 'A2')).toContain('through Client.onMessage');
-});
-
-test('A4 accepts a client that keeps the numbers of answered requests', async () => {
-  expect(
-    await reportOn(PLAIN.replace('delete this.todo[n];', 'this.todo[n] = null;'), 'A4'),
-  ).toBeUndefined();
 });
 
 test('an error at a first reply is not put down to a late one', async () => {

@@ -15,6 +15,39 @@ export function sizeOf(value: unknown): number {
   return Object.entries(value).reduce((sum, [name, part]) => sum + name.length + sizeOf(part), 0);
 }
 
+/** Names the field that grew most between two states of a node: `its field sessions.c1.old went from 300 to 600 entries`. */
+export function largestGrowth(before: unknown, after: unknown, path: string[] = []): string {
+  const [earlier, later] = [partsOf(before), partsOf(after)];
+  const growths = [...later].map(([name, part]) => ({
+    name,
+    by: sizeOf(part) - sizeOf(earlier.get(name) ?? ''),
+  }));
+  const [largest] = growths.toSorted((one, other) => other.by - one.by);
+  // With more entries than before, this collection is the leak itself.
+  if (largest !== undefined && (path.length === 0 || later.size <= earlier.size + 1)) {
+    const { name } = largest;
+    return largestGrowth(earlier.get(name), later.get(name), [...path, name]);
+  }
+  const growth =
+    later.size === 0
+      ? `${sizeOf(before ?? '')} to ${sizeOf(after)} characters`
+      : `${earlier.size} to ${later.size} entries`;
+  return `its field ${path.join('.')} went from ${growth}`;
+}
+
+function partsOf(value: unknown): Map<string, unknown> {
+  if (value === null || typeof value !== 'object') return new Map();
+  const entries = isMap(value)
+    ? [...value]
+    : Object.entries(isIterable(value) ? [...value] : value);
+  return new Map(entries.map(([name, part]) => [String(name), part]));
+}
+
+/** `instanceof` does not know a `Map` of a student's realm. */
+function isMap(value: object): value is Map<unknown, unknown> {
+  return Object.prototype.toString.call(value) === '[object Map]';
+}
+
 /** Whether an object is a list, a `Map` or a `Set`. */
 function isIterable(value: object): value is Iterable<unknown> {
   return typeof (value as Partial<Iterable<unknown>>)[Symbol.iterator] === 'function';

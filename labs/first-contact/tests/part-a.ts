@@ -23,6 +23,7 @@ import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
 import { adviceOnChangedRetry } from './causes/changed-retry.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { clientGotARequest } from './causes/receivers.ts';
+import { expectClientKeepsNoMarks } from './leaks.ts';
 import { sizeOf } from './memory.ts';
 import { expectRepliesCauseNoRetries } from './part-a/hasty-retries.ts';
 import { expectLaterPausesShort, expectNoPauseTooShort } from './part-a/later-pauses.ts';
@@ -225,9 +226,11 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
       'Let the server send one reply for each message that it gets, to the sender of that message.',
     );
     await expectSecondReplyIgnored(subject);
+    await expectSecondReplyAnswersNoOther(subject);
     await expectRequestsForgotten(subject);
     await expectNoEarlyRetry(subject);
     await expectRepliesCauseNoRetries(subject);
+    await expectClientKeepsNoMarks(subject);
   },
 });
 
@@ -265,7 +268,16 @@ async function expectSecondReplyIgnored(subject: Subject<FirstContact>): Promise
   await cluster.runFor(lateMs);
 }
 
-/** Fails a client that keeps or repeats answered requests. The texts are long, so that a client may keep and send numbers and ids. */
+/** Fails a client that gives the number of an answered request to a new one. The first reply comes when only the new one is open. */
+async function expectSecondReplyAnswersNoOther(subject: Subject<FirstContact>): Promise<void> {
+  const lateMs = 2 * LONGEST_PAUSE_MS;
+  const cluster = exchange(subject, { faults: [slowness(SERVER, 'c1', lateMs, ROUND_TRIP_MS)] });
+  await ask(cluster, 'c1', { kind: 'echo', text: 'first' });
+  cluster.inject({ ...silence('c1', SERVER, lateMs), atMs: cluster.nowMs });
+  expectEcho(cluster, await ask(cluster, 'c1', { kind: 'echo', text: 'second' }));
+}
+
+/** Fails a client that keeps or repeats answered requests. The texts are long, which tells a kept or repeated request from a number or an id. */
 async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<void> {
   const echoes = 20;
   const textLength = 200;

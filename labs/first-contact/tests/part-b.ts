@@ -17,6 +17,7 @@ import { expectEchoesForgotten } from './part-b/echoes.ts';
 import { expectStoredAnswersTold } from './part-b/exact-count.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
 import { CONFIRM_WITHIN_MS, furtherLine, lastingExcess } from './kept-answers.ts';
+import { expectServerKeepsNoMarks } from './leaks.ts';
 import { MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
@@ -48,6 +49,9 @@ const MANY = 40;
 
 /** More requests than a buffer of a common size has room for: 64, 100 or 256. */
 const HUNDREDS = 300;
+
+/** More answers than a cache of 1,000 or 1,024 entries has room for. */
+const OVER_A_THOUSAND = 1100;
 
 /** In characters. A stored answer is longer, because it has a kind and a page. A stored number or name of a request is shorter. */
 const LESS_THAN_AN_ANSWER = 12;
@@ -216,11 +220,16 @@ const anAnswerIsKeptWhileItMayBeNeeded = labTest<FirstContact>({
     expectPrintedOnce(cluster, late);
     await expectNineBeforeTen(subject);
     await expectHundredsKept(subject);
+    await expectAThousandKept(subject);
     await expectSilentClientKept(subject);
     await expectALateConfirmationDoesNoHarm(subject);
     await expectAnOldCopyGetsItsOwnAnswer(subject);
   },
 });
+
+const KEEP_HOWEVER_MANY =
+  'Keep an answer until its client has it, however many come after it. Look for a limit in the server or the client: ' +
+  'a list that drops an entry when it is full, or a number that begins again.';
 
 /** Fails a client or a server that has room for only so many requests or answers. */
 async function expectHundredsKept(subject: Subject<FirstContact>): Promise<void> {
@@ -235,11 +244,31 @@ async function expectHundredsKept(subject: Subject<FirstContact>): Promise<void>
     cluster,
     first,
     `a line is answered, though ${HUNDREDS} others came before its retry`,
-    'Keep an answer until its client has it, however many come after it. Look for a limit in the server or the client: ' +
-      'a list that drops an entry when it is full, or a number that begins again.',
+    KEEP_HOWEVER_MANY,
   );
   await answeredInTurn(cluster, `each of ${HUNDREDS} lines that are open at once is answered`);
   expectPrintedOnce(cluster, first, ...others);
+}
+
+/** The link is so fast that all lines, one after the other, come before the first retry. So only the server has much to keep. */
+async function expectAThousandKept(subject: Subject<FirstContact>): Promise<void> {
+  const faults = [silence(SERVER, 'c1', 1)];
+  const cluster = exchange(subject, {
+    network: { delayMs: 0.005 },
+    faults,
+    maxEvents: MANY_EVENTS,
+  });
+  const first = cluster.request('c1', { kind: 'print', line: 'first' });
+  await cluster.runFor(2);
+  while (!first.answered && cluster.operations.length <= OVER_A_THOUSAND) {
+    await ask(cluster, 'c1', { kind: 'print', line: `line ${cluster.operations.length + 1}` });
+  }
+  await expectFirstAnswerKept(
+    cluster,
+    first,
+    `a line is answered, though ${cluster.operations.length - 1} others came before its retry`,
+    KEEP_HOWEVER_MANY,
+  );
 }
 
 /** Fails a server that forgets a client from which it has not heard for some minutes. */
@@ -355,6 +384,7 @@ const memoryStaysBounded = labTest<FirstContact>({
     await expectDeletionTold(subject);
     await expectStoredAnswersTold(subject);
     await expectEchoesForgotten(subject);
+    await expectServerKeepsNoMarks(subject);
   },
 });
 

@@ -5,6 +5,7 @@ import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { longFirstTimer } from '../causes/long-timer.ts';
 import { answered, exchange, silence } from '../exchange.ts';
+import { expectNoRequestStarves } from './queued-requests.ts';
 
 /** Shorter than any timer, so a timer that each reply sets anew never fires. */
 const EVERY_MS = ROUND_TRIP_MS / 2;
@@ -13,7 +14,7 @@ const BUSY_MS = 3000;
 
 export const otherRepliesDelayNoRetry = labTest<FirstContact>({
   id: 'A7',
-  title: 'a lost reply is asked for again while other replies keep coming',
+  title: 'a request is answered while later requests keep its client busy',
   reading: { work: 'waldo-1994', section: 'Partial Failure and Concurrency' },
   guide:
     'First make A2 and A3 pass. A reply ends the retries of its own request, and leaves those of all others alone.',
@@ -22,7 +23,7 @@ export const otherRepliesDelayNoRetry = labTest<FirstContact>({
     const first = cluster.request('c1', { kind: 'echo', text: 'first' });
     for (let count = 2; cluster.nowMs < BUSY_MS; count++) {
       await cluster.runFor(EVERY_MS);
-      if (first.answered) return;
+      if (first.answered) return expectNoRequestStarves(subject);
       cluster.request('c1', { kind: 'echo', text: `text ${count}` });
     }
     const long = longFirstTimer(cluster);

@@ -8,7 +8,7 @@ import { CONFIRM_WITHIN_MS } from '../kept-answers.ts';
 import { sizeOf } from '../memory.ts';
 
 const ECHOES = 20;
-/** The texts are long, so that a server may keep the numbers of requests. */
+/** The texts are long, which tells a kept answer from a kept number. */
 const TEXT_LENGTH = 200;
 
 /** Fails a server that forgets the answers to lines, and keeps those to echoes. */
