@@ -123,6 +123,36 @@ test('view records a scenario on a program', async () => {
   expect(source).toEqual({ text: expect.stringContaining('"subject":"program:') as unknown });
 });
 
+test('a saved session that a program fails is shown on that program', async () => {
+  const lab = new LoneLab();
+  lab.write(
+    'node.mjs',
+    PROGRAM.replace('1 }', "1 }, request: { error: { message: 'not today' } }"),
+  );
+  const saved = {
+    netsplitSession: 1,
+    lab: 'echo',
+    codeHash: '',
+    seed: '1',
+    nodes: [{ id: 'c1', role: 'client' }],
+    faults: [],
+    choices: [
+      { do: 'request', node: 'c1', request: 'hello' },
+      { do: 'run', forMs: 5 },
+    ],
+    events: 2,
+    fingerprint: '0123456789abcdef',
+  };
+  lab.write('sessions/hello.json', JSON.stringify(saved));
+  const bin = `'${process.execPath}' node.mjs`;
+  const { stdout } = await typed(lab, 'test', '.', '--session', '--bin', bin);
+  expect(stdout).toMatch(/netsplit view sessions\/hello.json --bin .*node.mjs/);
+  const desk = new Desk(lab.dir, new Terminal(streams(), { json: false }));
+  const context = { desk, terminal: new Terminal(streams(), { json: false }) };
+  const { source } = await runToShow(`${lab.dir}/sessions/hello.json`, { bin }, context);
+  expect(source).toEqual({ text: expect.stringContaining('not today') as unknown });
+});
+
 test('a live session gets a new process only when the program has changed', async () => {
   const lab = new LoneLab();
   lab.write('node.mjs', PROGRAM);
