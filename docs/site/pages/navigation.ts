@@ -85,7 +85,9 @@ export function sidebar(labs: readonly Lab[]): DefaultTheme.SidebarMulti {
     },
     {
       text: 'How it is built',
-      items: ['architecture', 'dependencies', 'performance'].map((name) => page(`docs/${name}.md`)),
+      items: ['architecture', 'dependencies', 'performance', 'verdicts'].map((name) =>
+        page(`docs/${name}.md`),
+      ),
     },
     { text: 'Packages', items: packages() },
     { text: 'Reference', items: reference() },
@@ -100,6 +102,7 @@ export function sidebar(labs: readonly Lab[]): DefaultTheme.SidebarMulti {
     'architecture',
     'dependencies',
     'performance',
+    'verdicts',
     'packages/',
     'reference/',
     'decisions/',
