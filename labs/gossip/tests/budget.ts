@@ -116,7 +116,7 @@ function failAsLate(
   else cluster.expect(false, `${sentence}. ${cause.sentence}`, cause.at, cause.advice);
 }
 
-function expectDeliveredOnce(cluster: Group, budget: Budget, text: string, copies: string): void {
+function expectDeliveredByAll(cluster: Group, budget: Budget, text: string, copies: string): void {
   const by = reached(cluster, text);
   const missing = cluster.nodes.filter((node) => !by.includes(node));
   const deliveries = cluster.outputs('delivered').filter(({ data }) => data.text === text);
@@ -134,13 +134,6 @@ function expectDeliveredOnce(cluster: Group, budget: Budget, text: string, copie
       deliveries.at(-1),
       'A text comes late, or never, where the tree lacks a link. Keep the link by which a text came first, and prune the others. A graft that comes too soon brings a copy, and that prunes a link. If texts wait for a batch, a new text must not restart that timer.',
     );
-  const again = deliveries.find(({ node }, index) => by.indexOf(node) < index);
-  cluster.expect(
-    again === undefined,
-    `${again?.node} delivered "${text}" a second time`,
-    again,
-    'Ask keep(texts, text) before you deliver: it says whether the text is new.',
-  );
 }
 
 /** A report follows this text. It is sent when the load has lasted a while. */
@@ -201,7 +194,7 @@ function expectFewMessages(cluster: Group, cost: Cost, budget: Budget): void {
 
 export function expectWithin(cluster: Group, cost: Cost, budget: Budget): void {
   const copies = copiesIn(cluster);
-  for (const text of cost.texts) expectDeliveredOnce(cluster, budget, text, copies);
+  for (const text of cost.texts) expectDeliveredByAll(cluster, budget, text, copies);
   expectFewMessages(cluster, cost, budget);
   const advice = copies === '' ? SLOW_TREE : TOO_SLOW;
   if (cost.medianMs >= budget.medianMs)

@@ -1,4 +1,4 @@
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { invariant, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { TreeBroadcast } from '../contract.ts';
 import { costOf, expectBatches, expectWithin, type Budget } from './budget.ts';
@@ -167,7 +167,6 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
       });
     }
     await cluster.runFor(CUT_MS);
-    expectNoSecondDelivery(cluster);
     expectSides(cluster, texts, near, far);
     const healedAtMs = cluster.nowMs;
     cluster.heal();
@@ -181,7 +180,6 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
       },
     });
     await cluster.runFor(SETTLED_MS);
-    expectNoSecondDelivery(cluster);
     const messages = cluster
       .sent(({ atMs }) => atMs >= healedAtMs)
       .map(({ message }) => JSON.stringify(message));
@@ -198,21 +196,6 @@ const aHealedPartitionIsMadeUp = labTest<TreeBroadcast>({
     );
   },
 });
-
-/** For runs without restarts, in which all texts differ. */
-function expectNoSecondDelivery(cluster: Group): void {
-  const firstEvents = new Map<string, number>();
-  for (const act of cluster.outputs('delivered')) {
-    const delivery = `${act.node} delivered "${act.data.text}"`;
-    cluster.expect(
-      !firstEvents.has(delivery),
-      `${delivery} at #${firstEvents.get(delivery)} and again at #${act.event}, and it was broadcast once`,
-      act,
-      'One message may bring new texts and known ones. Ask keep(texts, text) for each, and deliver only the new ones.',
-    );
-    firstEvents.set(delivery, act.event);
-  }
-}
 
 function expectSides(
   cluster: Group,
@@ -233,12 +216,38 @@ function expectSides(
   }
 }
 
+/**
+ * For runs without restarts, in which all texts differ. It ends a run at once: batches that pass known texts on can double at
+ * each link, until the memory is full.
+ */
+const deliversNothingTwice = invariant<TreeBroadcast>(
+  'a node delivers a text only once if it was broadcast once',
+  (report) => {
+    const firstEvents = new Map<string, number>();
+    return (act) => {
+      if (act.kind !== 'output') return;
+      const delivery = `${act.node} delivered "${act.data.text}"`;
+      const first = firstEvents.get(delivery);
+      if (first === undefined) firstEvents.set(delivery, act.event);
+      else
+        report(
+          `${delivery} at #${first} and again at #${act.event}, and it was broadcast once`,
+          act,
+        );
+    };
+  },
+  {
+    advice:
+      'One message may bring new texts and known ones. Ask keep(texts, text) for each: some and find stop at the first new text. Deliver only the new ones, and pass only these on.',
+  },
+);
+
 /** A cluster that has delivered a first text, and whose tree has settled. */
 async function settled(
   subject: Subject<TreeBroadcast>,
   { role, seed, from }: { role: string; seed: number; from: NodeId },
 ): Promise<Group> {
-  const cluster = nodes(subject, NODES, { role, seed });
+  const cluster = nodes(subject, NODES, { role, seed, invariants: [deliversNothingTwice] });
   await cluster.runFor(FIRST_TEXT_AT_MS);
   broadcast(cluster, from, 'the first');
   await cluster.runUntil(() => reached(cluster, 'the first').length === NODES, {
