@@ -852,6 +852,67 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       "this.output('tired', { rumour }); this.contactOne(rumour, state);",
     ],
   ],
+  [
+    'batches that pass known texts on',
+    'C8',
+    /at #\d+ and again at #\d+.*some and find/,
+    [
+      'broadcaster.ts',
+      'texts.filter((text) => keep(this.texts, text))',
+      'texts.some((text) => keep(this.texts, text)) ? texts : []',
+    ],
+  ],
+  [
+    'a certificate that ends DORMANT_MS after its activation',
+    'B16',
+    /keep the certificate for 220000 ms.*both times added/,
+    ['death-certificate.ts', 'ageMs < ACTIVE_MS + DORMANT_MS', 'ageMs < DORMANT_MS'],
+  ],
+  [
+    'an activation in cycles',
+    'B16',
+    /not the number of a cycle/,
+    ['death-certificate.ts', 'activatedMs: nowMs,', 'activatedMs: Math.floor(nowMs / 1000),'],
+  ],
+  ...(['digest', 'update'] as const).map(
+    (kind) =>
+      [
+        `a certificate that stays dormant after an old item in the ${kind}`,
+        'B34',
+        /should still be active.*take it out of your dormant/,
+        [
+          'replica.ts',
+          'override onMessage(from: NodeId, message: ReplicaMessage): void {',
+          `override onMessage(from: NodeId, message: ReplicaMessage): void {
+            const before = [...this.dormant];
+            this.handle(from, message);
+            if (message.kind === '${kind}') for (const [key, one] of before) this.dormant.set(key, one);
+          }
+          handle(from: NodeId, message: ReplicaMessage): void {`,
+        ],
+      ] as const,
+  ),
+  [
+    'an item that is taken twice',
+    'B4',
+    /and again at #\d+.*an equal stamp/,
+    ['replica.ts', 'before?.time !== stamp.time || before.site !== stamp.site', 'true'],
+    [
+      'replica.ts',
+      'if (isNewer(versionOf(entry), this.versionOf(entry.key))) this.keep',
+      'this.keep',
+    ],
+  ],
+  [
+    'keys that the digest lacks',
+    'B2',
+    /the other list lacks its key/,
+    [
+      'replica.ts',
+      'isNewer(versionOf(entry), theirs',
+      'theirs.has(entry.key) && isNewer(versionOf(entry), theirs',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {

@@ -2,7 +2,7 @@
 
 import type { Explainer } from '@netsplit/harness';
 import type { AntiEntropy } from '../../contract.ts';
-import { ACTIVE_MS, checksum, CYCLE_MS, versionOf } from '../../given.ts';
+import { ACTIVE_MS, checksum, CYCLE_MS, DORMANT_MS, versionOf } from '../../given.ts';
 import type { ReplicaMessage, Version } from '../../given.ts';
 import { changes } from '../replicas.ts';
 
@@ -143,6 +143,23 @@ export const activatedOnArrival: Explainer<AntiEntropy> = (cluster) => {
     };
   }
   return undefined;
+};
+
+/** A site took an item again that it had deleted itself, late in the time for which it retains the certificate. */
+export const forgottenEarly: Explainer<AntiEntropy> = (cluster, { kind, event }) => {
+  const at = changes(cluster).at(-1);
+  if (kind !== 'invariant' || at === undefined || at.event !== event || at.data.value === null)
+    return undefined;
+  const deleted = changes(cluster).findLast(
+    ({ node, data }) => node === at.node && data.key === at.data.key && data.value === null,
+  );
+  if (deleted === undefined || at.atMs < deleted.atMs + DORMANT_MS) return undefined;
+  return {
+    sentence: `The deletion was ${Math.round(at.atMs - deleted.atMs)} ms ago, and ${at.node} has to keep the certificate for ${ACTIVE_MS + DORMANT_MS} ms`,
+    at,
+    advice:
+      'If B6 passes, check when you forget a dormant certificate: at its own activatedMs + ACTIVE_MS + DORMANT_MS, with both times added. A new certificate has this.now() as its activatedMs: a time in ms, not 0 and not the number of a cycle. Until then, compare each item of an update with it.',
+  };
 };
 
 function versionsIn(message: ReplicaMessage): readonly Version[] {

@@ -69,7 +69,7 @@ export function whyLacking(
       sentence: `No update has brought ${node} the entry of ${written.node}`,
       at: updates[0],
       advice:
-        'Compare the digest with your entries key by key, with compareStamps: at equal times the site decides. An update gives your newer entries (unless you pull) and wants the newer ones of the other site (unless you push). Answer the wanted keys with their entries.',
+        'Compare the digest with your entries key by key, with compareStamps: at equal times the site decides. An update gives your newer entries (unless you pull) and wants the newer ones of the other site (unless you push). An entry is also newer if the other list lacks its key, so go through both lists. Answer the wanted keys with their entries.',
     }
   );
 }

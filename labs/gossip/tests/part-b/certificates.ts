@@ -1,9 +1,10 @@
 // Part B: a death certificate at the ends of its life.
 
-import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import { explained, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy } from '../../contract.ts';
 import { ACTIVE_MS, compareStamps, CYCLE_MS, DORMANT_MS } from '../../given.ts';
+import { forgottenEarly } from '../causes/certificates.ts';
 import { RULES_OF_REPLICAS } from '../replica-rules.ts';
 import {
   changes,
@@ -197,7 +198,7 @@ const retentionSitesAreDrawn = labTest<AntiEntropy>({
 
 export const certificates: readonly LabTest[] = [
   lateCertificateCancels,
-  pushedItemAwakens,
+  ...explained([pushedItemAwakens], forgottenEarly),
   laterDeletionWins,
   retentionSitesAreDrawn,
 ];

@@ -1,4 +1,5 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { AntiEntropy } from '../../contract.ts';
 import { cycleAt, type Direction } from '../../given.ts';
 import { TICKS_PER_CYCLE } from '../idle-ticks.ts';
@@ -26,6 +27,16 @@ async function susceptible(
     await cluster.runFor(cycles(1));
   }
   const got = changes(cluster);
+  const firstEvents = new Map<NodeId, number>();
+  for (const act of got) {
+    cluster.expect(
+      !firstEvents.has(act.node),
+      `${act.node} output a change of "tea" at #${firstEvents.get(act.node)} and again at #${act.event}, and "tea" was written once`,
+      act,
+      "Two sites may bring the same entry in one cycle. Take it and output 'changed' only if it is newer than yours: an item with an equal stamp is not.",
+    );
+    firstEvents.set(act.node, act.event);
+  }
   cluster.expect(
     got.length === size,
     `${direction} among ${size} sites: after ${mostCycles} cycles ${got.length} have the update`,
