@@ -20,8 +20,9 @@ export class RumourSite extends Node<RumourMessage, Tell, Response, Outputs> {
     // A cycle begins. For each hot rumour:
     // Step 3: judge the contact of the last cycle, if there was one. When you lose interest:
     //   this.output('tired', { rumour });
-    // Step 1: otherwise push it to one site: const [partner] = sample(this.random, this.peers, 1);
-    //   this.send(partner, { kind: 'rumour', rumour, manner, cycle: cycleAt(this.now()) });
+    // Step 1: otherwise push it to one site:
+    //   for (const partner of sample(this.random, this.peers, 1))
+    //     this.send(partner, { kind: 'rumour', rumour, manner, cycle: cycleAt(this.now()) });
     // and set the timer again, as long as something is hot.
   }
 
