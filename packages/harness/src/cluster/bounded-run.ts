@@ -1,6 +1,9 @@
 import type { NodeId, Simulation } from '@netsplit/simulator';
+import type { SentAct } from '../contract/act.ts';
 import { codeViolation } from '../contract/code-violation.ts';
-import type { Hosting } from '../contract/hosting.ts';
+import { NO_LAB } from '../contract/contract.ts';
+import { HandlerTimeout, type Hosting } from '../contract/hosting.ts';
+import { hugeMessageIn } from './huge-messages.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
 
@@ -12,6 +15,8 @@ const EVENTS_PER_RECORDED_SLICE = 10;
 const GUARDED_AT_ONCE_MS = 20;
 /** Default limit of wall time. Even on a busy machine, no lab's cluster takes a tenth of it. */
 const MOST_WALL_MS = 120_000;
+/** The wall time between two looks at the size of a run's messages. Most runs end before the first. */
+const BETWEEN_LOOKS_MS = 500;
 
 /** Why a slice ended: the goal was reached, it had its events, or the virtual time had passed. */
 type SliceEnd = 'goal' | 'slice' | 'time';
@@ -40,6 +45,8 @@ export interface RunningCluster {
   readonly isRecorded: boolean;
   /** The role that a node plays. */
   readonly roleOf: (node: NodeId) => string;
+  /** The messages that the nodes have sent so far. */
+  readonly sent: () => readonly SentAct[];
 }
 
 /**
@@ -50,6 +57,7 @@ export class BoundedRun {
   readonly #cluster: RunningCluster;
   readonly #stopwatch = new Stopwatch();
   #violation: Violation | undefined;
+  #nextLookMs = BETWEEN_LOOKS_MS;
 
   constructor(cluster: RunningCluster) {
     this.#cluster = cluster;
@@ -136,6 +144,7 @@ export class BoundedRun {
    * it is guarded a few slices at a time.
    */
   #guardedSlices(goal: () => boolean, untilMs: number): SliceEnd {
+    this.#expectNoHugeMessage();
     const leftMs = this.#cluster.bounds.wallMs - this.#stopwatch.ms;
     const lastMs = performance.now() + Math.min(GUARDED_AT_ONCE_MS, leftMs);
     const slices = (): SliceEnd => {
@@ -175,6 +184,9 @@ export class BoundedRun {
   /** The violation that an error stands for; the error itself if it does not come from the code under test. */
   #violationOf(thrown: unknown): unknown {
     if (thrown instanceof Violated) return thrown;
+    // The guard's limit is for several handlers, so it may strike although each of them returns.
+    const huge = thrown instanceof HandlerTimeout ? this.#hugeMessage() : undefined;
+    if (huge !== undefined) return huge;
     const { simulation, hosting, ordinal, roleOf } = this.#cluster;
     const violation = codeViolation(thrown, simulation, hosting, roleOf);
     return violation === undefined ? thrown : new Violated(violation, ordinal);
@@ -182,6 +194,21 @@ export class BoundedRun {
 
   #expectNoViolation(): void {
     if (this.#violation !== undefined) throw new Violated(this.#violation, this.#cluster.ordinal);
+  }
+
+  #expectNoHugeMessage(): void {
+    if (this.#stopwatch.ms < this.#nextLookMs) return;
+    this.#nextLookMs = this.#stopwatch.ms + BETWEEN_LOOKS_MS;
+    const huge = this.#hugeMessage();
+    if (huge !== undefined) throw huge;
+  }
+
+  /** An engineer's protocol may need huge messages, and hosts in other processes have limits of their own. */
+  #hugeMessage(): Violated | undefined {
+    const { hosting, sent } = this.#cluster;
+    if (hosting.contract.lab === NO_LAB || hosting.isRemote === true) return undefined;
+    const found = hugeMessageIn(sent());
+    return found && this.#runaway('wall time', found.sentence, found.advice);
   }
 
   #expectWallTimeIsLeft(): void {
@@ -201,11 +228,14 @@ export class BoundedRun {
     );
   }
 
-  #runaway(limit: 'virtual time' | 'wall time', sentence: string): Violated {
+  #runaway(limit: 'virtual time' | 'wall time', sentence: string, advice?: string): Violated {
     const { simulation, ordinal } = this.#cluster;
     const { eventCount: event, nowMs: atMs } = simulation;
     const violation: Violation = { kind: 'runaway', limit, sentence, events: event, event, atMs };
     // A repeated run reaches the limit of real time at another event, so its recording cannot show this one.
-    return new Violated(violation, limit === 'wall time' ? undefined : ordinal);
+    return new Violated(
+      { ...violation, ...(advice !== undefined && { advice }) },
+      limit === 'wall time' ? undefined : ordinal,
+    );
   }
 }

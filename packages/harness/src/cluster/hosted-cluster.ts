@@ -126,6 +126,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
       ordinal: place.ordinal,
       isRecorded: this.#recording !== undefined,
       roleOf: (node) => spec.nodes[node] ?? '',
+      sent: () => this.#acts.ofKind('sent'),
     });
     this.#run = run;
     this.#observers = (spec.invariants ?? []).map((invariant) =>

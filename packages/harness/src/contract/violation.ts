@@ -82,6 +82,12 @@ export function isHang(violation: Violation | undefined): boolean {
   return violation?.kind === 'code' && violation.isHang === true;
 }
 
+/** Each run of such a failure takes seconds, so it is neither shrunk nor searched for slips. */
+export function isSlow(violation: Violation): boolean {
+  if (violation.kind === 'runaway') return violation.limit === 'wall time';
+  return isHang(violation);
+}
+
 /** The broken rule, in the paper's words; undefined if no rule was broken. */
 export function ruleOf(
   violation: Violation,

@@ -1,6 +1,6 @@
 import { cpuMs } from '../subject/pauses.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
-import { brokenRule, isHang, type Violation } from '../contract/violation.ts';
+import { brokenRule, isSlow, type Violation } from '../contract/violation.ts';
 
 /**
  * Limits of the search for a smaller case. They count runs and events instead of time, so that a busy machine finds the same case as an
@@ -75,12 +75,6 @@ export class Shrinking<Case> {
 /** Whether nothing was run, because the code does not export what the test needs. Then every case fails alike. */
 export function isWithoutRun({ violation }: LabFailure): boolean {
   return violation.kind === 'code' && violation.isMissing === true;
-}
-
-/** Each run of such a failure takes seconds, so its first case is not shrunk. */
-export function isSlow(violation: Violation): boolean {
-  if (violation.kind === 'runaway') return violation.limit === 'wall time';
-  return isHang(violation);
 }
 
 /** The part of a violation that shrinking must not change. */

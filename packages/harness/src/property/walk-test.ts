@@ -1,5 +1,6 @@
 import type { NodeId } from '@netsplit/simulator';
 import type { Protocol } from '../contract/contract.ts';
+import { isSlow } from '../contract/violation.ts';
 import { mannerOf } from '../diagnosis/manner.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -8,7 +9,6 @@ import { partOf, type TestDescription } from '../testing/test-description.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import type { RunOptions, RunReport } from '../testing/test-run.ts';
 import { RandomWalk } from './random-walk.ts';
-import { isSlow } from './shrinking.ts';
 import type { WalkCourse } from './walk-course.ts';
 import { shrinkWalk } from './walk-shrinking.ts';
 

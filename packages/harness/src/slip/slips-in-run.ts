@@ -1,6 +1,6 @@
 // Some slips depend on values that the source does not show. To find them, the failing test runs again with probes.
 
-import { isHang } from '../contract/violation.ts';
+import { isSlow } from '../contract/violation.ts';
 import { Insertions } from '../lines/insertions.ts';
 import { loadRewritten } from '../lines/probed-code.ts';
 import { PROBES } from '../lines/probed-source.ts';
@@ -53,7 +53,7 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
 }
 
 function isShort({ violation }: FailureReport): boolean {
-  return !isHang(violation) && (violation.noticedAt ?? violation.event ?? 0) <= MOST_EVENTS;
+  return !isSlow(violation) && (violation.noticedAt ?? violation.event ?? 0) <= MOST_EVENTS;
 }
 
 /** Passes each suspect's value to the probe. The slot of a suspect is its index. */
