@@ -35,15 +35,7 @@ interface VerifyOptions {
   readonly seed?: number;
 }
 
-const NOT_WITH_HABITS = [
-  'seeds',
-  'record',
-  'diagnose',
-  'mistakes',
-  'survivors',
-  'sample',
-  'only',
-] as const;
+const NOT_WITH_HABITS = ['seeds', 'record', 'diagnose', 'mistakes', 'survivors', 'sample'] as const;
 
 export function define(command: Command, context: Context, finish: Finish): void {
   command
@@ -85,7 +77,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--only <list>',
-      'with --record alone: run these tests again on every mutant; with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
+      'with --record alone: run these tests again on every mutant; with --habits: try only these tests; with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
     )
     .option(
       '--seed <n>',
@@ -122,8 +114,12 @@ async function verify(
   if (options.habits === true) {
     const other = NOT_WITH_HABITS.find((name) => options[name] !== undefined);
     if (other !== undefined)
-      throw new UsageError(`--habits does not take --${other}.`, 'It takes --seed and --runs.');
-    return verifyHabits(labs, { seed: options.seed ?? 1, runs: options.runs ?? 10 }, terminal);
+      throw new UsageError(
+        `--habits does not take --${other}.`,
+        'It takes --only, --seed and --runs.',
+      );
+    const effort = { seed: options.seed ?? 1, runs: options.runs ?? 10 };
+    return verifyHabits(labs, options.only?.split(','), effort, terminal);
   }
   if (diagnose) return verifyDiagnoses(labs, { seeds: seeds ?? 0, mistakes }, terminal);
   const { sample, seed = 1 } = options;

@@ -1,5 +1,6 @@
 import type { Lab } from '@netsplit/course';
 import type { RefusedHabits } from '@netsplit/harness';
+import { UsageError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { wrap } from '../../terminal/wrap.ts';
@@ -14,13 +15,17 @@ interface HabitResult {
 /** Prints the tests of each lab that fail its reference when that has harmless habits. */
 export async function verifyHabits(
   labs: readonly Lab[],
+  ids: readonly string[] | undefined,
   effort: { readonly seed: number; readonly runs: number },
   terminal: Terminal,
 ): Promise<ExitCode> {
   const { loadSubject, tryHabits } = await import('@netsplit/harness');
   const results: HabitResult[] = [];
   for (const lab of labs) {
-    const tests = await loadTests(lab);
+    const all = await loadTests(lab);
+    const unknown = ids?.find((id) => all.every((test) => test.id !== id));
+    if (unknown !== undefined) throw new UsageError(`${lab.name} has no test ${unknown}.`);
+    const tests = all.filter(({ id }) => ids?.includes(id) ?? true);
     const { code } = await loadSubject({ labDir: lab.dir, source: 'solution' });
     const refused: RefusedHabits[] = [];
     for (const test of tests) {
