@@ -1,7 +1,7 @@
 // Part B: the rule that makes three-phase commit non-blocking.
 
 import { labTest } from '@netsplit/harness';
-import type { Fault } from '@netsplit/simulator';
+import type { Fault, FaultOf } from '@netsplit/simulator';
 import type { Transactions } from '../../contract.ts';
 import { THREE_PHASE } from '../../scenarios/clusters.ts';
 import {
@@ -12,9 +12,10 @@ import {
   validity,
 } from '../commit-rules.ts';
 import { crashPoints, type Run, spread } from '../run.ts';
+import { crashesInBroadcast } from './crowded-take-overs.ts';
 
 const guide =
-  'Announce that all voted yes, and commit only when every running participant has that message: wait for acknowledgements, or for more than 10 ms. A new coordinator does the same.';
+  'Announce that all voted yes, and commit only when every running participant has that message: wait for acknowledgements, or for more than 10 ms. A new coordinator does the same. Its announcement is no decision, because it may crash before all have it.';
 const invariants = [
   validity,
   agreement(
@@ -35,6 +36,8 @@ export function expectNobodyUncertain(cluster: Run): void {
   // A participant may repeat this output. Only its first one marks the vote.
   const votes = outputs.filter((act) => act === outputs.find(({ node }) => node === act.node));
   for (const { node, event } of votes) {
+    if (acts.some((act) => act.kind === 'crashed' && act.node === node && act.event < commit.event))
+      continue;
     const hasHeard =
       node === commit.node ||
       cluster
@@ -46,6 +49,13 @@ export function expectNobodyUncertain(cluster: Run): void {
       commit,
     );
   }
+}
+
+/** The crashes within the first handler in which a participant sends to another one. */
+function crashesInTakeOver(cluster: Run): FaultOf<'crash'>[] {
+  const [first] = cluster.sent(({ node, to }) => node !== 'c1' && to !== 'c1' && to !== node);
+  if (first === undefined) return [];
+  return crashPoints(cluster, [first.node]).filter(({ atMs }) => atMs === first.atMs);
 }
 
 export const nobodyIsUncertain = labTest<Transactions>({
@@ -62,6 +72,11 @@ export const nobodyIsUncertain = labTest<Transactions>({
       expectNobodyUncertain(cluster);
       return cluster;
     };
-    for (const crash of spread(crashPoints(await runWith(), ['c1']), 30)) await runWith(crash);
+    const calm = await runWith();
+    for (const crash of spread(crashPoints(calm, ['c1']), 30)) await runWith(crash);
+    // The announcement of c1 reaches only some participants, and so does that of the new coordinator.
+    for (const first of spread(crashesInBroadcast(calm, 0), 6))
+      for (const second of crashesInTakeOver(await runWith(first)).slice(0, 6))
+        await runWith(first, second);
   },
 });
