@@ -29,6 +29,19 @@ async function oldStart(subject: Subject<Transactions>): Promise<void> {
   }
 }
 
+/** c1 has just committed, and c2 commits before the next transaction of c1 begins. */
+async function afterOwnCommit(subject: Subject<Transactions>): Promise<void> {
+  const advice =
+    'c2 committed r2 between two transactions of c1. No timestamp of r1 can serve as the start of r3, not even its commit timestamp: ask the oracle after each request.';
+  for (const steps of ['read x', 'read x, append y']) {
+    const cluster = longCluster(subject, IN_D, `${guide} ${advice}`);
+    await answered(cluster, cluster.request('c1', transact('append z')));
+    await answered(cluster, cluster.request('c2', UPDATE));
+    await cluster.runFor(0.5);
+    await answered(cluster, cluster.request('c1', transact(steps)));
+  }
+}
+
 /** c2 reads x after the oracle has given r2 a commit timestamp, and before r1 locks x. */
 async function oldCommit(subject: Subject<Transactions>): Promise<void> {
   const advice =
@@ -65,6 +78,6 @@ export const freshTimestamps = labTest<Transactions>({
   reading: { work: 'peng-dabek-2010', section: '2.2 Transactions' },
   guide,
   run: async (subject) => {
-    for (const scene of [oldStart, oldCommit, singleKey]) await scene(subject);
+    for (const scene of [oldStart, afterOwnCommit, oldCommit, singleKey]) await scene(subject);
   },
 });
