@@ -12,6 +12,7 @@ import { groupOf, MASTER, serversOf } from '../given.ts';
 import { assign, groups, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { isolation } from './history.ts';
+import { losesADecision } from './part-g/lost-decision.ts';
 import { type Interruption, movesMidway } from './part-g/moves-midway.ts';
 import { answered, isolate } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
@@ -56,7 +57,7 @@ export const partG: readonly LabTest[] = [
   }),
   labTest<Transactions>({
     id: 'G2',
-    title: 'groups that cannot reach each other serve their own keys, and nothing else',
+    title: 'groups that cannot reach each other serve only their own keys, and catch up afterwards',
     reading,
     guide:
       'A transaction involves only the groups of its keys. They talk to each other directly, and repeat their messages in onTick.',
@@ -82,6 +83,7 @@ export const partG: readonly LabTest[] = [
       cluster.heal();
       await answered(cluster, across);
       await audit(cluster);
+      await losesADecision(subject);
     },
   }),
   labTest<Transactions>({

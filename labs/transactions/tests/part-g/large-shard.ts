@@ -7,7 +7,7 @@ import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import type { Asked, Run } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 import { MOVE_MS, store } from './groups.ts';
-import { ignoresALateArrival } from './late-arrival.ts';
+import { ignoresALateArrival, ignoresALateReceipt } from './late-arrival.ts';
 import { noFlood } from './log-flood.ts';
 
 const NODES = groups(1);
@@ -102,5 +102,6 @@ export const largeShard = labTest<Transactions>({
     });
     await moveAround(store(subject, { ...spec, scheduler }), 'while old messages arrived again');
     await ignoresALateArrival(subject);
+    await ignoresALateReceipt(subject);
   },
 });
