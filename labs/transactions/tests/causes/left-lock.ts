@@ -1,9 +1,9 @@
-// Part F. A transaction without a rival is aborted. The cause lies with an earlier transaction, whose lock is still there.
+// Part F. A transaction without a rival is aborted, or a read waits for ever. The cause lies with an earlier transaction, whose lock is still there.
 
 import { keyText } from '@netsplit/checkers';
-import { type Act, nameOf } from '@netsplit/harness';
+import { type Act, type Explainer, nameOf } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { isReadOnly, keysOf, storeOf } from '../../given.ts';
+import { isReadOnly, keysOf, PATIENCE_MS, storeOf } from '../../given.ts';
 import { mentions } from './mentions.ts';
 import type { Asked, Run } from '../run.ts';
 
@@ -70,11 +70,38 @@ export function leftLock(cluster: Run, aborted: Asked): LeftLock | undefined {
   if (cluster.spec.nodes[refusal.from] !== 'store-spanner') return undefined;
   const atStore = keysOf(aborted.request.steps).filter((key) => storeOf(key) === refusal.from);
   const named = atStore.filter((key) => mentions(refusal.message, key));
+  return lockAmong(cluster, named.length > 0 ? named : atStore, aborted);
+}
+
+/** Looks only at the keys that an open reader still asks for. */
+export const readBehindALock: Explainer<Transactions> = (cluster, { kind, advice }) => {
+  if (kind !== 'stalled' || advice !== undefined) return undefined;
+  const reader = cluster.operations.find(({ answered }) => !answered);
+  if (reader?.request.kind !== 'transact' || !isReadOnly(reader.request.steps)) return undefined;
+  const recent = cluster.delivered(
+    ({ from, atMs, message }) =>
+      from === reader.node &&
+      atMs > cluster.nowMs - 2 * PATIENCE_MS &&
+      mentions(message, reader.id),
+  );
+  const keys = keysOf(reader.request.steps).filter((key) =>
+    recent.some(({ node, message }) => node === storeOf(key) && mentions(message, key)),
+  );
+  const lock = lockAmong(cluster, keys, reader);
+  return (
+    lock && {
+      ...lock,
+      sentence: `${reader.id} still asks for ${keys.map(keyText).join(' and ')}. ${lock.sentence}`,
+    }
+  );
+};
+
+function lockAmong(cluster: Run, keys: readonly string[], blocked: Asked): LeftLock | undefined {
   const writers = cluster.operations.filter(
     ({ id, request }) =>
-      id !== aborted.id && request.kind === 'transact' && !isReadOnly(request.steps),
+      id !== blocked.id && request.kind === 'transact' && !isReadOnly(request.steps),
   );
-  const found = (named.length > 0 ? named : atStore).flatMap((key) =>
+  const found = keys.flatMap((key) =>
     writers.flatMap((writer) => {
       const lock = lockOf(cluster, writer, key);
       return lock === undefined

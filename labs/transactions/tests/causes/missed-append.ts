@@ -1,7 +1,7 @@
 // Part D. An anomaly shows in an answer, long after its cause. This follows the missed append through the rows, to the call that lost it.
 
 import { keyText } from '@netsplit/checkers';
-import { type Act, invariant, type Invariant } from '@netsplit/harness';
+import { type Act, type Explainer, invariant, type Invariant } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { type Answer, type List, ORACLE, type RowReply } from '../../given.ts';
 import { isWellFormed, type Observed, readsOf } from '../history.ts';
@@ -171,6 +171,15 @@ function overwritten(
     const sentence = `${later.client} prewrote ${keyText(key)} for ${id} in #${later.act.event}, without the append of ${writer.id}, which came into that row in #${prewrite.act.event}`;
     const began = historyOf(cluster).find((one) => one.id === id)?.invokedAt ?? 0;
     if ((writer.returnedAt ?? Infinity) < began) {
+      // A read step of this transaction has missed the append, so it did read the key.
+      const locked = id === reader.id ? lockedReply(miss, prewrite, cluster) : undefined;
+      if (locked !== undefined) {
+        return {
+          sentence: `${reader.client} got the row ${keyText(key)} for ${id} in #${locked.event}, with the lock of ${writer.id}. ${sentence}`,
+          at: later.act,
+          advice: `${writer.id} had committed before ${id} began, and only this lock was left. A read waits for every lock with an earlier start, also for one of its own client. Then it reads the row again, and takes the latest write below its start.`,
+        };
+      }
       return {
         sentence: `${sentence}. ${writer.id} had ended before ${id} began, so this is no conflict`,
         at: later.act,
@@ -187,25 +196,31 @@ function overwritten(
 }
 
 /** A client may serve other transactions at the same time. The text of a call usually names its transaction. */
-function lastReply({ reader, key }: Miss, cluster: Run) {
+function repliesTo({ reader, key }: Miss, cluster: Run) {
   const { client, invokedAt = 0, returnedAt = Infinity } = reader;
-  return cluster
-    .delivered(({ node, event, message }) => {
-      if (node !== client || event < invokedAt || event > returnedAt) return false;
-      const reply = message as RowReply<unknown> | null;
-      return (
-        reply?.key === key &&
-        !cluster.operations.some(({ id }) => id !== reader.id && mentions(reply.call, id))
-      );
-    })
-    .at(-1);
+  return cluster.delivered(({ node, event, message }) => {
+    if (node !== client || event < invokedAt || event > returnedAt) return false;
+    const reply = message as RowReply<unknown> | null;
+    return (
+      reply?.key === key &&
+      !cluster.operations.some(({ id }) => id !== reader.id && mentions(reply.call, id))
+    );
+  });
+}
+
+function showsLock(reply: unknown, { call }: Call): boolean {
+  return call.kind === 'write-row' && (reply as RowReply<unknown>).version === call.ifVersion + 1;
+}
+
+function lockedReply(miss: Miss, prewrite: Call, cluster: Run) {
+  return repliesTo(miss, cluster).findLast(({ message }) => showsLock(message, prewrite));
 }
 
 function passed(miss: Miss, prewrite: Call, cluster: Run): Finding | undefined {
   const { reader, writer, key } = miss;
-  const at = lastReply(miss, cluster);
+  const at = repliesTo(miss, cluster).at(-1);
   if (at === undefined) return undefined;
-  const { row, version } = at.message as RowReply<unknown>;
+  const { row } = at.message as RowReply<unknown>;
   const got = `${reader.client} got the row ${keyText(key)} in #${at.event}`;
   if (!mentions(row, writer.id)) {
     if (!hasSeen(reader, writer)) return undefined;
@@ -214,8 +229,7 @@ function passed(miss: Miss, prewrite: Call, cluster: Run): Finding | undefined {
       advice: `So ${reader.id} must see no append of ${writer.id}. A read takes the latest write whose commit timestamp is below its start. A writer gets that timestamp from the oracle after all its prewrites.`,
     };
   }
-  const isLocked = prewrite.call.kind === 'write-row' && version === prewrite.call.ifVersion + 1;
-  return isLocked
+  return showsLock(at.message, prewrite)
     ? {
         sentence: `${got} with the lock of ${writer.id} from #${prewrite.act.event}, and passed it`,
         at,
@@ -259,6 +273,18 @@ function whyMissed(miss: Miss, calls: readonly Call[], cluster: Run): Finding | 
   );
 }
 
+function firstCause(cluster: Run): Finding | undefined {
+  const calls = callsOf(cluster);
+  return missesIn(historyOf(cluster)).flatMap((miss) => whyMissed(miss, calls, cluster) ?? [])[0];
+}
+
+/** For a scene with advice of its own: the report keeps that advice, and ends at the call which lost an append. */
+export const lostAppend: Explainer<Transactions> = (cluster, { kind, sentence, advice }) => {
+  if (kind !== 'invariant' || sentence.startsWith('G1a')) return undefined;
+  const found = firstCause(cluster);
+  return found && { ...found, advice: advice ?? found.advice };
+};
+
 /** The same rule, with a report that ends at the call which lost an append. An anomaly with advice of its own stays as it is. */
 export function withRowHistory(rule: Invariant<Transactions>): Invariant<Transactions> {
   return invariant<Transactions>(
@@ -266,10 +292,7 @@ export function withRowHistory(rule: Invariant<Transactions>): Invariant<Transac
     (report, cluster) =>
       rule.watch((sentence, at, advice) => {
         if (advice !== undefined) return report(sentence, at, advice);
-        const calls = callsOf(cluster);
-        const [found] = missesIn(historyOf(cluster)).flatMap(
-          (miss) => whyMissed(miss, calls, cluster) ?? [],
-        );
+        const found = firstCause(cluster);
         if (found === undefined) return report(sentence, at);
         report(`${sentence}. ${found.sentence}`, found.at ?? at, found.advice);
       }, cluster),
