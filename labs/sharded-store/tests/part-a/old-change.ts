@@ -16,7 +16,8 @@ import {
 import { lastingStore, LONG_WAIT_MS, longWait } from '../several-parts/long-wait.ts';
 
 const LATE_MS = 2000;
-const CHANGES = 40;
+/** More than a table of 128 ids holds. */
+const CHANGES = 130;
 
 /** Asks m1 to move shard 0 to g1, and delays its first entries by `delayMs`. A later entry makes the change. */
 async function moveWithLateCopy(cluster: Store, delayMs: number): Promise<void> {

@@ -10,10 +10,14 @@ import { append, ask, expectValue, LOSSY_WITHIN_MS, move, type Store } from '../
 const MIXED_MS = 1000;
 const MIXED = 'were lost, repeated and reordered';
 
-/** Forty keys of `SHARD`. */
-export const MANY_KEYS: readonly string[] = Array.from({ length: 800 }, (_, at) => `k${at}`)
-  .filter((key) => shardOf(key) === SHARD)
-  .slice(0, 40);
+/** So many keys of `SHARD`. */
+export function keysOfShard(count: number): readonly string[] {
+  return Array.from({ length: 20 * count }, (_, at) => `k${at}`)
+    .filter((key) => shardOf(key) === SHARD)
+    .slice(0, count);
+}
+
+export const MANY_KEYS = keysOfShard(40);
 
 function mixUp(
   cluster: Store,
@@ -30,7 +34,7 @@ function mixUp(
 
 export async function overtakingCommands(subject: Subject<ShardedStore>): Promise<void> {
   const advice =
-    'The last number of a client tells a copy from a new command only if the client has one command under way for each shard. With more, keep each answer until the client has it.';
+    'Compare each command in onEntry with the stored answers of its client. The last number is enough only if the client has one command under way for each shard. With more, keep each answer until the client has it.';
   const cluster = await storeWithShard(subject, ['g1']);
   const servers = serversOf('g1', cluster.nodes);
   mixUp(cluster, ['c1'], servers, 0.2);
@@ -44,8 +48,12 @@ export async function overtakingCommands(subject: Subject<ShardedStore>): Promis
   for (const key of MANY_KEYS) await expectValue(cluster, key, key, why, 'c1', () => advice);
 }
 
-/** Each of `MANY_KEYS` holds its own name, and the shard is at g2. */
-export async function overtakingPieces(cluster: Store): Promise<void> {
+/** Each of the keys holds its own name, and the shard is at g2. `withinMs` is the time for each move. */
+export async function overtakingPieces(
+  cluster: Store,
+  keys = MANY_KEYS,
+  withinMs = MIXED_MS + LOSSY_WITHIN_MS,
+): Promise<void> {
   const why = `the messages and entries of its moves ${MIXED}`;
   for (const [from, to] of [
     ['g2', 'g1'],
@@ -55,8 +63,8 @@ export async function overtakingPieces(cluster: Store): Promise<void> {
     const receivers = serversOf(to, cluster.nodes);
     mixUp(cluster, serversOf(from, cluster.nodes), receivers, 0.5);
     mixUp(cluster, receivers, [LOG], 0.5);
-    await arrival(cluster, await ask(cluster, move(SHARD, to)), why, MIXED_MS + LOSSY_WITHIN_MS);
+    await arrival(cluster, await ask(cluster, move(SHARD, to)), why, withinMs);
   }
   await cluster.runFor(MIXED_MS);
-  for (const key of MANY_KEYS) await expectValue(cluster, key, key, `the shard moved, and ${why}`);
+  for (const key of keys) await expectValue(cluster, key, key, `the shard moved, and ${why}`);
 }

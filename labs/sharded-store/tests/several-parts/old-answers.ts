@@ -5,10 +5,32 @@ import type { ShardedStore } from '../../contract.ts';
 import { type Command, MASTERS, serversOf, TICK_MS } from '../../given.ts';
 import { arrival } from '../arrival.ts';
 import { KEY, moveTo, NEIGHBOUR, SHARD, storeWithShard } from '../one-shard.ts';
-import { answerTo, append, ask, done, get, move, put, start, stop, type Store } from '../store.ts';
-import { AFTER_LONG_WAIT_MS, lastingShard, longWait, resultAtLast } from './long-wait.ts';
+import {
+  answerTo,
+  append,
+  ask,
+  done,
+  get,
+  join,
+  move,
+  put,
+  settled,
+  start,
+  stop,
+  type Store,
+} from '../store.ts';
+import {
+  AFTER_LONG_WAIT_MS,
+  lastingShard,
+  lastingStore,
+  longWait,
+  resultAtLast,
+} from './long-wait.ts';
 
 const WRITES = 150;
+/** More than a table of 128 answers holds. */
+const CROWD = 130;
+const AT_ONCE = 10;
 /** An even number, so that the shard ends at g1. */
 const MOVES = 12;
 
@@ -50,7 +72,21 @@ export async function expectOnceAfterManyWrites(subject: Subject<ShardedStore>):
   await waitWithoutMasters(cluster);
   // A server may drop old answers only when it performs a command.
   await done(cluster, put(NEIGHBOUR, 'last'), { client: 'c2' });
-  await expectOnce(cluster, asked, `c2 wrote to the shard over ${WRITES} times`);
+  await expectOnce(cluster, asked, `for minutes, and c2 wrote to the shard over ${WRITES} times`);
+}
+
+export async function expectOnceAfterManyClients(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = lastingStore(subject, 1, CROWD + 1);
+  await settled(cluster, await ask(cluster, join('g1')));
+  await done(cluster, put(KEY, '1'));
+  const asked = await withLostAnswer(cluster, append(KEY, '2'));
+  for (let made = 0; made < CROWD; made += AT_ONCE) {
+    const others = Array.from({ length: AT_ONCE }, (_, at) =>
+      cluster.request(`c${made + at + 2}`, put(NEIGHBOUR, '1')),
+    );
+    for (const other of others) await answerTo(cluster, other);
+  }
+  await expectOnce(cluster, asked, `while ${CROWD} other clients wrote to the shard`);
 }
 
 export async function expectOnceAfterManyMoves(subject: Subject<ShardedStore>): Promise<void> {
@@ -65,7 +101,7 @@ export async function expectOnceAfterManyMoves(subject: Subject<ShardedStore>): 
     'the groups had no work for minutes before this change',
     AFTER_LONG_WAIT_MS,
   );
-  await expectOnce(cluster, asked, `the shard moved ${MOVES + 1} times`);
+  await expectOnce(cluster, asked, `for minutes, and the shard moved ${MOVES + 1} times`);
 }
 
 /** Saves the events of the masters. */
@@ -83,12 +119,12 @@ async function expectOnce(
   meanwhile: string,
 ): Promise<void> {
   cluster.heal();
-  const story = `c1 put 1 and appended 2, and the last answer was lost. c1 was cut off for minutes, and ${meanwhile}`;
+  const story = `c1 put 1 and appended 2, and the last answer was lost. c1 was cut off ${meanwhile}`;
   const result = await resultAtLast(cluster, asked, story);
   cluster.expect(
     result === '12',
     `${story}. Then c1 repeated its append and answers '${result}', but '12' is right`,
     asked,
-    'The last answer of a client stays with its shard: it expires after no time, and after no number of commands or configurations. And a client keeps the number of its command, however often it tries.',
+    'The last answer of a client stays with its shard: it expires after no time, and after no number of commands, clients or configurations. And a client keeps the number of its command, however often it tries.',
   );
 }

@@ -8,6 +8,7 @@ import { doneWithLateCopy } from './late-copy.ts';
 import { KEY, moveTo, NEIGHBOUR, storeWithShard } from '../one-shard.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, expectValue, get, put, type Store } from '../store.ts';
 import {
+  expectOnceAfterManyClients,
   expectOnceAfterManyMoves,
   expectOnceAfterManyWrites,
   expectRepeatedGet,
@@ -130,6 +131,7 @@ export const retryAmongMany = labTest<ShardedStore>({
     if (hasHappened) await expectValue(cluster, KEY, 'later', why, 'c2');
     await expectRepeatedGet(subject);
     await expectOnceAfterManyWrites(subject);
+    await expectOnceAfterManyClients(subject);
   },
 });
 
