@@ -1,8 +1,10 @@
 // Tests of part C with the explainers that fit their scenes.
 
 import { explained, explainedStops } from '@netsplit/harness';
+import { differingServers } from '../causes/differing-servers.ts';
 import { earlyServes } from '../causes/early-serves.ts';
 import { endedSending } from '../causes/ended-sending.ts';
+import { firstDouble } from '../causes/first-double.ts';
 import { firstMove } from '../causes/first-move.ts';
 import { hastyConfiguration } from '../causes/hasty-configuration.ts';
 import { ignoredRequest } from '../causes/idle-steps.ts';
@@ -11,6 +13,7 @@ import { missedConfiguration, overtakenConfiguration, stuckStep } from '../cause
 import { onlyIn } from '../causes/only-in.ts';
 import { repeatedConfiguration } from '../causes/repeated-configuration.ts';
 import { appendAgain, renumberedPut } from '../causes/repeated-write.ts';
+import { unspokenMove, untoldConfiguration } from '../causes/unbegun-move.ts';
 import { asksOneOnly } from '../causes/unserved-client.ts';
 import { vanishedValue } from '../causes/vanished-value.ts';
 import { withheldShard } from '../causes/withheld-shard.ts';
@@ -27,6 +30,7 @@ import { longScenes } from '../several-parts/long-scenes.ts';
 import { answersTravelOn, emptyAnswerMoves } from '../several-parts/repeated-writes.ts';
 import { crossingMoves } from './crossing-moves.ts';
 import { fullRestart } from './full-restart.ts';
+import { lostEntries } from './lost-entries.ts';
 import { oldCopy } from './old-copy.ts';
 
 export const firstMoves = explained(
@@ -41,7 +45,10 @@ export const firstMoves = explained(
   missedConfiguration,
   overtakenConfiguration,
   endedSending,
+  untoldConfiguration,
   onlyIn(['C3'], doubledAppend),
+  onlyIn(['C3', 'C4'], firstDouble),
+  onlyIn(['C3'], differingServers),
   onlyIn(['C3'], lostAppend),
   onlyIn(['C3'], stuckStep),
   onlyIn(['C3', 'C4'], writeSteps),
@@ -57,6 +64,8 @@ export const movesUnderLoad = explained(
   servedTwice,
   repeatedConfiguration,
   endedSending,
+  untoldConfiguration,
+  unspokenMove,
   onlyIn(['C14'], writeSteps),
 );
 
@@ -66,11 +75,20 @@ export const travellingAnswers = explained([answersTravelOn], renumberedPut, wri
 
 export const waitingGroups = explained([crossingMoves], ignoredRequest, endedSending);
 
-export const unusualShards = explained([unusualKeysMove, emptyAnswerMoves, largeShard], writeSteps);
+export const unusualShards = explained(
+  [unusualKeysMove, emptyAnswerMoves, largeShard],
+  endedSending,
+  writeSteps,
+);
 
-export const lateGroup = explained([farBehind], withheldShard, endedSending);
+export const lateGroup = explained([farBehind], untoldConfiguration, withheldShard, endedSending);
 
-export const mergedAnswers = explained(movingAnswers, writeSteps);
+export const lostSteps = explained([lostEntries], endedSending, (cluster, violation, test) => {
+  const step = stuckStep(cluster, violation, test);
+  return step && { ...step, advice: `${String(test.guide)} ${step.advice}` };
+});
+
+export const mergedAnswers = explained(movingAnswers, firstDouble, writeSteps);
 
 export const keptCopy = explained([oldCopy], withheldShard);
 

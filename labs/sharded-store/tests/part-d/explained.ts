@@ -3,6 +3,7 @@
 import { explained } from '@netsplit/harness';
 import { endedSending } from '../causes/ended-sending.ts';
 import { ignoredConfirmation } from '../causes/idle-steps.ts';
+import { lastConfirmation } from '../causes/last-confirmation.ts';
 import { possibleDeletion } from '../causes/move-steps.ts';
 import { onlyIn } from '../causes/only-in.ts';
 import { vanishedValue } from '../causes/vanished-value.ts';
@@ -10,11 +11,17 @@ import { wrongWrite } from '../causes/wrong-write.ts';
 import { confirmations } from '../several-parts/late-messages.ts';
 import { overlappingConfirmations } from '../several-parts/overlapping-moves.ts';
 import { lateDeletion } from './late-deletion.ts';
-import { leftoverCopies } from './leftover-copies.ts';
+import { leftoverCopies, lostDeletion, patientDeletion } from './leftover-copies.ts';
 import { overtakenConfirmation } from './overtaken-confirmation.ts';
 import { partialConfirmation } from './partial-confirmation.ts';
 
-export const lateConfirmations = explained(confirmations, wrongWrite, vanishedValue, endedSending);
+export const lateConfirmations = explained(
+  confirmations,
+  wrongWrite,
+  vanishedValue,
+  endedSending,
+  onlyIn(['D7'], lastConfirmation),
+);
 
 export const confirmationsOfSeveralMoves = explained(
   overlappingConfirmations,
@@ -24,6 +31,8 @@ export const confirmationsOfSeveralMoves = explained(
 );
 
 export const hardDeletions = explained(leftoverCopies, onlyIn(['D11'], ignoredConfirmation));
+
+export const lostDeletions = explained([lostDeletion, patientDeletion], lastConfirmation);
 
 export const oneOfSeveralShards = explained([partialConfirmation], possibleDeletion, endedSending);
 
