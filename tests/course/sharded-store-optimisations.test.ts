@@ -45,6 +45,12 @@ const MISTAKES = {
       for (const old of [...shard.answered.keys()].slice(0, -128)) shard.answered.delete(old);`,
     ),
   ],
+  'a pause that grows and never shrinks': [
+    inClient(
+      "'retry', RETRY_AFTER_MS",
+      "'retry', Math.min(RETRY_AFTER_MS * 8 ** this.attempts, 5000)",
+    ),
+  ],
   'a number that wraps at 256': [
     inClient('this.number += 1;', 'this.number = (this.number + 1) % 256;'),
   ],
@@ -149,6 +155,7 @@ test.each<[string, keyof typeof MISTAKES, RegExp, RegExp]>([
   ['B15', 'a table of 128 clients', /130 other clients/, /no number of commands, clients/],
   ['C31', 'a number that wraps at 256', /its command number 256/, /without a limit/],
   ['C31', 'a shard that is served at its last piece', /The key should hold/, /all pieces/],
+  ['B6', 'a pause that grows and never shrinks', /gets answers, but slowly/, /^Retry sooner/],
   ['B8', 'a copy that is performed again', /first message that has '2' twice/, /is higher/],
   [
     'C4',

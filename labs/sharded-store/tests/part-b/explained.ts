@@ -1,8 +1,9 @@
 // Tests of part B with the explainers that fit their scenes.
 
-import { explained } from '@netsplit/harness';
+import { explained, explainedTest } from '@netsplit/harness';
 import { lostAppend } from '../causes/lost-append.ts';
 import { onlyIn } from '../causes/only-in.ts';
+import { slowClient } from '../causes/slow-client.ts';
 import { askedTooEarly } from '../causes/unserved-client.ts';
 import { doubledAppend } from '../causes/write-steps.ts';
 import { servedWithoutLog } from '../causes/wrong-takeover.ts';
@@ -15,6 +16,6 @@ export const firstCommands = explained(
   askedTooEarly,
   servedWithoutLog,
   onlyIn(['B1'], wrongWrite),
-);
+).map((test) => (test.id === 'B6' ? explainedTest(test, slowClient) : test));
 
 export const overtakenCommands = explained([twoLateCopies], doubledAppend, lostAppend);
