@@ -147,8 +147,8 @@ test('a saved session that a program fails is shown on that program', async () =
   const bin = `'${process.execPath}' node.mjs`;
   const { stdout } = await typed(lab, 'test', '.', '--session', '--bin', bin);
   expect(stdout).toMatch(/netsplit view sessions\/hello.json --bin .*node.mjs/);
-  const desk = new Desk(lab.dir, new Terminal(streams(), { json: false }));
-  const context = { desk, terminal: new Terminal(streams(), { json: false }) };
+  const terminal = new Terminal(streams(), { json: false });
+  const context = { terminal, desk: new Desk(lab.dir, terminal), env: {} };
   const { source } = await runToShow(`${lab.dir}/sessions/hello.json`, { bin }, context);
   expect(source).toEqual({ text: expect.stringContaining('not today') as unknown });
 });
