@@ -6,6 +6,7 @@ import { ACTIVE_MS } from '../../given.ts';
 import { allAgree, dropContactsOf, remove, resolveBy, write, type Replicas } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { delay, pair } from './pairs.ts';
+import { deleteBehindLateDigests } from './two-activations.ts';
 
 export const oneAwakening = labTest<AntiEntropy>({
   id: 'B34',
@@ -68,13 +69,7 @@ async function meetTheItemAgain(cluster: Replicas, direction: 'pull' | 'push'): 
 
 /** A late digest awakens s2, which passes the certificate to s1. Four cycles later a late digest shows s1 the old item. */
 async function takeALaterActivation(cluster: Replicas): Promise<void> {
-  cluster.request('s1', write('tea', 'green'));
-  await cluster.runFor(cycles(1.5));
-  cluster.request('s1', write('milk', 'cold'));
-  delay(cluster, { message: 'digest', from: 's1', forMs: cycles(1) }, ACTIVE_MS + cycles(3));
-  delay(cluster, { message: 'digest', from: 's2', forMs: cycles(1) }, ACTIVE_MS + cycles(7));
-  await cluster.runFor(cycles(1));
-  cluster.request('s1', remove('tea'));
+  await deleteBehindLateDigests(cluster);
   await cluster.runFor(ACTIVE_MS + cycles(7));
   for (const awakened of cluster.outputs('awakened')) {
     const [got] = cluster.delivered(

@@ -68,8 +68,8 @@ async function keepTheLaterActivation(subject: Subject<AntiEntropy>): Promise<vo
   );
 }
 
-/** Late digests with the old item awaken s2, and four cycles later s1. The update of s2 reaches s1 after that. */
-async function awakenBoth(cluster: Replicas): Promise<void> {
+/** Deletes an item whose digests are still under way. They reach s2 and, four cycles later, s1 when its certificate is dormant. */
+export async function deleteBehindLateDigests(cluster: Replicas): Promise<void> {
   cluster.request('s1', write('tea', 'green'));
   await cluster.runFor(cycles(1.5));
   cluster.request('s1', write('milk', 'cold'));
@@ -77,6 +77,11 @@ async function awakenBoth(cluster: Replicas): Promise<void> {
   delay(cluster, { message: 'digest', from: 's2', forMs: cycles(1) }, ACTIVE_MS + cycles(7));
   await cluster.runFor(cycles(1));
   cluster.request('s1', remove('tea'));
+}
+
+/** Late digests with the old item awaken s2, and four cycles later s1. The update of s2 reaches s1 after that. */
+async function awakenBoth(cluster: Replicas): Promise<void> {
+  await deleteBehindLateDigests(cluster);
   await cluster.runFor(ACTIVE_MS + cycles(2));
   const forMs = cycles(6);
   drop(cluster, { message: 'compare', forMs });
