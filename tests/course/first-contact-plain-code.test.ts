@@ -62,7 +62,7 @@ test.each([
     'this.todo[n] = null; (this.old ??= []).push(open);',
     /fields of c1 grew/,
   ],
-  ['A4', 'delete this.todo[n];', 'this.todo[n] = null;', /field todo went from 300 to 600 entries/],
+  ['A4', 'delete this.todo[n];', 'this.todo[n] = null;', /field todo went from \d+ to \d+ entries/],
   ['A6', 'setTimer(name,', 'setTimer(String(this.count),', /set the timer '2' in place of '1'/],
   [
     'B1',

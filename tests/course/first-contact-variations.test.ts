@@ -4,6 +4,7 @@ import {
   type Edit,
   editedReference,
   failuresWith,
+  findingWith,
   sentencesOf,
   testsOf,
 } from './edited-reference.ts';
@@ -115,4 +116,47 @@ test('C4 accepts clients with a timer that ticks every millisecond', async () =>
     ['index.ts', 'override onRequest(', "onStart() { this.setTimer('tick', 1); } $&"],
   ];
   expect(sentencesOf(await failuresWith('first-contact', edits, 'C4'))).toEqual([]);
+});
+
+/** The client collects requests, and sends them when a timer fires. `setTimer` is a statement that sets this timer. */
+const collecting = (setTimer: string): readonly Edit[] => [
+  ['index.ts', 'nextNumber = 1;', '$& unsent = [];'],
+  ['index.ts', 'this.ask(number);', `${setTimer} this.unsent.push(number);`],
+  [
+    'index.ts',
+    RETRY,
+    `if (timer === 'send') return this.unsent.splice(0).forEach((one) => this.ask(one)); $&`,
+  ],
+];
+
+test('A7 and C4 accept a client that collects requests for 10 ms', async () => {
+  const edits = collecting("if (this.unsent.length === 0) this.setTimer('send', 10);");
+  expect(sentencesOf(await failuresWith('first-contact', edits, 'A7 C4'))).toEqual([]);
+});
+
+test('A7 fails a client whose requests each put the sending off', async () => {
+  const edits = collecting("this.setTimer('send', 4);");
+  expect(sentencesOf(await failuresWith('first-contact', edits, 'A7'))).toEqual([
+    expect.stringContaining('it has answered none'),
+  ]);
+});
+
+/** Both nodes note each request that `isNoted` holds for, and keep the last `length` of them. */
+const noting = (isNoted: string, length: number): readonly Edit[] => {
+  const note = `if (${isNoted}) this.history = [...(this.history ?? []), request].slice(-${length});`;
+  return [
+    ['index.ts', 'this.nextNumber += 1;', `$& ${note}`],
+    ['index.ts', 'session.next += 1;', `$& ${note}`],
+  ];
+};
+
+test('the tests of memory accept a history of a fixed length', async () => {
+  const failures = await failuresWith('first-contact', noting('true', 400), 'A4 B7 C5 C7');
+  expect(sentencesOf(failures)).toEqual([]);
+});
+
+test('C7 names a list of all additions', async () => {
+  const edits = noting("request.kind === 'add'", Infinity).slice(0, 1);
+  const { sentence } = await findingWith('first-contact', edits, 'C7');
+  expect(sentence).toMatch(/its field history went from \d+ to \d+ entries/);
 });

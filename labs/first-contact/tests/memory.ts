@@ -7,12 +7,17 @@ export const A_NEW_OBJECT =
 
 /**
  * The size of a node's state in characters: the names of properties, and their values. It does not depend on
- * particular fields, so it can measure any solution.
+ * particular fields, so it can measure any solution. With `digits`, each number counts as so many characters.
  */
-export function sizeOf(value: unknown): number {
+export function sizeOf(value: unknown, digits?: number): number {
+  if (typeof value === 'number' && digits !== undefined) return digits;
   if (value === null || typeof value !== 'object') return String(value).length;
-  if (isIterable(value)) return [...value].reduce<number>((sum, part) => sum + sizeOf(part), 0);
-  return Object.entries(value).reduce((sum, [name, part]) => sum + name.length + sizeOf(part), 0);
+  if (isIterable(value))
+    return [...value].reduce<number>((sum, part) => sum + sizeOf(part, digits), 0);
+  return Object.entries(value).reduce(
+    (sum, [name, part]) => sum + name.length + sizeOf(part, digits),
+    0,
+  );
 }
 
 /** Names the field that grew most between two states of a node: `its field sessions.c1.old went from 300 to 600 entries`. */

@@ -23,8 +23,8 @@ import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
 import { adviceOnChangedRetry } from './causes/changed-retry.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { clientGotARequest } from './causes/receivers.ts';
-import { expectClientKeepsNoMarks } from './leaks.ts';
-import { sizeOf } from './memory.ts';
+import { expectNoLeak, isLeaking } from './leaks.ts';
+import { largestGrowth, sizeOf } from './memory.ts';
 import { expectRepliesCauseNoRetries } from './part-a/hasty-retries.ts';
 import { expectLaterPausesShort, expectNoPauseTooShort } from './part-a/later-pauses.ts';
 import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
@@ -230,7 +230,7 @@ const anAnswerEndsTheRetries = labTest<FirstContact>({
     await expectRequestsForgotten(subject);
     await expectNoEarlyRetry(subject);
     await expectRepliesCauseNoRetries(subject);
-    await expectClientKeepsNoMarks(subject);
+    await expectNoLeak(subject, 'A', 'c1');
   },
 });
 
@@ -282,7 +282,7 @@ async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<
   const echoes = 20;
   const textLength = 200;
   const cluster = exchange(subject);
-  const sizes: number[] = [];
+  const fields: unknown[] = [];
   for (let made = 0; made <= echoes; made++) {
     await ask(cluster, 'c1', { kind: 'echo', text: `text ${made}`.padEnd(textLength, '.') });
     const quietFromMs = cluster.nowMs + ROUND_TRIP_MS / 2;
@@ -297,12 +297,12 @@ async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<
       'c1 had its answer, and later sent a message as long as the request: an answer ends the retries of its request',
       copy,
     );
-    sizes.push(sizeOf(cluster.inspect('c1')));
+    fields.push(cluster.inspect('c1'));
   }
-  const grownBy = (sizes.at(-1) ?? 0) - (sizes[0] ?? 0);
+  const grownBy = sizeOf(fields.at(-1)) - sizeOf(fields[0]);
   cluster.expect(
-    grownBy < echoes * textLength,
-    `the fields of c1 grew by ${grownBy} characters while it answered ${echoes} echoes of ${textLength} characters: c1 keeps their texts`,
+    grownBy < echoes * textLength || !(await isLeaking(subject, 'A', 'c1')),
+    `the fields of c1 grew by ${grownBy} characters while it answered ${echoes} echoes of ${textLength} characters: c1 keeps their texts, and ${largestGrowth(fields[0], fields.at(-1))}`,
     cluster.operations.at(-1),
     'When the client responds, let it delete the request from its fields, and keep no answer. It knows a second reply by the missing entry.',
   );

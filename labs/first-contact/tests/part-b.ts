@@ -17,8 +17,8 @@ import { expectEchoesForgotten } from './part-b/echoes.ts';
 import { expectStoredAnswersTold } from './part-b/exact-count.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
 import { CONFIRM_WITHIN_MS, furtherLine, lastingExcess } from './kept-answers.ts';
-import { expectServerKeepsNoMarks } from './leaks.ts';
-import { MOST_REMEMBERED, sizeOf } from './memory.ts';
+import { expectNoLeak, isLeaking } from './leaks.ts';
+import { largestGrowth, MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
 import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
@@ -340,7 +340,7 @@ const memoryStaysBounded = labTest<FirstContact>({
     "deletes those answers, and says how many are left with output('remembers', { answers }).",
   run: async (subject) => {
     const cluster = exchange(subject, { network: { lossProbability: 0.2 } });
-    const halfway = await sizeAmidLines(cluster);
+    const halfway = await fieldsAmidLines(cluster);
     const gauge = cluster.outputs('remembers');
     const [printed] = cluster.outputs('printed');
     cluster.expect(
@@ -376,41 +376,45 @@ const memoryStaysBounded = labTest<FirstContact>({
       over,
       (over && adviceOnOddField(cluster)) ?? CONFIRM_AND_DELETE,
     );
-    await expectNoGrowth(cluster, halfway);
+    await expectNoGrowth(subject, cluster, halfway);
     await expectOneCountForAll(subject);
     // Every request comes twice here. A server that puts a copy aside and never takes it out grows.
     const doubling = exchange(subject, { network: { duplicateProbability: 1 } });
-    await expectNoGrowth(doubling, await sizeAmidLines(doubling));
+    await expectNoGrowth(subject, doubling, await fieldsAmidLines(doubling));
     await expectDeletionTold(subject);
     await expectStoredAnswersTold(subject);
     await expectEchoesForgotten(subject);
-    await expectServerKeepsNoMarks(subject);
+    await expectNoLeak(subject, 'B', SERVER, 'c1');
   },
 });
 
-/** Prints many lines, one at a time. Returns the size of the server's fields after the first half. */
-async function sizeAmidLines(cluster: Exchange): Promise<number> {
+/** Prints many lines, one at a time. Returns the server's fields after the first half. */
+async function fieldsAmidLines(cluster: Exchange): Promise<unknown> {
   const lines: Asked[] = [];
-  let halfway = 0;
+  let halfway: unknown;
   for (let number = 1; number <= 2 * MANY; number++) {
     lines.push(await ask(cluster, 'c1', { kind: 'print', line: `line ${number}` }));
-    if (number === MANY) halfway = sizeOf(cluster.inspect(SERVER));
+    if (number === MANY) halfway = cluster.inspect(SERVER);
   }
   expectPrintedOnce(cluster, ...lines);
   return halfway;
 }
 
-async function expectNoGrowth(cluster: Exchange, halfway: number): Promise<void> {
+async function expectNoGrowth(
+  subject: Subject<FirstContact>,
+  cluster: Exchange,
+  halfway: unknown,
+): Promise<void> {
   // The confirmation of the last answers may still be due, or under way.
   await cluster.runFor(CONFIRM_WITHIN_MS + ROUND_TRIP_MS);
-  const grownBy = sizeOf(cluster.inspect(SERVER)) - halfway;
+  const fields = cluster.inspect(SERVER);
+  const grownBy = sizeOf(fields) - sizeOf(halfway);
   cluster.expect(
-    grownBy < MANY * LESS_THAN_AN_ANSWER,
+    grownBy < MANY * LESS_THAN_AN_ANSWER || !(await isLeaking(subject, 'B', SERVER)),
     `the fields of ${SERVER} grew by ${grownBy} characters in the last ${MANY} requests, though c1 has had ` +
-      'each answer before its next request: something in them is never deleted',
+      `each answer before its next request: ${largestGrowth(halfway, fields)}`,
     cluster.outputs('printed').at(-1),
-    'Look at the fields of the server in the last event of the run: which map or list has an entry for each request? Delete ' +
-      'the entry when its client has the answer, and do not keep a copy of a request that has taken effect.',
+    'That field goes on growing in a longer run. Delete the entry of a request when its client has the answer, and do not keep a copy of a request that has taken effect.',
   );
 }
 

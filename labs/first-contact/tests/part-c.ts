@@ -348,7 +348,9 @@ const aPartitionStallsOnlyTheCutOff = labTest<FirstContact>({
     await answered(cluster, 'c1 is answered once the network has healed', before, ...open);
     const advice =
       'First make C1 and C2 pass. Then look for a Map or a number of the server that two clients share: each client needs its own answers, its own waiting requests and its own number that is due. Only the counters are shared.';
-    expectValue(cluster, before, 10, advice);
+    // A client may wait a moment before it sends. Then the cut comes first, and so does the addition of c2.
+    const isSecond = cluster.outputs('added')[0]?.data.client === 'c2';
+    expectValue(cluster, before, isSecond ? 15 : 10, advice);
     expectValue(cluster, await ask(cluster, 'c2', read('apples')), 115, advice);
     expectValue(cluster, await ask(cluster, 'c2', read('pears')), 1, advice);
     await expectNoOldValueWhileCutOff(subject);

@@ -29,6 +29,12 @@ export async function expectNoRequestStarves(subject: Subject<FirstContact>): Pr
     echo();
   }
   const starved = waiting();
+  cluster.expect(
+    cluster.operations.some(({ answered }) => answered),
+    `c1 got a request every ${EVERY_MS} ms, and no message was lost. After ${BUSY_MS} ms, it has answered none`,
+    cluster.operations[1],
+    'If the client collects requests until a timer fires, a new request must not set that timer anew: setTimer replaces a timer of the same name.',
+  );
   // A slow client that keeps the order answers none of these.
   const later = cluster.operations.slice(madeSoFar).filter(({ answered }) => answered);
   cluster.expect(

@@ -5,6 +5,7 @@ import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { ask, exchange } from '../exchange.ts';
 import { CONFIRM_WITHIN_MS } from '../kept-answers.ts';
+import { isLeaking } from '../leaks.ts';
 import { sizeOf } from '../memory.ts';
 
 const ECHOES = 20;
@@ -25,7 +26,7 @@ export async function expectEchoesForgotten(subject: Subject<FirstContact>): Pro
   const halfway = await sizeAfterEchoes();
   const grownBy = (await sizeAfterEchoes()) - halfway;
   cluster.expect(
-    grownBy < ECHOES * TEXT_LENGTH,
+    grownBy < ECHOES * TEXT_LENGTH || !(await isLeaking(subject, 'B', SERVER)),
     `the fields of ${SERVER} grew by ${grownBy} characters in the last ${ECHOES} echoes of ${TEXT_LENGTH} characters, though c1 has had each answer: ${SERVER} keeps their texts`,
     cluster.delivered(({ node }) => node === SERVER).at(-1),
     'Forget the answer to an echo like the answer to a line: when its client says that it has it. Or do not store it at all: an echo may be done again.',

@@ -5,6 +5,7 @@ import type { FirstContact, Request } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
 import { answeredInTurn, EVENTUALLY_MS, exchange, type Exchange, silence } from '../exchange.ts';
 import { ANSWER_WITHIN_MS, told, valueOf, type ExchangeAct } from '../exchange.ts';
+import { isLeaking } from '../leaks.ts';
 import { A_NEW_OBJECT, sizeOf } from '../memory.ts';
 
 const ADD: Request = { kind: 'add', counter: 'apples', amount: 1 };
@@ -108,7 +109,7 @@ export async function expectWaitersForgotten(subject: Subject<FirstContact>): Pr
   }
   const grownBy = (sizes.at(-1) ?? 0) - (sizes[ROUNDS - 1] ?? 0);
   cluster.expect(
-    grownBy < ROUNDS * LESS_THAN_A_REQUEST,
+    grownBy < ROUNDS * LESS_THAN_A_REQUEST || !(await isLeaking(subject, 'C', SERVER)),
     `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} more requests came early and were answered: something in them is never deleted`,
     cluster.outputs('added').at(-1),
     'Look at the field in which early requests wait. Take a request out of it when its turn comes, and do not put a copy of a performed request into it: that turn never comes again. If that field stays small, check that the server forgets its answers (B7).',
