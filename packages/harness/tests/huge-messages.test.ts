@@ -38,7 +38,7 @@ async function resultOf(
   return result;
 }
 
-/** Doubles a batch up to a size that keeps these tests quick, and then waits for a while. */
+/** After some hops, doubles a batch up to a size that keeps these tests quick. */
 function doubling() {
   let hops = 0;
   return (texts: readonly string[]) =>
@@ -59,16 +59,20 @@ test('a timeout after a huge message is not taken for an endless loop', async ()
     run();
     throw new HandlerTimeout('too long');
   };
-  const grow = (texts: readonly string[]) => (texts.length > 2 ? [] : Array(30_000).fill(texts[0]));
-  const result = await resultOf((texts) => grow(texts.length === 0 ? ['c'.repeat(100)] : texts), {
-    lab: 'a-lab',
-    guard,
-  });
+  const tenfold = (texts: readonly string[]) =>
+    texts.length < 20_000 ? Array.from({ length: 10 }, () => texts).flat() : texts.slice(0, 2);
+  const result = await resultOf(tenfold, { lab: 'a-lab', guard });
   expect(result?.failure?.violation.sentence).toContain('a message of more than 2 MB');
 });
 
 test('small messages may take long', async () => {
   expect(await resultOf((texts) => texts, { lab: 'a-lab' })).toMatchObject({ status: 'passed' });
+});
+
+test('a lab may have a huge message that has not grown', async () => {
+  let hops = 0;
+  const snapshot = () => (++hops % 20 === 0 ? ['s'.repeat(3_000_000)] : []);
+  expect(await resultOf(snapshot, { lab: 'a-lab' })).toMatchObject({ status: 'passed' });
 });
 
 test('outside a lab, messages may be huge', async () => {

@@ -3,8 +3,10 @@
 import { inspect } from 'node:util';
 import type { SentAct } from '../contract/act.ts';
 
-/** In characters, about as JSON. No lab needs a tenth of this, and the grader's limit for a whole run is a hundred such messages. */
+/** In characters, about as JSON. The grader's limit for a whole run is about a hundred such messages. */
 const HUGE = 2_000_000;
+/** A message that grows passes through the sizes between this one and `HUGE`. A snapshot that is huge by design does not. */
+const NEARLY_HUGE = HUGE / 30;
 /** The report names the first message above this size: its handler still shows how the growth began. */
 const LARGE = 2000;
 /** Large and small messages take turns, and there may be one for each node. */
@@ -21,6 +23,10 @@ export function hugeMessageIn(
 ): { readonly sentence: string; readonly advice: string } | undefined {
   const huge = sent.slice(-RECENT_MESSAGES).findLast(({ message }) => exceeds(message, HUGE));
   if (huge === undefined) return undefined;
+  const hasGrown = sent.some(
+    ({ message }) => exceeds(message, NEARLY_HUGE) && !exceeds(message, HUGE),
+  );
+  if (!hasGrown) return undefined;
   const first = sent.find(({ message }) => exceeds(message, LARGE)) ?? huge;
   const sentences = [
     `${huge.node} sent ${huge.to} a message of more than ${HUGE / 1e6} MB at #${huge.event}, and the run was stopped`,
