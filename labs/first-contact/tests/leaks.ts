@@ -67,7 +67,7 @@ export async function expectNoLeak(
   const { cluster, node, first, last } = leak;
   cluster.expect(
     false,
-    `the fields of ${node} grew in each of ${ROUNDS} rounds of ${REQUESTS} requests, though c1 has had each answer: ${largestGrowth(first, last)}`,
+    `the fields of ${node} grew in each of ${ROUNDS} rounds of ${REQUESTS} requests, though c1 has had each answer. Between a look in the first round and one in the last, ${largestGrowth(first, last)}`,
     cluster.delivered((act) => act.node === node).at(-1),
     ADVICE[node],
   );
