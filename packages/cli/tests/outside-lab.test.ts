@@ -157,12 +157,12 @@ test('new mutant quotes the path in the next command', async () => {
   expect(stdout).toContain('npx netsplit new mutant "echo lab" slow');
 });
 
-test('verify --habits --only tries the named tests, and refuses an unknown one', async () => {
+test('verify --habits --only tries the named parts or tests, and refuses an unknown one', async () => {
   const lab = new LoneLab();
-  const { stdout } = await typed(lab, 'verify', '.', '--habits', '--only', 'A1');
+  const { stdout } = await typed(lab, 'verify', '.', '--habits', '--only', 'a');
   expect(stdout).toContain('passes 1 of 1 tests');
   const { trouble } = await typed(lab, 'verify', '.', '--habits', '--only', 'A1,A9');
-  expect(trouble?.message).toContain('has no test A9');
+  expect(trouble?.message).toContain('has no part or test "A9"');
 });
 
 test('verify --habits refuses options that it would ignore', async () => {

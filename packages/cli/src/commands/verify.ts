@@ -77,7 +77,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--only <list>',
-      'with --record alone: run these tests again on every mutant; with --habits: try only these tests; with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
+      'with --record alone: run these tests again on every mutant; with --habits: try only these parts or tests; with --survivors: make only the mistakes with these ids or in these files; --record merges the results into the record',
     )
     .option(
       '--seed <n>',
@@ -119,7 +119,7 @@ async function verify(
         'It takes --only, --seed and --runs.',
       );
     const effort = { seed: options.seed ?? 1, runs: options.runs ?? 10 };
-    return verifyHabits(labs, options.only?.split(','), effort, terminal);
+    return verifyHabits(labs, options.only, effort, terminal);
   }
   if (diagnose) return verifyDiagnoses(labs, { seeds: seeds ?? 0, mistakes }, terminal);
   const { sample, seed = 1 } = options;

@@ -1,10 +1,10 @@
 import type { Lab } from '@netsplit/course';
 import type { RefusedHabits } from '@netsplit/harness';
-import { UsageError } from '../../errors.ts';
 import { ExitCode } from '../../exit-code.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import { loadTests } from '../../workspace/lab-code.ts';
+import { choiceOf, withTests } from '../test/choice.ts';
 
 interface HabitResult {
   readonly lab: string;
@@ -15,17 +15,15 @@ interface HabitResult {
 /** Prints the tests of each lab that fail its reference when that has harmless habits. */
 export async function verifyHabits(
   labs: readonly Lab[],
-  ids: readonly string[] | undefined,
+  only: string | undefined,
   effort: { readonly seed: number; readonly runs: number },
   terminal: Terminal,
 ): Promise<ExitCode> {
   const { loadSubject, tryHabits } = await import('@netsplit/harness');
   const results: HabitResult[] = [];
   for (const lab of labs) {
-    const all = await loadTests(lab);
-    const unknown = ids?.find((id) => all.every((test) => test.id !== id));
-    if (unknown !== undefined) throw new UsageError(`${lab.name} has no test ${unknown}.`);
-    const tests = all.filter(({ id }) => ids?.includes(id) ?? true);
+    const choice = choiceOf(only === undefined ? [{ lab }] : withTests([{ lab }], only), {});
+    const tests = (await loadTests(lab)).filter((test) => choice.has(test));
     const { code } = await loadSubject({ labDir: lab.dir, source: 'solution' });
     const refused: RefusedHabits[] = [];
     for (const test of tests) {
