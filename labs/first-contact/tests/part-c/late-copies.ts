@@ -35,9 +35,9 @@ export const aLateCopyIsDropped = labTest<FirstContact>({
     const grownBy = (sizes.at(-1) ?? 0) - (sizes[0] ?? 0);
     cluster.expect(
       grownBy < ROUNDS * NAME_LENGTH || !(await isLeaking(subject, 'C', SERVER)),
-      `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} old copies of answered additions arrived: something in them is never deleted`,
+      `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} old copies of answered additions arrived, and they go on growing in a long run`,
       cluster.delivered(({ node }) => node === SERVER).at(-1),
-      'If B7 and C5 pass, look at the field in which early requests wait. A request without a remembered answer may be early or old. Drop it if its number is below the one that is due: that turn never comes again.',
+      'If B7 and C5 pass, look at the field in which early requests wait. A request without a remembered answer may be early or old. Drop it if its number is below the one that is due: that turn never comes again. A long history of additions fails here, too.',
     );
     await expectNoLeak(subject, 'C', SERVER, 'c1');
   },

@@ -110,8 +110,8 @@ export async function expectWaitersForgotten(subject: Subject<FirstContact>): Pr
   const grownBy = (sizes.at(-1) ?? 0) - (sizes[ROUNDS - 1] ?? 0);
   cluster.expect(
     grownBy < ROUNDS * LESS_THAN_A_REQUEST || !(await isLeaking(subject, 'C', SERVER)),
-    `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} more requests came early and were answered: something in them is never deleted`,
+    `the fields of ${SERVER} grew by ${grownBy} characters while ${ROUNDS} more requests came early and were answered, and they go on growing in a long run`,
     cluster.outputs('added').at(-1),
-    'Look at the field in which early requests wait. Take a request out of it when its turn comes, and do not put a copy of a performed request into it: that turn never comes again. If that field stays small, check that the server forgets its answers (B7).',
+    'Look at the field in which early requests wait. Take a request out of it when its turn comes, and do not put a copy of a performed request into it: that turn never comes again. If that field stays small, check that the server forgets its answers (B7), and keeps no long history.',
   );
 }
