@@ -78,7 +78,7 @@ export async function bundleSubject(
       absWorkingDir: labDir,
       outfile,
       sourcemap: isDebugged ? 'both' : 'external',
-      // Only a debugger reads the sources. esbuild never ends if it has to quote a file whose last line ends in a Latin-1 letter.
+      // Only a debugger reads the sources.
       sourcesContent: isDebugged,
       // A line of its own, which esbuild includes in the source map.
       banner: { js: '((console) => { let $evaluated;' },

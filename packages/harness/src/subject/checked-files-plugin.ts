@@ -1,5 +1,5 @@
 import type { Metafile, Plugin } from 'esbuild';
-import { existsSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { SubjectFiles } from './files.ts';
@@ -53,6 +53,13 @@ export function checkedFilesPlugin(subject: SubjectFiles): Plugin {
           withoutSourceMap(file.text) + freezing(file.constants ?? [], basename(path));
         return { contents, loader: path.endsWith('.json') ? 'json' : 'ts' };
       });
+      // esbuild never ends if it has to quote a file whose last line ends in a Latin-1 letter. Decoding replaces that letter.
+      if (initialOptions.sourcesContent === true) {
+        onLoad({ filter: /\.ts$/ }, ({ path }) => ({
+          contents: readFileSync(path, 'utf8'),
+          loader: 'ts',
+        }));
+      }
       onEnd(({ metafile }) => ({ errors: computedImports(metafile, subject).map(notImported) }));
     },
   };

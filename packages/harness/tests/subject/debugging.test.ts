@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import { Session } from 'node:inspector';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -37,6 +38,15 @@ test('under a debugger, the script leads to the student’s own file', async () 
   };
   const at = map.sources.indexOf('src/index.ts');
   expect(map.sourcesContent[at]).toBe(index);
+});
+
+test('under a debugger, a given.ts that ends in a Latin-1 letter is loaded', async () => {
+  vi.stubEnv('NETSPLIT_DEBUG', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const index = serverWith('a = A;', "import { A } from '../given.ts';");
+  const labDir = await labFolder({ 'src/index.ts': index });
+  await writeFile(join(labDir, 'given.ts'), 'export const A = 1; // café\n', 'latin1');
+  expect((await scriptSeen(labDir))?.sourceMapURL).toContain('base64,');
 });
 
 test('without one, no source map is parsed', async () => {
