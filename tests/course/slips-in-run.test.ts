@@ -3,14 +3,15 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Edit, editedReference, testsOf } from './edited-reference.ts';
 
-async function slipsIn(lab: string, id: string, edit: Edit) {
+async function slipsIn(lab: string, id: string, edit: Edit, ofViolation = {}) {
   const subject = await editedReference(lab, [edit]);
   const tests = (await testsOf(lab)).filter((one) => one.id === id);
   const [{ failure } = {}] = await runTests({ tests, subject, twice: false });
   if (failure === undefined) throw new Error('the edited code passes');
   const labDir = join(import.meta.dirname, '../../labs', lab);
   const { files } = subject.code;
-  return findSlipsInRun({ labDir, source: 'solution', files, tests, failure, seed: 1 });
+  const changed = { ...failure, violation: { ...failure.violation, ...ofViolation } };
+  return findSlipsInRun({ labDir, source: 'solution', files, tests, failure: changed, seed: 1 });
 }
 
 /** The expression runs in the place of a send, so the test fails. */
@@ -59,6 +60,12 @@ test.each([
   'if (!this.id) [9, 10].sort()',
 ])('%s is no slip', async (expression) => {
   expect(await slipsOf(expression)).toEqual([]);
+});
+
+test('a run that was stopped for its time is not repeated', async () => {
+  const edit: Edit = ['index.ts', 'this.send(', '[9, 10].sort(); if (!this.id) $&'];
+  const stopped = { kind: 'runaway', limit: 'wall time' };
+  expect(await slipsIn('first-contact', 'A1', edit, stopped)).toEqual([]);
 });
 
 test('a sort in an optional chain does not stop the search', async () => {
