@@ -192,3 +192,12 @@ test('--coverage names each function that never ran, and none that ran at loadin
   lab.write('solution/index.ts', lab.read('solution/index.ts') + atLoading);
   expect((await gapsOf(lab)).neverRun).toEqual([...members, 'idle = () => 1']);
 });
+
+test('--coverage reads a deadline as a limit on a distance', async () => {
+  const unreached = ['n > m + 3', 'm + 4 <= n', 'm < n - 3', 'Math.min(n, m + 3)', 'n > m + MOST'];
+  const others = ['n > m + 2', 'n >= m + 3', 'm <= n - 3', 'n + 7 > m + 1', 'word > from + 9'];
+  const names = 'const m = 2 + Math.round(this.now()), n = m + 3, MOST = 9;';
+  const lab = labWith(`${names} void [${[...unreached, ...others].join()}];`);
+  expect((await gapsOf(lab)).limits).toEqual(unreached);
+  expect((await typed(lab, ...COVER)).stdout).toContain('n - m was at most 3, and the limit is 9');
+});

@@ -113,7 +113,7 @@ export function define(command: Command, context: Context, finish: Finish): void
     )
     .option(
       '--coverage',
-      'if the tests pass, list the code that they never ran and the limits that they never reached',
+      'if the tests pass, list the code that they never ran, and try the limits that they never reached',
     )
     .option(
       '--locate',

@@ -15,7 +15,6 @@ export type CoverageData = ProbedCode & Pick<SessionData, 'codeHash' | 'tests' |
 
 export interface CoveredRun {
   readonly fingerprint: string;
-  /** Of all tests that this thread has run so far. */
   readonly seen: Observations;
 }
 
@@ -34,6 +33,6 @@ export async function prepareWith(
   return async (piece) => {
     const tests = all.filter(({ id }) => id === data.tests[piece]);
     const [result] = await runTests({ ...data.how, twice: false, tests, subject });
-    return { fingerprint: result?.fingerprint ?? '', seen };
+    return { fingerprint: result?.fingerprint ?? '', seen: seen.splice(0) };
   };
 }

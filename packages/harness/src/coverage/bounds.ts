@@ -1,10 +1,13 @@
 // Finds the expressions that treat a number differently from some bound on.
 
 import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { looksConstant } from './written-numbers.ts';
 
 /** One reading of an expression. Only a run shows which operand is the constant bound. */
 export interface Bound {
   readonly value: SyntaxNode;
+  /** The bound applies to the value minus this: `since` in `now > since + 1000`. */
+  readonly base?: SyntaxNode;
   readonly bound: SyntaxNode;
   /** Whether the bound applies to the value or to its length. */
   readonly measure: 'number' | 'length';
@@ -27,8 +30,12 @@ const OPERATORS: Readonly<Record<string, readonly [right: boolean, left?: boolea
 };
 
 export function boundsIn(node: SyntaxNode): readonly Bound[] {
-  if (node.type === 'BinaryExpression')
-    return between(child(node, 'left'), child(node, 'right'), OPERATORS[String(node['operator'])]);
+  if (node.type === 'BinaryExpression') {
+    const [left, right] = [child(node, 'left'), child(node, 'right')];
+    const operator = String(node['operator']);
+    const readings = between(left, right, OPERATORS[operator]);
+    return /^[<>]/.test(operator) ? withDistances(readings) : readings;
+  }
   if (node['operator'] === '%=' || node['operator'] === '&=') {
     const target = child(node, 'left');
     const operator = OPERATORS[node['operator'].slice(0, 1)];
@@ -40,7 +47,7 @@ export function boundsIn(node: SyntaxNode): readonly Bound[] {
     return [];
   const [object, method] = [child(callee, 'object'), keyOf(callee, 'property')];
   if (nameOf(object) === 'Math' && method === 'min' && args.length === 2)
-    return between(args[0], args[1], [true, true]);
+    return withDistances(between(args[0], args[1], [true, true]));
   const bound = mostTaken(method, args);
   if (object === undefined || bound === undefined || !standsAlone(object)) return [];
   return [{ value: object, bound, measure: 'length', isInclusive: true }];
@@ -57,6 +64,22 @@ function between(
       ? []
       : [{ value, bound, measure: 'number', isInclusive }];
   return [...reading(left, right, inclusive[0]), ...reading(right, left, inclusive[1])];
+}
+
+/** Adds at most one distance, because the probes of two would not nest. */
+function withDistances(readings: readonly Bound[]): readonly Bound[] {
+  return [...readings, ...readings.flatMap(asDistance).slice(0, 1)];
+}
+
+/** Reads `now > since + 1000` and `since < now - 1000` as `now - since > 1000`. */
+function asDistance({ value, bound: sum, isInclusive }: Bound): readonly Bound[] {
+  const [other, bound] = [child(sum, 'left'), child(sum, 'right')];
+  if (other === undefined || bound === undefined) return [];
+  if (!looksConstant(bound) || looksConstant(other) || looksConstant(value)) return [];
+  const measure = 'number';
+  if (sum['operator'] === '+') return [{ value, base: other, bound, measure, isInclusive }];
+  if (sum['operator'] !== '-') return [];
+  return [{ value: other, base: value, bound, measure, isInclusive: !isInclusive }];
 }
 
 /** The `n` of `slice(0, n)`, `slice(-n)`, `splice(n)` and their like. */

@@ -1,12 +1,15 @@
 import { loadRewritten, type ProbedCode } from '../lines/probed-code.ts';
 import type { Subject } from '../subject/subject.ts';
+import type { LabTest } from '../testing/lab-test.ts';
 import {
   type BranchText,
   CoveredSource,
   type ProbedBound,
   type SourceText,
 } from './covered-source.ts';
+import { type LoweredLimit, type LoweringRun, lowerLimits } from './lower-limit.ts';
 import { merged, type Observations, observe } from './observations.ts';
+import { isNumberOf, type WrittenNumber } from './written-numbers.ts';
 
 /** An expression whose value stayed below a constant in all runs. */
 export interface UnreachedLimit extends SourceText {
@@ -19,7 +22,7 @@ export interface UnreachedLimit extends SourceText {
 /** The parts of some code that its tests say nothing about. */
 export interface CoverageGaps {
   readonly limits: readonly UnreachedLimit[];
-  /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result, such as a countdown or a deadline. */
+  /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result, such as a countdown. */
   readonly oneSided: readonly (SourceText & { readonly result: boolean })[];
   /** Of code that never ran, only the first statement or the outermost body is listed. */
   readonly neverRun: readonly BranchText[];
@@ -35,13 +38,29 @@ export interface CoveredCode {
   readonly seen: Observations;
   /** @param seen of this or of other loads of the same code */
   gapsAfter(seen: readonly Observations[]): CoverageGaps;
+  /** Lowers each unreached limit in turn, and runs tests that then get past it. @param seen by each test */
+  lowerLimits(
+    seen: ReadonlyMap<LabTest, Observations>,
+    run: LoweringRun,
+  ): AsyncIterable<LoweredLimit>;
 }
 
 /** Loads a lab's code for `netsplit test --coverage`. @throws {SubjectError} */
 export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
   const source = new CoveredSource();
   const seen: Observations = [];
+  /** The first term of each difference, until the second is known. */
+  const terms = new Map<number, number>();
+  const term = (sign: 1 | -1) => (slot: number, value: unknown) => {
+    const own = typeof value === 'number' ? sign * value : NaN;
+    const other = terms.get(slot);
+    if (terms.delete(slot)) observe(seen, slot, own + (other ?? 0));
+    else terms.set(slot, own);
+    return value;
+  };
   const subject = await loadRewritten(code, (file) => source.rewrite(file), {
+    plus: term(1),
+    minus: term(-1),
     number: (slot: number, value: unknown) => {
       observe(seen, slot, value);
       return value;
@@ -55,15 +74,30 @@ export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
       return value;
     },
   });
-  return { subject, seen, gapsAfter: (all) => gapsOf(source, merged(all)) };
+  return {
+    subject,
+    seen,
+    gapsAfter: (all) => gapsOf(source, merged(all)),
+    lowerLimits(byTest, run) {
+      const all = merged([...byTest.values()]);
+      const bounds = unreachedBounds(source, all).map((bound) => ({
+        ...bound,
+        places: placesOf(bound, source, all),
+      }));
+      return lowerLimits(code, bounds, byTest, run);
+    },
+  };
 }
 
-function gapsOf(
-  { bounds, branches, comparisons, unreadFiles }: CoveredSource,
-  seen: Observations,
-): CoverageGaps {
+function gapsOf(covered: CoveredSource, seen: Observations): CoverageGaps {
+  const { branches, comparisons, unreadFiles } = covered;
   const hasRun = (slot: number): boolean => seen[slot] !== undefined;
-  const limits = bounds.flatMap((bound) => unreached(bound, seen) ?? []);
+  const limits = unreachedBounds(covered, seen).map(({ source, value, highest, limit }) => ({
+    ...source,
+    value,
+    highest,
+    limit,
+  }));
   const listed = new Set(limits.map(keyOf));
   return {
     limits,
@@ -83,10 +117,27 @@ const keyOf = ({ file, line, text }: SourceText): string => `${file}:${line} ${t
 /** A comparison with 0 or 1 asks whether something exists, and is no limit. */
 const LOWEST_LIMIT = 2;
 
-function unreached(
-  { valueSlot, boundSlot, operator, isInclusive, value, source }: ProbedBound,
+type UnreachedBound = ProbedBound & Pick<UnreachedLimit, 'highest' | 'limit'>;
+
+/** If an expression has two unreached readings, the later one counts: it names the written number. */
+function unreachedBounds({ bounds }: CoveredSource, seen: Observations): readonly UnreachedBound[] {
+  const all = bounds.flatMap((bound) => unreached(bound, seen) ?? []);
+  return [...new Map(all.map((bound) => [bound.expression, bound])).values()];
+}
+
+/** A name may have several meanings, so a named number counts only if it had the limit's value. */
+function placesOf(
+  { written, statement, limit }: UnreachedBound,
+  { numbers }: CoveredSource,
   seen: Observations,
-): UnreachedLimit | undefined {
+): readonly WrittenNumber[] {
+  return numbers
+    .filter((number) => isNumberOf(number, written, statement))
+    .filter(({ slot }) => slot === undefined || seen[slot]?.high === limit);
+}
+
+function unreached(bound: ProbedBound, seen: Observations): UnreachedBound | undefined {
+  const { valueSlot, boundSlot, operator, isInclusive } = bound;
   const [values, bounds] = [seen[valueSlot], seen[boundSlot]];
   if (values === undefined || bounds === undefined) return undefined;
   const [highest, limit] = [values.high, bounds.high];
@@ -97,5 +148,5 @@ function unreached(
   if (isMask && !Number.isInteger(Math.log2(limit + 1))) return undefined;
   const isLimit = limit === bounds.low && Number.isFinite(limit) && limit >= LOWEST_LIMIT;
   const isBelow = isInclusive ? highest <= limit : highest < limit;
-  return isLimit && isBelow ? { ...source, value, highest, limit } : undefined;
+  return isLimit && isBelow ? { ...bound, highest, limit } : undefined;
 }

@@ -8,6 +8,7 @@ import type { SourceFile } from '../subject/check.ts';
 import { parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { type TreePosition, walk } from '../subject/syntax/walk.ts';
 import { type Bound, boundsIn } from './bounds.ts';
+import { numberAt, type WrittenNumber } from './written-numbers.ts';
 
 /** A piece of a student's file. */
 export interface SourceText {
@@ -35,11 +36,20 @@ export interface Branch {
 export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
   readonly valueSlot: number;
   readonly boundSlot: number;
+  readonly expression: SyntaxNode;
   /** Undefined for a call. */
   readonly operator: unknown;
   /** The text of the value. */
   readonly value: string;
   readonly source: SourceText;
+  /** The bound as the code writes it, and the innermost statement around it. */
+  readonly written: WrittenNumber;
+  readonly statement: SyntaxNode;
+}
+
+/** The slot sees the value of a number that has a name. */
+export interface ProbedNumber extends WrittenNumber {
+  readonly slot?: number;
 }
 
 /** Rewrites the files of one bundle, and numbers their probes. */
@@ -48,6 +58,7 @@ export class CoveredSource {
   /** The slot of a comparison sees 1 for true, and 0 for false. */
   readonly comparisons: Omit<Branch, 'after'>[] = [];
   readonly bounds: ProbedBound[] = [];
+  readonly numbers: ProbedNumber[] = [];
   /** Files with syntax that only the compiler knows. They stay as they are. */
   readonly unreadFiles: string[] = [];
   #slots = 0;
@@ -65,8 +76,13 @@ export class CoveredSource {
     const latest = new Map<SyntaxNode | undefined, number | undefined>();
     /** For each function that has its name from a variable, a field or a method, the node that begins with the name. */
     const heads = new Map<SyntaxNode | undefined, SyntaxNode>();
+    /** For each node, the innermost statement around it. */
+    const statements = new Map<SyntaxNode | undefined, SyntaxNode>();
     walk(program, (node, position) => {
       const { parent } = position;
+      const statement =
+        (/Statement$|Declaration$/.test(node.type) ? undefined : statements.get(parent)) ?? node;
+      statements.set(node, statement);
       if (node.type.includes('Function') && givesName(parent)) heads.set(node, parent);
       const after = latest.get(parent);
       latest.set(node, after);
@@ -88,15 +104,23 @@ export class CoveredSource {
         insertions.wrap(node, ` ${PROBES}.outcome(${slot}, `, ')');
         this.comparisons.push({ slot, source: textOf(file, node) });
       }
-      for (const bound of boundsIn(node)) this.#probeBound(bound, node, file, insertions);
+      const number = numberAt(file, node, parent);
+      if (number !== undefined) this.#probeNumber(number, insertions);
+      for (const bound of boundsIn(node))
+        this.#probeBound(bound, { whole: node, statement, file }, insertions);
     });
     return insertions.appliedTo(file.text);
   }
 
+  #probeNumber(number: WrittenNumber, insertions: Insertions): void {
+    const slot = number.name === undefined ? undefined : this.#slots++;
+    if (slot !== undefined) insertions.wrap(number.node, ` ${PROBES}.number(${slot}, (`, '))');
+    this.numbers.push({ ...number, slot });
+  }
+
   #probeBound(
-    { value, bound, measure, isInclusive }: Bound,
-    whole: SyntaxNode,
-    file: SourceFile,
+    { value, base, bound, measure, isInclusive }: Bound,
+    { whole, statement, file }: { whole: SyntaxNode; statement: SyntaxNode; file: SourceFile },
     insertions: Insertions,
   ): void {
     const [valueSlot, boundSlot] = [this.#slots++, this.#slots++];
@@ -104,16 +128,23 @@ export class CoveredSource {
     // A call cannot be the target of an assignment, so there the probe goes before the bound.
     if (whole.type === 'AssignmentExpression')
       insertions.wrap(bound, ` (${probe}${file.text.slice(startOf(value), endOf(value))})), `, ')');
-    else insertions.wrap(value, probe, '))');
+    else if (base === undefined) insertions.wrap(value, probe, '))');
+    else {
+      insertions.wrap(value, ` ${PROBES}.plus(${valueSlot}, (`, '))');
+      insertions.wrap(base, ` ${PROBES}.minus(${valueSlot}, (`, '))');
+    }
     insertions.wrap(bound, ` ${PROBES}.number(${boundSlot}, (`, '))');
     const text = `${measure === 'length' ? 'the length of ' : ''}${textOf(file, value).text}`;
     this.bounds.push({
       valueSlot,
       boundSlot,
+      expression: whole,
       operator: whole['operator'],
       isInclusive,
-      value: text,
+      value: base === undefined ? text : `${text} - ${termText(file, base)}`,
       source: textOf(file, whole),
+      written: { file, node: bound },
+      statement,
     });
   }
 }
@@ -161,6 +192,11 @@ function branchText(
     return lastLine > own.line ? { ...own, lastLine } : own;
   }
   return textOf(file, head, node);
+}
+
+function termText(file: SourceFile, node: SyntaxNode): string {
+  const { text } = textOf(file, node);
+  return /^(?:Binary|Logical|Conditional)/.test(node.type) ? `(${text})` : text;
 }
 
 const LONGEST_TEXT = 120;

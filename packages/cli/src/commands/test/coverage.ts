@@ -1,12 +1,23 @@
 // `netsplit test --coverage`: the parts of a student's code that the passed tests say nothing about.
 
-import type { CoverageGaps, Observations, SourceText, TestResult } from '@netsplit/harness';
+import { labAt } from '@netsplit/course';
+import type {
+  CoverageGaps,
+  CoveredCode,
+  LoweredLimit,
+  Observations,
+  SourceText,
+  TestResult,
+} from '@netsplit/harness';
 import type { Terminal } from '../../terminal/terminal.ts';
+import { wrap } from '../../terminal/wrap.ts';
 import type { CoverageData } from '../../threads/cover-test.ts';
+import { loadTests } from '../../workspace/lab-code.ts';
 
 interface Coverage extends CoverageGaps {
   /** Tests that ran differently with the probes, for example into a time limit. */
   readonly differingTests: readonly string[];
+  readonly lowered: readonly LoweredLimit[];
 }
 
 /** Runs the tests of `results` again, and prints the gaps. Undefined if they cannot be measured. */
@@ -49,18 +60,34 @@ async function measure(
   const runPiece = await prepareWith(code, data);
   const seen: Observations[] = [];
   const fingerprints: string[] = [];
+  let done = 0;
   for await (const [piece, run] of shareOut({ pieces: results.length, threads, task, runPiece })) {
-    seen.push(run.seen);
+    seen[piece] = run.seen;
     fingerprints[piece] = run.fingerprint;
-    terminal.status(`  Coverage: ${seen.length} of ${results.length} tests`);
+    terminal.status(`  Coverage: ${++done} of ${results.length} tests`);
   }
+  terminal.status('  Coverage: the tests with lower limits');
+  const lowered = await withLowerLimits(code, seen, data);
   terminal.clearStatus();
   const differing = results.filter(({ fingerprint }, at) => fingerprint !== fingerprints[at]);
-  return { ...code.gapsAfter(seen), differingTests: differing.map(({ id }) => id) };
+  return { ...code.gapsAfter(seen), differingTests: differing.map(({ id }) => id), lowered };
+}
+
+/** @param seen in the order of `data.tests` */
+async function withLowerLimits(
+  code: CoveredCode,
+  seen: readonly Observations[],
+  data: CoverageData,
+): Promise<readonly LoweredLimit[]> {
+  const tests = await loadTests(labAt(data.labDir));
+  const byTest = new Map(tests.map((test) => [test, seen[data.tests.indexOf(test.id)] ?? []]));
+  const lowered: LoweredLimit[] = [];
+  for await (const limit of code.lowerLimits(byTest, data.how)) lowered.push(limit);
+  return lowered;
 }
 
 function sayGaps(
-  { limits, oneSided, neverRun, unreadFiles, differingTests }: Coverage,
+  { limits, oneSided, neverRun, unreadFiles, differingTests, lowered }: Coverage,
   terminal: Terminal,
 ): void {
   const { bold, cyan, dim, yellow } = terminal.colours;
@@ -75,7 +102,7 @@ function sayGaps(
     const comment = `// ${gap.value} was at most ${gap.highest}, and the limit is ${gap.limit}`;
     terminal.say(`${lineOf(gap)}  ${cyan(comment)}`);
   }
-  if (limits.length > 0)
+  if (limits.length > lowered.flatMap(({ uses }) => uses).length)
     terminal.say(
       '  To try the code behind a limit, lower the limit for a while, and run the tests again.',
     );
@@ -95,6 +122,7 @@ function sayGaps(
     terminal.say(
       'These tests ran every statement in those of your files that are imported. No unreached limit was found.',
     );
+  sayLowered(lowered, terminal);
   if (unreadFiles.length > 0)
     terminal.say(yellow(`Not measured, because of rare syntax: ${unreadFiles.join(', ')}`));
   if (differingTests.length > 0)
@@ -102,5 +130,26 @@ function sayGaps(
       yellow(
         `The result may be inexact: ${differingTests.join(', ')} ran differently while it was measured.`,
       ),
+    );
+}
+
+function sayLowered(lowered: readonly LoweredLimit[], terminal: Terminal): void {
+  if (lowered.length === 0) return;
+  const { bold, yellow } = terminal.colours;
+  const indented = (text: string): string => wrap(text, terminal.columns, '  ');
+  terminal.say();
+  terminal.say(bold('Experiments: lower limits, which some tests get past'));
+  for (const { lines, was, to, passedTests, failure } of lowered) {
+    const edit = `With ${to} in place of ${was} (${lines.join(', ')})`;
+    const passed = `${passedTests.join(', ')} still ${passedTests.length === 1 ? 'passes' : 'pass'}`;
+    terminal.say(
+      failure === undefined
+        ? indented(`${edit}, ${passed}.`)
+        : yellow(indented(`${edit}, ${failure.test} fails: ${failure.sentence}`)),
+    );
+  }
+  if (lowered.some(({ failure }) => failure !== undefined))
+    terminal.say(
+      'A run that gets past your own limit may fail in the same way. For the whole report, make that edit for a while, and run that test.',
     );
 }

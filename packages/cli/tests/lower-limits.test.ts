@@ -1,0 +1,100 @@
+import { expect, test } from 'vitest';
+import { asked, typed } from './in-process.ts';
+import { LoneLab } from './lone-lab.ts';
+
+const COVER = ['test', '--solution', '--coverage'];
+
+/** The solution, whose server runs `code` before it answers. In `code`, `n` is 500. */
+function labWith(code: string, top = '', members = ''): LoneLab {
+  const lab = new LoneLab();
+  const edited = lab
+    .read('solution/index.ts')
+    .replace(
+      'this.send(from, word);',
+      (answer) => `const n = word.length * 100; ${code}\n${answer}`,
+    )
+    .replace('extends Node<string> {', (head) => `${head} ${members}`);
+  lab.write('solution/index.ts', `${edited}\n${top}`);
+  return lab;
+}
+
+async function loweredIn(lab: LoneLab): Promise<unknown> {
+  const { coverage } = await asked(lab, ...COVER);
+  return (coverage as { lowered: unknown }).lowered;
+}
+
+const FAILS = { failure: { test: 'A1' } };
+
+test('--coverage lowers a limit, and shows the failure without a change of the verdict', async () => {
+  const lab = labWith('if (n > 9_000) return;');
+  const { stdout, exitCode } = await typed(lab, ...COVER);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
+    /With 60 in place of 9_000 \(solution\/index.ts:24\), A1 fails: .* the word comes back/,
+  );
+  expect(stdout).not.toContain('lower the limit for a while');
+  expect(exitCode).toBe(0);
+  expect(lab.has('.netsplit/failures')).toBe(false);
+});
+
+test('--coverage says that the tests pass beyond a harmless limit', async () => {
+  const { stdout } = await typed(labWith('void Math.min(n, 9000);'), ...COVER);
+  expect(stdout).toContain('A1, B1 still pass.');
+  expect(stdout).not.toContain('may fail in the same way');
+});
+
+test('only the chosen tests that get past the lower limit run again', async () => {
+  const lab = labWith('void Math.min(this.now() < 50 ? n : 1, 9000);');
+  expect(await loweredIn(lab)).toMatchObject([{ passedTests: ['A1'] }]);
+  const { coverage } = await asked(labWith('void Math.min(n, 9000);'), ...COVER, '-t', 'B1');
+  expect(coverage).toMatchObject({ lowered: [{ passedTests: ['B1'] }] });
+});
+
+test.each([
+  ['a constant', 'if (n > MOST) return;', 'const MOST = 9 * 1000;', ''],
+  ['a field', 'if (n > this.most) return;', '', 'readonly most = 9 * 1000;'],
+  [
+    'an object',
+    'if (n > LIMITS.words) return;',
+    'const LIMITS = Object.freeze({ words: 9 * 1000 });',
+    '',
+  ],
+  ['a product', 'if (n > (9 * 1000)) return;', '', ''],
+  ['a deadline', 'if (n + this.now() > this.now() + 9 * 1000) return;', '', ''],
+])('the number of %s is lowered', async (_, code, top, members) => {
+  expect(await loweredIn(labWith(code, top, members))).toMatchObject([
+    { was: '9 * 1000', ...FAILS },
+  ]);
+});
+
+test('a constant is lowered in the file that defines it', async () => {
+  const lab = labWith('if (n > MOST) return;', "import { MOST } from './most.ts';");
+  lab.write('solution/most.ts', 'export const MOST = 9000;');
+  expect(await loweredIn(lab)).toMatchObject([{ lines: ['solution/most.ts:1'], ...FAILS }]);
+});
+
+test.each([
+  'const ring = []; ring[n % 1024] = 1;\nif (ring[n % 1024] !== 1) return;',
+  'const ring = []; ring[n & 1023] = 1;\nif (ring[n & 1023] !== 1) return;',
+  'if (n > 9000) { if (n - 9000 < 0) return; }',
+])('all places of one number are lowered together: %s', async (code) => {
+  expect(await loweredIn(labWith(code))).toMatchObject([{ passedTests: ['A1', 'B1'] }]);
+});
+
+test('a mask stays a mask, and an unrelated copy of a number stays as it is', async () => {
+  const lab = labWith('void (n & 1023);\nconst other = 1023; if (other - n < 0) return;');
+  expect(await loweredIn(lab)).toMatchObject([{ to: 31, passedTests: ['A1', 'B1'] }]);
+});
+
+test.each([
+  ['is computed', 'const most = n * 2; if (n > most) return;'],
+  ['is the range of an integer', 'if (n % 2 ** 32 !== n) return;'],
+  [
+    'has a name with two meanings',
+    '{ const most = 9000; } const most = n * 2; if (n > most) return;',
+  ],
+  ['is a parameter', '{ const most = 9000; } if (((most) => n > most)(n * 2)) return;'],
+])('a limit that %s is left to the student', async (_, code) => {
+  const { stdout } = await typed(labWith(code), ...COVER);
+  expect(stdout).toContain('lower the limit for a while');
+  expect(stdout).not.toContain('Experiments');
+});

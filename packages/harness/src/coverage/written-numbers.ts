@@ -1,0 +1,71 @@
+// Finds the places in a student's files at which the number of a limit is written.
+
+import { endOf, startOf } from '../lines/insertions.ts';
+import type { SourceFile } from '../subject/check.ts';
+import { child, keyOf, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
+
+/** A number as code writes it: `1000`, `2 ** 16` or `50 * ROUND_TRIP_MS`. */
+export interface WrittenNumber {
+  readonly file: SourceFile;
+  readonly node: SyntaxNode;
+  /** Of the constant or field that it is the value of. */
+  readonly name?: string;
+}
+
+/** The number that `node` is, unless it is only a part of one. */
+export function numberAt(
+  file: SourceFile,
+  node: SyntaxNode,
+  parent: SyntaxNode | undefined,
+): WrittenNumber | undefined {
+  if (parent === undefined || !isWrittenNumber(node) || isWrittenNumber(parent)) return undefined;
+  if (parent['key'] === node) return undefined;
+  return { file, node, name: declaredName(parent) };
+}
+
+/**
+ * Whether another bound needs an edit of this number: it is the bound itself, a copy in the bound's statement, or
+ * the value of the bound's name. The caller checks that a named number had the bound's value.
+ */
+export function isNumberOf(
+  number: WrittenNumber,
+  bound: WrittenNumber,
+  statement: SyntaxNode,
+): boolean {
+  if (!isWrittenNumber(bound.node))
+    return number.name !== undefined && number.name === usedName(bound.node);
+  return (
+    number.file === bound.file &&
+    isWithin(number.node, statement) &&
+    textOf(number) === textOf(bound)
+  );
+}
+
+export const textOf = ({ file, node }: WrittenNumber): string =>
+  file.text.slice(startOf(node), endOf(node));
+
+/** A written number, or a name in capitals, which by custom is a constant. */
+export function looksConstant(node: SyntaxNode): boolean {
+  return isWrittenNumber(node) || /^#?[A-Z][A-Z\d_]*$/.test(usedName(node) ?? '');
+}
+
+function isWrittenNumber(typed: SyntaxNode): boolean {
+  const node = untyped(typed);
+  if (node.type === 'Literal') return typeof node['value'] === 'number';
+  if (!/^(?:[-+*/]|\*\*|<<)$/.test(String(node['operator']))) return false;
+  const [left, right] = [child(node, 'left'), child(node, 'right')];
+  return left !== undefined && right !== undefined && looksConstant(left) && looksConstant(right);
+}
+
+function usedName(typed: SyntaxNode): string | undefined {
+  const node = untyped(typed);
+  return node.type === 'MemberExpression' ? keyOf(node, 'property') : nameOf(node);
+}
+
+function declaredName(node: SyntaxNode): string | undefined {
+  if (node.type === 'VariableDeclarator') return nameOf(child(node, 'id'));
+  return /^Property(?:Definition)?$/.test(node.type) ? keyOf(node, 'key') : undefined;
+}
+
+const isWithin = (inner: SyntaxNode, outer: SyntaxNode): boolean =>
+  startOf(inner) >= startOf(outer) && endOf(inner) <= endOf(outer);
