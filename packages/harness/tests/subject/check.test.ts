@@ -53,7 +53,7 @@ describe('at the top of a file', () => {
       'field',
     ],
     ['const list = [1, 2];', 'a list that can change', 'Object.freeze([ … ])'],
-    ['const table = { a: 1 } as const;', 'an object that can change', 'Object.freeze({ … })'],
+    ['const table = { a: 1 };', 'an object that can change', 'Object.freeze({ … })'],
     ['const deep = Object.freeze({ a: [] });', 'a list that can change', 'freeze'],
     ['const word = /a/g;', 'a regular expression', 'into the function that uses it'],
     ['class Pen {} const pen = new Pen();', 'a new Pen', 'as a field'],
@@ -61,7 +61,8 @@ describe('at the top of a file', () => {
     ['const made = make(); function make() { return []; }', 'whatever a call returns', 'its type'],
     ['console.log("loaded");', 'outside every node', 'onStart()'],
     ["enum Kind { A = require('fs') }", 'computed', 'a number or a string'],
-    ['const rows = [{ a: 1 }] as const;', 'an object that can change', 'freeze'],
+    ['const rows = { [String(1)]: { a: 1 } } as const;', 'an object that can change', 'freeze'],
+    ['const all = { seen: new Set() } as const;', 'a new Set', 'as a field'],
     ['namespace Parts { export const a = 1; }', 'a namespace', 'a file of its own'],
     ['for (const a of [1]) a;', 'outside every node', 'onStart()'],
   ])('refuses %s', async (before, what, cure) => {

@@ -19,6 +19,14 @@ test.each([
   ['', 'log = [7]; set last(to: number) { this.log[0] = to; }', '(this.last = 8, this.log)', [8]],
   ['', 'private static readonly RETRY_MS = 2 * 25;', 'Server.RETRY_MS', 50],
   ['const RANGES = [[150, 300]] as const;', '', 'RANGES', [[150, 300]]],
+  ["const Role = { Leader: 'leader' } as const;", '', 'Role.Leader', 'leader'],
+  [
+    'const ROWS = [{ ms: [5] }] as const;',
+    '',
+    '[ROWS[0], ROWS[0].ms].map(Object.isFrozen)',
+    [true, true],
+  ],
+  ['', 'static readonly MS = { retry: 5 } as const;', 'Object.isFrozen(Server.MS)', true],
   ['const NONE = [[]] as const;', '', 'Object.isFrozen(NONE[0])', true],
   ['', 'static readonly NONE = [] as const;', 'Object.isFrozen(Server.NONE)', true],
   ["const KINDS = ['a'] as const satisfies readonly string[];", '', 'KINDS', ['a']],
@@ -69,7 +77,8 @@ test.each([
 
 test('an enum and constants still let nodes share their code', async () => {
   const members = 'static readonly LIMIT = 3; role = Role.Leader;';
-  const top = 'enum Role { Leader } const SIZES = [[1]] as const; export default { ms: 5 };';
+  const top =
+    'enum Role { Leader } const SIZES = [[1], { a: 1 }] as const; export default { ms: 5 };';
   const code = await load(serverWith(members, top));
   const classes = async () => new Set([1, 2].map(() => newNode(code).fields['constructor'])).size;
   expect(await code.sharing?.(classes)).toBe(1);

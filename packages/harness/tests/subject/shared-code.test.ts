@@ -64,6 +64,13 @@ test('a node that counts on a constant list is told to keep a copy in a field', 
   });
 });
 
+test('a node that counts on a constant object is told so, too', async () => {
+  const start = 'const all: { n: number } = ALL; all.n += 1;';
+  await expect(outputsInTests(start, 'const ALL = { n: 0 } as const;', '')).rejects.toMatchObject({
+    actual: expect.arrayContaining([expect.stringMatching(/this\s+object\s+is\s+frozen/)]),
+  });
+});
+
 test('nodes of code without such state have one class during a test, and only then', async () => {
   const code = await load(serverWith('', 'const LIMITS = Object.freeze([Math.max(1, 2)]);'));
   const classes = async () => new Set([1, 2].map(() => newNode(code).fields['constructor'])).size;

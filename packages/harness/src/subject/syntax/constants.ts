@@ -1,4 +1,4 @@
-// A list under `as const` and a default export look constant, but the language lets code change them.
+// A list or object under `as const` and a default export look constant, but the language lets code change them.
 
 import { calledName, child, children, keyOf, nameOf, type SyntaxNode, untyped } from './syntax.ts';
 

@@ -132,7 +132,7 @@ function isAsConst(expression: SyntaxNode): boolean {
 /**
  * Refuses a value that could change later, or that is known only after running the code.
  *
- * @param isReadonly the value stands under `as const`. The type checker then guards a list, but lets an object pass for a writable one
+ * @param isReadonly the value stands under `as const`. Its lists and objects are then frozen when the file is loaded
  */
 function changeable(
   expression: SyntaxNode,
@@ -165,7 +165,16 @@ function changeable(
     case 'LogicalExpression':
       return inAll([child(value, 'left'), child(value, 'right')]);
     case 'ObjectExpression':
-      return [freezable(value, name, 'an object', 'Object.freeze({ … })')];
+      return isReadonly
+        ? children(value, 'properties').flatMap((property) =>
+            // Only a part with a plain name is frozen.
+            changeable(
+              child(property, 'value') ?? spread(property),
+              name,
+              keyOf(property, 'key') !== undefined,
+            ),
+          )
+        : [freezable(value, name, 'an object', 'Object.freeze({ … })')];
     case 'ArrayExpression':
       return isReadonly
         ? children(value, 'elements').flatMap((item) => changeable(spread(item), name, true))
