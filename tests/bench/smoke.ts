@@ -11,6 +11,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   'bench:class': 'first-contact 1 1 1',
   'bench:jail': 'first-contact 1',
   'bench:real': 'kills',
+  'bench:limits': 'first-contact --every 1000',
   'bench:locate': 'first-contact --every 1000 --seconds 1',
   'bench:reports': 'first-contact --every 25',
   'bench:swim': '--members 100',
