@@ -459,7 +459,7 @@ test('C6 says how long a request had waited when a process passed it over', asyn
 test.each([
   ['A2', 'uses-physical-time', /That time is too great/],
   ['B1', 'one-count-for-all-links', /text no\. 1 on the link from p1/],
-  ['G4', 'waits-for-all-markers', /p1 recorded itself at #\d+, and p2 at #/],
+  ['G4', 'waits-for-all-markers', /p2 had got the marker of p1 at #.*at the first marker/],
   ['G5', 'stops-at-a-closed-channel', /received 10 on that channel at #/],
   ['B4', 'forgets-texts-behind-a-second-gap', /keep those behind the next gap/],
   ['B10', 'resends-on-the-first-link', /A link that is cut must not hold up another/],

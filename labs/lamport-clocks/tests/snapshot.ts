@@ -4,8 +4,8 @@ import { invariant, type Act, type Cluster, type OutputAct } from '@netsplit/har
 import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../contract.ts';
 import { OPENING_BALANCE } from '../given.ts';
+import { whyCountedTwice } from './causes/counted-twice.ts';
 import { whyWrongChannel } from './causes/wrong-channel.ts';
-import { orderOverLinks } from './link-order.ts';
 
 type Recorded = OutputAct<Bank, 'recorded'>;
 
@@ -96,23 +96,59 @@ export function snapshotsOf(cluster: Cluster<Bank>): readonly string[] {
   ];
 }
 
+/** The payments and the receipts of a channel, in order. */
+function movesOn(
+  cluster: Cluster<Bank>,
+  from: NodeId,
+  to: NodeId,
+): {
+  readonly paid: readonly OutputAct<Bank, 'paid'>[];
+  readonly received: readonly OutputAct<Bank, 'received'>[];
+} {
+  return {
+    paid: cluster.outputs('paid').filter(({ node, data }) => node === from && data.to === to),
+    received: cluster
+      .outputs('received')
+      .filter(({ node, data }) => node === to && data.from === from),
+  };
+}
+
+/** Those of these acts that came before a record. One event may have both. */
+function before<A extends Act<Bank>>(
+  { acts }: Cluster<Bank>,
+  some: readonly A[],
+  recorded: Recorded,
+): readonly A[] {
+  const end = acts.indexOf(recorded);
+  return some.filter((act) => acts.indexOf(act) < end);
+}
+
 /** The money on a channel at the cut: paid before its sender was recorded, received after its receiver was. */
-function onChannel({ acts }: Cluster<Bank>, from: Recorded, to: Recorded): readonly number[] {
-  const before = (act: Act<Bank>, recorded: Recorded): boolean =>
-    act.node === recorded.node && acts.indexOf(act) < acts.indexOf(recorded);
-  const paid = acts.flatMap((act) =>
-    act.kind === 'output' && act.output === 'paid' && act.data.to === to.node && before(act, from)
-      ? [act.data.amount]
-      : [],
+function onChannel(cluster: Cluster<Bank>, from: Recorded, to: Recorded): readonly number[] {
+  const { paid, received } = movesOn(cluster, from.node, to.node);
+  return before(cluster, paid, from)
+    .slice(before(cluster, received, to).length)
+    .map(({ data }) => data.amount);
+}
+
+/**
+ * Expects that the cut has the payment of each receipt that it has. Only money counts: a marker belongs to the
+ * algorithm that watches the bank, and that of another snapshot may cross the cut in either direction.
+ */
+function expectNoMoneyFromTheFuture(cluster: Cluster<Bank>, from: Recorded, to: Recorded): void {
+  const { paid, received } = movesOn(cluster, from.node, to.node);
+  const count = before(cluster, paid, from).length;
+  const receipt = before(cluster, received, to)[count];
+  if (receipt === undefined) return;
+  const { snapshot } = to.data;
+  const why = whyCountedTwice(cluster, snapshot, receipt);
+  cluster.expect(
+    false,
+    `the snapshot '${snapshot}' is no consistent cut: ${from.node} recorded itself at #${from.event}, and then paid ${receipt.data.amount} at #${paid[count]?.event}. ` +
+      `${to.node} received that money at #${receipt.event}, and then recorded itself at #${to.event}. ${why.sentence}`,
+    to,
+    why.advice,
   );
-  const received = acts.filter(
-    (act) =>
-      act.kind === 'output' &&
-      act.output === 'received' &&
-      act.data.from === from.node &&
-      before(act, to),
-  );
-  return paid.slice(received.length);
 }
 
 /** Names the first money that came in while a channel was open, so that the report lists that event. */
@@ -138,22 +174,12 @@ function unrecordedReceipt(
 /** Expects that a complete snapshot is a consistent cut, with the true balances and channels, and with all the money. */
 export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): void {
   const recorded = cluster.outputs('recorded').filter(({ data }) => data.snapshot === snapshot);
-  const order = orderOverLinks(cluster.acts);
   let total = 0;
   for (const to of recorded) {
     total += to.data.balance;
-    // The branch's last act before the event in which it recorded its state.
-    const last = cluster.acts.findLast(
-      (act) => act.node === to.node && act.event < to.event && isOwn(act),
-    );
     for (const from of recorded) {
       if (from === to) continue;
-      cluster.expect(
-        last === undefined || !order.happenedBefore(from, last),
-        `the snapshot '${snapshot}' is no consistent cut: ${from.node} recorded itself at #${from.event}, and ${to.node} at #${to.event}. ` +
-          `By then ${to.node} had heard of something that ${from.node} did after its own recording`,
-        to,
-      );
+      expectNoMoneyFromTheFuture(cluster, from, to);
       const channels = cluster
         .outputs('channel')
         .filter(
@@ -210,11 +236,6 @@ function balanceAt({ acts }: Cluster<Bank>, recorded: Recorded): number {
     if (act.output === 'received') balance += act.data.amount;
   }
   return balance;
-}
-
-/** Whether a branch itself did something in this act. Acts such as lost messages and faults name a branch that notices nothing. */
-function isOwn(act: Act<Bank>): boolean {
-  return act.kind === 'output' || act.kind === 'requested' || act.kind === 'timer';
 }
 
 function listed(amounts: readonly number[]): string {

@@ -47,13 +47,15 @@ async function expectPaymentsBetweenThem(subject: Subject<Bank>): Promise<void> 
   const cluster = bank(subject, { nodes: BRANCHES });
   cluster.request('p1', transfer('p11', 5));
   cluster.request('p11', transfer('p1', 30));
-  await cluster.runFor(ROUND_TRIP_MS);
+  await cluster.runFor(10 * ROUND_TRIP_MS);
+  const received = cluster.outputs('received').length;
+  if (received === 2) return;
   const wrong = wrongTransfer(cluster);
-  if (wrong === undefined) return;
   cluster.expect(
     false,
-    wrong.sentence,
-    wrong.at,
+    wrong?.sentence ??
+      `p1 and p11 were asked to pay each other, and ${received} of the 2 payments arrived`,
+    wrong?.at,
     'First make G1 pass. Then check how you tell a transfer to the branch itself: compare whole names, with to === this.id.',
   );
 }
