@@ -93,3 +93,17 @@ export function pausesTooLong(
     advice: PAUSE_TOO_LONG,
   };
 }
+
+/** Finds that no timer of the sender has fired since its last text, and that none is set. For a link that was idle before that text. */
+export function noTimerAfterARest(cluster: Cluster<FifoLinks>): StallCause<FifoLinks> | undefined {
+  const at = cluster.acts.findLast(({ kind }) => kind === 'requested');
+  if (at === undefined || cluster.outputs('delivered').length === 0) return undefined;
+  const later = [...cluster.acts.filter(({ event }) => event > at.event), ...cluster.pending()];
+  if (later.some(({ kind, node }) => kind === 'timer' && node === at.node)) return undefined;
+  return {
+    sentence: `${at.node} was given that text at #${at.event}. The link was idle before. Since then no timer of ${at.node} has fired, and none is set`,
+    at,
+    advice:
+      'A timer that has stopped has to start again with the next text. If a field tells you whether the timer runs, set it back wherever the timer ends: when you cancel it, and when it fires and you do not set it again.',
+  };
+}

@@ -95,7 +95,7 @@ async function expectNoNumberUsedAgain(subject: Subject<FifoLinks>): Promise<voi
     transmit(cluster, 'p1', 'p2', ...TEXTS.slice(FULL_CIRCLE, FULL_CIRCLE + 1));
     await expectAllDelivered(
       cluster,
-      `The first message of ${from} arrived ${LATE_MS} ms late, when text no. ${FULL_CIRCLE + 1} was just lost. It must not count for that text: compare whole numbers, and never use one twice on a link.`,
+      `First make B2 pass. The first message of ${from} arrived ${LATE_MS} ms late, when text no. ${FULL_CIRCLE + 1} was just lost. Neither that message nor an answer to it may count for that text. An acknowledgement of an earlier text confirms no later one: check which way round you compare. Compare whole numbers, and never use one twice on a link.`,
     );
   }
 }

@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { CausalBroadcast } from '../../contract.ts';
 import { whyHeldBack } from '../causes/not-delivered.ts';
 import { CAUSAL_BROADCAST, causalOrder, everythingIsDelivered } from '../part-d.ts';
+import { A_TIMER_IS_PUT_OFF, EVERY_MS, isReachedInAStream, STREAM_MS } from '../stream.ts';
 
 /** A pass over what waits frees two of these, so they take more passes than there are processes, and more than ten. */
 const ANSWERS = 24;
@@ -24,6 +25,7 @@ export const nothingDueIsHeldBack = labTest<CausalBroadcast>({
     await expectAHeldAnswerHidesNoCause(subject);
     await expectAnOldAnswerHidesNoCause(subject);
     await expectASendersOrderKept(subject);
+    await expectDeliveryInAStream(subject);
   },
 });
 
@@ -99,6 +101,23 @@ async function expectASendersOrderKept(subject: Subject<CausalBroadcast>): Promi
   await cluster.runFor(70);
   cluster.heal();
   await everythingIsDelivered(cluster, 2000);
+}
+
+/** p1 broadcasts without a pause. Its first broadcast must not wait for the end of the stream. */
+async function expectDeliveryInAStream(subject: Subject<CausalBroadcast>): Promise<void> {
+  const cluster = withAQuestion(subject, []);
+  const goal = (): boolean => cluster.outputs('delivered').some(({ node }) => node === 'p2');
+  if (await isReachedInAStream(cluster, 'p1', { kind: 'broadcast', text: 'news' }, goal)) return;
+  const [arrival] = cluster.delivered(({ node }) => node === 'p2');
+  cluster.expect(
+    false,
+    `p1 made a broadcast every ${EVERY_MS} ms for ${STREAM_MS} ms. Nothing was lost, and p2 has delivered none. ` +
+      (arrival === undefined
+        ? 'No message has reached it'
+        : `It got its first message at #${arrival.event}`),
+    arrival ?? cluster.operations[0],
+    `A broadcast must not wait for a pause between broadcasts. ${A_TIMER_IS_PUT_OFF}`,
+  );
 }
 
 /** p1 broadcasts a question that does not reach some processes. */

@@ -1,9 +1,15 @@
 // Part G: the bank does not stop for a snapshot.
 
-import { labTest } from '@netsplit/harness';
+import { labTest, type Cluster, type Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../../contract.ts';
+import { OPENING_BALANCE } from '../../given.ts';
 import { bank, OUTLINE, snapshot, theSnapshotIsComplete, transfer } from '../part-g.ts';
-import { expectConsistentCut } from '../snapshot.ts';
+import { expectConsistentCut, isComplete } from '../snapshot.ts';
+import { A_TIMER_IS_PUT_OFF, EVERY_MS, isReachedInAStream } from '../stream.ts';
+
+const PATIENCE_MS = 200;
+const SNAPSHOT_WAITS = 'The snapshot waits for p3, which is cut off';
 
 export const businessGoesOn = labTest<Bank>({
   id: 'G9',
@@ -18,28 +24,57 @@ export const businessGoesOn = labTest<Bank>({
     // p1 spends that money before the marker of p2 closes its channel, and pays again after it.
     cluster.partition(['p1', 'p2'], ['p3']);
     cluster.request('p1', snapshot('slow'));
-    const transfers = [
-      cluster.request('p2', transfer('p1', 30), { atMs: 1 }),
-      cluster.request('p1', transfer('p2', 120), { atMs: 8 }),
-      cluster.request('p1', transfer('p2', 10), { atMs: 50 }),
-    ];
-    await cluster.runFor(200);
-    const [paid, received] = [cluster.outputs('paid'), cluster.outputs('received')];
-    for (const [at, asked] of transfers.entries()) {
-      const payment = paid[at];
-      cluster.expect(
-        payment?.node === asked.node,
-        `${asked.node} was asked for a transfer that its money covers, and has not paid. The snapshot waits for p3, which is cut off`,
-        asked,
-      );
-      cluster.expect(
-        received[at] !== undefined,
-        `${asked.node} paid, and ${payment?.data.to} has not received the money. The snapshot waits for p3, which is cut off`,
-        payment,
-      );
-    }
+    await cluster.runFor(1);
+    await expectATransfer(cluster, 'p2', 'p1', 30);
+    await expectATransfer(cluster, 'p1', 'p2', 120);
+    await cluster.runFor(40);
+    await expectATransfer(cluster, 'p1', 'p2', 10);
     cluster.heal();
     await theSnapshotIsComplete(cluster, 'slow', 1000);
     expectConsistentCut(cluster, 'slow');
+    await expectASnapshotInAStream(subject);
   },
 });
+
+/** Asks for a transfer that the balance covers, and runs only until the money is received. */
+async function expectATransfer(
+  cluster: Cluster<Bank>,
+  from: NodeId,
+  to: NodeId,
+  amount: number,
+): Promise<void> {
+  const earlier = cluster.outputs('received').length;
+  const isReceived = (): boolean => cluster.outputs('received').length > earlier;
+  const asked = cluster.request(from, transfer(to, amount));
+  const endMs = cluster.nowMs + PATIENCE_MS;
+  while (!isReceived() && cluster.nowMs < endMs) await cluster.runFor(1);
+  const payment = cluster.outputs('paid')[earlier];
+  cluster.expect(
+    payment?.node === from,
+    `${from} was asked for a transfer that its money covers, and has not paid. ${SNAPSHOT_WAITS}`,
+    asked,
+  );
+  cluster.expect(
+    isReceived(),
+    `${from} paid, and ${to} has not received the money. ${SNAPSHOT_WAITS}`,
+    payment,
+  );
+}
+
+/** p1 pays without a pause, for as long as its money lasts. Neither the money nor the markers may wait for the end. */
+async function expectASnapshotInAStream(subject: Subject<Bank>): Promise<void> {
+  const cluster = bank(subject, {});
+  const asked = cluster.request('p1', snapshot('busy'));
+  const forMs = OPENING_BALANCE * EVERY_MS;
+  const hasReceived = (): boolean => cluster.outputs('received').length > 0;
+  const goal = (): boolean => hasReceived() && isComplete(cluster, 'busy');
+  const isReached = await isReachedInAStream(cluster, 'p1', transfer('p2', 1), goal, forMs);
+  cluster.expect(
+    isReached,
+    `p1 was asked to pay 1 to p2 every ${EVERY_MS} ms for ${forMs} ms. Nothing was lost, and ` +
+      (hasReceived() ? "the snapshot 'busy' is not complete" : 'p2 has received no money'),
+    asked,
+    `Neither money nor a marker may wait for a pause in the business. ${A_TIMER_IS_PUT_OFF}`,
+  );
+  expectConsistentCut(cluster, 'busy');
+}

@@ -7,6 +7,7 @@ import { contenders, everyoneIsServed } from '../part-c.ts';
 import { expectAWordAfterARelease, expectRoundsOfTies } from '../part-c/owed-acknowledgements.ts';
 import { everythingIsDelivered, processes, TOTAL_ORDER } from '../part-e.ts';
 import { handedOver, transmitted } from '../causes/payloads.ts';
+import { EVERY_MS, isReachedInAStream, STREAM_MS } from '../stream.ts';
 
 type Queueing = Mutex | TotalOrderBroadcast;
 
@@ -15,9 +16,6 @@ const LATECOMERS = ['p1', 'p2'];
 /** So many that the last one has a greater time than the acknowledgement of p3. */
 const LATER = 6;
 const WAIT_MS = 300;
-/** A process may wait a few milliseconds for the end of a burst before it acknowledges. */
-const EVERY_MS = 4;
-const STREAM_MS = 1000;
 
 export const aRequestDoesNotWaitForLaterOnes = labTest<Mutex>({
   id: 'C11',
@@ -75,22 +73,16 @@ export const aBroadcastDoesNotWaitForLaterOnes = labTest<TotalOrderBroadcast>({
 /** p1 broadcasts without a pause. Its first broadcast must not wait for the end of the stream. */
 async function expectDeliveryInAStream(subject: Subject<TotalOrderBroadcast>): Promise<void> {
   const cluster = processes(subject, {});
-  while (cluster.nowMs < STREAM_MS) {
-    cluster.request('p1', { kind: 'broadcast', text: 'news' });
-    await cluster.runFor(EVERY_MS);
-    if (cluster.outputs('delivered').some(({ node }) => node === 'p1')) return;
-  }
+  const goal = (): boolean => cluster.outputs('delivered').some(({ node }) => node === 'p1');
+  if (await isReachedInAStream(cluster, 'p1', { kind: 'broadcast', text: 'news' }, goal)) return;
   blameTheStream(cluster, 'broadcast', 'has delivered none');
 }
 
 /** p1 makes requests without a pause. Its first request must not wait for the end of the stream. */
 async function expectEntryInAStream(subject: Subject<Mutex>): Promise<void> {
   const cluster = contenders(subject, {});
-  while (cluster.nowMs < STREAM_MS) {
-    cluster.request('p1', { kind: 'use', forMs: 1 });
-    await cluster.runFor(EVERY_MS);
-    if (cluster.outputs('entered').length > 0) return;
-  }
+  const goal = (): boolean => cluster.outputs('entered').length > 0;
+  if (await isReachedInAStream(cluster, 'p1', { kind: 'use', forMs: 1 }, goal)) return;
   blameTheStream(cluster, 'request', 'has not entered');
 }
 
