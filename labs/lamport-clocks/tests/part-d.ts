@@ -137,9 +137,10 @@ const nobodyWaitsForWhatIsNoCause = labTest<CausalBroadcast>({
     const texts = textsDelivered(held, 'p3');
     const cause = texts === 'nothing' ? whyHeldBack(held) : undefined;
     if (cause !== undefined) held.expect(false, cause.sentence, cause.at, cause.advice);
+    // p2 may have passed the question on. Then p3 can deliver all three.
     held.expect(
-      texts === "'by the way'",
-      `p3 has 'answer', whose question has not come, and 'by the way', which has no cause: it can deliver the second, and has delivered ${texts}`,
+      texts.includes("'by the way'"),
+      `p3 has got 'answer' and 'by the way', which lacks no cause: it can deliver the second, and has delivered ${texts}`,
       held.delivered(({ node, from }) => node === 'p3' && from === 'p4')[0],
       'A broadcast waits only for its own causes. Look at every waiting broadcast, not only at the oldest, and do not wait to hear from every process.',
     );
