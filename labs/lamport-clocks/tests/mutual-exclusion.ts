@@ -6,6 +6,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Mutex } from '../contract.ts';
 import { ignoredReceipt } from './causes/ignored-receipt.ts';
 import { keepsAcknowledgements, permissionGiven } from './causes/kept-acknowledgements.ts';
+import { whyLeftEarly } from './causes/left-early.ts';
 import { orderOverLinks } from './link-order.ts';
 import { longWait, ORDER_OF_THE_QUEUE, passedOver } from './causes/passed-over.ts';
 import { handedOver, transmitted, type Carried } from './causes/payloads.ts';
@@ -156,8 +157,14 @@ export const staysForAsLong = invariant<Mutex>(
         stays.set(node, count + 1);
         const forMs = requestsOf(cluster.acts, node)[count]?.request.forMs ?? 0;
         const stayedMs = Math.round(1000 * (act.atMs - (entered.get(node)?.atMs ?? 0))) / 1000;
-        if (stayedMs < forMs)
-          report(`${node} left after ${stayedMs} ms, and its user asked for ${forMs}`);
+        if (stayedMs < forMs) {
+          const why = whyLeftEarly(cluster.acts, act);
+          report(
+            `${node} left after ${stayedMs} ms, and its user asked for ${forMs}. ${why.sentence}`,
+            act,
+            why.advice,
+          );
+        }
       }
       if (act.kind === 'responded') {
         const left = stays.get(node) ?? 0;

@@ -111,6 +111,17 @@ const aClockNeverGoesBack = labTest<LamportClocks>({
       [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
       'it acted nine times, then received what p1 had sent at time 1',
     );
+    const level = subject.cluster({ nodes: TWO });
+    level.request('p2', act('something'));
+    level.request('p1', tell('p2', 'hello'));
+    await level.runFor(100);
+    expectTimes(
+      level,
+      'p2',
+      [1, 2],
+      'it acted, then received what p1 had sent at time 1',
+      "At every receipt, take the greater of your time and the message's, and add 1, also if the two are equal.",
+    );
   },
 });
 

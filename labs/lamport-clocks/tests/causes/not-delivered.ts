@@ -11,6 +11,8 @@ import { timeWentBack } from './went-back.ts';
 
 const COUNT_DELIVERIES =
   'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. So raise the entry of a process at each delivery of one of its broadcasts, and keep the other entries. Count no receipts, and nothing that the sender still holds back.';
+const COPY_THE_VECTOR =
+  'If a broadcast waits before it is sent, keep a copy of its vector with it: { ...vector }. Your own vector goes on counting meanwhile.';
 
 /** Finds a causal broadcast that its own sender has not delivered, in an earlier event than the latest. */
 export function ownNotDelivered({
@@ -42,8 +44,8 @@ export function wrongVector(
     for (const [index, sent] of transmitted(acts, from, peer).entries()) {
       const wrong = wrongEntry(cluster, withImpliedEntries(cluster, sent), index + 1);
       if (wrong === undefined) continue;
-      const sentence = `The vector that ${from} sent at #${sent.act.event} ${wrong}`;
-      return { sentence, at: sent.act, advice: COUNT_DELIVERIES };
+      const sentence = `The vector that ${from} sent at #${sent.act.event} ${wrong.sentence}`;
+      return { sentence, at: sent.act, advice: wrong.advice };
     }
   }
   return undefined;
@@ -77,15 +79,23 @@ function wrongEntry(
   { acts, nodes }: Cluster<CausalBroadcast>,
   { act: { node: from, event }, payload }: Carried<CausalBroadcast>,
   number: number,
-): string | undefined {
-  const before = acts.filter((act) => act.event <= event);
+): Omit<StallCause<CausalBroadcast>, 'at'> | undefined {
+  // A process may send a broadcast later than it makes it. Its causes are those of the making.
+  const made =
+    acts.filter((act) => act.kind === 'requested' && act.node === from)[number - 1]?.event ?? event;
+  const before = acts.filter((act) => act.event <= made);
   for (const process of nodes) {
     const counted = payload.vector[process] ?? 0;
     const causes = process === from ? number : deliveries(before, from, process);
     if (counted === causes) continue;
     const truth =
       process === from ? `it is no. ${number} of ${from}` : `${from} had delivered ${causes}`;
-    return `counts ${counted} of the broadcasts of ${process}, and ${truth}`;
+    const sentence = `counts ${counted} of the broadcasts of ${process}, and ${truth}`;
+    if (made === event || counted < causes) return { sentence, advice: COUNT_DELIVERIES };
+    return {
+      sentence: `${sentence}. ${from} made that broadcast at #${made}, and sent it only at #${event}`,
+      advice: `${COPY_THE_VECTOR} ${COUNT_DELIVERIES}`,
+    };
   }
   return undefined;
 }
@@ -110,8 +120,8 @@ export function whyHeldBack(
   for (const { node, from, number, sending, payload } of held) {
     const wrong = wrongEntry(cluster, { act: sending, payload }, number);
     if (wrong === undefined) continue;
-    const sentence = `${node} has not delivered '${payload.text}' of ${from}. Its vector ${wrong}`;
-    return { sentence, at: sending, advice: COUNT_DELIVERIES };
+    const sentence = `${node} has not delivered '${payload.text}' of ${from}. Its vector ${wrong.sentence}`;
+    return { sentence, at: sending, advice: wrong.advice };
   }
   const due = held
     .toSorted((a, b) => a.act.event - b.act.event)
