@@ -53,7 +53,7 @@ function traced(cluster: Cluster<Generals>, sentence: string, decision: Act<Gene
     return [
       `${sentence}. ${early.node} decided before the end of round ${round}`,
       early,
-      `Decide only after round m + 1. With ${cluster.nodes.length} generals, m is ${round - 1}, so that round ends at ${round * ROUND_MS} ms.`,
+      `Decide only after round m + 1. With ${cluster.nodes.length} generals, m is ${round - 1}, so that round ends at ${round * ROUND_MS} ms. Until then, a lieutenant must still pass orders on.`,
     ];
   const decided = new Map(decisions.map(({ node, data }) => [node, data.order]));
   const cause = (isOral(cluster) ? oralCause : signedCause)({ cluster, loyal, decided });
@@ -134,8 +134,8 @@ export interface Battle {
   readonly order?: Order;
   readonly traitors?: readonly NodeId[];
   readonly moves?: readonly Move[];
-  /** On this link a message takes almost half a round, so a traitor can answer it before it arrives. */
-  readonly slowLink?: { readonly from: NodeId; readonly to: NodeId };
+  /** On this link a message takes almost half a round, so a traitor can answer it before it arrives. After `forMs`, messages overtake it. */
+  readonly slowLink?: { readonly from: NodeId; readonly to: NodeId; readonly forMs?: number };
   /** Replaces the test's guide as the advice for this battle. */
   readonly advice?: string;
 }

@@ -153,19 +153,30 @@ const oneVoice = battleTest('general-oral', {
 
 const SPLIT = [says(['g1'], 'g3', 'attack'), says(['g1'], 'g4', 'retreat')];
 
+/** If g2 passes on both orders, they reach g3 and g4 in different sequence. */
+const OVERTAKEN: Battle = {
+  generals: 4,
+  traitors: ['g1'],
+  moves: [...SPLIT, says(['g1'], 'g2', 'retreat'), says(['g1'], 'g2', 'attack', 10)],
+  slowLink: { from: 'g2', to: 'g3', forMs: 15 },
+};
+
 const lateOrders = battleTest('general-oral', {
   id: 'A5',
   title: 'a late or second order does not split the lieutenants',
   reading: ORAL,
   guide:
     'A lieutenant must vote with the value that it passed on. Once it has passed on an order or the default, ignore other messages for that path.',
-  battles: [50, 85, 95, 150, 185].flatMap((atMs) =>
-    [[], [says(['g1'], 'g2', 'retreat')]].map((first) => ({
-      generals: 4,
-      traitors: ['g1'],
-      moves: [...SPLIT, ...first, says(['g1'], 'g2', 'attack', atMs)],
-    })),
-  ),
+  battles: [
+    OVERTAKEN,
+    ...[50, 85, 95, 150, 185].flatMap((atMs) =>
+      [[], [says(['g1'], 'g2', 'retreat')]].map((first) => ({
+        generals: 4,
+        traitors: ['g1'],
+        moves: [...SPLIT, ...first, says(['g1'], 'g2', 'attack', atMs)],
+      })),
+    ),
+  ],
   lastMoment: (atMs) => [...SPLIT, says(['g1'], 'g2', 'attack', atMs)],
 });
 

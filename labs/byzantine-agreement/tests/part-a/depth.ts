@@ -11,6 +11,8 @@ const RELAYED = LOYAL.flatMap((one) =>
   LOYAL.filter((other) => other !== one).map((other) => ['g1', one, other]),
 );
 const IMPOSSIBLE = [[], ['g1', 'g9', 'g7'], ['g1', 'g2', 'g7'], ['g1', 'g3', 'g4', 'g5', 'g7']];
+/** More paths than the 26 that a lieutenant of OM(2) has. */
+const INVENTED = Array.from({ length: 30 }, (_, at) => ['g1', `g${at + 20}`, 'g7']);
 
 const falsePaths = battleTest('general-oral', {
   id: 'A9',
@@ -55,6 +57,13 @@ const falsePaths = battleTest('general-oral', {
           { kind: 'oral', path, order: 'retreat' },
         ]),
       ),
+    },
+    // A lieutenant that counts its messages must not take these for all that are due.
+    {
+      generals: 7,
+      order: 'attack',
+      traitors: ['g6', 'g7'],
+      moves: INVENTED.map((path) => says(path, 'g2', 'retreat', 0)),
     },
   ],
   check: (cluster) => expectAllObey(cluster, 'attack', 'the commander ordered attack'),
