@@ -5,7 +5,7 @@ import type { Mining } from '../../contract.ts';
 import { ANNOUNCE_MS, type Block, digestOf, GENESIS, solve } from '../../given.ts';
 import { NETWORK } from '../readings.ts';
 import { numbered } from '../traitors.ts';
-import { mine, miners } from './miners.ts';
+import { mine, miners, TO_SELF, TO_SHOP } from './miners.ts';
 
 const manyMiners = labTest<Mining>({
   id: 'E14',
@@ -46,7 +46,8 @@ const manyOrphans = labTest<Mining>({
     const chain: Block[] = [];
     let tip = GENESIS;
     while (chain.length <= WAITING) {
-      const block = solve({ parent: tip, miner: 'm2', work: 1, payment: null });
+      const payment = tip === GENESIS ? TO_SHOP : null;
+      const block = solve({ parent: tip, miner: 'm2', work: 1, payment });
       chain.push(block);
       tip = digestOf(block);
     }
@@ -61,6 +62,17 @@ const manyOrphans = labTest<Mining>({
       own === tip,
       `m1 got a chain of ${chain.length} blocks, the newest first. It follows only ${length} of them, although block ${length + 1} has come too`,
       cluster.delivered(({ from }) => from === 'm2').at(-length - 1),
+    );
+
+    const block = solve({ parent: tip, miner: 'm2', work: 1, payment: TO_SELF });
+    cluster.request('m2', { kind: 'send', to: ['m1'], message: { kind: 'block', block } });
+    await cluster.runFor(2);
+    const adopted = cluster.outputs('adopts').find(({ data }) => data?.hash === digestOf(block));
+    cluster.expect(
+      adopted === undefined,
+      `m1 adopted block ${chain.length + 1} of a chain, although block 1 has spent its coin`,
+      adopted,
+      'Look for the coin in all ancestors, back to GENESIS. That includes those that had to wait for their parent.',
     );
   },
 });

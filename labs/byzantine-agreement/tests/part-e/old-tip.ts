@@ -25,12 +25,14 @@ export const oldTip = withWaitAdvice(
       };
       const tip = blockOn(GENESIS, TO_SHOP);
       const orphan = blockOn(digestOf(blockOn(GENESIS, null)), null, 4);
-      await show(tip, orphan);
+      const lateParent = blockOn(GENESIS, null, 2);
+      await show(tip, orphan, blockOn(digestOf(lateParent), null));
       await cluster.runFor(WAIT_MS);
       const rival = blockOn(GENESIS, TO_SELF);
       await show(orphan, blockOn(digestOf(tip), TO_SELF), rival);
       await show(blockOn(digestOf(rival), null));
+      await show(lateParent);
     },
   }),
-  'Only the work of a whole valid chain counts. No wait makes a block final, breaks a tie or replaces a missing parent.',
+  'Only the work of a whole valid chain counts. No wait makes a block final, breaks a tie, replaces a missing parent or erases a waiting block.',
 );
