@@ -1,8 +1,9 @@
 // Checkpoints and view changes that overlap, or arrive out of order. s3 is the replica under test.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { emptyService, perform, WINDOW } from '../../given.ts';
+import { stateOfNewView } from '../causes/false-state.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -221,6 +222,6 @@ const lateMessages = labTest<Pbft>({
 
 export const partDOverlaps: readonly LabTest[] = [
   severalCheckpoints,
-  checkpointOfAView,
+  explainedTest(checkpointOfAView, stateOfNewView),
   lateMessages,
 ];

@@ -1,8 +1,9 @@
 // The messages that a replica collects for its proofs, and those that it must leave out. s3 is the replica under test.
 
-import { type LabTest, labTest } from '@netsplit/harness';
+import { explainedTest, type LabTest, labTest } from '@netsplit/harness';
 import type { Pbft } from '../../contract.ts';
 import { digestOf, emptyService, perform, type ServiceState } from '../../given.ts';
+import { unequalStates } from '../causes/false-state.ts';
 import { CHECKPOINTS, VIEW_CHANGES } from '../readings.ts';
 import { Solo } from '../replicas.ts';
 import {
@@ -220,4 +221,7 @@ const cleanProofs = labTest<Pbft>({
   },
 });
 
-export const partDProofs: readonly LabTest[] = [wholeProof, cleanProofs];
+export const partDProofs: readonly LabTest[] = [
+  explainedTest(wholeProof, unequalStates),
+  cleanProofs,
+];
