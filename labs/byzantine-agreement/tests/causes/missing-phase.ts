@@ -19,7 +19,7 @@ type Kind = 'request' | 'pre-prepare' | 'prepare' | 'commit' | 'reply';
 
 const DUTIES = {
   'pre-prepare':
-    'The primary gives each new request the next sequence number, from 1, and sends a signed pre-prepare to every backup.',
+    'The primary gives each new request the next sequence number, from 1, and sends a signed pre-prepare to every backup. If you have that code, look for a check that takes this request for an old one: another request of its client, or one with the same text, is not this one.',
   prepare:
     'A backup that accepts a pre-prepare sends a prepare to every other replica. If you have that code, find the check that refuses this pre-prepare.',
   commit:
