@@ -139,7 +139,7 @@ function shortBallots(cluster: Delayed, waiting: readonly NodeId[]): Cause | und
     sentence: `${node} has begun ${ballots.length} ballots. It began ballot ${ballot} at #${before.event}, and gave it up after ${tookMs} ms at #${last.event}, before any Accepted had arrived`,
     at: last,
     advice:
-      'A ballot takes four messages, one after the other, and nobody tells you the longest delay. If a ballot leads nowhere, give the next one more time, without an upper limit.',
+      'A ballot takes four messages, one after the other, and nobody tells you the longest delay. If a ballot leads nowhere, give the next one more time, without an upper limit. The tests are too short for steps of less than 20 ms.',
   };
 }
 
