@@ -108,32 +108,53 @@ const copiesOfPromises = labTest<ReplicatedLog>({
   },
 });
 
+/** The owner of the first slot reaches one of the four others, and gets each of its messages twice. */
+async function copiesForAnOwner(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = turnCluster(subject, 5);
+  connectOnly(cluster, 'r1', 'r2');
+  repeatAllOf(cluster, 'r2');
+  cluster.request('r1', A);
+  await runUntilApplied(cluster, A, LEADER_TIMEOUT_MIN_MS);
+  const [applied] = cluster.outputs('applied');
+  cluster.expect(
+    applied === undefined,
+    `r1 reaches only r2, whose messages arrive twice, and ${applied?.node} applied ${told(A)}. 2 of 5 replicas are no majority`,
+    applied,
+    'Keep the names of the replicas that have voted, also in ballot 0 of your own slot. A command is chosen when they are a majority of all replicas.',
+  );
+}
+
+async function copiesForARevoker(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = turnCluster(subject, 5);
+  crash(cluster, 'r5');
+  connectOnly(cluster, 'r2', 'r3', 'r4');
+  cluster.request('r2', B);
+  await runTo(cluster, BEFORE_A_TIME_OUT_MS);
+  // Three replicas promise a ballot for the slot of r1, and two of them vote for a no-op.
+  for (const replica of ['r2', 'r3']) repeatAllOf(cluster, replica);
+  await restart(cluster, 'r3');
+  await promiseOnly(cluster, 'r4');
+  await cluster.runFor(2 * HEARTBEAT_MS);
+  // The other three choose a.
+  crash(cluster, 'r2', 'r3');
+  connectOnly(cluster, 'r1', 'r4', 'r5');
+  const ofOwner = cluster.request('r1', A);
+  await cluster.runFor(ALONE_MS);
+  await restart(cluster, 'r4', 'r5');
+  await doneWith(cluster, ofOwner);
+  expectNoLostCommand(cluster);
+}
+
 const copiesOfVotes = labTest<ReplicatedLog>({
   id: 'E32',
-  title: 'a vote for a no-op that arrives twice counts once',
+  title: 'a vote that arrives twice counts once, for a command and for a no-op',
   reading,
   guide:
     'A message may arrive twice. Keep the names of the replicas that have voted. A late copy of a promise has the same ballot, and is no vote.',
-  run: inRounds(async (subject) => {
-    const cluster = turnCluster(subject, 5);
-    crash(cluster, 'r5');
-    connectOnly(cluster, 'r2', 'r3', 'r4');
-    cluster.request('r2', B);
-    await runTo(cluster, BEFORE_A_TIME_OUT_MS);
-    // Three replicas promise a ballot for the slot of r1, and two of them vote for a no-op.
-    for (const replica of ['r2', 'r3']) repeatAllOf(cluster, replica);
-    await restart(cluster, 'r3');
-    await promiseOnly(cluster, 'r4');
-    await cluster.runFor(2 * HEARTBEAT_MS);
-    // The other three choose a.
-    crash(cluster, 'r2', 'r3');
-    connectOnly(cluster, 'r1', 'r4', 'r5');
-    const ofOwner = cluster.request('r1', A);
-    await cluster.runFor(ALONE_MS);
-    await restart(cluster, 'r4', 'r5');
-    await doneWith(cluster, ofOwner);
-    expectNoLostCommand(cluster);
-  }),
+  run: async (subject, options) => {
+    await copiesForAnOwner(subject);
+    await inRounds(copiesForARevoker)(subject, options);
+  },
 });
 
 /**
