@@ -2,6 +2,7 @@
 
 import { explained, type LabTest } from '@netsplit/harness';
 import { disturbedRevocations } from './disturbed-revocations.ts';
+import { duellingRevokers } from '../causes/duelling-revokers.ts';
 import { answeredTooEarly, appliedTooEarly } from '../causes/early-turns.ts';
 import { answerWithoutItsSlot, leftOutAfterARestart } from '../causes/turn-results.ts';
 import { storeAfterARestart } from '../causes/restarted-store.ts';
@@ -48,6 +49,8 @@ export const explainedE: readonly LabTest[] = [
     answeredTooEarly,
     firstSlotMisstep,
     storeAfterARestart,
+    withGuide(leftOutAfterARestart),
+    duellingRevokers,
     unfinishedOwnSlot,
     behindWithoutLoss,
     whoIsBehind,
@@ -62,6 +65,7 @@ export const explainedE: readonly LabTest[] = [
     answerWithoutItsSlot,
     answeredTooEarly,
     firstSlotMisstep,
+    duellingRevokers,
     unfinishedOwnSlot,
     nothingSaved,
     leftOutAfterARestart,
