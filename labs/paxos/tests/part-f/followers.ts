@@ -107,6 +107,29 @@ function expectHeartbeats(cluster: Delayed, proposer: NodeId): void {
   );
 }
 
+const APART_MS = 1000;
+
+/** One of three proposers has crashed. The other two suspect each other by mistake, and then hear each other again. */
+async function expectLastingSuspicion(
+  subject: Subject<DelayedSynod>,
+  gone: NodeId,
+  [one, other]: readonly [NodeId, NodeId],
+): Promise<void> {
+  const cluster = allAsked(subject, ['p1', 'p2', 'p3']);
+  cluster.crash('a1');
+  await cluster.runFor(3 * HEARTBEAT_MS);
+  cluster.crash(gone);
+  cluster.partition([one], [other]);
+  await cluster.runFor(APART_MS);
+  cluster.heal();
+  await cluster.runFor(3 * HEARTBEAT_MS);
+  cluster.restart('a1');
+  await cluster.runUntil(() => hasAnswered(cluster, one) && hasAnswered(cluster, other), {
+    withinMs: 3 * WITHIN_MS,
+    what: `${one} and ${other} answer which value is chosen. ${gone} has crashed, and the two hear each other again after a cut`,
+  });
+}
+
 const twoAreLeft = labTest<DelayedSynod>({
   id: 'F20',
   title: 'two proposers that keep saying Alive to each other suspect the third',
@@ -129,10 +152,11 @@ const twoAreLeft = labTest<DelayedSynod>({
         what: `${left.join(' and ')} answer which value is chosen, though ${gone} has crashed`,
       });
     }
+    await expectLastingSuspicion(subject, 'p1', ['p2', 'p3']);
+    await expectLastingSuspicion(subject, 'p3', ['p1', 'p2']);
   },
 });
 
-const APART_MS = 1000;
 /** Until then, the leader has begun higher ballots than the other proposer. */
 const HELD_MS = 8000;
 
