@@ -17,6 +17,8 @@ const waitAdvice =
   'In this scene r3 finds a change in one promise, and a vote for the next slot in another. Such a value waits like a new command: propose it when you have applied all slots before it.';
 const holeAdvice =
   'In this scene r3 finds a change, and a hole behind it. The new members may have filled that hole. A command that does nothing waits like any other: propose it when you have applied all slots before it.';
+const overlapAdvice =
+  'In this scene the promise of r2 names a change and a vote for the next slot, and r2 and r3 are a majority of the new members, too. A promise counts only together with its votes. If you drop the votes at a change, drop the promises too, and ask again.';
 const keepAdvice =
   'In this scene r1 gets a, b and c chosen, and the other replicas do not hear that. Then r2 finds the three votes in its promises. When the turn of a slot comes, propose the value that you found for that slot.';
 
@@ -95,6 +97,28 @@ function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
   }
 }
 
+/** The promises that r3 has collected for the old members are also a majority of the new ones. */
+function behindAnOverlap(subject: Subject<ReplicatedLog>): void {
+  const invariants = [...lawsWith(overlapAdvice), { ...noAppendIsLost, advice: overlapAdvice }];
+  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r2');
+  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r2', 'r3', 'r4'] });
+  hand.roundTrip('r1', 'r2');
+  // r2 misses the news of the change. Its old promise and that of r4 may be enough for r1.
+  hand.lose('r1', 'r2');
+  hand.wake('r1', HEARTBEAT_MS);
+  hand.roundTrip('r1', 'r2', 'r4');
+  // r2 and r4 choose b, and only r1 knows.
+  hand.lose('r1', 'r2');
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r2', 'r4');
+  hand.wake('r3', 2 * ALONE_MS);
+  for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
+  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  for (let trips = 0; trips < 4; trips++) hand.roundTrip('r3', 'r2');
+}
+
 function behindCommands(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(keepAdvice), noAppendIsLost];
   const hand = new ByHand(
@@ -139,5 +163,6 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindAChange(subject);
     behindCommands(subject);
     holeBehindAChange(subject);
+    behindAnOverlap(subject);
   },
 });
