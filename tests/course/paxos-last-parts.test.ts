@@ -16,6 +16,23 @@ const afterApplying = (what: string): Edit => [
 
 test.each<[string, string, Edit[], RegExp]>([
   [
+    'D25',
+    'promises that outlive their votes at a change',
+    [
+      [
+        'replica.ts',
+        'const highest = new Map<Slot, Accepted>();',
+        '$& this.kept = [...this.promises.keys()];',
+      ],
+      [
+        'movable-replica.ts',
+        'this.leader = null;',
+        'if (this.isMajority(this.kept)) { this.proposals.clear(); this.next = this.applied + 1; return; } $&',
+      ],
+    ],
+    /in slot 2, r1 applied x ← x \+ b .* and r3 applied x ← x \+ c/,
+  ],
+  [
     'D34',
     'a promise that only members save',
     [['log-acceptor.ts', "save(this.disk, 'promised'", 'if (this.members.includes(this.id)) $&']],
@@ -70,6 +87,18 @@ test.each<[string, string, Edit[], RegExp]>([
     /r3 applies get x/,
   ],
   [
+    'E4',
+    'revokers that begin again at each refusal',
+    [
+      [
+        SYNODS,
+        "this.answer({ kind: 'prepare', slot, ballot });",
+        '$& if ((this.phases.get(slot)?.question.ballot ?? ballot) < ballot) this.revoke(slot);',
+      ],
+    ],
+    /asked for promises in \d+ ballots for slot 1/,
+  ],
+  [
     'E51',
     'a revoker that counts its own refused vote',
     [
@@ -98,6 +127,18 @@ test.each<[string, string, Edit[], RegExp]>([
     'a Learn that answers no request',
     [[PATIENT, 'this.learn(message.value)', 'this.chosen = message.value']],
     /It has got Learn/,
+  ],
+  [
+    'F20',
+    'a mistaken suspicion that ends all suspicions',
+    [
+      [
+        PATIENT,
+        'if (this.suspected.delete(other))',
+        'if (this.suspected.has(other)) this.suspected = new Set([other]); $&',
+      ],
+    ],
+    /hear each other again after a cut/,
   ],
   [
     'F20',
