@@ -33,6 +33,18 @@ test.each<[string, string, Edit[], RegExp]>([
     /in slot 2, r1 applied x ← x \+ b .* and r3 applied x ← x \+ c/,
   ],
   [
+    'D25',
+    'a change that counts before it is applied',
+    [
+      [
+        'replica.ts',
+        "case 'chosen':",
+        '$& this.members = message.entry.command?.replicas ?? this.members;',
+      ],
+    ],
+    /r4 applied x ← x \+ b in slot 3/,
+  ],
+  [
     'D34',
     'a promise that only members save',
     [['log-acceptor.ts', "save(this.disk, 'promised'", 'if (this.members.includes(this.id)) $&']],

@@ -19,6 +19,8 @@ const holeAdvice =
   'In this scene r3 finds a change, and a hole behind it. The new members may have filled that hole. A command that does nothing waits like any other: propose it when you have applied all slots before it.';
 const overlapAdvice =
   'In this scene the promise of r2 names a change and a vote for the next slot, and r2 and r3 are a majority of the new members, too. A promise counts only together with its votes. If you drop the votes at a change, drop the promises too, and ask again.';
+const gapAdvice =
+  'In this scene r4 hears of the change in slot 2, and has missed slot 1. The old members choose slot 1. So take the new members only when you apply the change, and not when you learn that it is chosen.';
 const keepAdvice =
   'In this scene r1 gets a, b and c chosen, and the other replicas do not hear that. Then r2 finds the three votes in its promises. When the turn of a slot comes, propose the value that you found for that slot.';
 
@@ -119,6 +121,22 @@ function behindAnOverlap(subject: Subject<ReplicatedLog>): void {
   for (let trips = 0; trips < 4; trips++) hand.roundTrip('r3', 'r2');
 }
 
+function changeBehindAHole(subject: Subject<ReplicatedLog>): void {
+  const invariants = [...lawsWith(gapAdvice), { ...noAppendIsLost, advice: gapAdvice }];
+  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r2');
+  askOnce(hand, 'c1', 'r1', append('x', 'a'));
+  hand.roundTrip('r1', 'r2');
+  // r4 misses a, and hears that it is the only member from slot 3 on.
+  hand.lose('r1', 'r4');
+  askOnce(hand, 'c2', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.roundTrip('r1', 'r2');
+  hand.deliverFirst('r1', 'r4', Infinity);
+  hand.wake('r4');
+  askOnce(hand, 'c3', 'r4', append('x', 'b'));
+}
+
 function behindCommands(subject: Subject<ReplicatedLog>): void {
   const invariants = [...lawsWith(keepAdvice), noAppendIsLost];
   const hand = new ByHand(
@@ -164,5 +182,6 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindCommands(subject);
     holeBehindAChange(subject);
     behindAnOverlap(subject);
+    changeBehindAHole(subject);
   },
 });
