@@ -70,6 +70,25 @@ const sendsEntries = (condition: string): Edit => [
    this.transmitToAll({ vector: Object.fromEntries(news), text }); this.last = vector;`,
 ];
 
+const BEAT = "this.time += 1; this.transmitToAll({ kind: 'acknowledge', time: this.time });";
+const START_BEATS = "onStart() { this.setTimer('beat', 50); }";
+/** Each process tells its time at intervals, and acknowledges nothing. */
+const BEATING_CONTENDER = [
+  contender(ACKNOWLEDGE, ''),
+  contender(
+    'override onAlarm(): void {',
+    `${START_BEATS} onAlarm(name) { if (name === 'beat') { ${BEAT} this.onStart(); return; }`,
+  ),
+];
+const beatingProcess = (more = ''): Edit[] => [
+  ['total-process.ts', "this.transmitToAll({ kind: 'acknowledge', time: this.time });", ''],
+  [
+    'total-process.ts',
+    'override onRequest',
+    `${START_BEATS} onAlarm() { ${BEAT} this.onStart(); ${more} } onRequest`,
+  ],
+];
+
 type Row = readonly [id: string, text: string, edits: readonly Edit[]];
 
 test.each<Row>([
@@ -79,6 +98,8 @@ test.each<Row>([
   ['C12', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'delayed acknowledgements', DELAYED],
+  ['C6', 'heartbeats in place of acknowledgements', BEATING_CONTENDER],
+  ['E4', 'heartbeats in place of acknowledgements', beatingProcess()],
   ['D12', 'vectors of changed entries', [sendsEntries('count !== this.last?.[process]')]],
 ])('%s passes %s', async (id, _design, edits) => {
   expect(sentencesOf(await failuresWith(LAB, edits, id))).toEqual([]);
@@ -105,6 +126,14 @@ test.each<Row>([
     'D12',
     'counts 0 of the broadcasts of p3',
     [sendsEntries('process === this.id || !this.last?.[process]')],
+  ],
+  [
+    'E4',
+    'use no timeout',
+    beatingProcess(`if (this.now() > 40_000) {
+      for (const peer of this.peers) this.heard.set(peer, this.time);
+      this.deliverWhatIsSettled();
+    }`),
   ],
   [
     'E3',

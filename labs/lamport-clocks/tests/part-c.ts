@@ -18,6 +18,7 @@ import { staysForAsLong, whoEntered } from './mutual-exclusion.ts';
 import { whyNotServed } from './causes/not-served.ts';
 import { entersForItsRequest } from './part-c/request-times.ts';
 import { withOutputsExplained } from './causes/output-fields.ts';
+import { waitInTheCut } from './long-cut.ts';
 
 // Part C: mutual exclusion.
 
@@ -34,8 +35,6 @@ const REQUIREMENTS = [
 ];
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 30_000;
-/** Longer than any timeout after which a process might take another for dead. */
-const A_MINUTE_MS = 60_000;
 
 const oneHearsFromAll = labTest<Mutex>({
   id: 'C1',
@@ -238,7 +237,7 @@ const aPartitionStalls = labTest<Mutex>({
     });
     cluster.partition(['p1'], ['p2', 'p3']);
     for (const node of ['p3', 'p2']) cluster.request(node, { kind: 'use', forMs: 10 });
-    await cluster.runFor(A_MINUTE_MS);
+    await waitInTheCut(cluster);
     blameEntryInACut(cluster, cluster.outputs('entered')[1], 'p1');
     cluster.heal();
     await everyoneIsServed(cluster, 2000);
@@ -251,7 +250,7 @@ async function expectNoTimeoutForAWord(subject: Subject<Mutex>): Promise<void> {
   const cluster = contenders(subject, {});
   cluster.partition(['p1', 'p2'], ['p3']);
   cluster.request('p1', { kind: 'use', forMs: 10 });
-  await cluster.runFor(A_MINUTE_MS);
+  await waitInTheCut(cluster);
   blameEntryInACut(cluster, cluster.outputs('entered')[0], 'p3');
   cluster.heal();
   await everyoneIsServed(cluster, 2000);

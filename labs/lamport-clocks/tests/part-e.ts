@@ -13,6 +13,7 @@ import { sentWithTwoTimes } from './causes/two-times.ts';
 import { acknowledgementsEnd } from './endless-acknowledgements.ts';
 import { whyNotSettled } from './causes/not-delivered.ts';
 import { withOutputsExplained } from './causes/output-fields.ts';
+import { waitInTheCut } from './long-cut.ts';
 
 // Part E: total order broadcast.
 
@@ -21,8 +22,6 @@ export const TOTAL_ORDER = { work: 'kleppmann-notes', section: '4.3 Broadcast al
 const THREE = { p1: 'total', p2: 'total', p3: 'total' };
 const CALM = { delayMs: 5 };
 const EVENTUALLY_MS = 30_000;
-/** Longer than any timeout after which a process might take another for dead. */
-const A_MINUTE_MS = 60_000;
 
 const oneSequence: Invariant<TotalOrderBroadcast> = {
   ...broadcastInvariant<TotalOrderBroadcast>(
@@ -120,7 +119,7 @@ const aCutStalls = labTest<TotalOrderBroadcast>({
     cluster.partition(['p1', 'p2'], ['p3']);
     for (const node of cluster.nodes)
       cluster.request(node, broadcast(`of ${node}, during the cut`));
-    await cluster.runFor(A_MINUTE_MS);
+    await waitInTheCut(cluster);
     const early = deliveredOnAGuess(cluster);
     if (early !== undefined) cluster.expect(false, early.sentence, early.at);
     cluster.heal();
