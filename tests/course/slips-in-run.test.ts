@@ -46,6 +46,12 @@ test.each([
   ['[1].splice([1].indexOf(2), 1)', /splice\(\) got the index -1/],
   ['[1, 2, 3][3 / 2 + 1]', /index was the fraction 2.5.*Math.floor/],
   ["['log/9', 'log/10', 'term'].sort()", /put 'log\/10' before 'log\/9'.*pad the numbers/],
+  ['2 * (new Map().get(0)! + 1) - 3', /this value was undefined, so the result was NaN/],
+  ['Math.max(1, [][0]?.term)', /this value was undefined/],
+  ['Math.max([1, 2])', /the result was NaN.*the dots/],
+  ['const counts = {}; counts.a++; counts.a += 1', /the result was NaN.*a first value/],
+  ['const counts = {}; counts.a += 1', /the result was NaN.*a first value/],
+  ['0 / [].length', /the result was NaN.*divide 0 by 0/],
 ])('%s is a slip', async (expression, said) => {
   const slips = await slipsOf(expression);
   expect(slips.map(({ what, cure }) => `${what}: ${cure}`)).toEqual([expect.stringMatching(said)]);
@@ -58,8 +64,31 @@ test.each([
   "['9', '10', 'x'].sort(), [2, 1].sort(), [].sort()",
   '[9, 10].sort((a, b) => b - a), Float64Array.of(10, 9).sort()',
   'if (!this.id) [9, 10].sort()',
+  "[][0] + 1 || 1, 'seen: ' + [][0], Math.max(...[]), Math.min(1, [][0] ?? 0)",
+  '[][5 % [].length]',
+  '[][0] > 1, [1 < this.missing, 2 > (this.missing)]',
 ])('%s is no slip', async (expression) => {
   expect(await slipsOf(expression)).toEqual([]);
+});
+
+test('NaN is traced from the output that it breaks to the missing entry', async () => {
+  const edit: Edit = ['vector-clock.ts', 'vector[process] ?? 0', 'vector[process]!'];
+  expect(await slipsIn('lamport-clocks', 'D1', edit)).toMatchObject([
+    { file: 'solution/vector-process.ts', excerpt: expect.stringContaining('entry(this.vector') },
+  ]);
+});
+
+test.each([
+  ['this.missing < 1', '0'],
+  ['0 > this.missing', '-1'],
+])('%s is listed, because the test passes with %s in its place', async (condition, standIn) => {
+  const edit: Edit = ['index.ts', 'this.send(', `this.harmless > 1; if (${condition}) $&`];
+  expect(await slipsIn('first-contact', 'A1', edit)).toMatchObject([
+    {
+      what: 'in A1, this value was undefined, so the comparison was false',
+      cure: `give it a default. With \`?? ${standIn}\`, that run passes`,
+    },
+  ]);
 });
 
 test('a run that was stopped for its time is not repeated', async () => {

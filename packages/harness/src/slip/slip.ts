@@ -14,6 +14,8 @@ export interface Slip {
 export interface Suspect {
   readonly value: SyntaxNode;
   slipOf(value: unknown): Slip | undefined;
+  /** If given, the slip counts only if the test passes with one of these numbers in place of `undefined`. */
+  readonly standIns?: readonly number[];
 }
 
 export function problemOf(file: SourceFile, { at, what, cure }: Slip): Problem & { line: number } {
