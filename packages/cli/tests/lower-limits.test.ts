@@ -29,7 +29,7 @@ test('--coverage lowers a limit, and shows the failure without a change of the v
   const lab = labWith('if (n > 9_000) return;');
   const { stdout, exitCode } = await typed(lab, ...COVER);
   expect(stdout.replaceAll(/\s+/g, ' ')).toMatch(
-    /With 60 in place of 9_000 \(solution\/index.ts:24\), A1 fails: .* the word comes back/,
+    /With 60 in place of 9_000 \(solution\/index.ts:24\), A1 fails with “.* the word comes back/,
   );
   expect(stdout).not.toContain('lower the limit for a while');
   expect(exitCode).toBe(0);
@@ -37,16 +37,32 @@ test('--coverage lowers a limit, and shows the failure without a change of the v
 });
 
 test('--coverage says that the tests pass beyond a harmless limit', async () => {
-  const { stdout } = await typed(labWith('void Math.min(n, 9000);'), ...COVER);
+  const { stdout } = await typed(labWith('void (n > 9000);'), ...COVER);
   expect(stdout).toContain('A1, B1 still pass.');
-  expect(stdout).not.toContain('may fail in the same way');
+  expect(stdout).not.toContain('undo the edit');
 });
 
 test('only the chosen tests that get past the lower limit run again', async () => {
-  const lab = labWith('void Math.min(this.now() < 50 ? n : 1, 9000);');
+  const lab = labWith('void ((this.now() < 50 ? n : 1) > 9000);');
   expect(await loweredIn(lab)).toMatchObject([{ passedTests: ['A1'] }]);
-  const { coverage } = await asked(labWith('void Math.min(n, 9000);'), ...COVER, '-t', 'B1');
+  const { coverage } = await asked(labWith('void (n > 9000);'), ...COVER, '-t', 'B1');
   expect(coverage).toMatchObject({ lowered: [{ passedTests: ['B1'] }] });
+});
+
+test('a test that only reaches the lower limit runs again if that changes the comparison', async () => {
+  const lab = labWith('void ((this.now() < 50 ? n : 60) < 9000);');
+  expect(await loweredIn(lab)).toMatchObject([{ to: 60, passedTests: ['A1', 'B1'] }]);
+});
+
+test('a cap is not lowered below all values, because no larger run has such a result', async () => {
+  const lab = labWith('for (const pause of [n, 250]) if (Math.min(pause, 9000) < 250) return;');
+  expect(await loweredIn(lab)).toMatchObject([{ to: 250, passedTests: ['A1', 'B1'] }]);
+});
+
+test('a limit that follows from another one is lowered only through that one', async () => {
+  const top = 'const WINDOW = 4096; const SLOTS = 2 * WINDOW;';
+  const lab = labWith('if (n <= WINDOW && n % SLOTS !== n) return;', top);
+  expect(await loweredIn(lab)).toMatchObject([{ was: '4096', passedTests: ['A1', 'B1'] }]);
 });
 
 test.each([

@@ -13,6 +13,8 @@ export interface Bound {
   readonly measure: 'number' | 'length';
   /** Whether a value equal to the bound is treated like those below it. */
   readonly isInclusive: boolean;
+  /** Whether the bound takes the place of a higher value, as in `Math.min`. */
+  readonly isCap?: boolean;
 }
 
 /** Operator → `isInclusive` if the bound stands on the right, and if it stands on the left. */
@@ -47,7 +49,7 @@ export function boundsIn(node: SyntaxNode): readonly Bound[] {
     return [];
   const [object, method] = [child(callee, 'object'), keyOf(callee, 'property')];
   if (nameOf(object) === 'Math' && method === 'min' && args.length === 2)
-    return withDistances(between(args[0], args[1], [true, true]));
+    return withDistances(between(args[0], args[1], [true, true])).map(asCap);
   const bound = mostTaken(method, args);
   if (object === undefined || bound === undefined || !standsAlone(object)) return [];
   return [{ value: object, bound, measure: 'length', isInclusive: true }];
@@ -65,6 +67,8 @@ function between(
       : [{ value, bound, measure: 'number', isInclusive }];
   return [...reading(left, right, inclusive[0]), ...reading(right, left, inclusive[1])];
 }
+
+const asCap = (bound: Bound): Bound => ({ ...bound, isCap: true });
 
 /** Adds at most one distance, because the probes of two would not nest. */
 function withDistances(readings: readonly Bound[]): readonly Bound[] {

@@ -33,7 +33,7 @@ export interface Branch {
   readonly source: BranchText;
 }
 
-export interface ProbedBound extends Pick<Bound, 'isInclusive'> {
+export interface ProbedBound extends Pick<Bound, 'isInclusive' | 'isCap'> {
   readonly valueSlot: number;
   readonly boundSlot: number;
   readonly expression: SyntaxNode;
@@ -119,7 +119,7 @@ export class CoveredSource {
   }
 
   #probeBound(
-    { value, base, bound, measure, isInclusive }: Bound,
+    { value, base, bound, measure, isInclusive, isCap }: Bound,
     { whole, statement, file }: { whole: SyntaxNode; statement: SyntaxNode; file: SourceFile },
     insertions: Insertions,
   ): void {
@@ -141,6 +141,7 @@ export class CoveredSource {
       expression: whole,
       operator: whole['operator'],
       isInclusive,
+      isCap,
       value: base === undefined ? text : `${text} - ${termText(file, base)}`,
       source: textOf(file, whole),
       written: { file, node: bound },

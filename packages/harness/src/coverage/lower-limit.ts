@@ -7,7 +7,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import { runTests, type TestRun } from '../testing/run-tests.ts';
 import type { ProbedBound, SourceText } from './covered-source.ts';
 import type { Observations } from './observations.ts';
-import { textOf, type WrittenNumber } from './written-numbers.ts';
+import { namesIn, textOf, type WrittenNumber } from './written-numbers.ts';
 
 /** The result of tests with a lower number for a limit that no test has reached. */
 export interface LoweredLimit {
@@ -49,11 +49,16 @@ export async function* lowerLimits(
     const reaches = [...seen]
       .map(([test, own]) => ({ test, high: highestIn(own, group) }))
       .toSorted((a, b) => b.high - a.high);
-    const to = lowerThan(reaches[0]?.high ?? 0, group);
-    if (to === undefined) continue;
+    const lower = lowerThan(reaches[0]?.high ?? 0, group);
+    if (lower === undefined) continue;
+    const to = Math.max(lower, ...group.map((bound) => lowestCap(bound, [...seen.values()])));
+    const isReachingEnough = group.some(({ isInclusive }) => !isInclusive);
+    const tests = reaches
+      .filter(({ high }) => high > to || (high === to && isReachingEnough))
+      .map(({ test }) => test);
+    if (tests.length === 0) continue;
     const places = [...new Set(group.flatMap((bound) => bound.places))];
     const subject = await loadRewritten(code, (file) => withNumber(file, places, to), {});
-    const tests = reaches.filter(({ high }) => high > to).map(({ test }) => test);
     yield {
       uses: group.map(({ source }) => source),
       lines: [...new Set(places.map(({ file, node }) => `${file.name}:${node.loc.start.line}`))],
@@ -67,13 +72,22 @@ export async function* lowerLimits(
 /** Bounds with the same written number are lowered together, as the reader and the writer of a ring buffer must be. */
 function sameNumbers(bounds: readonly ConstantBound[]): Iterable<[was: string, ConstantBound[]]> {
   const groups = new Map<string, [string, ConstantBound[]]>();
+  const names = new Set(bounds.flatMap(({ places }) => places.flatMap(({ name }) => name ?? [])));
   for (const bound of bounds) {
     const [place] = bound.limit < HIGHEST_LIMIT ? bound.places : [];
-    if (place === undefined) continue;
+    // `2 * WINDOW` follows the limit `WINDOW`. A number in its place would break that relation.
+    if (place === undefined || namesIn(place).some((name) => names.has(name))) continue;
     const key = `${place.name} ${bound.limit}`;
     groups.set(key, [textOf(place), [...(groups.get(key)?.[1] ?? []), bound]]);
   }
   return groups.values();
+}
+
+/** A lower cap in `Math.min` would give results that no run with the student's own cap has, such as too short a pause. */
+function lowestCap({ isCap, valueSlot }: ProbedBound, seen: readonly Observations[]): number {
+  return isCap === true
+    ? Math.ceil(Math.min(...seen.flatMap((own) => own[valueSlot]?.low ?? [])))
+    : 0;
 }
 
 const highestIn = (seen: Observations, bounds: readonly ProbedBound[]): number =>

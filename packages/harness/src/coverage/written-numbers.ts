@@ -44,6 +44,10 @@ export function isNumberOf(
 export const textOf = ({ file, node }: WrittenNumber): string =>
   file.text.slice(startOf(node), endOf(node));
 
+/** The constants from which a number is computed. */
+export const namesIn = (number: WrittenNumber): readonly string[] =>
+  textOf(number).match(/#?\b[A-Z][A-Z\d_]*\b/g) ?? [];
+
 /** A written number, or a name in capitals, which by custom is a constant. */
 export function looksConstant(node: SyntaxNode): boolean {
   return isWrittenNumber(node) || /^#?[A-Z][A-Z\d_]*$/.test(usedName(node) ?? '');

@@ -145,11 +145,14 @@ function sayLowered(lowered: readonly LoweredLimit[], terminal: Terminal): void 
     terminal.say(
       failure === undefined
         ? indented(`${edit}, ${passed}.`)
-        : yellow(indented(`${edit}, ${failure.test} fails: ${failure.sentence}`)),
+        : yellow(indented(`${edit}, ${failure.test} fails with “${failure.sentence}”`)),
     );
   }
   if (lowered.some(({ failure }) => failure !== undefined))
     terminal.say(
-      'A run that gets past your own limit may fail in the same way. For the whole report, make that edit for a while, and run that test.',
+      wrap(
+        'Either a larger run fails in this way at your own limit, or the lower number does not fit your other numbers. To see which, make the edit, run that test, and undo the edit.',
+        terminal.columns,
+      ),
     );
 }
