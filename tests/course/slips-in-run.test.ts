@@ -48,6 +48,8 @@ test.each([
   ["['log/9', 'log/10', 'term'].sort()", /put 'log\/10' before 'log\/9'.*pad the numbers/],
   ['2 * (new Map().get(0)! + 1) - 3', /this value was undefined, so the result was NaN/],
   ['Math.max(1, [][0]?.term)', /this value was undefined/],
+  ['new Map([[[1, 2], 3]]).get([1, 2])', /get\(\) did not find this object.*as the key$/],
+  ['[{ n: 2 }][0] > [{ n: 1 }][0]', /> compared two objects as texts/],
   ['Math.max([1, 2])', /the result was NaN.*the dots/],
   ['const counts = {}; counts.a++; counts.a += 1', /the result was NaN.*a first value/],
   ['const counts = {}; counts.a += 1', /the result was NaN.*a first value/],
@@ -66,6 +68,7 @@ test.each([
   'if (!this.id) [9, 10].sort()',
   "[][0] + 1 || 1, 'seen: ' + [][0], Math.max(...[]), Math.min(1, [][0] ?? 0)",
   '[][5 % [].length]',
+  'class N { valueOf() { return 1; } } new N() < new N(); this.none?.list.has(this).length',
   '[][0] > 1, [1 < this.missing, 2 > (this.missing)]',
 ])('%s is no slip', async (expression) => {
   expect(await slipsOf(expression)).toEqual([]);
@@ -78,16 +81,38 @@ test('NaN is traced from the output that it breaks to the missing entry', async 
   ]);
 });
 
+/** Each of these could be a slip, and changes nothing. */
+const HARMLESS = `const none = 0, list = [{}, {}]; this.missing > 1; !none; none || 1; list[0] === list[1];
+  new Set([{}]).has(list[0]); for (const _ of list) list.shift();`;
+
 test.each([
-  ['this.missing < 1', '0'],
-  ['0 > this.missing', '-1'],
-])('%s is listed, because the test passes with %s in its place', async (condition, standIn) => {
-  const edit: Edit = ['index.ts', 'this.send(', `this.harmless > 1; if (${condition}) $&`];
-  expect(await slipsIn('first-contact', 'A1', edit)).toMatchObject([
-    {
-      what: 'in A1, this value was undefined, so the comparison was false',
-      cure: `give it a default. With \`?? ${standIn}\`, that run passes`,
-    },
+  ['this.missing < 1', /undefined, so the comparison was false.*With `\?\? 0`/],
+  ['0 > this.missing', /undefined, so the comparison was false.*With `\?\? -1`/],
+  ['[{ n: [1] }][0] === [{ n: [1] }][0]', /=== told two objects apart/],
+  ['[[1]].includes([[1]][0])', /includes\(\) did not find this object/],
+  ['new Set([{ n: 1 }]).add({ n: 1 }).size === 1', /add\(\) did not find this object/],
+  ['[0][0]', /was 0, which counts as false/],
+  ["!![''][0]", /was '', which counts as false/],
+  ['([0][0] || 5) === 0', /was 0, so \|\| took its right side: write \?\?/],
+  [
+    '((due) => { for (const _ of due) due.shift(); return due.length === 0; })([1, 2])',
+    /list changed while the loop went through it/,
+  ],
+  [
+    '((due) => (due.forEach(() => due.splice(0, 1)), due.length === 0))([1, 2])',
+    /list changed while the loop went through it/,
+  ],
+])('%s is listed, because the run passes with another value there', async (condition, said) => {
+  const edit: Edit = ['index.ts', 'this.send(', `${HARMLESS} if (${condition}) $&`];
+  const slips = await slipsIn('first-contact', 'A1', edit);
+  expect(slips.map(({ what, cure }) => `${what}: ${cure}`)).toEqual([expect.stringMatching(said)]);
+  expect(slips[0]?.cure).toMatch(/, the run passes$/);
+});
+
+test('the search ends in a handler with a long loop, and keeps the slips before it', async () => {
+  const loop = 'for (let n = 0; n < 3e6; n++);';
+  expect(await slipsOf(`[9, 10].sort(); ${loop} Math.max([1, 2])`)).toMatchObject([
+    { what: expect.stringContaining('put 10 before 9') },
   ]);
 });
 

@@ -38,6 +38,10 @@ test.each([
     'this.list.filter(f);',
     'filter leaves a list as it is, and returns a new one: assign the result',
   ],
+  [
+    'f(Array(3).fill([]));',
+    'fill puts one and the same object into every place: use Array.from({ length }, () => …)',
+  ],
   ['this.view === 1;', 'the result of === is not used: add a return, or assign with ='],
   ["if (name === 'Ping') f();", "no timer has the name 'Ping': your code sets 'ping'"],
   [
@@ -57,6 +61,7 @@ test.each([
   "if (name === 'retry 1') this.setTimer(`retry ${n}`, 1);",
   "if (name !== 'now') this.onTimer('now');",
   "class Mine extends Given {} if (name === 'tick') f();",
+  'f(Array(3).fill(0), Array(3).fill(null));',
   'unknown syntax',
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);

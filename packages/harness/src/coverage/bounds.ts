@@ -1,5 +1,6 @@
 // Finds the expressions that treat a number differently from some bound on.
 
+import { canBeWrapped } from '../lines/insertions.ts';
 import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { looksConstant } from './written-numbers.ts';
 
@@ -51,7 +52,7 @@ export function boundsIn(node: SyntaxNode): readonly Bound[] {
   if (nameOf(object) === 'Math' && method === 'min' && args.length === 2)
     return withDistances(between(args[0], args[1], [true, true])).map(asCap);
   const bound = mostTaken(method, args);
-  if (object === undefined || bound === undefined || !standsAlone(object)) return [];
+  if (bound === undefined || !canBeWrapped(object)) return [];
   return [{ value: object, bound, measure: 'length', isInclusive: true }];
 }
 
@@ -96,13 +97,6 @@ function mostTaken(
   if (second !== undefined) return undefined;
   if (first?.['operator'] === '-') return child(first, 'argument');
   return method === 'splice' ? first : undefined;
-}
-
-/** A probe around `super` is no valid code, and one around `a?.b` would end the optional chain. */
-function standsAlone(node: SyntaxNode): boolean {
-  if (node.type === 'Super' || node['optional'] === true) return false;
-  const inner = child(node, 'object') ?? child(node, 'callee') ?? child(node, 'expression');
-  return inner === undefined || standsAlone(inner);
 }
 
 /** `n` or `this.a.n`, which a probe can read a second time. */

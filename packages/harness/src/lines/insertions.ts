@@ -1,4 +1,4 @@
-import type { SyntaxNode } from '../subject/syntax/syntax.ts';
+import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 
 interface Insertion {
   readonly at: number;
@@ -26,6 +26,13 @@ export class Insertions {
     });
     return pieces.join('') + source.slice(sorted.at(-1)?.at ?? 0);
   }
+}
+
+/** A probe around `super` is no valid code. One around `list?.sort()` would end the chain, and the next call would throw. */
+export function canBeWrapped(node: SyntaxNode | undefined): node is SyntaxNode {
+  if (node === undefined || node.type === 'Super' || node['optional'] === true) return false;
+  const inner = child(node, 'callee') ?? child(node, 'object') ?? child(node, 'expression');
+  return inner === undefined || inner.type === 'Super' || canBeWrapped(inner);
 }
 
 export const startOf = (node: SyntaxNode): number => Number(node['start']);

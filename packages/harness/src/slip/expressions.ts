@@ -7,7 +7,7 @@ const COPYING = new Set(['filter', 'concat', 'slice', 'toSorted', 'toReversed', 
 const ORDERING = new Set(['<', '<=', '>', '>=']);
 
 export function expressionSlips(node: SyntaxNode): readonly Slip[] {
-  return [assignedCondition, comparedLists, negativeIndex, unusedResult].flatMap(
+  return [assignedCondition, comparedLists, negativeIndex, sharedFilling, unusedResult].flatMap(
     (rule) => rule(node) ?? [],
   );
 }
@@ -42,6 +42,17 @@ function negativeIndex(node: SyntaxNode): Slip | undefined {
     at,
     what: `[-${index}] does not count from the end of a list`,
     cure: `use .at(-${index})`,
+  };
+}
+
+function sharedFilling(node: SyntaxNode): Slip | undefined {
+  const { method, args: [at] = [] } = methodCall(node) ?? {};
+  if (method !== 'fill' || at === undefined) return undefined;
+  if (!/^(?:Array|Object|New)Expression$/.test(at.type)) return undefined;
+  return {
+    at,
+    what: 'fill puts one and the same object into every place',
+    cure: 'use Array.from({ length }, () => …)',
   };
 }
 

@@ -5,6 +5,7 @@ import type { Slip, Suspect } from './slip.ts';
 
 const ARITHMETIC = /^(?:[+\-*/%]=?|\*\*=?|\+\+|--)$/;
 const ORDERS = /^[<>]=?$/;
+const DEFAULTS = [0, -1].map((value) => ({ value, change: `\`?? ${value}\`` }));
 
 /** Returns a function for the nodes of one search, outer ones first. Only the first NaN of a run is a slip, because NaN spreads. */
 export function nanSuspects(): (node: SyntaxNode) => readonly Suspect[] {
@@ -71,9 +72,8 @@ export function comparisonSuspects(node: SyntaxNode): readonly Suspect[] {
     .filter(mayBeMissing)
     .map((at) => {
       const what = 'this value was undefined, so the comparison was false';
-      const slip = { at, what, cure: 'give it a default' };
-      const slipOf = (value: unknown) => (value === undefined ? slip : undefined);
-      return { value: at, slipOf, standIns: [0, -1] };
+      const slip = { at, what, cure: 'give it a default', standIns: DEFAULTS };
+      return { value: at, slipOf: (value) => (value === undefined ? slip : undefined) };
     });
 }
 

@@ -8,14 +8,29 @@ export interface Slip {
   readonly at: SyntaxNode;
   readonly what: string;
   readonly cure: string;
+  /** For code that may be meant as it is. It counts as a slip only if the run passes with one of these in place of the suspect's value. */
+  readonly standIns?: readonly StandIn[];
+}
+
+export interface StandIn {
+  readonly value: unknown;
+  /** Completes `With …, the run passes`. */
+  readonly change: string;
 }
 
 /** An expression that is a slip only with certain values. */
 export interface Suspect {
   readonly value: SyntaxNode;
   slipOf(value: unknown): Slip | undefined;
-  /** If given, the slip counts only if the test passes with one of these numbers in place of `undefined`. */
-  readonly standIns?: readonly number[];
+}
+
+/** A suspect that is never a slip itself. Another suspect of the same expression needs its latest value. */
+export function noting(value: SyntaxNode): Suspect & { last(): unknown } {
+  let last: unknown;
+  const slipOf = (seen: unknown): undefined => {
+    last = seen;
+  };
+  return { value, slipOf, last: () => last };
 }
 
 export function problemOf(file: SourceFile, { at, what, cure }: Slip): Problem & { line: number } {

@@ -10,9 +10,12 @@ import type { FailureReport } from '../report/failure-report.ts';
 import type { SourceFile } from '../subject/check.ts';
 import type { Problem } from '../subject/problem.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
+import { copySuspects } from './copies.ts';
+import { falsySuspects } from './falsy-values.ts';
 import { indexSuspects } from './indexes.ts';
 import { comparisonSuspects, nanSuspects } from './missing-numbers.ts';
-import { parseAll, problemOf, type Suspect } from './slip.ts';
+import { loopSuspects } from './shrinking-lists.ts';
+import { parseAll, problemOf, type Slip, type Suspect } from './slip.ts';
 import { sortSuspects } from './text-sorts.ts';
 
 /** A failure, the way in which its test ran, and the tested files. */
@@ -27,10 +30,12 @@ type Probe = (slot: number, value: unknown) => unknown;
 
 /** A longer run would make the student wait twice. */
 const MOST_EVENTS = 40_000;
+/** Handlers with long loops reach this limit first. It holds for all runs of a search together. */
+const MOST_VALUES = 5_000_000;
 
 /**
- * Finds lines that probably do something else than their author means in the run of a failure: a `sort()` that puts 10
- * before 9, an index that is negative or a fraction, or a number that is missing. Such a line need not be the cause of the failure.
+ * Finds lines that probably do something else than their author means in the run of a failure, such as a `sort()` that puts 10
+ * before 9, or a sum with a missing number. Such a line need not be the cause of the failure.
  */
 export async function findSlipsInRun(search: SlipSearch): Promise<readonly Problem[]> {
   const { labDir, source, files, tests, failure, seed, faultSet, runs = DEFAULT_RUNS } = search;
@@ -39,7 +44,11 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
   const suspects = suspectsIn(files);
   if (suspects.length === 0) return [];
   let probe: Probe = (_slot, value) => value;
-  const watch: Probe = (slot, value) => probe(slot, value);
+  let valuesLeft = MOST_VALUES;
+  const watch: Probe = (slot, value) => {
+    if (valuesLeft-- <= 0) throw new Error('the search for slips has seen enough values');
+    return probe(slot, value);
+  };
   const edited = new Map(files.map(({ path, text }) => [path, text]));
   const rewrite = (file: SourceFile): string => probed(file, suspects);
   const subject = await loadRewritten({ labDir, source, edited }, rewrite, { watch });
@@ -49,25 +58,23 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
     return (await budget.run(test, subject, { seed, runs, faultSet, case: smallest })) === 'passed';
   };
 
-  const found = new Map<number, Problem>();
+  const found = new Map<number, { slip: Slip; file: SourceFile }>();
   const findSlips: Probe = (slot, value) => {
     const suspect = found.has(slot) ? undefined : suspects[slot];
     const slip = suspect?.slipOf(value);
-    if (suspect !== undefined && slip !== undefined)
-      found.set(slot, problemOf(suspect.file, { ...slip, what: `in ${test.id}, ${slip.what}` }));
+    if (suspect !== undefined && slip !== undefined) found.set(slot, { slip, file: suspect.file });
     return value;
   };
   const failsAgain = !(await passesWith(findSlips, new RunBudget(MOST_EVENTS)));
 
   const problems: Problem[] = [];
   const experiments = new RunBudget(failsAgain ? MOST_EVENTS : 0);
-  for (const [slot, problem] of found) {
-    const { standIns } = suspects[slot] ?? {};
-    if (standIns === undefined) problems.push(problem);
-    for (const standIn of standIns ?? []) {
-      if (!(await passesWith(replacing(slot, standIn), experiments))) continue;
-      const cure = `${problem.cure}. With \`?? ${standIn}\`, that run passes`;
-      problems.push({ ...problem, cure });
+  for (const [slot, { slip, file }] of found) {
+    const problem = problemOf(file, { ...slip, what: `in ${test.id}, ${slip.what}` });
+    if (slip.standIns === undefined) problems.push(problem);
+    for (const [index, { change }] of (slip.standIns ?? []).entries()) {
+      if (!(await passesWith(replacing(suspects, slot, index), experiments))) continue;
+      problems.push({ ...problem, cure: `${problem.cure}. With ${change}, the run passes` });
       break;
     }
   }
@@ -75,16 +82,29 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
 }
 
 function suspectsIn(files: readonly SourceFile[]): readonly SuspectInFile[] {
-  const finders = [sortSuspects, indexSuspects, nanSuspects(), comparisonSuspects];
-  return parseAll(files).flatMap(({ file, nodes }) =>
+  const parsed = parseAll(files);
+  const finders = [
+    sortSuspects,
+    indexSuspects,
+    nanSuspects(),
+    comparisonSuspects,
+    copySuspects,
+    falsySuspects,
+    loopSuspects(parsed.flatMap(({ nodes }) => nodes)),
+  ];
+  return parsed.flatMap(({ file, nodes }) =>
     nodes
       .flatMap((node) => finders.flatMap((find) => find(node)))
       .map((suspect) => ({ ...suspect, file })),
   );
 }
 
-function replacing(slot: number, standIn: number): Probe {
-  return (one, value) => (one === slot && value === undefined ? standIn : value);
+/** Puts a stand-in into one slot, each time that its value is a slip. The other suspects still see their values, because that one may need them. */
+function replacing(suspects: readonly Suspect[], slot: number, index: number): Probe {
+  return (one, value) => {
+    const standIn = suspects[one]?.slipOf(value)?.standIns?.[index];
+    return one === slot && standIn !== undefined ? standIn.value : value;
+  };
 }
 
 function isShort({ violation }: FailureReport): boolean {

@@ -1,11 +1,12 @@
 // `sort()` without a function compares numbers as texts.
 
+import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall, type Slip, type Suspect } from './slip.ts';
 
 export function sortSuspects(node: SyntaxNode): readonly Suspect[] {
   const { method = '', args = [] } = methodCall(node) ?? {};
-  if (!['sort', 'toSorted'].includes(method) || args.length > 0 || mayBeSkipped(node)) return [];
+  if (!['sort', 'toSorted'].includes(method) || args.length > 0 || !canBeWrapped(node)) return [];
   const at = child(child(node, 'callee') ?? node, 'property') ?? node;
   // A typed array is no Array, and sorts numbers as numbers.
   const slipOf = (list: unknown) =>
@@ -13,12 +14,6 @@ export function sortSuspects(node: SyntaxNode): readonly Suspect[] {
       ? (disorderIn(list, method, at) ?? keyDisorderIn(list, method, at))
       : undefined;
   return [{ value: node, slipOf }];
-}
-
-/** A probe around `list?.sort()` would end its chain, and the next call would throw. */
-function mayBeSkipped(node: SyntaxNode | undefined): boolean {
-  if (node === undefined) return false;
-  return node['optional'] === true || mayBeSkipped(child(node, 'callee') ?? child(node, 'object'));
 }
 
 /** Also looks at digits in texts, like the keys of an object, and at lists that begin with a number, like the entries of a Map. */
