@@ -51,8 +51,9 @@ test.each([
   ['new Map([[[1, 2], 3]]).get([1, 2])', /get\(\) did not find this object.*as the key$/],
   ['[{ n: 2 }][0] > [{ n: 1 }][0]', /> compared two objects as texts/],
   ['Math.max([1, 2])', /the result was NaN.*the dots/],
-  ['const counts = {}; counts.a++; counts.a += 1', /the result was NaN.*a first value/],
-  ['const counts = {}; counts.a += 1', /the result was NaN.*a first value/],
+  ['const counts = {}; counts.a++; counts.a += 1', /was undefined or no number.*a first value/],
+  ['const counts = {}; counts.a += 1', /a first value/],
+  ["'s2' in ['s2']", /in looked at the indexes of a list.*includes/],
   ['0 / [].length', /the result was NaN.*divide 0 by 0/],
 ])('%s is a slip', async (expression, said) => {
   const slips = await slipsOf(expression);
@@ -68,6 +69,7 @@ test.each([
   'if (!this.id) [9, 10].sort()',
   "[][0] + 1 || 1, 'seen: ' + [][0], Math.max(...[]), Math.min(1, [][0] ?? 0)",
   '[][5 % [].length]',
+  "0 in ['s2'], 'kind' in ['s2'], 'kind' in { kind: 1 }",
   'class N { valueOf() { return 1; } } new N() < new N(); this.none?.list.has(this).length',
   '[][0] > 1, [1 < this.missing, 2 > (this.missing)]',
 ])('%s is no slip', async (expression) => {
@@ -86,12 +88,15 @@ const HARMLESS = `const none = 0, list = [{}, {}]; this.missing > 1; !none; none
   new Set([{}]).has(list[0]); for (const _ of list) list.shift();`;
 
 test.each([
-  ['this.missing < 1', /undefined, so the comparison was false.*With `\?\? 0`/],
-  ['0 > this.missing', /undefined, so the comparison was false.*With `\?\? -1`/],
+  ['this.missing < 1', /undefined, so the comparison was false.*With `\(value \?\? 0\)`/],
+  ['0 > this.missing', /undefined, so the comparison was false.*With `\(value \?\? -1\)`/],
   ['[{ n: [1] }][0] === [{ n: [1] }][0]', /=== told two objects apart/],
-  ['[[1]].includes([[1]][0])', /includes\(\) did not find this object/],
+  ['[[1]].includes([[1]][0])', /includes\(\) did not find this object.*some or findIndex/],
   ['new Set([{ n: 1 }]).add({ n: 1 }).size === 1', /add\(\) did not find this object/],
-  ['[0][0]', /was 0, which counts as false/],
+  ['[0][0]', /was 0, which counts as false.*compare it with undefined/],
+  ['[0, null].map((one) => (one ? 1 : 0)).join() === "1,0"', /was 0.*compare it with null/],
+  ['new Map().get(1) === null', /was undefined, and === tells that from null/],
+  ['!([null][0] !== undefined)', /was null, and !== tells that from undefined/],
   ["!![''][0]", /was '', which counts as false/],
   ['([0][0] || 5) === 0', /was 0, so \|\| took its right side: write \?\?/],
   [
@@ -107,6 +112,11 @@ test.each([
   const slips = await slipsIn('first-contact', 'A1', edit);
   expect(slips.map(({ what, cure }) => `${what}: ${cure}`)).toEqual([expect.stringMatching(said)]);
   expect(slips[0]?.cure).toMatch(/, the run passes$/);
+});
+
+test('a count that is never missing may be asked for 0, also if the other branch passes', async () => {
+  const edit: Edit = ['index.ts', 'this.send(', 'const open = [].length; if (open) $&'];
+  expect(await slipsIn('first-contact', 'A1', edit)).toEqual([]);
 });
 
 test('the search ends in a handler with a long loop, and keeps the slips before it', async () => {

@@ -42,6 +42,18 @@ test.each([
     'f(Array(3).fill([]));',
     'fill puts one and the same object into every place: use Array.from({ length }, () => …)',
   ],
+  [
+    'this.list.forEach((one) => { if (one) return false; });',
+    'this return ends only one call of the function in forEach: use for … of, some or every',
+  ],
+  ...[
+    'for (let i = 0; i < this.list.length; i++) if (f(i)) this.list.splice(i, 1);',
+    'for (const [i, one] of this.list.entries()) if (f(one)) this.list.splice(i, 1);',
+    'this.list.forEach((one, i) => { if (f(one)) this.list.splice(i, 1); });',
+  ].map((loop) => [
+    loop,
+    'the next item moves to the index i, and the loop skips it: keep the other items with filter instead',
+  ]),
   ['this.view === 1;', 'the result of === is not used: add a return, or assign with ='],
   ["if (name === 'Ping') f();", "no timer has the name 'Ping': your code sets 'ping'"],
   [
@@ -62,6 +74,12 @@ test.each([
   "if (name !== 'now') this.onTimer('now');",
   "class Mine extends Given {} if (name === 'tick') f();",
   'f(Array(3).fill(0), Array(3).fill(null));',
+  'this.list.forEach((one) => { if (one) return; f(() => { return true; }); return f(one); });',
+  'for (let i = 0; i < 9; i++) if (f(i)) this.list.splice(i--, 1);',
+  'for (let i = 0; i < 9; i++) if (f(i)) { this.list.splice(i, 1); i -= 1; }',
+  'for (let i = 0; i < 9; i++) if (f(i)) { this.list.splice(i, 1); break; }',
+  'for (let i = 9; i >= 0; i--) this.list.splice(i, 1);',
+  'for (let i = 0; i < 9; i++) { this.list.splice(i, 1, 0); this.lists[i].splice(j, 1); }',
   'unknown syntax',
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);

@@ -40,7 +40,7 @@ function ofComparison(at: SyntaxNode): readonly Suspect[] {
       ? {
           at,
           what: `${String(at['operator'])} told two objects apart that have the same content`,
-          cure: 'compare their fields',
+          cure: 'compare their fields or items',
           standIns: [{ value: other.last(), change: 'that change' }],
         }
       : undefined;
@@ -60,7 +60,9 @@ function ofLookUp(node: SyntaxNode): readonly Suspect[] {
     return {
       at,
       what: `${method}() did not find this object, though one with the same content was there`,
-      cure: 'use a text or a number as the key',
+      cure: Array.isArray(collection.last())
+        ? 'search with some or findIndex, and compare the fields'
+        : 'use a text or a number as the key',
       ...(!isNew && { standIns: [{ value, change: 'that change' }] }),
     };
   };

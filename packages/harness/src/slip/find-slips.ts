@@ -5,6 +5,7 @@ import type { Problem } from '../subject/problem.ts';
 import { collectionSlips } from './collections.ts';
 import { emptyCatchSlips } from './empty-catches.ts';
 import { expressionSlips } from './expressions.ts';
+import { loopSlips } from './loops.ts';
 import { parseAll, problemOf } from './slip.ts';
 import { timerNames, timerSlips } from './timer-names.ts';
 
@@ -23,6 +24,7 @@ export function findSlips(files: readonly SourceFile[]): readonly Problem[] {
         ...expressionSlips(node),
         ...collectionSlips(node),
         ...emptyCatchSlips(node),
+        ...loopSlips(node),
         ...(timers === undefined ? [] : timerSlips(node, timers)),
       ])
       .map((slip) => problemOf(file, slip))

@@ -1,7 +1,7 @@
-// A computed index that is negative or a fraction. JavaScript throws no error for either.
+// A computed index that is negative or a fraction, or an item in place of an index. JavaScript throws no error for these.
 
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
-import { methodCall, type Suspect } from './slip.ts';
+import { methodCall, noting, type Suspect } from './slip.ts';
 
 /** How many of a method's first arguments are indexes. `at` is left out, because its users expect it to count from the end. */
 const INDEXES = new Map([
@@ -11,6 +11,7 @@ const INDEXES = new Map([
 ]);
 
 export function indexSuspects(node: SyntaxNode): readonly Suspect[] {
+  if (node['operator'] === 'in') return itemForIndex(node);
   const property = child(node, 'property');
   if (node['computed'] === true && property !== undefined && isQuotient(property))
     return [fractionAt(property)];
@@ -19,6 +20,18 @@ export function indexSuspects(node: SyntaxNode): readonly Suspect[] {
     .slice(0, INDEXES.get(method) ?? 0)
     .filter((index) => !isMeantAsWritten(index))
     .map((index) => negativeAt(index, method));
+}
+
+/** In Python, `in` looks at the items of a list. */
+function itemForIndex(at: SyntaxNode): readonly Suspect[] {
+  const [left, right] = [child(at, 'left'), child(at, 'right')];
+  if (left === undefined || right === undefined || left.type === 'PrivateIdentifier') return [];
+  const item = noting(left);
+  const slipOf = (list: unknown) =>
+    Array.isArray(list) && list.includes(item.last()) && !(String(item.last()) in list)
+      ? { at, what: 'in looked at the indexes of a list, not at its items', cure: 'use includes' }
+      : undefined;
+  return [item, { value: right, slipOf }];
 }
 
 /** A constant, `-count` or `...range`. */

@@ -5,7 +5,7 @@ import type { Slip, Suspect } from './slip.ts';
 
 const ARITHMETIC = /^(?:[+\-*/%]=?|\*\*=?|\+\+|--)$/;
 const ORDERS = /^[<>]=?$/;
-const DEFAULTS = [0, -1].map((value) => ({ value, change: `\`?? ${value}\`` }));
+const DEFAULTS = [0, -1].map((value) => ({ value, change: `\`(value ?? ${value})\`` }));
 
 /** Returns a function for the nodes of one search, outer ones first. Only the first NaN of a run is a slip, because NaN spreads. */
 export function nanSuspects(): (node: SyntaxNode) => readonly Suspect[] {
@@ -54,15 +54,19 @@ function nanAt(node: SyntaxNode, missing: SyntaxNode | undefined): Slip | undefi
   }
   // `list[turn % list.length]` is a usual way to get nothing from an empty list.
   if (node['operator'] === '%') return undefined;
-  return { at: node, what: 'the result was NaN', cure: cureOf(node) };
+  if (node.type === 'CallExpression' || node.type === 'BinaryExpression')
+    return { at: node, what: 'the result was NaN', cure: cureOf(node) };
+  return {
+    at: node,
+    what: 'this value was undefined or no number, so it became NaN',
+    cure: 'give it a first value, as in `counts[key] = (counts[key] ?? 0) + 1`',
+  };
 }
 
 function cureOf(node: SyntaxNode): string {
   if (node.type === 'CallExpression')
     return 'pass only numbers. A list needs the dots, as in `Math.max(...list)`, and must have no undefined';
-  if (node.type === 'BinaryExpression')
-    return 'check that both sides are numbers, and that you do not divide 0 by 0';
-  return 'give it a first value, as in `counts[key] = (counts[key] ?? 0) + 1`';
+  return 'check that both sides are numbers, and that you do not divide 0 by 0';
 }
 
 /** Right code may rely on a comparison with `undefined` being false. So such a value is a slip only if a number in its place helps. */
@@ -72,7 +76,7 @@ export function comparisonSuspects(node: SyntaxNode): readonly Suspect[] {
     .filter(mayBeMissing)
     .map((at) => {
       const what = 'this value was undefined, so the comparison was false';
-      const slip = { at, what, cure: 'give it a default', standIns: DEFAULTS };
+      const slip = { at, what, cure: 'give it a default, in brackets', standIns: DEFAULTS };
       return { value: at, slipOf: (value) => (value === undefined ? slip : undefined) };
     });
 }

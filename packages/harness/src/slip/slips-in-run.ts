@@ -11,7 +11,7 @@ import type { SourceFile } from '../subject/check.ts';
 import type { Problem } from '../subject/problem.ts';
 import { DEFAULT_RUNS } from '../testing/test-run.ts';
 import { copySuspects } from './copies.ts';
-import { falsySuspects } from './falsy-values.ts';
+import { falsySuspects, otherNoneSuspects } from './missing-values.ts';
 import { indexSuspects } from './indexes.ts';
 import { comparisonSuspects, nanSuspects } from './missing-numbers.ts';
 import { loopSuspects } from './shrinking-lists.ts';
@@ -90,6 +90,7 @@ function suspectsIn(files: readonly SourceFile[]): readonly SuspectInFile[] {
     comparisonSuspects,
     copySuspects,
     falsySuspects,
+    otherNoneSuspects,
     loopSuspects(parsed.flatMap(({ nodes }) => nodes)),
   ];
   return parsed.flatMap(({ file, nodes }) =>
