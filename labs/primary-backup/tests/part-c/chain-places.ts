@@ -1,16 +1,42 @@
 // Part C: a server acts only in the place that it has now, and only with the state of that place.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS } from '../../given.ts';
 import { chainRules as invariants } from '../chain-rules.ts';
 import { chainOf, NEXT_CHAIN_WITHIN_MS, reachChain, toldChain } from '../chain.ts';
-import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
+import { ANSWER_WITHIN_MS, answerTo, append, done, expectValue, get, put } from '../clients.ts';
 import { expectLinearizable } from '../history.ts';
 import { cutOff } from '../service.ts';
 
 const work = 'vanrenesse-schneider-2004';
 const reading = { work, section: '3.2, Coping with Server Failures' };
+
+/** The first head hears nothing from the master for a while, so the first chain that it knows may be a later one. */
+async function missTheFirstChain(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await chainOf(subject, { servers: 0, idle: 2, clients: 1, invariants });
+  cluster.cutOneWay('s2', MASTER);
+  cluster.cutOneWay(MASTER, 's1');
+  await reachChain(cluster, ['s1'], `it is the only server that ${MASTER} hears`);
+  cluster.heal();
+  cluster.cutOneWay(MASTER, 's1');
+  await cluster.runFor(3 * PING_EVERY_MS);
+  const [, second] = cluster.outputs('chain');
+  cluster.heal();
+  // A master may keep the first chain until its head has heard of it.
+  if (second === undefined) return;
+  const write = cluster.request('c1', put('x', 'a'));
+  await cluster.runUntil(() => write.answered, {
+    withinMs: ANSWER_WITHIN_MS,
+    what: 'c1 answers x ← a once the network has healed',
+    cause: () => ({
+      sentence: `s1 never heard of chain 1, and ${MASTER} began ${toldChain(second)} at #${second.event}`,
+      at: second,
+      advice:
+        'The first server has no state to copy, and has to see that from any later chain, too. Let each chain say in which chain each server got its place. A server that got its place in chain 1 has the state, and gives it to the next one.',
+    }),
+  });
+}
 
 const theFirstChain = labTest<PrimaryBackup>({
   id: 'C16',
@@ -50,6 +76,7 @@ const theFirstChain = labTest<PrimaryBackup>({
       first,
       'Begin with the first server that the master hears. The others get their places in later chains.',
     );
+    await missTheFirstChain(subject);
   },
 });
 

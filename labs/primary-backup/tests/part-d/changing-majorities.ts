@@ -36,6 +36,14 @@ const anyKey = labTest<PrimaryBackup>({
         );
       }
     }
+    await expectValue(
+      cluster,
+      'c2',
+      'X',
+      '',
+      'nobody has written it',
+      () => 'A key may be any text, so x and X are two keys. Use each key as it is.',
+    );
   },
 });
 

@@ -37,32 +37,38 @@ const equalNumbers = labTest<PrimaryBackup>({
   title: 'after two writes at the same time, every majority has the same winner',
   reading,
   guide:
-    'Both writers take the same number. Let the name of the writer decide between them, at servers and at readers, and never the order of arrival.',
+    'Both writers take the same number. Each sends its own name with its value, also if another client wrote the value before it. Let that name decide between them, at servers and at readers, and never the order of arrival.',
   run: async (subject) => {
     // The first read writes its value back, and hides the other winner. So it begins at either end.
     for (const [middleMs, absences] of [6, 8].flatMap((ms) => [
       [ms, SERVERS.toReversed()] as const,
       [ms, SERVERS] as const,
     ])) {
-      const cluster = registers(subject, { clients: 3 });
-      // s1 gets the write of c1 first, and s3 that of c2.
-      for (const [from, delays] of [
-        ['c1', [4, 7, 10]],
-        ['c2', [10, middleMs, 4]],
-      ] as const) {
-        for (const [at, to] of SERVERS.entries())
-          cluster.inject({ kind: 'link', atMs: 0, from, to, delayMs: delays[at] });
+      for (const hasValue of [false, true]) {
+        const cluster = registers(subject, { clients: 3 });
+        if (hasValue) {
+          await done(cluster, 'c3', put('x', 'old'));
+          await cluster.runFor(ROUND_TRIP_MS);
+        }
+        // s1 gets the write of c1 first, and s3 that of c2.
+        for (const [from, delays] of [
+          ['c1', [4, 7, 10]],
+          ['c2', [10, middleMs, 4]],
+        ] as const) {
+          for (const [at, to] of SERVERS.entries())
+            cluster.inject({ kind: 'link', atMs: cluster.nowMs, from, to, delayMs: delays[at] });
+        }
+        const writes = ['c1', 'c2'].map((client) =>
+          cluster.request(client, put('x', client), { atMs: cluster.nowMs + 1 }),
+        );
+        for (const write of writes) await answerTo(cluster, write);
+        await cluster.runFor(20);
+        for (const away of absences) {
+          reachOnly(cluster, ...SERVERS.filter((server) => server !== away));
+          await done(cluster, 'c3', get('x'));
+        }
+        expectLinearizable(cluster);
       }
-      const writes = ['c1', 'c2'].map((client) =>
-        cluster.request(client, put('x', client), { atMs: 1 }),
-      );
-      for (const write of writes) await answerTo(cluster, write);
-      await cluster.runFor(20);
-      for (const away of absences) {
-        reachOnly(cluster, ...SERVERS.filter((server) => server !== away));
-        await done(cluster, 'c3', get('x'));
-      }
-      expectLinearizable(cluster);
     }
   },
 });

@@ -227,6 +227,31 @@ async function expectNothingLost(
   );
 }
 
+/** A write waits at s1, and its client gets the answer from s2. Then s1 is primary again. */
+async function leadAfterTheAnswer(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await both(pairOfB, subject, 1);
+  const { decider } = pairOfB;
+  await done(cluster, 'c1', get('x'));
+  cluster.partition(['s1'], ['s2', decider]);
+  const write = cluster.request('c1', append('x', 'a'));
+  await pairOfB.reach(cluster, 's2', null, `${decider} hears nothing from s1`);
+  await answerTo(cluster, write, ' when s2 is primary');
+  cluster.heal();
+  await join(pairOfB, cluster, 's2', 's1');
+  cluster.crash('s2');
+  await expectValue(
+    cluster,
+    'c1',
+    'x',
+    'a',
+    'the append of a waited at s1 when s1 lost its part, and s2 answered it. Now s1 is primary again',
+    (value) =>
+      value.startsWith('aa')
+        ? 's1 got that write with the copy of the state, and has performed it again. A primary that loses its part empties its queue: the clients send their commands to the next primary.'
+        : 'The copy of the state has to bring every write that s2 performed alone.',
+  );
+}
+
 const leadsAgain = (id: string, pair: Pair): LabTest =>
   labTest<PrimaryBackup>({
     id,
@@ -257,6 +282,7 @@ const leadsAgain = (id: string, pair: Pair): LabTest =>
         for (const write of writes) await answerTo(cluster, write, ' once the network has healed');
         expectLinearizable(cluster);
       }
+      if (pair.decision === 'view') await leadAfterTheAnswer(subject);
     },
   });
 
