@@ -5,6 +5,16 @@ import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
 
 const NO_LIVES: Edit = ['chain-server.ts', 'this.life = this.now();', ''];
 
+/** The primary looks for a repeated command only when a command arrives. That is right while it drops its queue with its part. */
+const CHECKS_ON_ARRIVAL: Edit[] = [
+  [
+    'server.ts',
+    'const isKnown =',
+    "const last = this.state.answered.get(asked.client); if (last !== undefined && asked.number <= last.number) return this.send(asked.client, { kind: 'answer', ...last }); $&",
+  ],
+  ['server.ts', 'if (before !== undefined &&', '$& !this.is(this.view.primary) &&'],
+];
+
 test.each<[string, string, Edit[], RegExp]>([
   [
     'A1',
@@ -92,6 +102,88 @@ test.each<[string, string, Edit[], RegExp]>([
     ],
     /the new head s2 got it at #\d+.*a counter of its own/,
   ],
+  [
+    'A7',
+    'drawn numbers that are taken for the order of lives',
+    [
+      [
+        'view-service.ts',
+        'startedAtMs < (this.heard.get(from)?.startedAtMs ?? 0)',
+        'life < (this.heard.get(from)?.life ?? 0)',
+      ],
+    ],
+    /s1 restarted at #\d+.*may be lower/,
+  ],
+  [
+    'B5',
+    'a retry that waits in the queue a second time',
+    [
+      ...CHECKS_ON_ARRIVAL,
+      ['server.ts', 'if (isKnown) return;', ''],
+      ['server.ts', '!this.is(this.view.primary) && number <= before.number', 'false'],
+    ],
+    /b took effect more than once.*waits in its queue/,
+  ],
+  [
+    'B31',
+    'a queue that outlives the part of its primary',
+    [...CHECKS_ON_ARRIVAL, ['server.ts', 'if (!this.is(view.primary)) this.waiting = [];', '']],
+    /reads 'aa'.*empties its queue/,
+  ],
+  [
+    'C12',
+    'a new place for each server in each chain',
+    [
+      [
+        'chain-master.ts',
+        '[...staying,',
+        '[...staying.map((one, at) => (at === 0 ? one : { ...one, since: number })),',
+      ],
+    ],
+    /never left the chain.*keeps its place/,
+  ],
+  [
+    'C16',
+    'a first head that has to hear of chain 1',
+    [
+      ['chain-server.ts', 'if (this.isAt(0))', 'if (this.isAt(0) && chain.number === 1)'],
+      ['chain-master.ts', '!this.hasState(head)', '(head.since > 1 && !this.hasState(head))'],
+    ],
+    /never heard of chain 1.*from any later chain/,
+  ],
+  [
+    'C34',
+    'a lease that is one interval too long',
+    [['chain-server.ts', 'heardOfMs + DEAD_AFTER_MS', '$& + PING_EVERY_MS']],
+    /The master has waited long enough/,
+  ],
+  [
+    'D1',
+    'answers that count for the next command',
+    [['register-client.ts', 'this.answers.clear();', "if (question.kind === 'keep') $&"]],
+    /has sent nothing since.*forgets which servers have answered/,
+  ],
+  [
+    'D2',
+    'a client that leaves the next request in its queue',
+    [['register-client.ts', 'result: value });\n    this.begin();', 'result: value });']],
+    /answered another request.*next command of its queue/,
+  ],
+  [
+    'D9',
+    'a write that keeps the writer of the value before it',
+    [['register-client.ts', 'client: this.id', 'client: latest.version.client || this.id']],
+    /its own name/,
+  ],
+  [
+    'D24',
+    'keys that are compared in lower case',
+    [
+      ['register-client.ts', "kind: 'ask', key: first.command.key", '$&.toLowerCase()'],
+      ['register-client.ts', "kind: 'keep', key: command.key", '$&.toLowerCase()'],
+    ],
+    /x and X are two keys/,
+  ],
   ['C59', 'pings that show no restart', [NO_LIVES], /pings .*show the restart/],
 ])('%s names %s', async (id, _mistake, edits, said) => {
   const [failure] = await failuresWith('primary-backup', edits, id);
@@ -101,4 +193,8 @@ test.each<[string, string, Edit[], RegExp]>([
 test('the tests of step 5 of part C pass before the master notices a restart', async () => {
   const failures = await failuresWith('primary-backup', [NO_LIVES], 'C8 C9 C10');
   expect(sentencesOf(failures)).toEqual([]);
+});
+
+test('B31 passes if a primary looks for a repeated command only when a command arrives', async () => {
+  expect(sentencesOf(await failuresWith('primary-backup', CHECKS_ON_ARRIVAL, 'B31'))).toEqual([]);
 });

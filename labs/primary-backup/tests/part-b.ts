@@ -138,6 +138,10 @@ function adviceOnRepeats(value: string): string | undefined {
   return 'An append took effect twice. The client has to repeat its command with the same number, also at a new primary. The backup has to remember the number and result of each command under the name of its client, as the primary does, and to keep them when it becomes primary. Both perform a command only if its number is higher than the remembered one.';
 }
 
+const REPEATED_WHILE_WAITING =
+  'The append of b took effect more than once, and it was answered before s1 crashed. Its confirmation was slow, so c1 or s1 sent it again. ' +
+  'The primary has to recognise a retry by its client and number, also while that command still waits in its queue. The backup performs a forwarded command once, and only confirms a copy. The client keeps the number when it retries.';
+
 const theBackupHasItFirst = labTest<PrimaryBackup>({
   id: 'B5',
   title: 'what a client was told is at the backup, whenever the primary crashes',
@@ -179,13 +183,8 @@ const theBackupHasItFirst = labTest<PrimaryBackup>({
     slow.crash('s1');
     slow.heal();
     await answerTo(slow, next, ' when s2 is primary');
-    await expectValue(
-      slow,
-      'c1',
-      'x',
-      'abc',
-      'c1 appended b and c to a, each once',
-      adviceOnRepeats,
+    await expectValue(slow, 'c1', 'x', 'abc', 'c1 appended b and c to a, each once', (value) =>
+      value.includes('bb') ? REPEATED_WHILE_WAITING : adviceOnRepeats(value),
     );
     await confirmLate(await withReadyBackup(subject, { clients: 1, invariants }));
   },

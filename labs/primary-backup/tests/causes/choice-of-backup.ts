@@ -39,8 +39,17 @@ export function overlookedIdleServer(cluster: Service, violation: Violation): Fi
   const timer = timers.at(-1);
   const hears = `${VIEW_SERVICE} hears ${primary} and the idle ${idle.from} (#${idle.event})`;
   const search = `The search for a backup has to go on past a dead server, and a server is alive again when it is heard. The next view also waits until a ping of ${primary} names view ${number}.`;
-  if (timer === undefined || timer.atMs > cluster.nowMs - 2 * DEAD_AFTER_MS)
-    return { sentence: hears, at: idle, advice: search };
+  if (timer === undefined || timer.atMs > cluster.nowMs - 2 * DEAD_AFTER_MS) {
+    const [, restart] = cluster.acts.filter(
+      ({ kind, node }) => kind === 'started' && node === idle.from,
+    );
+    if (restart === undefined) return { sentence: hears, at: idle, advice: search };
+    return {
+      sentence: `${hears}. ${idle.from} restarted at #${restart.event}`,
+      at: idle,
+      advice: `Check that ${VIEW_SERVICE} notes the pings of the new life: a restarted server is idle, and may become backup. Its drawn number may be lower than the old one, so only the time of the start tells which life is later. ${search}`,
+    };
+  }
   return {
     sentence: `${hears}, and no timer of ${VIEW_SERVICE} has fired since #${timer.event}`,
     at: idle,

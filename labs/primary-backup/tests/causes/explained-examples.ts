@@ -16,7 +16,7 @@ import { earlyMaster } from './early-master.ts';
 import { valueOfAnotherWrite } from './foreign-answers.ts';
 import { timeAsDelay } from './late-timer.ts';
 import { emptyAfterRestart, keptPlace } from './restarted-member.ts';
-import { noNewPlace, slowRepair } from './slow-repair.ts';
+import { needlessCopy, noNewPlace, slowRepair } from './slow-repair.ts';
 import { skippedWrite } from './skipped-write.ts';
 import { stuckNumbers } from './stuck-numbers.ts';
 import { leftoverWrite } from './earlier-place.ts';
@@ -35,7 +35,7 @@ import { partB } from '../part-b.ts';
 import { partC } from '../part-c.ts';
 import { partD } from '../part-d.ts';
 import { similarWrites } from '../part-d/similar-writes.ts';
-import { missedRead, stuckRound, tooFewServers } from './register-rounds.ts';
+import { missedRead, stuckRound, unaskedServers, tooFewServers } from './register-rounds.ts';
 import { firstWrongAnswer, restartedPrimary, wayOfTheAnswer } from './scripted-answers.ts';
 import { secondServers } from '../several-parts/second-servers.ts';
 import {
@@ -106,6 +106,7 @@ export const explainedC = explained(
   inTests(['C11'], earlyMaster),
   inTests(['C11'], readAfterTheLease),
   inTests(['C11'], readAfterTheReturn),
+  inTests(['C12'], needlessCopy),
   inTests(['C12'], slowRepair),
   inTests(['C12'], slowNewHead),
 );
@@ -128,7 +129,9 @@ export const explainedD = explained(
     overlookedValue,
   ),
   timeAsDelay,
+  stuckQueue,
   stuckRound,
+  unaskedServers,
   tooFewServers,
   inTests(['D1'], firstWrongAnswer),
   inTests(['D5'], missedRead),

@@ -152,6 +152,22 @@ export function stuckRound(cluster: Service, violation: Violation): Finding | un
   };
 }
 
+/** Finds a client that has answered a command, and asks no server about the next one. */
+export function unaskedServers(cluster: Service, { kind }: Violation): Finding | undefined {
+  const open = cluster.operations.find(({ answered }) => !answered);
+  const asked = cluster.acts.find((act) => act.kind === 'requested' && act.id === open?.id);
+  if (kind !== 'stalled' || asked === undefined) return undefined;
+  const answer = cluster.responses(({ node }) => node === asked.node).at(-1);
+  const sent = cluster.sent(({ node, event }) => node === asked.node && event >= asked.event);
+  if (answer === undefined || answer.event > asked.event || sent.length > 0) return undefined;
+  return {
+    sentence: `${asked.node} answered its last command at #${answer.event}. It got the next one at #${asked.event}, and has sent nothing since`,
+    at: asked,
+    advice:
+      'Look for a field that is left over from the last command. A client takes a finished command out of its queue, and forgets which servers have answered whenever it begins a question.',
+  };
+}
+
 /** A server that replies at all has done so after this time. */
 const PATIENCE_MS = 500;
 

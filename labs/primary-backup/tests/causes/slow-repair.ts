@@ -40,6 +40,25 @@ export function slowRepair(cluster: Service, { sentence }: Violation): Finding |
   };
 }
 
+/** For a scene in which one server crashes and stays down. Finds another one that copied the state again. */
+export function needlessCopy(cluster: Service, { sentence }: Violation): Finding | undefined {
+  const [earlier, latest] = lineUpsOf(cluster).slice(-2);
+  if (!earlier || !latest || !sentence.includes('after the new chain began')) return undefined;
+  const copies = cluster.outputs('joined');
+  const again = copies.find(
+    ({ node, event }) =>
+      event > latest.act.event &&
+      earlier.servers.includes(node) &&
+      copies.some((copy) => copy.node === node && copy.event < latest.act.event),
+  );
+  if (again === undefined) return undefined;
+  return {
+    sentence: `${again.node} never left the chain, and yet it copied the state again at #${again.event}`,
+    advice:
+      'A server that stays in the chain keeps its place and its state, also when another one leaves. Let the master keep the number of the chain in which each server got its place. Only a server with a new place asks for the state.',
+  };
+}
+
 /** Finds a server that has had a place, pings again, and gets no new one. */
 export function noNewPlace(cluster: Service, violation: Violation): Finding | undefined {
   const chains = lineUpsOf(cluster);

@@ -77,13 +77,18 @@ export const wholeLease = labTest<PrimaryBackup>({
     await cluster.runFor(4 * PING_EVERY_MS);
     cutOff(cluster, 's2', 'c1');
     await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s2`);
+    const ping = cluster.delivered(({ from, node }) => from === 's2' && node === MASTER).at(-1);
+    const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
     await done(cluster, 'c2', put('x', 'new'));
     const read = cluster.request('c1', get('x'));
     await cluster.runFor(PING_EVERY_MS);
     cluster.expect(
       !read.answered,
-      `${MASTER} has replaced s2, and x holds 'new'. But s2 still counts on its lease, and c1 reads '${read.response?.result ?? ''}' there`,
+      `${MASTER} replaced s2 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s2 still counts on its lease, and c1 reads '${read.response?.result ?? ''}' there`,
       read,
+      silentMs < DEAD_AFTER_MS
+        ? undefined
+        : 'The master has waited long enough, so the lease is too long. It ends DEAD_AFTER_MS after the tail sent the ping that the master answered. At each read, compare this.now() with that time.',
     );
     await pingWithAnOldChain(subject);
     // After the short pause, a tick comes just before the lease ends. The long one outlasts the lease.
