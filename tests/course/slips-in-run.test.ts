@@ -95,6 +95,8 @@ test.each([
   ['new Set([{ n: 1 }]).add({ n: 1 }).size === 1', /add\(\) did not find this object/],
   ['[0][0]', /was 0, which counts as false.*compare it with undefined/],
   ['[0, null].map((one) => (one ? 1 : 0)).join() === "1,0"', /was 0.*compare it with null/],
+  ['(() => { let vote = null; vote = 0; return vote ? 1 : 0; })() === 1', /compare it with null/],
+  ['(() => { const n = [0].at(0); return !n; })() === false', /compare it with undefined/],
   ['new Map().get(1) === null', /was undefined, and === tells that from null/],
   ['!([null][0] !== undefined)', /was null, and !== tells that from undefined/],
   ["!![''][0]", /was '', which counts as false/],

@@ -48,7 +48,7 @@ test.each([
   ],
   ...[
     'for (let i = 0; i < this.list.length; i++) if (f(i)) this.list.splice(i, 1);',
-    'for (const [i, one] of this.list.entries()) if (f(one)) this.list.splice(i, 1);',
+    'for (const [i, one] of this.list.entries()) { if (f(one)) return; this.list.splice(i, 1); }',
     'this.list.forEach((one, i) => { if (f(one)) this.list.splice(i, 1); });',
   ].map((loop) => [
     loop,
@@ -78,6 +78,7 @@ test.each([
   'for (let i = 0; i < 9; i++) if (f(i)) this.list.splice(i--, 1);',
   'for (let i = 0; i < 9; i++) if (f(i)) { this.list.splice(i, 1); i -= 1; }',
   'for (let i = 0; i < 9; i++) if (f(i)) { this.list.splice(i, 1); break; }',
+  'for (let i = 0; i < 9; i++) if (f(i)) return this.list.splice(i, 1);',
   'for (let i = 9; i >= 0; i--) this.list.splice(i, 1);',
   'for (let i = 0; i < 9; i++) { this.list.splice(i, 1, 0); this.lists[i].splice(j, 1); }',
   'unknown syntax',

@@ -29,7 +29,11 @@ function itemForIndex(at: SyntaxNode): readonly Suspect[] {
   const item = noting(left);
   const slipOf = (list: unknown) =>
     Array.isArray(list) && list.includes(item.last()) && !(String(item.last()) in list)
-      ? { at, what: 'in looked at the indexes of a list, not at its items', cure: 'use includes' }
+      ? {
+          at,
+          what: 'the operator in looked at the indexes of a list, not at its items',
+          cure: 'use includes',
+        }
       : undefined;
   return [item, { value: right, slipOf }];
 }

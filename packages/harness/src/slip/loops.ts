@@ -1,5 +1,6 @@
 // Slips that show in the source of a loop.
 
+import { endOf, startOf } from '../lines/insertions.ts';
 import { child, children, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall, nodesIn, type Slip } from './slip.ts';
 
@@ -29,15 +30,16 @@ function ignoredReturns(node: SyntaxNode): readonly Slip[] {
     }));
 }
 
-/** `splice(index, 1)` in a loop that counts upwards, and neither steps back nor ends. */
+/** `splice(index, 1)` in a loop that counts upwards, and neither steps back nor ends after it. */
 function skippedItems(node: SyntaxNode): readonly Slip[] {
   const index = risingIndexOf(node);
   const body = child(callbackOfForEach(node) ?? node, 'body');
   if (index === undefined || body === undefined) return [];
   const inside = nodesIn(body);
-  const ends = inside.some(({ type }) => type === 'BreakStatement' || type === 'ReturnStatement');
-  if (ends || inside.some((one) => changes(one, /^(?:--|-=|=)$/) === index)) return [];
+  const ends = inside.filter(({ type }) => /^(?:Break|Return)Statement$/.test(type));
+  if (inside.some((one) => changes(one, /^(?:--|-=|=)$/) === index)) return [];
   return inside
+    .filter((at) => ends.every((end) => endOf(end) <= startOf(at)))
     .filter((at) => {
       const { method, args = [] } = methodCall(at) ?? {};
       return method === 'splice' && args.length === 2 && nameOf(args[0]) === index;

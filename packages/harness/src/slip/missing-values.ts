@@ -1,18 +1,47 @@
 // A condition that asks whether a value is missing, and gets that wrong: it takes 0 or '' for none, or tells null from undefined.
 
-import { child, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { methodCall, noting, type Slip, type Suspect } from './slip.ts';
+import { child, keyOf, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
+import { lastName, methodCall, noting, type Slip, type Suspect } from './slip.ts';
 
 const FINDING = new Set(['get', 'at', 'find', 'shift', 'pop']);
 
-export function falsySuspects(node: SyntaxNode): readonly Suspect[] {
-  const at = conditionOf(node);
-  if (at === undefined || !isLookedUp(untyped(at))) return [];
-  const zeroIn = zeroesAt(untyped(at));
-  if (node['operator'] !== '||')
-    return [{ value: at, slipOf: (value) => asFalse(at, zeroIn(value)) }];
-  const left = noting(at);
-  return [{ value: node, slipOf: () => replacedByOr(at, zeroIn(left.last())) }, left];
+/** Returns a function that finds the conditions which may take 0 or '' for none. @param nodes of all files */
+export function falsySuspects(
+  nodes: readonly SyntaxNode[],
+): (node: SyntaxNode) => readonly Suspect[] {
+  const noneOfName = new Map(nodes.flatMap(missingName));
+  return (node) => {
+    const at = conditionOf(node);
+    if (at === undefined || !isLookedUp(untyped(at))) return [];
+    const zeroIn = zeroesAt(noneOf(at) ?? noneOfName.get(lastName(at) ?? ''));
+    if (node['operator'] !== '||')
+      return [{ value: at, slipOf: (value) => asFalse(at, zeroIn(value)) }];
+    const left = noting(at);
+    return [{ value: node, slipOf: () => replacedByOr(at, zeroIn(left.last())) }, left];
+  };
+}
+
+/** The name of a field or variable whose first value may be missing, and its kind of none. */
+function missingName(node: SyntaxNode): readonly (readonly [name: string, none: string])[] {
+  const isField = node.type === 'PropertyDefinition';
+  if (!isField && node.type !== 'VariableDeclarator') return [];
+  const name = isField ? keyOf(node, 'key') : nameOf(child(node, 'id'));
+  const first = child(node, isField ? 'value' : 'init');
+  const none = first === undefined ? (isField ? 'undefined' : undefined) : noneOf(first);
+  return name === undefined || none === undefined ? [] : [[name, none]];
+}
+
+/** `null` or `undefined`, if the source shows that the expression may give that. */
+function noneOf(typed: SyntaxNode): string | undefined {
+  const node = untyped(typed);
+  if (node['raw'] === 'null') return 'null';
+  const isCount = /^(?:length|size)$/.test(lastName(child(node, 'expression')) ?? '');
+  const canBeUndefined =
+    (node.type === 'ChainExpression' && !isCount) ||
+    node['computed'] === true ||
+    nameOf(node) === 'undefined' ||
+    FINDING.has(methodCall(node)?.method ?? '');
+  return canBeUndefined ? 'undefined' : undefined;
 }
 
 function conditionOf(node: SyntaxNode): SyntaxNode | undefined {
@@ -36,8 +65,8 @@ interface Zero {
  * Returns a function for all values of one expression. A count that is never missing means to ask for 0. So a 0 counts
  * only if the source or the run shows that the value can be missing, and the run may show that after the 0.
  */
-function zeroesAt(node: SyntaxNode): (value: unknown) => Zero | undefined {
-  let none = canBeUndefined(node) ? 'undefined' : undefined;
+function zeroesAt(noneInSource: string | undefined): (value: unknown) => Zero | undefined {
+  let none = noneInSource;
   let zero: Zero['value'] | undefined;
   return (value) => {
     const isZero = value === 0 || value === '';
@@ -47,14 +76,6 @@ function zeroesAt(node: SyntaxNode): (value: unknown) => Zero | undefined {
     if (zero === undefined || none === undefined) return undefined;
     return isZero || isFirstNone ? { value: zero, none } : undefined;
   };
-}
-
-function canBeUndefined(node: SyntaxNode): boolean {
-  if (node.type === 'ChainExpression')
-    return !/^(?:length|size)$/.test(
-      nameOf(child(child(node, 'expression') ?? node, 'property')) ?? '',
-    );
-  return node['computed'] === true || FINDING.has(methodCall(node)?.method ?? '');
 }
 
 function asFalse(at: SyntaxNode, zero: Zero | undefined): Slip | undefined {

@@ -1,8 +1,8 @@
 // A loop skips an item whenever its list loses an earlier one.
 
 import { canBeWrapped } from '../lines/insertions.ts';
-import { child, keyOf, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { methodCall, type Slip, type Suspect } from './slip.ts';
+import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import { lastName, methodCall, type Slip, type Suspect } from './slip.ts';
 
 /**
  * Returns a function that finds the loops over lists from which some line removes items. A loop over a copy runs differently
@@ -38,9 +38,3 @@ export function loopSuspects(
 
 const listOfLoop = (node: SyntaxNode): SyntaxNode | undefined =>
   node.type === 'ForOfStatement' ? child(node, 'right') : undefined;
-
-/** `queue` for both `queue` and `this.queue`. */
-function lastName(typed: SyntaxNode | undefined): string | undefined {
-  const node = typed && untyped(typed);
-  return node?.type === 'MemberExpression' ? keyOf(node, 'property') : nameOf(node);
-}

@@ -1,6 +1,14 @@
 import type { SourceFile } from '../subject/check.ts';
 import { codeFrame, type Problem } from '../subject/problem.ts';
-import { child, children, keyOf, parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import {
+  child,
+  children,
+  keyOf,
+  nameOf,
+  parse,
+  type SyntaxNode,
+  untyped,
+} from '../subject/syntax/syntax.ts';
 import { walk } from '../subject/syntax/walk.ts';
 
 /** Code that compiles, and probably does something else than its author means. */
@@ -55,6 +63,12 @@ export function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
   walk(root, (node) => nodes.push(node));
   return nodes;
+}
+
+/** `queue` for both `queue` and `this.queue`. */
+export function lastName(typed: SyntaxNode | undefined): string | undefined {
+  const node = typed && untyped(typed);
+  return node?.type === 'MemberExpression' ? keyOf(node, 'property') : nameOf(node);
 }
 
 /** The parts of `receiver.method(…args)`. Undefined for any other node. */

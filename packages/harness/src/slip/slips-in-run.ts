@@ -83,15 +83,16 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
 
 function suspectsIn(files: readonly SourceFile[]): readonly SuspectInFile[] {
   const parsed = parseAll(files);
+  const all = parsed.flatMap(({ nodes }) => nodes);
   const finders = [
     sortSuspects,
     indexSuspects,
     nanSuspects(),
     comparisonSuspects,
     copySuspects,
-    falsySuspects,
+    falsySuspects(all),
     otherNoneSuspects,
-    loopSuspects(parsed.flatMap(({ nodes }) => nodes)),
+    loopSuspects(all),
   ];
   return parsed.flatMap(({ file, nodes }) =>
     nodes
