@@ -3,11 +3,12 @@
 import { expect, it } from 'vitest';
 import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
 
-const slowRounds = (file: string): Edit[] => {
-  const timer: Edit = [file, "'gossip', GOSSIP_MS", "'gossip', 5 * GOSSIP_MS"];
+const roundsOf = (file: string, delayMs: number): Edit[] => {
+  const timer: Edit = [file, "'gossip', GOSSIP_MS", `'gossip', ${delayMs}`];
   // One for onStart, and one for onTimer.
   return [timer, timer];
 };
+const slowRounds = (file: string): Edit[] => roundsOf(file, 500);
 
 const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])[] = [
   [
@@ -17,6 +18,7 @@ const DESIGNS: readonly (readonly [name: string, ids: string, ...edits: Edit[]])
       slowRounds,
     ),
   ],
+  ['a first round after the last random cut', 'A10 B9', ...roundsOf('state-replica.ts', 1400)],
   [
     'news that is sent at once',
     'A23 A26 A27 C23 C24 C26 C28 C29 D9 D11 D23 D24 D25 D29 D30 F12 F19 F20 F22 F27 F29',

@@ -82,8 +82,12 @@ export function convergence({ nodes, to, request, judge, ...description }: Conve
     check: (cluster) => settle(cluster, judge, 5 * SETTLE_MS),
     needs: [
       {
-        mark: 'a cut link dropped a message',
-        when: ({ acts }) => acts.some((act) => act.kind === 'dropped' && act.why === 'cut'),
+        // A cut need not drop a message: right code may make its first round after the last cut has healed.
+        mark: 'a link was cut',
+        when: ({ acts }) =>
+          acts.some(
+            (act) => act.kind === 'fault-began' && ['partition', 'cut'].includes(act.fault.kind),
+          ),
       },
     ],
   });
