@@ -132,7 +132,7 @@ export const partA: readonly LabTest[] = [
     title: 'counters and registers do not grow with the number of updates',
     reading: COUNTERS,
     guide:
-      'First make A1 pass. Keep a summary for each replica instead of a list of all updates, and let merge keep nothing twice.',
+      'First make A1 pass. If the value is wrong, merge the states entry by entry: two states with the same value may have different updates. If the state grows, keep a summary for each replica instead of a list of all updates, and let merge keep nothing twice.',
     run: async (subject) => {
       const functions = subject.functions();
       for (const [type, update] of [

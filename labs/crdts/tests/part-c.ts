@@ -96,6 +96,29 @@ function expectContextToKeepItsEnd(functions: CalledFunctions<Crdts>): void {
   }
 }
 
+/** The context of a group of deltas may begin after a gap. A copy brings a dot from the middle of that range. */
+function expectRangeToKeepItsEnd(functions: CalledFunctions<Crdts>): void {
+  const items = ['item1', 'item2', 'item3', 'item4'];
+  const history = new History(
+    functions,
+    DELTA_SET,
+    [...items.map(add), remove('item4')].map((update) => at('a', update)),
+  );
+  const deltas = [2, 3, 4, 5, 3].map((step) => {
+    const { delta, seen } = history.after(step);
+    return { state: delta, seen };
+  });
+  const group = history.merge(...deltas);
+  const { value, result } = history.merge(history.after(items.length), group);
+  const expected = items.slice(0, -1);
+  functions.expect(
+    told(value) === told(expected),
+    `replica a adds item1 to item4, and removes item4. Another replica merges all deltas but the first, and then the delta of item3 arrives again. The merge of its state with the state after the adds has the value ${told(value)} instead of ${told(expected)}`,
+    [group.result, result],
+    'After the deltas, the context must have the dots of item2, item3 and item4. A copy takes no dot out of it. If you join two ranges of dots, keep the greater end.',
+  );
+}
+
 function expectGapsToClose(functions: CalledFunctions<Crdts>): void {
   const rounds = Array.from({ length: 40 }, () => [at('a', add('milk')), at('a', remove('milk'))]);
   const history = new History(functions, DELTA_SET, rounds.flat());
@@ -138,6 +161,7 @@ export const partC: readonly LabTest[] = [
       }
       expectContextToKeepItsEnd(functions);
       expectGapsToStay(functions);
+      expectRangeToKeepItsEnd(functions);
       expectGapsToClose(functions);
     },
   }),
@@ -175,7 +199,7 @@ export const partC: readonly LabTest[] = [
     title: 'an acknowledgement stays true when its sender or its receiver restarts',
     reading: INTERVALS,
     guide:
-      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: repeat every message until it is acknowledged, also one with the whole state. And an old acknowledgement must not stand for a new delta. So record the number that an acknowledgement carries, and save your own number with the state, also after a received delta.',
+      'If d2 lacks milk or tea: save a received delta before you acknowledge it. If it lacks only jam: repeat every message until it is acknowledged, also one with the whole state. And an old acknowledgement must not stand for a new delta. So give each delta a new number, record the number that an acknowledgement carries, and save your own number with the state, also after a received delta.',
     run: async (subject) => {
       for (const [restarted, writer] of [
         ['d2', 'd1'],

@@ -13,7 +13,12 @@ import {
   neverTooMuch,
   runToMessage,
 } from './handoff-rules.ts';
-import { expectCountToStay, expectSafeWithOtherGateway } from './part-d/retirement.ts';
+import { expectLastHandoffToSurvive } from './part-d/last-handoff.ts';
+import {
+  expectCountToStay,
+  expectLaterCountToStay,
+  expectSafeWithOtherGateway,
+} from './part-d/retirement.ts';
 import { expectSingleDelaysToBeHarmless } from './part-d/single-delays.ts';
 import { HANDOFF } from './readings.ts';
 import { ask, cut, type Objection, reboot, replicas, type Replicas, settle } from './replicas.ts';
@@ -164,6 +169,7 @@ export const partD: readonly LabTest[] = [
           }
         }
       }
+      await expectLastHandoffToSurvive(subject);
     },
   }),
   labTest<Crdts>({
@@ -188,6 +194,7 @@ export const partD: readonly LabTest[] = [
         await expectCountToStay(cluster, retirement);
       }
       await expectSafeWithOtherGateway(subject);
+      await expectLaterCountToStay(subject);
     },
   }),
   labTest<Crdts>({

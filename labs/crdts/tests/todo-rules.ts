@@ -260,7 +260,7 @@ const answersFollowLog = invariant<Crdts>(
   },
   {
     advice:
-      'Append every update as a write, even if it has no effect. Then save the log, output `lists`, and answer with the same tasks.',
+      'Append every update as a write, even if it has no effect. Then save the log, output `lists`, and answer with the same tasks. In onMessage, too, output the log before you answer the requests that have waited.',
   },
 );
 

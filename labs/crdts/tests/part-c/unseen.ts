@@ -40,6 +40,27 @@ async function expectReceivedDotToSurvive(cluster: Replicas): Promise<void> {
   });
 }
 
+/** The second add replaces a dot, so the state of d2 keeps its value, its number of dots and its size. */
+async function expectReplacedDotToTravel(cluster: Replicas): Promise<void> {
+  cut(cluster, ['d1', 'd3']);
+  for (const story of ['d1 added it', 'd1 added it twice']) {
+    await ask(cluster, 'd1', add('milk'));
+    await expectSettled(cluster, ['milk'], story);
+  }
+  await ask(cluster, 'd3', remove('milk'));
+  await cluster.runFor(SETTLE_MS);
+  for (const node of cluster.nodes) {
+    const at = shownBy(cluster, node);
+    if (told(at?.data?.value) === told([])) continue;
+    fail(cluster, {
+      sentence: `${node} shows ${told(at?.data?.value)} instead of []: d1 added milk twice, and d3 removed it when both adds had had time to reach it through d2`,
+      at,
+      advice:
+        'Check that d3 has the second dot before its remove. That add replaces one dot by another, so the state of d2 keeps its value and its size. Such a delta is news, too: merge it, save it, and pass it on.',
+    });
+  }
+}
+
 /** The first remove changes neither the value nor the context of d2. Only the second one shows whether d2 took it for news. */
 async function expectHiddenRemoveToCount(cluster: Replicas, restarts: boolean): Promise<void> {
   cluster.partition(['d1', 'd2'], ['d3']);
@@ -80,7 +101,7 @@ export const unseenDelta = labTest<Crdts>({
     'a delta that changes only dots or the context is merged, saved and passed on, and a similar set is shown',
   reading: INTERVALS,
   guide:
-    'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not.',
+    'First make C4 pass. To tell whether a delta is news, compare dots and contexts. The value stays the same when an element gets a second dot. If a dot was never sent: only an acknowledgement shows that a peer has your deltas, and a delta from that peer does not. If a remove was never sent: its context has the dots of other replicas, and those replicas need it, too.',
   run: async (subject) => {
     const cluster = replicas(subject, { delta: 3 }, setRules);
     cut(cluster, ['d1', 'd3']);
@@ -98,5 +119,6 @@ export const unseenDelta = labTest<Crdts>({
     await expectLookalikesShown(replicas(subject, { delta: 2 }, setRules));
     for (const restarts of [false, true])
       await expectHiddenRemoveToCount(replicas(subject, { delta: 3 }, setRules), restarts);
+    await expectReplacedDotToTravel(replicas(subject, { delta: 3 }, setRules));
   },
 });

@@ -1,4 +1,4 @@
-// Part D: a phone asks to retire while the destination of its token is away.
+// Part D: a phone asks to retire while the destination of its token is away, or just after a further count.
 
 import type { Operation, Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
@@ -60,5 +60,22 @@ export async function expectSafeWithOtherGateway(subject: Subject<Crdts>): Promi
         `p1 answered while ${away} was away, and then ${other} restarted. Answer retire when the phone holds no count and no token. Only a state of its destination ends a token. A cached copy is safe only on a disk.`,
       );
     }
+  }
+}
+
+/** The phone counts again during its first handoff, or after it, and at once asks to retire. */
+export async function expectLaterCountToStay(subject: Subject<Crdts>): Promise<void> {
+  for (const isOver of [false, true]) {
+    const cluster = replicas(subject, CHAIN, invariants);
+    await ask(cluster, 'p1', count(1));
+    await (isOver ? settle(cluster, wrongCount) : runToMessage(cluster, 'p1', 2));
+    await ask(cluster, 'p1', count(10));
+    const retirement = cluster.request('p1', { kind: 'retire' });
+    await expectRetired(cluster, [retirement]);
+    await expectCountToStay(
+      cluster,
+      retirement,
+      'The end of an earlier handoff says nothing about a later count. Answer retire only when the phone holds no count and no token, and check both each time.',
+    );
   }
 }

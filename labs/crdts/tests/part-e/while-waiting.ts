@@ -22,6 +22,12 @@ export function expectWaitToChangeNothing(functions: CalledFunctions<Crdts>): vo
       'An early change goes on waiting while its replica makes edits of its own. It may never arrive again.',
     );
   }
+  expectRightSession(
+    functions,
+    [edits('e1', 0, 'abc'), edits('e1', 0, '', 1), edits('e1', 1, '', 1), ...gets('e3', 1, 2, 0)],
+    [],
+    'Several removes may wait at once. Add the characters of an early remove to those that wait already.',
+  );
   // x and y are left children of a at position 0, and right children at 1.
   for (const at of [0, 1]) {
     for (const order of [

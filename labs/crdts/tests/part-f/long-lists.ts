@@ -1,4 +1,4 @@
-// Part F: a log has more hours, tasks and undos than a random one, a plan without hours, or similar devices.
+// Part F: a log has more hours, tasks and undos than a random one, equal writes, a plan without hours, or similar devices.
 
 import { labTest } from '@netsplit/harness';
 import type { Crdts, TodoUpdate, TodoWrite } from '../../contract.ts';
@@ -27,6 +27,11 @@ const LOGS: readonly (readonly [writes: readonly TodoWrite[], story: string, adv
     by('t1', ...plans(UNDOS + 1), ...Array.from({ length: UNDOS }, () => UNDO)),
     `t1 plans ${UNDOS + 1} tasks, and undoes ${UNDOS} times`,
     'Each undo cancels one more write, however old that is.',
+  ],
+  [
+    by('t1', plan('shop', 9), plan('shop', 9), UNDO),
+    't1 plans shop at 9 twice, and undoes',
+    'An undo cancels exactly one write, even if an equal one stands before it. Find that write by its place in the log.',
   ],
   [
     by('t1', plan('rest')),

@@ -7,9 +7,37 @@ import { labelOf } from '../labels.ts';
 import { LABELS } from '../readings.ts';
 import { ask, replicas, type Replicas, settle } from '../replicas.ts';
 import { listedBy, plan, todoRules, uncommitted } from '../todo-rules.ts';
+import { meet } from './meetings.ts';
 
 /** More than the usual limits of a queue: 16, 64, 100 and 128. */
 const MANY_READS = 130;
+
+/** t3 has the write of each label, and cannot learn of its commit. */
+async function expectNoWaitForCommits(cluster: Replicas): Promise<void> {
+  cluster.partition(['t1'], ['t2', 't3']);
+  await ask(cluster, 't2', plan('shop', 9));
+  await meet(cluster, 1, ['t2', 't3']);
+  cluster.heal();
+  cluster.partition(['t1', 't2'], ['t3']);
+  await cluster.runUntil(() => listedBy(cluster, 't2')?.data.committed.length === 1, {
+    withinMs: SETTLE_MS,
+    what: 't2 lists its write as committed: it can reach t1',
+  });
+  for (const device of ['t1', 't2']) {
+    const after = await labelOf(cluster, device, { kind: 'read' });
+    const read = cluster.request('t3', { kind: 'read', after });
+    await cluster.runUntil(() => read.answered, {
+      withinMs: SETTLE_MS,
+      what: `t3 answers a read with a label of ${device}`,
+      cause: () => ({
+        sentence: `The label stands for one write, which ${device} has as a committed one. t3 has that write as a tentative one`,
+        at: read,
+        advice:
+          'A request waits for the writes of its label, committed or not. Leave commits out of the label, and compare it with the whole log.',
+      }),
+    });
+  }
+}
 
 /** The first request waits for a device that stays away. The others must pass it. */
 async function expectEachToWaitAlone(cluster: Replicas): Promise<void> {
@@ -176,6 +204,7 @@ export const waitingRequests = labTest<Crdts>({
     await expectAllToBeServed(replicas(subject, { todo: 2 }, todoRules));
     await expectTwoDigitsToCount(replicas(subject, { todo: 2 }, todoRules));
     await expectLabelsToGrow(replicas(subject, { todo: 3 }, todoRules));
+    await expectNoWaitForCommits(replicas(subject, { todo: 3 }, todoRules));
     // The rule of causal order would fail first, with advice that does not mention the wait.
     await expectWriteAfterItsLabel(replicas(subject, { todo: 3 }, []));
   },

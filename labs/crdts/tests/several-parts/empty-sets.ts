@@ -32,6 +32,6 @@ export async function expectEmptySetToTravel(cluster: Replicas): Promise<void> {
     reader,
     [],
     `${writer} removed milk and restarted. Then ${carrier} was connected with ${writer}, and after that with ${reader}, each time for ${SETTLE_MS} ms`,
-    `Follow the remove from ${writer} through ${carrier}. A state without elements still has a context: save it and send it. A message that changes only the context is news, too: merge it and pass it on.`,
+    `Follow the remove from ${writer} through ${carrier}. A state without elements still needs its whole context: keep it in a merge, save it and send it. A message that changes only the context is news, too: merge it and pass it on.`,
   );
 }

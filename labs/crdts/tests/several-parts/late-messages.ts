@@ -1,8 +1,9 @@
 // Parts C and D: a message brings old data to a node that has moved on.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
+import { deltaTrail } from '../causes/delta-trail.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
 import { HANDOFF, INTERVALS } from '../readings.ts';
 import { ask, cut, expectSettled, expectShown, replicas, settle } from '../replicas.ts';
@@ -14,7 +15,7 @@ import { add, count, remove } from '../specifications.ts';
 const LARGEST_NODE = 4000;
 const LONG = 'item'.padEnd(LARGEST_NODE, '.');
 
-export const lateDelta = labTest<Crdts>({
+const lateDeltaTest = labTest<Crdts>({
   id: 'C12',
   title: 'a late delta with a removed element does not stay in the buffer',
   reading: INTERVALS,
@@ -49,6 +50,9 @@ export const lateDelta = labTest<Crdts>({
     }
   },
 });
+
+/** The guide is about the buffer, so a wrong value needs advice of its own. */
+export const lateDelta = explainedTest(lateDeltaTest, deltaTrail);
 
 export const lateBound = labTest<Crdts>({
   id: 'D13',

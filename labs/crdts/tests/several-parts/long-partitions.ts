@@ -85,7 +85,7 @@ export const deltasApart = labTest<Crdts>({
   id: 'C16',
   title: 'all deltas of a long partition arrive',
   reading: INTERVALS,
-  guide: `First make C3 pass. A message must contain every delta that its number stands for. If you limit the buffer, send the whole state instead. ${KEEP_SENDING}`,
+  guide: `First make C3 pass. A message must contain every delta that its number stands for, and one delta in each round is too slow. If you limit the buffer, send the whole state to a peer that lacks a dropped delta. ${KEEP_SENDING}`,
   run: async (subject) => {
     const cluster = replicas(subject, { delta: 2 }, setRules);
     cluster.partition(['d1'], ['d2']);
