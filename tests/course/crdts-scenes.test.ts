@@ -52,6 +52,16 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ['deltas.ts', 'this.buffer.push(delta);', 'this.buffer.push(isSame ? emptyStore() : delta);'],
   ],
   [
+    'an interval that keeps a removed element',
+    'C15',
+    /After the remove of .*look at the buffer of d1/,
+    [
+      'deltas.ts',
+      '.reduce(join)',
+      '.reduce((one, other) => ({ ...join(one, other), entries: [...one.entries, ...other.entries] }))',
+    ],
+  ],
+  [
     'a gateway that does not save its token',
     'D3',
     /g1 sent h1 different messages.*saved nothing new, and crashed/,

@@ -1,8 +1,9 @@
 // Part C: the buffer empties although acknowledgements are lost, follow a restart, or have numbers of two digits.
 
-import { labTest } from '@netsplit/harness';
+import { explainedTest, labTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
+import { deltaTrail } from '../causes/delta-trail.ts';
 import { INTERVALS } from '../readings.ts';
 import { ask, expectSettled, reboot, replicas, type Replicas } from '../replicas.ts';
 import { setRules } from '../set-replicas.ts';
@@ -31,7 +32,7 @@ async function expectEmptyBuffer(cluster: Replicas, story: string, advice: strin
   );
 }
 
-export const acknowledgements = labTest<Crdts>({
+const emptyBuffer = labTest<Crdts>({
   id: 'C15',
   title: 'the buffer empties after a lost acknowledgement, a restart, and the tenth delta',
   reading: INTERVALS,
@@ -71,3 +72,6 @@ export const acknowledgements = labTest<Crdts>({
     );
   },
 });
+
+/** The guide is about the buffer, so a wrong value needs advice of its own. */
+export const acknowledgements = explainedTest(emptyBuffer, deltaTrail);
