@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Edit, failuresWith, sentencesOf } from './edited-reference.ts';
+import { type Edit, failuresWith, findingWith, sentencesOf } from './edited-reference.ts';
 
 const NO_REPAIR: Edit = ['member.ts', 'this.compareWithSomebody();', ''];
 const COUNTS_ANEW: Edit = [
@@ -151,5 +151,112 @@ test.for(MISTAKES)(
   async ([, id, said, was, now]) => {
     const [failure] = await failuresWith('consistent-hashing', [['member.ts', was, now]], id);
     expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
+  },
+);
+
+const RARE_MISTAKES: readonly (readonly [
+  name: string,
+  id: string,
+  said: RegExp,
+  ...edits: Edit[],
+])[] = [
+  [
+    'a tie that the names of the points decide',
+    'A3',
+    /not those of their points/,
+    ['ring.ts', 'a.name < b.name', 'pointName(a.name, 0) < pointName(b.name, 0)'],
+  ],
+  [
+    'a store whose ring is not closed',
+    'E2',
+    /after the last point/,
+    ['ring.ts', 'index === places.length ? 0 : index', 'Math.min(index, places.length - 1)'],
+  ],
+  [
+    'a leaver that stops asking',
+    'E12',
+    /still answers the requests that it took/,
+    [
+      'member.ts',
+      '} else {\n      this.ask(name);',
+      '} else if (this.isMember()) {\n      this.ask(name);',
+    ],
+  ],
+  [
+    'a handover of one of two values',
+    'F8',
+    /every version/,
+    [
+      'member.ts',
+      'this.store(keeper, key, versions, purpose)',
+      'this.store(keeper, key, versions.slice(-1), purpose)',
+    ],
+    NO_REPAIR,
+  ],
+  [
+    'a quorum that only an answer completes',
+    'F13',
+    /count the answers again/,
+    ['member.ts', 'this.askAnew();', ''],
+    [
+      'member.ts',
+      'request.answers.size < request.needed',
+      'this.membersNow().filter((one) => request.answers.has(one)).length < request.needed',
+    ],
+  ],
+  [
+    'a member that never stands in itself',
+    'G2',
+    /count its own answer/,
+    [
+      'member.ts',
+      'if (standIn !== undefined)',
+      'if (standIn !== undefined && standIn !== this.id)',
+    ],
+  ],
+  [
+    'a hint that is sent once when its keeper has left',
+    'G2',
+    /Hand such a hint over like a key/,
+    [
+      'member.ts',
+      'else this.keep(key, versions);',
+      'else for (const to of preferences.listFor(key, this.copies)) this.store(to, key, versions, REPAIR);',
+    ],
+  ],
+  [
+    'a leave that waits for an empty table of hints',
+    'G6',
+    /empty entry/,
+    ['member.ts', 'if (forKeeper.size === 0) this.hints.delete(keeper);', ''],
+  ],
+  [
+    'a look that lists the hints of other keys',
+    'G10',
+    /nobody wrote/,
+    [
+      'member.ts',
+      'if (forKeeper.has(key)) hints[keeper] = valuesOf(forKeeper.get(key));',
+      'hints[keeper] = valuesOf([...forKeeper.values()].flat());',
+    ],
+  ],
+  [
+    'a new keeper that still counts as a stand-in',
+    'G11',
+    /stands in for nobody any more/,
+    [
+      'member.ts',
+      'if (standIn !== undefined)',
+      'if (standIn === this.id) request.covered ??= keeper; else if (request.covered === keeper) continue; $&',
+    ],
+  ],
+];
+
+test.for(RARE_MISTAKES)(
+  'consistent-hashing explains %s in %s',
+  { timeout: 120_000 },
+  async ([, id, said, ...edits]) => {
+    const { sentence, advice } = await findingWith('consistent-hashing', edits, id);
+    expect(`${sentence}. ${advice}`).toMatch(said);
   },
 );

@@ -86,7 +86,7 @@ const anyMembership = functionProperty<ConsistentHashing, Placing>({
   title: 'on any ring, of all points the nearest one clockwise owns',
   reading: { work: 'decandia-2007', section: '4.2 Partitioning Algorithm' },
   guide:
-    'Draw the ring of the case on paper, with its points and the key: the failure lists them all.',
+    'Draw the ring of the case on paper, with its points and the key: the failure lists them all. If only large rings fail, look for `|`, `>>` or an Int32Array: they cut a place to 32 bits.',
   violates: 'a key is owned by the member whose point is the nearest clockwise',
   cases: fc.record({ membership: memberships(), keys }),
   told: (one) => [...toldMembership(one.membership), toldKeys(one.keys, one.membership.bits)],

@@ -7,6 +7,7 @@ import { keyWithWalk } from './backlog.ts';
 import { expectArrived } from './causes/missing-value.ts';
 import { answeredAlone, storedAlone } from './own-answer.ts';
 import { expectOutsiderRefuses } from './part-e/refusal.ts';
+import { writeAfterTheLastPoint } from './part-e/ring-end.ts';
 import {
   answered,
   EVENTUALLY_MS,
@@ -102,6 +103,7 @@ const anyoneMayBeAsked = labTest<ConsistentHashing>({
     );
     store.heal();
     await answered(store, early);
+    await writeAfterTheLastPoint(subject);
   },
 });
 

@@ -9,6 +9,8 @@ import { type Called, placed } from './placement.ts';
 const PAIRS = [
   ['n10', 'n9'],
   ['B', 'a'],
+  // The names of their points have the other order, because a space comes before `#`.
+  ['db', 'db 1'],
 ] as const;
 const KEYS = Array.from({ length: 20 }, (_, index) => `k${index + 1}`);
 
@@ -31,7 +33,7 @@ export function expectNamesAreTexts(
         key,
         expected,
         sentence: `with 1 bit, ${smaller} and ${greater} often tie. ${key} belongs to ${expected}, and ${scheme} says ${owner}`,
-        advice: `Pass membership.bits to placeOf. In a tie, compare the whole names as they are: '${smaller}' < '${greater}' is true. Do not change their case, or read numbers out of them.`,
+        advice: `Pass membership.bits to placeOf. In a tie, compare the whole names of the members, not those of their points: '${smaller}' < '${greater}' is true. Do not change their case, or read numbers out of them.`,
         ask: (alone) => functions.call(scheme, membership, alone),
       });
     }

@@ -5,6 +5,7 @@ import { answered, eventually, foundBy, get, keepersOf, kept } from '../store.ts
 import { EVENTUALLY_MS, expectKept, listed, put, stored, storeOf } from '../store.ts';
 import { askAgainAtAnyAge } from '../old-cluster.ts';
 import { expectOvertakenWriteKept } from '../overtaken-writes.ts';
+import { leaveWhileRequestsWait } from './leaving-coordinator.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
 const REQUEST_EVERY_MS = 15;
@@ -48,7 +49,7 @@ export const aBusyMemberAsksAgain = labTest<ConsistentHashing>({
 
 export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
   id: 'E12',
-  title: 'a request that waits while its key moves asks the new owner',
+  title: 'a request outlasts a leave, and asks the new owner if its key moves',
   reading: { work: 'decandia-2007', section: '4.9 Adding/Removing Storage Nodes' },
   guide:
     'First make E4 pass. The owner of a key may change while a request waits. Ask the ring for the owner at each retry, and do not store it with the request.',
@@ -88,6 +89,7 @@ export const aRetryAsksTheNewOwner = labTest<ConsistentHashing>({
       read,
     );
     await writeWhileTheOwnerLeaves(subject, key);
+    await leaveWhileRequestsWait(subject);
   },
 });
 

@@ -8,6 +8,7 @@ import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.
 import { allIn, answered, EVENTUALLY_MS, get, keepersOf, kept, put } from '../store.ts';
 import { stored, storeOf } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
+import { completeAQuorumByAJoin } from './returning-keeper.ts';
 
 export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
   id: 'F13',
@@ -37,6 +38,7 @@ export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
       });
       store.heal();
     }
+    await completeAQuorumByAJoin(subject);
   },
 });
 

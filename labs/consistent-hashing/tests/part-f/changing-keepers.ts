@@ -1,6 +1,7 @@
 import { labTest } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { EVENTUALLY_MS, expectKept, stored, storeOf } from '../store.ts';
+import { handOverTwoValues } from './concurrent-values.ts';
 import { loseAKeeperThatConfirmed, writeAfterAConfirmation } from './outdated-confirmations.ts';
 
 export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
@@ -32,5 +33,6 @@ export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
     await expectKept(store, ['n1'], 3, new Map([['k1', ['one']]]));
     await loseAKeeperThatConfirmed(subject);
     await writeAfterAConfirmation(subject);
+    await handOverTwoValues(subject);
   },
 });

@@ -1,7 +1,16 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { KEEP_KEYS_WHOLE } from '../punctuated-key.ts';
-import { allIn, expectKept, keepersOf, kept, stored, storeOf } from '../store.ts';
+import {
+  allIn,
+  expectKept,
+  keepersOf,
+  kept,
+  listed,
+  stored,
+  type Store,
+  storeOf,
+} from '../store.ts';
 import { expectReached, KEYS } from './unusual-keys.ts';
 
 export const aHintKeepsItsKey = labTest<ConsistentHashing>({
@@ -26,6 +35,7 @@ async function deliverHints(subject: Subject<ConsistentHashing>): Promise<void> 
       advice,
     );
   }
+  for (const node of store.nodes) await expectNoHintOfOtherKeys(store, node);
   // The cut has to drop the copies of the last write that are under way.
   await store.runFor(500);
   store.heal();
@@ -33,4 +43,14 @@ async function deliverHints(subject: Subject<ConsistentHashing>): Promise<void> 
     await expectReached(store, keeperOf(key), key, `First make G1 and G6 pass. ${advice}`);
     await expectKept(store, store.nodes, 1, new Map([[key, ['one']]]), advice);
   }
+}
+
+async function expectNoHintOfOtherKeys(store: Store, node: string): Promise<void> {
+  const hinted = Object.values((await kept(store, node, 'unwritten')).hints).flat();
+  store.expect(
+    hinted.length === 0,
+    `nobody wrote the key "unwritten", but a look for it at ${node} lists the hint ${listed(hinted.slice(0, 1))}`,
+    store.operations.at(-1),
+    'A look asks for one key. In `hints`, list only the values that you hold under that key.',
+  );
 }

@@ -3,6 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { deed } from '../causes/unanswered.ts';
 import { answered, get, keepersOf, kept, listed, put, type Store, storeOf } from '../store.ts';
 import { countStandInsForEachWrite } from './open-requests.ts';
+import { replaceAPromotedStandIn } from './promoted-stand-in.ts';
 
 const COPIES = 3;
 /** Long enough for retries to ask the same stand-in for several keepers. */
@@ -43,6 +44,7 @@ export const aLateStandInCountsOnce = labTest<ConsistentHashing>({
     store.heal();
     await answered(store, ...operations);
     await countStandInsForEachWrite(subject);
+    await replaceAPromotedStandIn(subject);
   },
 });
 
