@@ -3,7 +3,7 @@
 import { types } from 'node:util';
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { methodCall, noting, type Slip, type Suspect } from './slip.ts';
+import { mayHaveAnyType, methodCall, noting, type Slip, type Suspect } from './slip.ts';
 
 const LOOK_UPS = new Set(['includes', 'indexOf', 'has', 'get', 'delete', 'add']);
 /** A search through more items, or deeper objects, would slow the run down. */
@@ -77,8 +77,7 @@ function keysOf(collection: unknown): readonly unknown[] {
 }
 
 function mayBeObject(node: SyntaxNode | undefined): node is SyntaxNode {
-  if (node === undefined || node['name'] === 'undefined') return false;
-  return !/Literal$|^SpreadElement$|^(?:Binary|Unary|Update)Expression$/.test(untyped(node).type);
+  return node !== undefined && node['name'] !== 'undefined' && mayHaveAnyType(node);
 }
 
 const isObject = (value: unknown): value is Record<string, unknown> =>

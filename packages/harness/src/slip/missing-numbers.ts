@@ -1,7 +1,7 @@
 // A number that is `undefined`, such as the entry of a new key. Arithmetic makes NaN of it, and no comparison holds for it.
 
 import { calledName, child, children, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import type { Slip, Suspect } from './slip.ts';
+import { mayHaveAnyType, type Slip, type Suspect } from './slip.ts';
 
 const ARITHMETIC = /^(?:[+\-*/%]=?|\*\*=?|\+\+|--)$/;
 const ORDERS = /^[<>]=?$/;
@@ -30,7 +30,7 @@ export function nanSuspects(): (node: SyntaxNode) => readonly Suspect[] {
     };
     return [
       { value: node, slipOf: ofResult },
-      ...operands.filter(mayBeMissing).map((value) => ({ value, slipOf: ofOperand(value) })),
+      ...operands.filter(mayHaveAnyType).map((value) => ({ value, slipOf: ofOperand(value) })),
     ];
   };
 }
@@ -73,7 +73,7 @@ function cureOf(node: SyntaxNode): string {
 export function comparisonSuspects(node: SyntaxNode): readonly Suspect[] {
   if (!ORDERS.test(String(node['operator']))) return [];
   return sidesOf(node, ['left', 'right'])
-    .filter(mayBeMissing)
+    .filter(mayHaveAnyType)
     .map((at) => {
       const what = 'this value was undefined, so the comparison was false';
       const slip = { at, what, cure: 'give it a default, in brackets', standIns: DEFAULTS };
@@ -83,8 +83,4 @@ export function comparisonSuspects(node: SyntaxNode): readonly Suspect[] {
 
 function sidesOf(node: SyntaxNode, sides: readonly string[]): readonly SyntaxNode[] {
   return sides.flatMap((side) => child(node, side) ?? []);
-}
-
-function mayBeMissing(node: SyntaxNode): boolean {
-  return !/Literal$|^SpreadElement$|^(?:Binary|Unary|Update)Expression$/.test(untyped(node).type);
 }

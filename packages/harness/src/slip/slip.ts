@@ -65,6 +65,11 @@ export function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
   return nodes;
 }
 
+/** False for a literal, a spread and the result of an operator, which need no probe to tell their type. */
+export function mayHaveAnyType(node: SyntaxNode): boolean {
+  return !/Literal$|^SpreadElement$|^(?:Binary|Unary|Update)Expression$/.test(untyped(node).type);
+}
+
 /** `queue` for both `queue` and `this.queue`. */
 export function lastName(typed: SyntaxNode | undefined): string | undefined {
   const node = typed && untyped(typed);

@@ -20,13 +20,14 @@ export async function saySlips(
 ): Promise<readonly Problem[]> {
   const { findImportSlip, findSlips, findSlipsInRun } = await import('@netsplit/harness');
   const { failure, failedSeed: seed = how.seed } = shown ?? {};
-  const inRun =
-    failure === undefined || isProgram(source)
-      ? []
-      : await findSlipsInRun({ ...how, labDir: lab.dir, source, failure, seed });
   const ofImport = isProgram(source)
     ? undefined
     : await findImportSlip({ labDir: lab.dir, source, files: how.files });
+  // After an undefined import, the run shows only its consequences, such as NaN.
+  const inRun =
+    failure === undefined || isProgram(source) || ofImport !== undefined
+      ? []
+      : await findSlipsInRun({ ...how, labDir: lab.dir, source, failure, seed });
   const slips = [...(ofImport === undefined ? [] : [ofImport]), ...inRun, ...findSlips(how.files)];
   if (slips.length === 0) return slips;
   const { bold, cyan, dim, yellow } = terminal.colours;
