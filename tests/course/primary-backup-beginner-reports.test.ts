@@ -190,6 +190,18 @@ test.each<[string, string, Edit[], RegExp]>([
   expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(said);
 });
 
+test('B10 ends its report where the backup performs a command twice, and suspects the primary too', async () => {
+  const twice: Edit = [
+    'server.ts',
+    'if (before !== undefined &&',
+    '$& this.is(this.view.primary) &&',
+  ];
+  const [failure] = await failuresWith('primary-backup', [twice], 'B10');
+  expect(failure?.advice).toMatch(/backup has performed a command twice.*under a new number/);
+  // The clients work for 1,500 ms, and the test reads the key later.
+  expect(failure?.violation.atMs).toBeLessThan(1500);
+});
+
 test('the tests of step 5 of part C pass before the master notices a restart', async () => {
   const failures = await failuresWith('primary-backup', [NO_LIVES], 'C8 C9 C10');
   expect(sentencesOf(failures)).toEqual([]);

@@ -20,8 +20,14 @@ export async function expectSameValue(
   const twice = has.find((word, index) => word !== '' && has.indexOf(word) < index);
   if (twice !== undefined) {
     const advice =
-      'The backup has performed a command twice. A forwarded command may arrive again, also after later ones: tell a copy by its number, as the primary does.';
-    cluster.expect(false, `${wrong}: it holds the append '${twice}' twice`, asked, advice);
+      'The backup has performed a command twice. A forwarded command may arrive again, also after later ones: tell a copy by its number, as the primary does. If it came again under a new number, look at the primary: it has to take the confirmed command out of its queue, and no other.';
+    const again = cluster.outputs('stored').find(
+      ({ data }) =>
+        String(data?.value)
+          .split(' ')
+          .filter((word) => word === twice).length > 1,
+    );
+    cluster.expect(false, `${wrong}: it holds the append '${twice}' twice`, again ?? asked, advice);
   }
   const lost = had.length > 1 ? had.find((word) => word !== '' && !has.includes(word)) : undefined;
   if (lost !== undefined) {
