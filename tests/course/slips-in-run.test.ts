@@ -121,6 +121,23 @@ test('a count that is never missing may be asked for 0, also if the other branch
   expect(await slipsIn('first-contact', 'A1', edit)).toEqual([]);
 });
 
+test('an object that its set holds is not listed, although the set also holds a copy', async () => {
+  const code =
+    'const own = {}, all = new Set([{}, own]); all.delete(own); if ([...all][0] === own) $&';
+  const slips = await slipsIn('first-contact', 'A1', ['index.ts', 'this.send(', code]);
+  expect(slips.filter(({ what }) => what.includes('delete()'))).toEqual([]);
+});
+
+test('no experiment counts if the run passes without it', async () => {
+  const edit: Edit = ['index.ts', 'this.send(', 'this.missing > 1; $&'];
+  const { files } = (await editedReference('first-contact', [edit])).code;
+  const tests = await testsOf('first-contact');
+  const failure = { test: tests[0], violation: { kind: 'stalled' } };
+  const labDir = join(import.meta.dirname, '../../labs/first-contact');
+  const search = { labDir, source: 'solution', files, tests, failure, seed: 1 };
+  expect(await findSlipsInRun(search)).toEqual([]);
+});
+
 test('the search ends in a handler with a long loop, and keeps the slips before it', async () => {
   const loop = 'for (let n = 0; n < 3e6; n++);';
   expect(await slipsOf(`[9, 10].sort(); ${loop} Math.max([1, 2])`)).toMatchObject([
