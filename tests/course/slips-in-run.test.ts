@@ -1,4 +1,4 @@
-import { findSlipsInRun, runTests } from '@netsplit/harness';
+import { type FailureReport, findSlipsInRun, runTests } from '@netsplit/harness';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { type Edit, editedReference, testsOf } from './edited-reference.ts';
@@ -132,9 +132,9 @@ test('no experiment counts if the run passes without it', async () => {
   const edit: Edit = ['index.ts', 'this.send(', 'this.missing > 1; $&'];
   const { files } = (await editedReference('first-contact', [edit])).code;
   const tests = await testsOf('first-contact');
-  const failure = { test: tests[0], violation: { kind: 'stalled' } };
+  const failure = { test: tests[0], violation: { kind: 'stalled' } } as unknown as FailureReport;
   const labDir = join(import.meta.dirname, '../../labs/first-contact');
-  const search = { labDir, source: 'solution', files, tests, failure, seed: 1 };
+  const search = { labDir, source: 'solution', files, tests, failure, seed: 1 } as const;
   expect(await findSlipsInRun(search)).toEqual([]);
 });
 
