@@ -21,9 +21,11 @@ function ofOrder(at: SyntaxNode): readonly Suspect[] {
   const [left, right] = [child(at, 'left'), child(at, 'right')];
   if (!mayBeObject(left) || !mayBeObject(right)) return [];
   if ([left, right].some(({ type }) => type === 'ArrayExpression')) return [];
-  const what = `${String(at['operator'])} compared two objects as texts`;
-  const slip = { at, what, cure: 'compare their fields or items one by one' };
-  return [{ value: left, slipOf: (value) => (isPlain(value) ? slip : undefined) }];
+  const what = `${String(at['operator'])} compared an object or a list as a text`;
+  const slip = { at, what, cure: 'compare fields or items one by one' };
+  const one = noting(left);
+  const slipOf = (other: unknown) => (isPlain(one.last()) || isPlain(other) ? slip : undefined);
+  return [one, { value: right, slipOf }];
 }
 
 function isPlain(value: unknown): boolean {
@@ -85,6 +87,7 @@ const isObject = (value: unknown): value is Record<string, unknown> =>
 
 const isCopy = (one: unknown, other: unknown): boolean => one !== other && isEqual(one, other, 0);
 
+/** Unlike the report's `isSame`, it meets live objects, which may be deep or have cycles. */
 function isEqual(one: unknown, other: unknown, level: number): boolean {
   if (one === other) return true;
   if (!isObject(one) || !isObject(other) || level > MOST_LEVELS) return false;

@@ -54,19 +54,16 @@ function nanAt(node: SyntaxNode, missing: SyntaxNode | undefined): Slip | undefi
   }
   // `list[turn % list.length]` is a usual way to get nothing from an empty list.
   if (node['operator'] === '%') return undefined;
-  if (node.type === 'CallExpression' || node.type === 'BinaryExpression')
-    return { at: node, what: 'the result was NaN', cure: cureOf(node) };
-  return {
-    at: node,
-    what: 'this value was undefined or no number, so it became NaN',
-    cure: 'give it a first value, as in `counts[key] = (counts[key] ?? 0) + 1`',
-  };
+  return { at: node, what: 'the result was NaN', cure: cureOf(node) };
 }
 
 function cureOf(node: SyntaxNode): string {
   if (node.type === 'CallExpression')
     return 'pass only numbers. A list needs the dots, as in `Math.max(...list)`, and must have no undefined';
-  return 'check that both sides are numbers, and that you do not divide 0 by 0';
+  const firstValue = 'entry needs a first value, as in `counts[key] = (counts[key] ?? 0) + 1`';
+  if (node.type === 'UpdateExpression') return `each ${firstValue}`;
+  const sides = 'check that both sides are numbers, and that you do not divide 0 by 0';
+  return node.type === 'BinaryExpression' ? sides : `${sides}. A new ${firstValue}`;
 }
 
 /** Right code may rely on a comparison with `undefined` being false. So such a value is a slip only if a number in its place helps. */
