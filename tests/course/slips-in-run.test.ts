@@ -87,7 +87,8 @@ test('NaN is traced from the output that it breaks to the missing entry', async 
 
 /** Each of these could be a slip, and changes nothing. */
 const HARMLESS = `const none = 0, list = [{}, {}]; this.missing > 1; !none; none || 1; list[0] === list[1];
-  new Set([{}]).has(list[0]); for (const _ of list) list.shift();`;
+  new Set([{}]).has(list[0]); for (const _ of list) list.shift();
+  const ids = [1, 2, 3]; 2 > ids.length / 2; ids.splice(ids.indexOf(2));`;
 
 test.each([
   ['this.missing < 1', /undefined, so the comparison was false.*With `\(value \?\? 0\)`/],
@@ -95,6 +96,13 @@ test.each([
   ['[{ n: [1] }][0] === [{ n: [1] }][0]', /=== told two objects apart/],
   ['[[1]].includes([[1]][0])', /includes\(\) did not find this object.*some or findIndex/],
   ['new Set([{ n: 1 }]).add({ n: 1 }).size === 1', /add\(\) did not find this object/],
+  ['2 >= [1, 2, 3].length / 2 + 1', /fraction 1.5.*With Math.floor around it/],
+  ['(() => { const n = [1, 2].length + 1; return n / 2 === 1; })()', /fraction 1.5/],
+  ['((due) => (due.splice(due.indexOf(1)), due.length > 0))([1, 2])', /removed all items/],
+  [
+    '((due) => { const at = due.findIndex(Boolean); due.splice(at); return due[0]; })([1, 2])',
+    /removed all items.*With `splice\(index, 1\)`/,
+  ],
   ['[0][0]', /was 0, which counts as false.*compare it with undefined/],
   ['[0, null].map((one) => (one ? 1 : 0)).join() === "1,0"', /was 0.*compare it with null/],
   ['(() => { let vote = null; vote = 0; return vote ? 1 : 0; })() === 1', /compare it with null/],
@@ -120,6 +128,15 @@ test.each([
 
 test('a count that is never missing may be asked for 0, also if the other branch passes', async () => {
   const edit: Edit = ['index.ts', 'this.send(', 'const open = [].length; if (open) $&'];
+  expect(await slipsIn('first-contact', 'A1', edit)).toEqual([]);
+});
+
+test.each([
+  ['a rounded quotient', 'Math.ceil([1, 2, 3].length / 2) === 1'],
+  ['a quotient of a time', '(this.now() + 5) / 2 === 2'],
+  ['a log that is cut off at a given index', '((log, at) => (log.splice(at), log[0]))([1, 2], 0)'],
+])('%s is not listed, also if the run would pass with the change', async (_what, condition) => {
+  const edit: Edit = ['index.ts', 'this.send(', `if (${condition}) $&`];
   expect(await slipsIn('first-contact', 'A1', edit)).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 // Some slips depend on values that the source does not show. To find them, the failing test runs again with probes.
 
 import { isSlow } from '../contract/violation.ts';
-import { Insertions } from '../lines/insertions.ts';
+import { endOf, Insertions, startOf } from '../lines/insertions.ts';
 import { loadRewritten } from '../lines/probed-code.ts';
 import { PROBES } from '../lines/probed-source.ts';
 import type { LineSearch } from '../locate/locate.ts';
@@ -14,6 +14,8 @@ import { copySuspects } from './copies.ts';
 import { falsySuspects, otherNoneSuspects } from './missing-values.ts';
 import { indexSuspects } from './indexes.ts';
 import { comparisonSuspects, nanSuspects } from './missing-numbers.ts';
+import { spliceSuspects } from './open-splices.ts';
+import { quotientSuspects } from './quotients.ts';
 import { loopSuspects } from './shrinking-lists.ts';
 import { parseAll, problemOf, type Slip, type Suspect } from './slip.ts';
 import { sortSuspects } from './text-sorts.ts';
@@ -93,6 +95,8 @@ function suspectsIn(files: readonly SourceFile[]): readonly SuspectInFile[] {
     falsySuspects(all),
     otherNoneSuspects,
     loopSuspects(all),
+    spliceSuspects(all),
+    quotientSuspects(all),
   ];
   return parsed.flatMap(({ file, nodes }) =>
     nodes
@@ -116,7 +120,9 @@ function isShort({ violation }: FailureReport): boolean {
 /** Passes each suspect's value to the probe. The slot of a suspect is its index. */
 function probed({ path, text }: SourceFile, suspects: readonly SuspectInFile[]): string {
   const insertions = new Insertions();
-  for (const [slot, { file, value }] of suspects.entries()) {
+  const lengthOf = ({ value }: Suspect): number => endOf(value) - startOf(value);
+  const outerFirst = [...suspects.entries()].toSorted(([, a], [, b]) => lengthOf(b) - lengthOf(a));
+  for (const [slot, { file, value }] of outerFirst) {
     if (file.path === path) insertions.wrap(value, ` ${PROBES}.watch(${slot}, (`, '))');
   }
   return insertions.appliedTo(text);
