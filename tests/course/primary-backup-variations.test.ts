@@ -127,3 +127,15 @@ test('B24 rejects a primary that knows the command under way by its number alone
   expect(failure?.violation.sentence).toMatch(/c1 keeps repeating its second command/);
   expect(failure?.advice).toMatch(/both the client and the number/);
 });
+
+test.each([50, 125, 250])('a view service may look for silence every %i ms', async (everyMs) => {
+  const edits: Edit[] = [
+    ['view-service.ts', '      this.changeView();\n    }', '}'],
+    [
+      'view-service.ts',
+      'PING_EVERY_MS);\n    this.changeView();',
+      `${everyMs});\n    this.changeView();`,
+    ],
+  ];
+  expect(sentencesOf(await failuresWith('primary-backup', edits, 'A3'))).toEqual([]);
+});

@@ -30,6 +30,7 @@ import {
   toldView,
   type ViewAct,
 } from './service.ts';
+import { expectNoLongerPatience } from './part-a/patience.ts';
 import { viewRules } from './view-rules.ts';
 
 const invariants = viewRules;
@@ -109,6 +110,7 @@ const aDeadBackupIsReplaced = labTest<PrimaryBackup>({
     await cluster.runFor(A_WHILE_MS);
     cluster.restart('s3');
     await reachView(cluster, 's1', 's3', 's3 is back');
+    await expectNoLongerPatience(subject);
   },
 });
 
