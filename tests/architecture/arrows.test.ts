@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkArrows, placeOf } from './arrows.ts';
+import { importsOf } from './imports.ts';
 import { PLACES } from './places.ts';
 import { readSources } from './sources.ts';
 
@@ -17,6 +18,20 @@ describe('the repository', () => {
 
   it('lets imports point down only, and in no circle', () => {
     expect(report.violations).toEqual([]);
+  });
+
+  it('lets a folder of the harness’s reports import only those below it', () => {
+    const folders = ['story', 'stall', 'script', 'events', 'recording', 'words'];
+    const upwards = folders.flatMap((folder, level) => {
+      const above = new RegExp(
+        `^\\.\\./(?:[\\w-]+\\.ts$|(?:${folders.slice(0, level).join('|')})/)`,
+      );
+      return [...sources]
+        .filter(([path]) => path.startsWith(`packages/harness/src/report/${folder}/`))
+        .flatMap(([path, text]) => importsOf(path, text).map(({ specifier }) => [path, specifier]))
+        .filter(([, specifier = '']) => above.test(specifier));
+    });
+    expect(upwards).toEqual([]);
   });
 
   it('was looked at, all of it', () => {

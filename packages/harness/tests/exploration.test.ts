@@ -11,7 +11,7 @@ import {
   type LabTest,
   type Subject,
 } from '../src/index.ts';
-import { recordFailure } from '../src/report/record.ts';
+import { recordFailure } from '../src/report/recording/record.ts';
 import { guard } from '../src/subject/index.ts';
 
 type Message = { readonly kind: 'add'; readonly id: string } | { readonly kind: 'added' };

@@ -1,6 +1,6 @@
 import type { Fault } from '@netsplit/simulator';
 import { describe, expect, test } from 'vitest';
-import { networkSentence, plannedFault } from '../src/report/planned-fault.ts';
+import { networkSentence, plannedFault } from '../src/report/script/planned-fault.ts';
 
 describe('a planned fault reads as a line', () => {
   const lines: readonly [string, Fault][] = [

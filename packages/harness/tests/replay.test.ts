@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { TraceText, TraceWriter } from '@netsplit/simulator';
 import { LabFailure, NotReplayable, replay, scenario, subjectOf } from '../src/index.ts';
-import { recordFailure } from '../src/report/record.ts';
+import { recordFailure } from '../src/report/recording/record.ts';
 import { atMostOnce } from './at-most-once.ts';
 import { Client, counter, ForgetfulServer, type Counter } from './counter.ts';
 

@@ -1,5 +1,5 @@
 import type { SceneCase } from '../property/arbitrary/scene.ts';
-import { fieldsOf } from '../report/values.ts';
+import { fieldsOf } from '../report/words/values.ts';
 import { differenceFrom } from './input.ts';
 
 /**

@@ -9,7 +9,7 @@ import {
 } from '@netsplit/simulator';
 import type { SceneCase } from '../property/arbitrary/scene.ts';
 import type { LabTest } from '../testing/lab-test.ts';
-import { plannedFault } from '../report/planned-fault.ts';
+import { plannedFault } from '../report/script/planned-fault.ts';
 import { admittedHarms, harmsOf, losesOnly, sampleCases, unknownNodeIn } from './harm.ts';
 import { sampleInput, differenceFrom } from './input.ts';
 import { oddityOf } from './oddity.ts';

@@ -1,5 +1,5 @@
 import { readTrace } from '@netsplit/simulator';
-import { replay, type Replay } from '../report/replay.ts';
+import { replay, type Replay } from '../report/recording/replay.ts';
 import type { Subject } from '../subject/subject.ts';
 import { abandonedFrom, isExhaustion } from './exhaustion.ts';
 import type { EventLines } from './line-log.ts';

@@ -5,7 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { isMainThread, workerData } from 'node:worker_threads';
 import { expectOptions } from '@netsplit/simulator/parts';
 import { readTrace } from '@netsplit/simulator';
-import type { Origin } from '../report/record.ts';
+import type { Origin } from '../report/recording/record.ts';
 import { reportFailure, shownPath } from '../report/report-failure.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';

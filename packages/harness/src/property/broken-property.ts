@@ -13,10 +13,10 @@ import type { BrokenProperty, Exploration, PlayedCluster } from './exploration.t
 import type { Protocol } from '../contract/contract.ts';
 import { playOut, withCopies } from './guided-run.ts';
 import { SearchedInputs } from './searched-inputs.ts';
-import { listed } from '../report/listed.ts';
+import { listed } from '../report/words/listed.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
-import type { Origin } from '../report/record.ts';
+import type { Origin } from '../report/recording/record.ts';
 import { TestExecution } from '../testing/test-execution.ts';
 import { UNMET_WORDS } from '../contract/unmet-words.ts';
 import { Violated } from '../contract/violation.ts';

@@ -2,7 +2,7 @@ import { NO_LAB, type Subject } from '../subject/subject.ts';
 import type { LabFailure } from '../testing/lab-failure.ts';
 import type { LabTest } from '../testing/lab-test.ts';
 import type { TestKind } from '../testing/test-description.ts';
-import type { Story } from './story.ts';
+import type { Story } from './story/story.ts';
 
 /** The most specific advice for a failure: that of the violation, of a `guide` function, of the events, or of the test. */
 export function adviceFor(

@@ -3,8 +3,8 @@ import type { Violation } from '../contract/violation.ts';
 import type { Counterexample, SmallestInput } from '../testing/lab-failure.ts';
 import type { Calls } from '../subject/call-log.ts';
 import type { TestDescription } from '../testing/test-description.ts';
-import type { ToldEvent } from './story.ts';
-import type { PrintedLine } from './printed.ts';
+import type { ToldEvent } from './story/story.ts';
+import type { PrintedLine } from './story/printed.ts';
 
 /** A failure as data, and as a text for people. */
 export interface FailureReport {

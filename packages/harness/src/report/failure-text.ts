@@ -1,7 +1,7 @@
 import { callLines } from './calls-text.ts';
-import { shortScript } from './long-script.ts';
-import { withRoles } from './node-names.ts';
-import { networkSentence, plannedFault } from './planned-fault.ts';
+import { shortScript } from './script/long-script.ts';
+import { withRoles } from './words/node-names.ts';
+import { networkSentence, plannedFault } from './script/planned-fault.ts';
 import type { FailureReport } from './failure-report.ts';
 import { requestLines } from './played-case.ts';
 import { testStack } from './test-stack.ts';

@@ -5,13 +5,13 @@ import { readTrace, type Trace, type TraceEvent } from '@netsplit/simulator';
 import type { Operation } from '../contract/operation.ts';
 import type { PlannedOperation, SceneCase } from '../property/arbitrary/scene.ts';
 import type { FailureReport } from './failure-report.ts';
-import { isHealing } from './healing.ts';
-import { listed } from './listed.ts';
-import { requestText } from './request-text.ts';
-import type { Story } from './story.ts';
-import { isQuestion } from './question.ts';
-import type { RecordedFailure } from './record.ts';
-import { scriptOf } from './script.ts';
+import { isHealing } from './events/healing.ts';
+import { listed } from './words/listed.ts';
+import { requestText } from './script/request-text.ts';
+import type { Story } from './story/story.ts';
+import { isQuestion } from './events/question.ts';
+import type { RecordedFailure } from './recording/record.ts';
+import { scriptOf } from './script/script.ts';
 
 /** The script of the run, if the case only steers it or the test added faults. Otherwise the requests of the case, with all nodes that got them, and those that the test added. */
 export function playedCase(

@@ -1,6 +1,6 @@
 // A handler waits for a timer under another name than the code gives it.
 
-import { listed } from '../report/listed.ts';
+import { listed } from '../report/words/listed.ts';
 import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall, nodesIn, type Slip } from './slip.ts';
 

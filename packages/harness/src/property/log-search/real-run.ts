@@ -1,6 +1,6 @@
 import type { ClusterAction, ClusterState, Envelope, Run } from '@netsplit/explorer';
 import { dataOfFields, type NodeId } from '@netsplit/simulator';
-import { listed } from '../../report/listed.ts';
+import { listed } from '../../report/words/listed.ts';
 import type { AnsweredCommand } from './log-scene.ts';
 import { neededSteps } from './needed-steps.ts';
 import type { Messages, NodeState, NodeStep } from './node-states.ts';

@@ -1,0 +1,41 @@
+import type { Trace, TraceEvent } from '@netsplit/simulator';
+import { crashIn, isIdleCrash } from '../events/crash.ts';
+import { listed } from '../words/listed.ts';
+
+const MOST_KEYS = 4;
+
+/**
+ * The writes that a crash has lost: `; the write of vote was not synced, and is lost`. Empty for other events. A trace
+ * lists them itself only for torn and reordered disks.
+ */
+export function lostWriteWords(crash: TraceEvent, trace: Trace): string {
+  const fault = crashIn(crash, trace);
+  if (fault === undefined || (fault.disk ?? 'synced') !== 'synced') return '';
+  if (isIdleCrash(crash, trace)) return '';
+  const unsynced = new Map<string, 'write' | 'deletion'>();
+  let wereKept = false;
+  for (const event of trace.events) {
+    if (event.n > crash.n) break;
+    const earlier = crashIn(event, trace);
+    if (earlier?.node === fault.node && !isIdleCrash(event, trace))
+      wereKept = earlier.disk === 'kept';
+    if (event.node !== fault.node) continue;
+    // Writes that a crash has kept are still not synced.
+    if (event.kind === 'start' && !wereKept) unsynced.clear();
+    for (const effect of event.effects) {
+      if (effect.do === 'sync') unsynced.clear();
+      if (effect.do !== 'write') continue;
+      // A refused or misdirected write never reached its key.
+      if (effect.refused === undefined && effect.landed === undefined)
+        unsynced.set(effect.key, effect.value === undefined ? 'deletion' : 'write');
+    }
+  }
+  const { size } = unsynced;
+  if (size === 0) return '';
+  const keys = size > MOST_KEYS ? `${size} keys` : listed([...unsynced.keys()]);
+  const [kind, other] = new Set(unsynced.values());
+  const change = other === undefined ? kind : 'change';
+  return size === 1
+    ? `; the ${change} of ${keys} was not synced, and is lost`
+    : `; the ${change}s of ${keys} were not synced, and are lost`;
+}

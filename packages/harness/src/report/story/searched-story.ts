@@ -1,0 +1,34 @@
+// A search has no clock. Its run is played with a long pause after each step, and these times would mislead a reader.
+
+import { readTrace, type Trace } from '@netsplit/simulator';
+import type { Violation } from '../../contract/violation.ts';
+import type { Story, ToldEvent } from './story.ts';
+import { networkOf, stepsOf } from '../script/script.ts';
+
+const ANY_ORDER = 'the search chose the order of all events, however long a delay or a timeout is';
+
+const NO_RUN = 'the search looked for such a run and found none, so there are no events to show';
+
+/** The story of a run that a search found. Its steps have the numbers of their events, and no times. */
+export function searchedStory(story: Story, text: string, violation: Violation): Story {
+  const { trace } = readTrace(text);
+  if (trace === undefined) return story;
+  const isNeverMet = violation.kind === 'expectation' && violation.isNeverMet === true;
+  if (isNeverMet && trace.events.every(({ kind }) => kind === 'start'))
+    return { script: [NO_RUN], events: [], printed: story.printed };
+  const steps = stepsOf(trace, story.until ?? Infinity).map(({ n, words }) => `at #${n} ${words}`);
+  return {
+    ...story,
+    script: [ANY_ORDER, ...networkOf(trace), ...steps],
+    events: story.events.map((told, at) => withSending(told, story.events.slice(0, at), trace)),
+  };
+}
+
+/** Links a delivery to the line that sent its message, if other lines stand between them. */
+function withSending(told: ToldEvent, above: readonly ToldEvent[], trace: Trace): ToldEvent {
+  const event = trace.eventAt(told.n);
+  const sending = above.slice(0, -1).find(({ n }) => n === event?.cause[0]);
+  if (event?.kind !== 'message' || sending === undefined) return told;
+  if (trace.eventAt(sending.n)?.node !== event.from) return told;
+  return { ...told, sentence: `the message of #${sending.n} arrived: ${told.sentence}` };
+}
