@@ -3,6 +3,7 @@
 //
 //   npm run bench:limits                            every mutant with such a number
 //   npm run bench:limits -- crdts --every 5 --each  a fifth of one lab's, each with its result
+//   npm run bench:limits -- --durations             the delays of timers and stored deadlines instead
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -24,17 +25,24 @@ const LABS = join(import.meta.dirname, '../../labs');
 const RUN = { runs: 10, twice: false, briefAboveEvents: 0 };
 /** A number of two or more digits where a limit can stand. */
 const LIMIT = /(?<=[<>%]=? (?:\S+ [+-] )?|slice\((?:0, |-))\d[\d_]+\b(?!\.)/g;
+const DURATION = /(?<=setTimer\([^()]*, |now\(\) \+ )\d[\d_]+\b(?!\.)/g;
 
 const VERDICTS = ['still fails', 'an experiment fails', 'only listed', 'not listed'] as const;
 type Verdict = (typeof VERDICTS)[number];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { every: { type: 'string', default: '1' }, each: { type: 'boolean' } },
+  options: {
+    every: { type: 'string', default: '1' },
+    each: { type: 'boolean' },
+    durations: { type: 'boolean' },
+  },
 });
 
 const withHigherLimits = (diff: string): string =>
-  diff.replaceAll(/^\+.*/gm, (line) => line.replaceAll(LIMIT, '$&_000'));
+  diff.replaceAll(/^\+.*/gm, (line) =>
+    line.replaceAll(values.durations === true ? DURATION : LIMIT, '$&_000'),
+  );
 
 async function judge(
   labDir: string,

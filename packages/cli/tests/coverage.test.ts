@@ -135,10 +135,10 @@ test('--coverage says why it measures neither failing code nor a program', async
   expect(trouble?.message).toContain('only code in TypeScript');
 });
 
-test('--coverage lists a countdown that never ended, and lists a limit only once', async () => {
-  const lab = labWith('void [--this.left > 0, word.length > 80, this.now() < 50];', 'left = 1000;');
+test('--coverage lists a comparison that always had one result, and lists a limit only once', async () => {
+  const lab = labWith('void [this.left++ > 0, word.length > 80, this.now() < 50];', 'left = 1;');
   expect(await asked(lab, ...COVER)).toMatchObject({
-    coverage: { oneSided: [{ text: '--this.left > 0', result: true }] },
+    coverage: { oneSided: [{ text: 'this.left++ > 0', result: true }] },
   });
 });
 

@@ -114,3 +114,82 @@ test.each([
   expect(stdout).toContain('lower the limit for a while');
   expect(stdout).not.toContain('Experiments');
 });
+
+test.each([
+  ['for (let i = 0; i < n; i++) if (--this.left <= 0) return;', 'left = 9000;'],
+  ['for (let i = 0; i < n; i++) if (this.left-- <= 0) return;', 'left = 9000;'],
+  ['this.left = 9000; this.left -= n; if (this.left < 0) return;', 'left = 0;'],
+  ['this.left = 9000; this.left -= n; if (this.left < 0) return;', 'left = 9000;'],
+  ['const job = { left: TRIES }; job.left -= n; if (job.left <= 0) return;', ''],
+])('the start of a countdown is lowered: %s', async (code, members) => {
+  const lab = labWith(code, 'const TRIES = 9000;', members);
+  expect(await asked(lab, ...COVER)).toMatchObject({
+    coverage: {
+      limits: [{ highest: 500, limit: 9000 }],
+      oneSided: [],
+      lowered: [{ was: '9000', to: 60, ...FAILS }],
+    },
+  });
+});
+
+test('a countdown leaves other copies of its number alone', async () => {
+  const code = 'this.left -= n; void (this.left > 0); if (this.other - n < 0) return;';
+  const lab = labWith(code, '', 'left = 9000; other = 9000;');
+  expect(await loweredIn(lab)).toMatchObject([{ passedTests: ['A1', 'B1'] }]);
+});
+
+test.each([
+  ['gets to 0', 'let left = 500; while (--left > 0);'],
+  [
+    'gets to 0 with its last step',
+    'let left = 500; for (let i = n; i; i -= 1) left--; void (left > 0);',
+  ],
+  ['is never compared with 0', 'let left = 9000; left--;'],
+  ['has two starts', 'let left = 9000; left = 500; left -= n; void (left > 0);'],
+])('a countdown that %s is no unreached limit', async (_, code) => {
+  expect(await asked(labWith(code), ...COVER)).toMatchObject({ coverage: { limits: [] } });
+});
+
+/** Its test A1 asks again after a minute. */
+function labWithAWait(code: string, members: string): LoneLab {
+  const lab = labWith(code, 'const HOUR_MS = 3_600_000;', members);
+  const again = `await cluster.runFor(60_000);
+    const again = cluster.request('c1', 'hello');
+    await cluster.runUntil(() => again.answered, { withinMs: 500, what: 'it comes back again' });`;
+  const tests = lab.read('tests/index.ts').replace("comes back' });", `$& ${again}`);
+  lab.write('tests/index.ts', tests);
+  return lab;
+}
+
+const GIVES_UP = 'isGone = false; override onTimer() { this.isGone = true; }';
+
+test.each([
+  ["if (this.isGone) return; this.setTimer('forget', 3_600_000);", GIVES_UP],
+  ["if (this.isGone) return; this.setTimer('forget', HOUR_MS);", GIVES_UP],
+  ['this.until ||= this.now() + HOUR_MS; if (this.until - this.now() < 0) return;', 'until = 0;'],
+  [
+    'const now = this.now(); this.until ||= HOUR_MS + now; if (this.until - now < 0) return;',
+    'until = 0;',
+  ],
+])('a duration that outlasts all runs is lowered: %s', async (code, members) => {
+  expect(await asked(labWithAWait(code, members), ...COVER)).toMatchObject({
+    coverage: {
+      limits: [{ limit: 3_600_000 }],
+      lowered: [{ was: '3_600_000', to: 7000, ...FAILS }],
+      differingTests: [],
+    },
+  });
+});
+
+test('a duration that a run outlasts, or one of a second, is no unreached limit', async () => {
+  const outlasted = labWithAWait("this.setTimer('a', 50_000);", 'override onTimer() {}');
+  expect(await asked(outlasted, ...COVER)).toMatchObject({ coverage: { limits: [] } });
+  const short = labWith("this.setTimer('a', 1000);", '', 'override onTimer() {}');
+  expect(await asked(short, ...COVER)).toMatchObject({ coverage: { limits: [] } });
+});
+
+test('a duration is not lowered below a second', async () => {
+  const lab = labWithAWait("this.setTimer('a', HOUR_MS);", 'override onTimer() {}');
+  lab.write('tests/index.ts', lab.read('tests/index.ts').replace('60_000', '2000'));
+  expect(await loweredIn(lab)).toMatchObject([{ to: 1000, passedTests: ['A1'] }]);
+});

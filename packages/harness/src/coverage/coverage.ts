@@ -7,6 +7,7 @@ import {
   type ProbedBound,
   type SourceText,
 } from './covered-source.ts';
+import { DurationWatch } from './durations.ts';
 import { type LoweredLimit, type LoweringRun, lowerLimits } from './lower-limit.ts';
 import { merged, type Observations, observe } from './observations.ts';
 import { isNumberOf, type WrittenNumber } from './written-numbers.ts';
@@ -22,7 +23,7 @@ export interface UnreachedLimit extends SourceText {
 /** The parts of some code that its tests say nothing about. */
 export interface CoverageGaps {
   readonly limits: readonly UnreachedLimit[];
-  /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result, such as a countdown. */
+  /** Other comparisons with `<`, `<=`, `>` or `>=` that always had one result. */
   readonly oneSided: readonly (SourceText & { readonly result: boolean })[];
   /** Of code that never ran, only the first statement or the outermost body is listed. */
   readonly neverRun: readonly BranchText[];
@@ -58,7 +59,13 @@ export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
     else terms.set(slot, own);
     return value;
   };
+  const durations = new DurationWatch(seen);
   const subject = await loadRewritten(code, (file) => source.rewrite(file), {
+    duration: durations.probe,
+    countedDown: (slot: number, left: number, startSlot: number, isBeforeStep: boolean) => {
+      observe(seen, slot, (seen[startSlot]?.high ?? NaN) - left + Number(isBeforeStep));
+      return left;
+    },
     plus: term(1),
     minus: term(-1),
     number: (slot: number, value: unknown) => {
@@ -75,7 +82,7 @@ export async function loadCovered(code: ProbedCode): Promise<CoveredCode> {
     },
   });
   return {
-    subject,
+    subject: durations.watching(subject),
     seen,
     gapsAfter: (all) => gapsOf(source, merged(all)),
     lowerLimits(byTest, run) {
@@ -127,12 +134,12 @@ function unreachedBounds({ bounds }: CoveredSource, seen: Observations): readonl
 
 /** A name may have several meanings, so a named number counts only if it had the limit's value. */
 function placesOf(
-  { written, statement, limit }: UnreachedBound,
+  { written, scopes, limit }: UnreachedBound,
   { numbers }: CoveredSource,
   seen: Observations,
 ): readonly WrittenNumber[] {
   return numbers
-    .filter((number) => isNumberOf(number, written, statement))
+    .filter((number) => isNumberOf(number, written, scopes))
     .filter(({ slot }) => slot === undefined || seen[slot]?.high === limit);
 }
 

@@ -8,6 +8,8 @@ import type { SourceFile } from '../subject/check.ts';
 import { parse, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { type TreePosition, walk } from '../subject/syntax/walk.ts';
 import { type Bound, boundsIn } from './bounds.ts';
+import { type Countdown, countdownsIn } from './countdowns.ts';
+import { durationIn, SHORTEST_DURATION_MS } from './durations.ts';
 import { numberAt, type WrittenNumber } from './written-numbers.ts';
 
 /** A piece of a student's file. */
@@ -42,9 +44,12 @@ export interface ProbedBound extends Pick<Bound, 'isInclusive' | 'isCap'> {
   /** The text of the value. */
   readonly value: string;
   readonly source: SourceText;
-  /** The bound as the code writes it, and the innermost statement around it. */
+  /** The bound as the code writes it. */
   readonly written: WrittenNumber;
-  readonly statement: SyntaxNode;
+  /** The code in which a copy of that number means the same bound, such as the statement around it. */
+  readonly scopes: readonly SyntaxNode[];
+  /** An experiment does not lower the bound below this. */
+  readonly lowest?: number;
 }
 
 /** The slot sees the value of a number that has a name. */
@@ -78,6 +83,9 @@ export class CoveredSource {
     const heads = new Map<SyntaxNode | undefined, SyntaxNode>();
     /** For each node, the innermost statement around it. */
     const statements = new Map<SyntaxNode | undefined, SyntaxNode>();
+    const countdowns = countdownsIn(file, program).map((countdown) =>
+      this.#probeCountdown(file, countdown, insertions),
+    );
     walk(program, (node, position) => {
       const { parent } = position;
       const statement =
@@ -104,6 +112,9 @@ export class CoveredSource {
         insertions.wrap(node, ` ${PROBES}.outcome(${slot}, `, ')');
         this.comparisons.push({ slot, source: textOf(file, node) });
       }
+      for (const probe of countdowns) probe(node);
+      const duration = durationIn(node, parent);
+      if (duration !== undefined) this.#probeDuration(file, node, duration, insertions);
       const number = numberAt(file, node, parent);
       if (number !== undefined) this.#probeNumber(number, insertions);
       for (const bound of boundsIn(node))
@@ -145,8 +156,64 @@ export class CoveredSource {
       value: base === undefined ? text : `${text} - ${termText(file, base)}`,
       source: textOf(file, whole),
       written: { file, node: bound },
-      statement,
+      scopes: [statement],
     });
+  }
+
+  #probeDuration(
+    file: SourceFile,
+    whole: SyntaxNode,
+    node: SyntaxNode,
+    insertions: Insertions,
+  ): void {
+    const [valueSlot, boundSlot] = [this.#slots++, this.#slots++];
+    insertions.wrap(
+      node,
+      ` ${PROBES}.duration(${valueSlot}, ${PROBES}.number(${boundSlot}, (`,
+      ')))',
+    );
+    this.bounds.push({
+      valueSlot,
+      boundSlot,
+      expression: whole,
+      operator: undefined,
+      isInclusive: false,
+      value: 'the time from here to the end of a run',
+      source: textOf(file, whole),
+      written: { file, node },
+      scopes: [node],
+      lowest: SHORTEST_DURATION_MS,
+    });
+  }
+
+  /** Returns a function that gets each node of the file in turn, so that outer probes come first. */
+  #probeCountdown(
+    file: SourceFile,
+    { starts, steps, check }: Countdown,
+    insertions: Insertions,
+  ): (node: SyntaxNode) => void {
+    const [valueSlot, boundSlot] = [this.#slots++, this.#slots++];
+    this.bounds.push({
+      valueSlot,
+      boundSlot,
+      expression: check,
+      operator: undefined,
+      isInclusive: false,
+      value: 'the amount counted down',
+      source: textOf(file, check),
+      written: { file, node: starts[0] },
+      scopes: starts,
+    });
+    return (node) => {
+      if (starts.includes(node)) insertions.wrap(node, ` ${PROBES}.number(${boundSlot}, (`, '))');
+      if (!steps.includes(node)) return;
+      const isBefore = node['prefix'] === false;
+      insertions.wrap(
+        node,
+        ` ${PROBES}.countedDown(${valueSlot}, (`,
+        `), ${boundSlot}, ${isBefore})`,
+      );
+    };
   }
 }
 

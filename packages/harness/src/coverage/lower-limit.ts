@@ -51,7 +51,10 @@ export async function* lowerLimits(
       .toSorted((a, b) => b.high - a.high);
     const lower = lowerThan(reaches[0]?.high ?? 0, group);
     if (lower === undefined) continue;
-    const to = Math.max(lower, ...group.map((bound) => lowestCap(bound, [...seen.values()])));
+    const to = Math.max(
+      lower,
+      ...group.map((bound) => bound.lowest ?? lowestCap(bound, [...seen.values()])),
+    );
     const isReachingEnough = group.some(({ isInclusive }) => !isInclusive);
     const tests = reaches
       .filter(({ high }) => high > to || (high === to && isReachingEnough))

@@ -2,6 +2,7 @@
 
 import { endOf, startOf } from '../lines/insertions.ts';
 import type { SourceFile } from '../subject/check.ts';
+import { lastName } from '../subject/syntax/members.ts';
 import { child, keyOf, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
 
 /** A number as code writes it: `1000`, `2 ** 16` or `50 * ROUND_TRIP_MS`. */
@@ -24,19 +25,19 @@ export function numberAt(
 }
 
 /**
- * Whether another bound needs an edit of this number: it is the bound itself, a copy in the bound's statement, or
+ * Whether another bound needs an edit of this number: it is the bound itself, a copy in one of its scopes, or
  * the value of the bound's name. The caller checks that a named number had the bound's value.
  */
 export function isNumberOf(
   number: WrittenNumber,
   bound: WrittenNumber,
-  statement: SyntaxNode,
+  scopes: readonly SyntaxNode[],
 ): boolean {
   if (!isWrittenNumber(bound.node))
-    return number.name !== undefined && number.name === usedName(bound.node);
+    return number.name !== undefined && number.name === lastName(bound.node);
   return (
     number.file === bound.file &&
-    isWithin(number.node, statement) &&
+    scopes.some((scope) => isWithin(number.node, scope)) &&
     textOf(number) === textOf(bound)
   );
 }
@@ -50,7 +51,7 @@ export const namesIn = (number: WrittenNumber): readonly string[] =>
 
 /** A written number, or a name in capitals, which by custom is a constant. */
 export function looksConstant(node: SyntaxNode): boolean {
-  return isWrittenNumber(node) || /^#?[A-Z][A-Z\d_]*$/.test(usedName(node) ?? '');
+  return isWrittenNumber(node) || /^#?[A-Z][A-Z\d_]*$/.test(lastName(node) ?? '');
 }
 
 function isWrittenNumber(typed: SyntaxNode): boolean {
@@ -59,11 +60,6 @@ function isWrittenNumber(typed: SyntaxNode): boolean {
   if (!/^(?:[-+*/]|\*\*|<<)$/.test(String(node['operator']))) return false;
   const [left, right] = [child(node, 'left'), child(node, 'right')];
   return left !== undefined && right !== undefined && looksConstant(left) && looksConstant(right);
-}
-
-function usedName(typed: SyntaxNode): string | undefined {
-  const node = untyped(typed);
-  return node.type === 'MemberExpression' ? keyOf(node, 'property') : nameOf(node);
 }
 
 function declaredName(node: SyntaxNode): string | undefined {

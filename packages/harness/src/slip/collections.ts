@@ -1,7 +1,9 @@
 // A field that holds a Map or a Set, and is read like a plain object. It then seems empty.
 
 import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
-import { methodCall, nodesIn, type Slip } from './slip.ts';
+import { methodCall } from '../subject/syntax/members.ts';
+import { nodesIn } from '../subject/syntax/walk.ts';
+import { type Slip } from './slip.ts';
 
 export function collectionSlips(body: SyntaxNode): readonly Slip[] {
   if (body.type !== 'ClassBody') return [];

@@ -3,7 +3,8 @@
 import { types } from 'node:util';
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { mayHaveAnyType, methodCall, noting, type Slip, type Suspect } from './slip.ts';
+import { methodCall } from '../subject/syntax/members.ts';
+import { mayHaveAnyType, noting, type Slip, type Suspect } from './slip.ts';
 
 const LOOK_UPS = new Set(['includes', 'indexOf', 'has', 'get', 'delete', 'add']);
 /** A search through more items, or deeper objects, would slow the run down. */

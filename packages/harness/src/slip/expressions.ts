@@ -1,7 +1,8 @@
 // Slips that show in a single expression.
 
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
-import { methodCall, type Slip } from './slip.ts';
+import { methodCall } from '../subject/syntax/members.ts';
+import { type Slip } from './slip.ts';
 
 const COPYING = new Set(['filter', 'concat', 'slice', 'toSorted', 'toReversed', 'toSpliced']);
 const ORDERING = new Set(['<', '<=', '>', '>=']);

@@ -1,7 +1,8 @@
 // A computed index that is negative or a fraction, or an item in place of an index. JavaScript throws no error for these.
 
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
-import { methodCall, noting, type Suspect } from './slip.ts';
+import { methodCall } from '../subject/syntax/members.ts';
+import { noting, type Suspect } from './slip.ts';
 
 /** How many of a method's first arguments are indexes. `at` is left out, because its users expect it to count from the end. */
 const INDEXES = new Map([

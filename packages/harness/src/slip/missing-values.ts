@@ -1,7 +1,8 @@
 // A condition that asks whether a value is missing, and gets that wrong: it takes 0 or '' for none, or tells null from undefined.
 
 import { child, keyOf, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { lastName, methodCall, noting, type Slip, type Suspect } from './slip.ts';
+import { lastName, methodCall } from '../subject/syntax/members.ts';
+import { noting, type Slip, type Suspect } from './slip.ts';
 
 const FINDING = new Set(['get', 'at', 'find', 'shift', 'pop']);
 

@@ -1,7 +1,9 @@
 // Java, C and Go round a quotient of whole numbers down. JavaScript does not, so `5 / 2 + 1` asks for four votes.
 
 import { child, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
-import { lastName, methodCall, nodesIn, type Slip, type Suspect } from './slip.ts';
+import { lastName, methodCall } from '../subject/syntax/members.ts';
+import { nodesIn } from '../subject/syntax/walk.ts';
+import { type Slip, type Suspect } from './slip.ts';
 
 const ROUNDING = new Set(['floor', 'ceil', 'round', 'trunc']);
 

@@ -1,15 +1,7 @@
 import type { SourceFile } from '../subject/check.ts';
 import { codeFrame, type Problem } from '../subject/problem.ts';
-import {
-  child,
-  children,
-  keyOf,
-  nameOf,
-  parse,
-  type SyntaxNode,
-  untyped,
-} from '../subject/syntax/syntax.ts';
-import { walk } from '../subject/syntax/walk.ts';
+import { parse, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
+import { nodesIn } from '../subject/syntax/walk.ts';
 
 /** Code that compiles, and probably does something else than its author means. */
 export interface Slip {
@@ -58,37 +50,7 @@ export function parseAll(
   }
 }
 
-/** A node and all nodes inside it, without types. */
-export function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
-  const nodes: SyntaxNode[] = [];
-  walk(root, (node) => nodes.push(node));
-  return nodes;
-}
-
 /** False for a literal, a spread and the result of an operator, which need no probe to tell their type. */
 export function mayHaveAnyType(node: SyntaxNode): boolean {
   return !/Literal$|^SpreadElement$|^(?:Binary|Unary|Update)Expression$/.test(untyped(node).type);
-}
-
-/** `queue` for both `queue` and `this.queue`. */
-export function lastName(typed: SyntaxNode | undefined): string | undefined {
-  const node = typed && untyped(typed);
-  return node?.type === 'MemberExpression' ? keyOf(node, 'property') : nameOf(node);
-}
-
-/** The parts of `receiver.method(…args)`. Undefined for any other node. */
-export function methodCall(node: SyntaxNode | undefined): MethodCall | undefined {
-  const callee = node?.type === 'CallExpression' ? child(node, 'callee') : undefined;
-  if (node === undefined || callee?.type !== 'MemberExpression') return undefined;
-  return {
-    receiver: child(callee, 'object'),
-    method: keyOf(callee, 'property') ?? '',
-    args: children(node, 'arguments'),
-  };
-}
-
-interface MethodCall {
-  readonly receiver: SyntaxNode | undefined;
-  readonly method: string;
-  readonly args: readonly SyntaxNode[];
 }

@@ -2,7 +2,8 @@
 
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
-import { methodCall, type Slip, type Suspect } from './slip.ts';
+import { methodCall } from '../subject/syntax/members.ts';
+import { type Slip, type Suspect } from './slip.ts';
 
 export function sortSuspects(node: SyntaxNode): readonly Suspect[] {
   const { method = '', args = [] } = methodCall(node) ?? {};

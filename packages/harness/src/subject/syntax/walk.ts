@@ -20,6 +20,13 @@ export function walk(
   visitAll(program, { scope: new Scope(), parent: undefined, property: '' }, visit);
 }
 
+/** A node and all nodes inside it, without types. */
+export function nodesIn(root: SyntaxNode): readonly SyntaxNode[] {
+  const nodes: SyntaxNode[] = [];
+  walk(root, (node) => nodes.push(node));
+  return nodes;
+}
+
 function visitAll(
   node: SyntaxNode,
   place: TreePosition,
