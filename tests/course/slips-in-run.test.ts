@@ -47,6 +47,8 @@ test.each([
   ['[1, 2, 3][3 / 2 + 1]', /index was the fraction 2.5.*Math.floor/],
   ["['log/9', 'log/10', 'term'].sort()", /put 'log\/10' before 'log\/9'.*pad the numbers/],
   ['2 * (new Map().get(0)! + 1) - 3', /this value was undefined, so the result was NaN/],
+  ['new Set().length + 1', /was NaN: a Map or a Set has .size/],
+  ['[].size + 1', /was NaN: a list has .length/],
   ['Math.max(1, [][0]?.term)', /this value was undefined/],
   ['new Map([[[1, 2], 3]]).get([1, 2])', /get\(\) did not find this object.*as the key$/],
   ['[{ n: 2 }][0] > [{ n: 1 }][0]', /> compared an object/],

@@ -28,6 +28,28 @@ test.each([
     'f({ ...this.heard });',
     'a spread into an object sees no entries of a Map: use [...this.heard]',
   ],
+  ['f(this.heard.length);', '.length sees no entries of a Map: use this.heard.size'],
+  [
+    'delete (this.heard as any)[s];',
+    'a key in brackets sees no entries of a Map: use a method, such as this.heard.has(…)',
+  ],
+  ['f(40 * 2 ^ tries);', '^ is the exclusive or of bits: for a power, write **'],
+  ['f(40 * (2 ^ tries));', '^ is the exclusive or of bits: for a power, write **'],
+  ['count =+ each.size;', '=+ replaces the old value: write +='],
+  ['count =- 1;', '=- replaces the old value: write -='],
+  [
+    'this.next = this.next++;',
+    '++ gives the old value, and = puts that back: leave out the assignment',
+  ],
+  [
+    'f(this.heard.get(s) ?? 0 + 1);',
+    '+ binds more tightly than ??, so it adds only to the default: write `(value ?? 0) + …`',
+  ],
+  ["f('retry ${number}');", 'these quotes put no value into the text: use backticks'],
+  [
+    'this.list.forEach(this.onStart);',
+    'forEach calls onStart without its `this`: pass an arrow function that calls this.onStart(…)',
+  ],
   ['if (this.view = 0) f();', 'this condition assigns a value: compare with ==='],
   [
     'f([term, index] >= own);',
@@ -85,6 +107,13 @@ test.each([
   'for (const [at, list] of this.heard.entries()) list.splice(at, 1);',
   'for (let i = 0; i < this.list.length; i++) this.other.splice(i, 1);',
   'for (let i = 0; i < this.list.length; i++) this.list.splice(i, 0);',
+  'f(this.list.length, this.plain[s], this.heard[Symbol.iterator], this.heard["size"]);',
+  'f(hash ^ 2, (hash * 31) ^ code, 2 ** tries); count = -1; count = +text; count = -(a + b);',
+  'open.number = this.number++; number = this.number++; this.next = ++this.next; a[i] = a[j]++;',
+  'f((this.heard.get(s) ?? 0) + 1, last ?? first + 1, `retry ${number}`, "$ {");',
+  'this.list.forEach(this.onStart, this); this.list.forEach(this.plain); f(this.onStart);',
+  'this.onStart = this.onStart.bind(this); this.list.forEach(this.onStart);',
+  'class A { twice(n) { return 2 * n; } all() { return [1].map(this.twice); } }',
   'unknown syntax',
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);

@@ -1,9 +1,16 @@
 // A field that holds a Map or a Set, and is read like a plain object. It then seems empty.
 
-import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
+import {
+  child,
+  children,
+  keyOf,
+  nameOf,
+  type SyntaxNode,
+  untyped,
+} from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
 import { nodesIn } from '../subject/syntax/walk.ts';
-import { type Slip } from './slip.ts';
+import type { Slip } from './slip.ts';
 
 export function collectionSlips(body: SyntaxNode): readonly Slip[] {
   if (body.type !== 'ClassBody') return [];
@@ -12,7 +19,8 @@ export function collectionSlips(body: SyntaxNode): readonly Slip[] {
   );
   return nodesIn(body)
     .flatMap(readsAsObject)
-    .flatMap(({ at, how, instead }) => {
+    .flatMap(({ at: typed, how, instead }) => {
+      const at = typed && untyped(typed);
       if (at === undefined || child(at, 'object')?.type !== 'ThisExpression') return [];
       const field = keyOf(at, 'property');
       const kind = kinds.get(field);
@@ -49,6 +57,7 @@ function readsAsObject(node: SyntaxNode): readonly Read[] {
     return [
       { at: child(node, 'right'), how: 'the operator in', instead: (field) => `${field}.has(…)` },
     ];
+  if (node.type === 'MemberExpression') return readOfMember(node);
   if (node.type === 'ObjectExpression') {
     return children(node, 'properties').map((property) => ({
       at: child(property, 'argument'),
@@ -64,4 +73,16 @@ function readsAsObject(node: SyntaxNode): readonly Read[] {
   return how === 'JSON.stringify' && args.length === 1
     ? [{ at, how, instead: (field) => `[...${field}]` }]
     : [];
+}
+
+/** A literal or a symbol in brackets may name a method. */
+function readOfMember(node: SyntaxNode): readonly Read[] {
+  const [at, key] = [child(node, 'object'), child(node, 'property')];
+  if (keyOf(node, 'property') === 'length')
+    return [{ at, how: '.length', instead: (field) => `${field}.size` }];
+  if (node['computed'] !== true || key === undefined || key.type === 'Literal') return [];
+  if (nameOf(child(key, 'object')) === 'Symbol') return [];
+  return [
+    { at, how: 'a key in brackets', instead: (field) => `a method, such as ${field}.has(…)` },
+  ];
 }

@@ -1,7 +1,7 @@
 import { child, children, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
 import { nodesIn } from '../subject/syntax/walk.ts';
-import { type Slip } from './slip.ts';
+import type { Slip } from './slip.ts';
 
 /** These methods of a node throw only if their arguments are wrong. */
 const EFFECTS = new Set(['send', 'broadcast', 'respond', 'output', 'setTimer']);

@@ -2,7 +2,7 @@
 
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
-import { type Slip } from './slip.ts';
+import type { Slip } from './slip.ts';
 
 const COPYING = new Set(['filter', 'concat', 'slice', 'toSorted', 'toReversed', 'toSpliced']);
 const ORDERING = new Set(['<', '<=', '>', '>=']);

@@ -6,6 +6,8 @@ import { collectionSlips } from './collections.ts';
 import { emptyCatchSlips } from './empty-catches.ts';
 import { expressionSlips } from './expressions.ts';
 import { loopSlips } from './loops.ts';
+import { looseMethodSlips } from './loose-methods.ts';
+import { mistypedSlips } from './mistyped.ts';
 import { parseAll, problemOf } from './slip.ts';
 import { timerNames, timerSlips } from './timer-names.ts';
 
@@ -22,7 +24,9 @@ export function findSlips(files: readonly SourceFile[]): readonly Problem[] {
     nodes
       .flatMap((node) => [
         ...expressionSlips(node),
+        ...mistypedSlips(node),
         ...collectionSlips(node),
+        ...looseMethodSlips(node),
         ...emptyCatchSlips(node),
         ...loopSlips(node),
         ...(timers === undefined ? [] : timerSlips(node, timers)),

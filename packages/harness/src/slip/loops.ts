@@ -4,7 +4,7 @@ import { endOf, startOf } from '../lines/insertions.ts';
 import { child, children, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { lastName, methodCall } from '../subject/syntax/members.ts';
 import { nodesIn } from '../subject/syntax/walk.ts';
-import { type Slip } from './slip.ts';
+import type { Slip } from './slip.ts';
 
 export function loopSlips(node: SyntaxNode): readonly Slip[] {
   return [...ignoredReturns(node), ...skippedItems(node)];

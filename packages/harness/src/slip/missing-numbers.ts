@@ -1,11 +1,17 @@
 // A number that is `undefined`, such as the entry of a new key. Arithmetic makes NaN of it, and no comparison holds for it.
 
+import { lastName } from '../subject/syntax/members.ts';
 import { calledName, child, children, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
 import { mayHaveAnyType, type Slip, type Suspect } from './slip.ts';
 
 const ARITHMETIC = /^(?:[+\-*/%]=?|\*\*=?|\+\+|--)$/;
 const ORDERS = /^[<>]=?$/;
 const DEFAULTS = [0, -1].map((value) => ({ value, change: `\`(value ?? ${value})\`` }));
+/** A default would only hide these mistakes. */
+const CURES_OF_NAMES = new Map([
+  ['length', 'a Map or a Set has .size, and a plain object has neither'],
+  ['size', 'a list has .length, and a plain object has neither'],
+]);
 
 /** Returns a function for the nodes of one search, outer ones first. Only the first NaN of a run is a slip, because NaN spreads. */
 export function nanSuspects(): (node: SyntaxNode) => readonly Suspect[] {
@@ -49,7 +55,9 @@ function nanAt(node: SyntaxNode, missing: SyntaxNode | undefined): Slip | undefi
     return {
       at: missing,
       what: 'this value was undefined, so the result was NaN',
-      cure: 'give it a default, as in `(counts[key] ?? 0) + 1`',
+      cure:
+        CURES_OF_NAMES.get(lastName(missing) ?? '') ??
+        'give it a default, as in `(counts[key] ?? 0) + 1`',
     };
   }
   // `list[turn % list.length]` is a usual way to get nothing from an empty list.

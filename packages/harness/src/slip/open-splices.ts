@@ -3,7 +3,7 @@
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
-import { type Slip, type Suspect } from './slip.ts';
+import type { Slip, Suspect } from './slip.ts';
 
 /**
  * Returns a function that finds such calls with the index of an item that was searched for. Other indexes are left out, because

@@ -3,7 +3,7 @@
 import { child, nameOf, type SyntaxNode, untyped } from '../subject/syntax/syntax.ts';
 import { lastName, methodCall } from '../subject/syntax/members.ts';
 import { nodesIn } from '../subject/syntax/walk.ts';
-import { type Slip, type Suspect } from './slip.ts';
+import type { Slip, Suspect } from './slip.ts';
 
 const ROUNDING = new Set(['floor', 'ceil', 'round', 'trunc']);
 

@@ -3,7 +3,7 @@
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { lastName, methodCall } from '../subject/syntax/members.ts';
-import { type Slip, type Suspect } from './slip.ts';
+import type { Slip, Suspect } from './slip.ts';
 
 /**
  * Returns a function that finds the loops over lists from which some line removes items. A loop over a copy runs differently

@@ -3,7 +3,7 @@
 import { canBeWrapped } from '../lines/insertions.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
-import { type Slip, type Suspect } from './slip.ts';
+import type { Slip, Suspect } from './slip.ts';
 
 export function sortSuspects(node: SyntaxNode): readonly Suspect[] {
   const { method = '', args = [] } = methodCall(node) ?? {};

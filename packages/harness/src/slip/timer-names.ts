@@ -4,7 +4,7 @@ import { listed } from '../report/words/listed.ts';
 import { child, children, keyOf, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { methodCall } from '../subject/syntax/members.ts';
 import { nodesIn } from '../subject/syntax/walk.ts';
-import { type Slip } from './slip.ts';
+import type { Slip } from './slip.ts';
 
 /** The names that may reach `onTimer`. Undefined if the code computes one, or extends a given class, which may set its own. */
 export function timerNames(nodes: readonly SyntaxNode[]): ReadonlySet<string> | undefined {
