@@ -4,7 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS, SNAPSHOT_AFTER_ENTRIES } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
-import { agreeOn, ask, propose } from '../cluster-scenes.ts';
+import { agreeOn, ask, LEADER_WITHIN_MS, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { except, raftCluster } from '../raft-cluster.ts';
 
@@ -17,7 +17,17 @@ export const snapshotBounds = labTest<Raft>({
     'lastApplied begins at 0, and a snapshot ends there. Take one as soon as lastApplied - snapshotIndex is SNAPSHOT_AFTER_ENTRIES or more.',
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
-    const early = await ask(cluster, 's1', { kind: 'take-snapshot' });
+    const early = cluster.request('s1', { kind: 'take-snapshot' });
+    await cluster.runUntil(() => early.answered, {
+      withinMs: LEADER_WITHIN_MS,
+      what: 's1 answers to take-snapshot',
+      cause: () => ({
+        sentence: 's1 had applied nothing when it was asked',
+        at: cluster.acts.find(({ kind }) => kind === 'requested'),
+        advice:
+          "Every server answers take-snapshot, also if it has applied nothing since its last snapshot. The answer is { kind: 'snapshot-taken', index: lastApplied }.",
+      }),
+    });
     const index = early.response?.kind === 'snapshot-taken' ? early.response.index : 0;
     cluster.expect(
       index === 0,
