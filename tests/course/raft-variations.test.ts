@@ -757,7 +757,7 @@ test.each(['E2.33', 'E2.34', 'E2.35', 'F2.31', 'F2.32'])(
   },
 );
 
-test.each(['D40', 'E2.34', 'F.15'])(
+test.each(['D40', 'E2.34', 'E2.36', 'E3.9', 'E3.12', 'F.15', 'F2.24'])(
   '%s accepts late syncs, slow entries and elections without a pre-vote',
   async (id) => {
     for (const edits of [SYNC_ON_A_TIMER, ENTRIES_WITH_HEARTBEATS, NO_PRE_VOTE])

@@ -2,14 +2,15 @@
 
 import { explained, type Finding, labTest, type LabTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
 import { actsOf, sentIn } from '../causes/steps.ts';
-import { agreeOn, latestLeader } from '../cluster-scenes.ts';
+import { agreeOn, latestLeader, leaderOf } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { restart } from '../leaderless.ts';
+import { loseTheLeader, restart } from '../leaderless.ts';
 import { raftCluster, type RaftCluster, serversOf } from '../raft-cluster.ts';
 import { changeMembers, membershipInvariants } from '../reconfiguration.ts';
+import { stopClock } from '../stopped-clocks.ts';
 
 const invariants = [...contractInvariants, ...membershipInvariants];
 
@@ -32,8 +33,39 @@ const anOldConfiguration = labTest<Raft>({
     await agreeOn(cluster, put('x', 3), { by });
     cluster.restart('n2');
     await agreeOn(cluster, put('x', 4), { by: cluster.nodes });
+    await theLastNewcomerLeads(cluster);
   },
 });
+
+/** The first configuration in the log of n2 does not have n2. */
+async function theLastNewcomerLeads(cluster: RaftCluster): Promise<void> {
+  await loseTheLeader(cluster, ...cluster.nodes);
+  for (const node of cluster.nodes) if (node !== 'n2') stopClock(cluster, node);
+  const before = cluster.eventCount;
+  await leaderOf(cluster, { among: ['n2'] });
+  await cluster.runFor(ELECTION_TIMEOUT_MAX_MS + 2 * HEARTBEAT_MS);
+  const elected = cluster.outputs('elected').find(({ event }) => event > before);
+  if (elected?.node !== 'n2') return;
+  const { term } = elected.data;
+  const own = actsOf(cluster, 'n2', elected.event);
+  const old = own.acts.find(
+    (act) =>
+      act.kind === 'output' && act.output === 'reconfigured' && !act.data.members.includes('n2'),
+  );
+  const isDeposed = own.acts.some(
+    (act) => act.kind === 'delivered' && 'term' in act.message && act.message.term > term,
+  );
+  const last = sentIn(own, 'AppendEntries').findLast(({ message }) => message.term === term);
+  if (old === undefined || last === undefined) return;
+  const isSilent = last.atMs < cluster.nowMs - 2 * HEARTBEAT_MS;
+  const hasStood = sentIn(own, 'RequestVote').length > 0;
+  cluster.expect(
+    !isSilent || (isDeposed && !hasStood),
+    `n2 was elected after a restart, and applied a configuration from before it was added. It sent its last heartbeat of term ${term} at #${last.event}, though the latest configuration has n2`,
+    old,
+    'After a restart, a leader applies the old configurations of its log again. Step down only if the latest configuration does not have you, and is committed.',
+  );
+}
 
 function forgottenMember(cluster: RaftCluster): Finding<Raft> | undefined {
   const leader = latestLeader(cluster);

@@ -7,7 +7,7 @@ import { contractInvariants } from '../append-rules.ts';
 import { agreeOn, ask } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { lose } from '../next-message.ts';
-import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
 
 const GIVES_UP_WITHIN_MS = 4 * ELECTION_TIMEOUT_MAX_MS;
@@ -50,6 +50,7 @@ export const failedTransfers = labTest<Raft>({
     );
     for (const lost of ['TimeoutNow', 'RequestVoteReply'] as const)
       await nobodyWins(raftCluster(subject, { invariants: contractInvariants }), lost);
+    await withoutAMajority(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
 
@@ -66,4 +67,24 @@ async function nobodyWins(cluster: RaftCluster, lost: Raft['message']['kind']): 
     transfer,
     "Set the timer of a transfer once, when the request arrives, and let it run when you step down. When it fires, answer 'refused'.",
   );
+}
+
+/** One transfer follows the other, so one of them is under way when CheckQuorum deposes the leader. */
+async function withoutAMajority(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 1));
+  const [to = ''] = except(cluster, leader);
+  cutOff(cluster, leader);
+  const untilMs = cluster.nowMs + 3 * ELECTION_TIMEOUT_MAX_MS;
+  while (cluster.nowMs < untilMs) {
+    const transfer = cluster.request(leader, { kind: 'transfer-leadership', to });
+    const dueMs = cluster.nowMs + GIVES_UP_WITHIN_MS;
+    while (!transfer.answered && cluster.nowMs < dueMs) await cluster.runFor(5);
+    cluster.expect(
+      transfer.answered,
+      `${leader} is cut off from all others, and was asked to hand over to ${to}. After ${GIVES_UP_WITHIN_MS} ms, it has not answered that transfer`,
+      transfer,
+      "A transfer gets an answer also if CheckQuorum makes you a follower. Keep its request and its timer when you step down, and answer 'refused' when that timer fires.",
+    );
+    if (transfer.response?.kind === 'not-leader') return;
+  }
 }

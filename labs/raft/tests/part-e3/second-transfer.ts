@@ -1,16 +1,18 @@
 // A scene of part E3: a leader is asked for a transfer while another one is under way.
 
 import { labTest } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants as invariants } from '../append-rules.ts';
+import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { agreeOn } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 
 export const aSecondTransfer = labTest<Raft>({
   id: 'E3.12',
-  title: 'a leader that is asked for two transfers answers both',
+  title: 'a leader answers both of two transfers, and votes for the target of the next',
   reading: { work: 'ongaro-2014', section: '§3.10' },
   guide:
     "Refuse a second transfer while one is under way, or answer the first with 'refused' before you replace it. Answer 'transferred' only if the target of that very request leads.",
@@ -37,7 +39,28 @@ export const aSecondTransfer = labTest<Raft>({
         `${leader} answered 'transferred' to the transfer to ${down}, which is down`,
         first,
       );
-      await agreeOn(cluster, put('x', 2), { by: [leader, up] });
+      const next = await agreeOn(cluster, put('x', 2), { by: [leader, up] });
+      await votesForItsTarget(cluster, next, next === up ? leader : up);
     }
   },
 });
+
+/** The third server is down, so the target needs the vote of the leader. */
+async function votesForItsTarget(cluster: RaftCluster, leader: NodeId, to: NodeId): Promise<void> {
+  const began = cluster.eventCount;
+  cluster.request(leader, { kind: 'transfer-leadership', to });
+  await cluster.runFor(ELECTION_TIMEOUT_MAX_MS);
+  const own = actsOf(cluster, leader, began);
+  const asked = gotIn(own, 'RequestVote').find(({ message }) => message.transfer);
+  // E3.1 judges a target that does not ask.
+  if (asked === undefined) return;
+  const { term } = asked.message;
+  cluster.expect(
+    sentIn(own, 'RequestVoteReply').some(
+      ({ message }) => message.voteGranted && !message.preVote && message.term === term,
+    ),
+    `${leader} handed over to ${to}, and did not grant its RequestVote of term ${term} with transfer: true. The third server is down, so ${to} cannot win without that vote`,
+    asked,
+    'With transfer: true, rule 2 of part E1 does not hold for the leader either. It takes the later term, steps down, and votes like any other server.',
+  );
+}

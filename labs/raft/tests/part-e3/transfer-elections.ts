@@ -60,6 +60,7 @@ const oneElectionOnly = labTest<Raft>({
   run: async (subject) => {
     const cluster = raftCluster(subject, { invariants: contractInvariants });
     const { target, term } = await beginTransfer(cluster);
+    const began = cluster.eventCount;
     cutOff(cluster, target);
     await cluster.runFor(2 * ELECTION_TIMEOUT_MAX_MS);
     const [again] = cluster.sent(
@@ -70,6 +71,15 @@ const oneElectionOnly = labTest<Raft>({
       again === undefined,
       `TimeoutNow made ${target} stand in term ${term}. That election failed, and ${again?.node} says transfer: true again in a later term, for which no leader has asked`,
       again,
+    );
+    const last = cluster
+      .sent(({ node, message }) => node === target && message.kind === 'RequestVote')
+      .at(-1);
+    cluster.expect(
+      last !== undefined && last.event > began,
+      `TimeoutNow made ${target} stand in term ${term}. That election failed, and ${target} has not asked for votes again in ${2 * ELECTION_TIMEOUT_MAX_MS} ms`,
+      last,
+      'The election that TimeoutNow begins may fail like any other. Set the election timer for it, too.',
     );
   },
 });
