@@ -67,3 +67,27 @@ test('a repair that breaks one of the first examples is not named, whatever thei
     await findRepair({ code: subject.code, tests: [...first, ...failing], failure, seed: 1 }),
   ).toBeUndefined();
 });
+
+test('a repair must pass five times as many cases as the property needed to fail', async () => {
+  const labDir = join(import.meta.dirname, '../../labs/first-contact');
+  const source = { mutant: 'any-answer-ends-all-retries' };
+  const subject = await loadSubject({ labDir, source, checks });
+  const all = (await testsOf('first-contact')).filter(({ id }) => id === 'A6');
+  const [{ failure } = {}] = await runTests({ tests: all, subject });
+  const [property] = all;
+  if (failure?.counterexample === undefined || property === undefined) throw new Error('A6 passes');
+  const { counterexample } = failure;
+  // The repair does not help with the cases of seed 3.
+  const run: typeof property.run = (code, options) =>
+    property.run(options.seed === 3 ? subject : code, options);
+  const repairAfter = (cases: number) =>
+    findRepair({
+      code: subject.code,
+      tests: [{ ...property, run }],
+      failure: { ...failure, counterexample: { ...counterexample, run: cases } },
+      seed: 1,
+      runs: 20,
+    });
+  expect(await repairAfter(8)).toBeDefined();
+  expect(await repairAfter(9)).toBeUndefined();
+});

@@ -52,6 +52,8 @@ const KINDS: ReadonlySet<Violation['kind']> = new Set([
 const MOST_EVENTS = 400_000;
 /** A longer failing run would leave no events for the repairs. */
 const MOST_FAILING_EVENTS = 40_000;
+/** A mistake that fails one case in n passes n other cases by chance one time in three, and 5n cases one time in 150. */
+const CASES_PER_FAILING_CASE = 5;
 /** Other examples are compared only this far. */
 const MOST_COMPARED_EVENTS = 5000;
 /** The first examples of a lab are compared, too. If nearly all of a part fail anyway, only these show that a repair does harm. */
@@ -59,8 +61,8 @@ const FIRST_EXAMPLES = 5;
 
 /**
  * Looks for one repair of a timer, a sync or a field with which a failing test passes. A repair also shifts the random delays of a
- * run. So an example must pass with two further seeds, a property with all its cases, and no example of the part may break
- * within its first 5,000 events.
+ * run. So an example must pass with two further seeds, a property with all its cases and at least five times as many as it
+ * needed to fail, and no example of the part may break within its first 5,000 events.
  */
 export async function findRepair(search: RepairSearch): Promise<FoundRepair | undefined> {
   const { code, tests, failure, seed, faultSet, runs = DEFAULT_RUNS } = search;
@@ -72,7 +74,7 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
   const further =
     test.kind === 'example'
       ? [1, 2].map((more) => ({ ...failing, seed: seed + more }))
-      : [{ seed, runs, faultSet }];
+      : seedsFor(failure, runs).map((more) => ({ seed: seed + more, runs, faultSet }));
   const others = tests
     .filter(({ kind }) => kind === 'example')
     .filter((one, at) => one !== test && (one.part === test.part || at < FIRST_EXAMPLES));
@@ -86,6 +88,12 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
     return { test: test.id, change, advice: repair.advice };
   }
   return undefined;
+}
+
+/** The seeds of a property's runs, counted from the failing one. */
+function seedsFor({ counterexample, input, walk }: FailureReport, runs: number): number[] {
+  const needed = (counterexample ?? input ?? walk)?.run ?? 1;
+  return Array.from({ length: Math.ceil((CASES_PER_FAILING_CASE * needed) / runs) }, (_, at) => at);
 }
 
 function isWorthTrying({ violation, calls, hasFlaw = false }: FailureReport): boolean {
