@@ -155,6 +155,19 @@ test('the tests of memory accept a history of a fixed length', async () => {
   expect(sentencesOf(failures)).toEqual([]);
 });
 
+test('A4 accepts a history whose ids get more digits', async () => {
+  const note = '(this.history ??= [])[this.nextNumber % 900] = id;';
+  const edits: Edit[] = [['index.ts', 'this.nextNumber += 1;', `$& ${note}`]];
+  expect(sentencesOf(await failuresWith('first-contact', edits, 'A4'))).toEqual([]);
+}, 60_000);
+
+test('A4 fails a client that adds each number to one text', async () => {
+  const note = "this.history = (this.history ?? '') + number;";
+  const edits: Edit[] = [['index.ts', 'this.nextNumber += 1;', `$& ${note}`]];
+  const { sentence } = await findingWith('first-contact', edits, 'A4');
+  expect(sentence).toMatch(/its field history went from \d+ to \d+ characters/);
+}, 60_000);
+
 test('C7 names a list of all additions', async () => {
   const edits = noting("request.kind === 'add'", Infinity).slice(0, 1);
   const { sentence } = await findingWith('first-contact', edits, 'C7');

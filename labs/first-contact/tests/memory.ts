@@ -7,17 +7,25 @@ export const A_NEW_OBJECT =
 
 /**
  * The size of a node's state in characters: the names of properties, and their values. It does not depend on
- * particular fields, so it can measure any solution. With `digits`, each number counts as so many characters.
+ * particular fields, so it can measure any solution. With `digits`, each number counts as so many characters,
+ * also inside a text or a name, such as the id `r1000`.
  */
 export function sizeOf(value: unknown, digits?: number): number {
   if (typeof value === 'number' && digits !== undefined) return digits;
-  if (value === null || typeof value !== 'object') return String(value).length;
+  if (value === null || typeof value !== 'object') return lengthOf(String(value), digits);
   if (isIterable(value))
     return [...value].reduce<number>((sum, part) => sum + sizeOf(part, digits), 0);
   return Object.entries(value).reduce(
-    (sum, [name, part]) => sum + name.length + sizeOf(part, digits),
+    (sum, [name, part]) => sum + lengthOf(name, digits) + sizeOf(part, digits),
     0,
   );
+}
+
+/** No number has more digits in a row. A longer row is a list of numbers, and counts as several. */
+const A_NUMBER = /\d{1,17}/g;
+
+function lengthOf(text: string, digits?: number): number {
+  return (digits === undefined ? text : text.replaceAll(A_NUMBER, '0'.repeat(digits))).length;
 }
 
 /** Names the field that grew most between two states of a node: `its field sessions.c1.old went from 300 to 600 entries`. */
