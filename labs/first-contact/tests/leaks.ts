@@ -4,6 +4,7 @@ import type { Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import { timerIsGone } from './causes/idle-timers.ts';
 import { EVENTUALLY_MS, exchange, MANY_EVENTS, type Exchange } from './exchange.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
 
@@ -16,6 +17,8 @@ const LEAST_GROWTH = 40;
 /** Requests are made in bursts, so that they overtake each other. */
 const AT_ONCE = 3;
 const BURSTS_PER_LOOK = 5;
+/** More answers than right code keeps in this run. */
+const MANY_ANSWERS = 100;
 
 /** A node may leak on only one path: after a retry, a second reply, an early request or an old copy. */
 const NETWORK = {
@@ -69,8 +72,15 @@ export async function expectNoLeak(
     false,
     `the fields of ${node} grew in each of ${ROUNDS} rounds of ${REQUESTS} requests, though c1 has had each answer. Between a look in the first round and one in the last, ${largestGrowth(first, last)}`,
     cluster.delivered((act) => act.node === node).at(-1),
-    ADVICE[node],
+    (node === SERVER ? adviceOnKeptAnswers(cluster) : undefined) ?? ADVICE[node],
   );
+}
+
+/** Advice for a server that counts what it keeps: its leak is the answers themselves. */
+function adviceOnKeptAnswers(cluster: Exchange): string | undefined {
+  const told = cluster.outputs('remembers').at(-1)?.data?.answers ?? 0;
+  if (!(told > MANY_ANSWERS)) return undefined;
+  return `${SERVER} says that it keeps ${told} answers. A confirmation may be lost, or may cover several answers. So let it say below which number all is answered, and let the server delete all those answers, not only the last.`;
 }
 
 /** A short run shows a leak more clearly than a long one. But only this long one can tell it from a history. */
@@ -135,11 +145,12 @@ async function askAtOnce(cluster: Exchange, part: Part): Promise<void> {
     await cluster.runUntil(() => operation.answered, {
       withinMs: EVENTUALLY_MS,
       what: 'each request is answered on links that lose, repeat and reorder messages',
-      cause: () => ({
-        sentence: `${operation.id} has no answer`,
-        at: operation,
-        advice: `This run measures memory, and needs all its answers for that. Mend the other failures first: ${SHOWS_STALLS[part]} shows most missing answers in a short run.`,
-      }),
+      cause: () =>
+        timerIsGone(cluster, operation) ?? {
+          sentence: `${operation.id} has no answer`,
+          at: operation,
+          advice: `This run measures memory, and needs all its answers for that. Mend the other failures first: ${SHOWS_STALLS[part]} shows most missing answers in a short run.`,
+        },
     });
   }
 }

@@ -19,7 +19,8 @@ export function expectPrintedOnce(cluster: Exchange, ...lines: readonly Asked[])
       first,
       neverPrinted(cluster, operation, request.line),
       undefined,
-      oddField ??
+      adviceOnEcho(operation) ??
+        oddField ??
         adviceOnOtherClient(cluster, operation) ??
         adviceOnOtherLine(cluster, operation) ??
         adviceOnOutput(cluster),
@@ -57,6 +58,12 @@ function adviceOnOtherClient(cluster: Exchange, operation: Asked): string | unde
   );
   if (output === undefined || hasAsked) return undefined;
   return `The line is printed at #${output.event}, but that output names ${output.data.client}. In output('printed', { client, line, page }), client is the node that asked for the line: here ${node}.`;
+}
+
+/** Advice for a line that took the way of an echo through the server. */
+function adviceOnEcho({ response }: Asked): string | undefined {
+  if (response?.kind !== 'echoed') return undefined;
+  return "The line was answered like an echo. Give 'print' a case of its own in the server. If it has one, check the condition for an echo: `kind === 'echo' || 'read'` is always true. If the server is right, the client took the reply to another request.";
 }
 
 /** Advice for an answer that is no `Printed`. */
@@ -112,6 +119,7 @@ function adviceOnOutput(cluster: Exchange): string | undefined {
 /** Describes an answered line that is on no page. The page that its answer names may hold another line. */
 function neverPrinted(cluster: Exchange, operation: Asked, line: string): string {
   const answer = `'${line}' of ${operation.node} was answered ${shown(operation)}`;
+  if (operation.response?.kind === 'echoed') return `${answer} as an echo, and never printed`;
   const other = cluster.outputs('printed').find(({ data }) => data.page === pageOf(operation));
   return other === undefined
     ? `${answer} and never printed: tell of each line with output('printed', { client, line, page })`

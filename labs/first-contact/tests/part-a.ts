@@ -22,6 +22,8 @@ import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './
 import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
 import { adviceOnChangedRetry } from './causes/changed-retry.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
+import { namedTimerSendsNothing } from './causes/idle-timers.ts';
+import { pauseOverflows } from './causes/computed-pauses.ts';
 import { clientGotARequest } from './causes/receivers.ts';
 import { expectNoLeak, isLeaking } from './leaks.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
@@ -532,7 +534,12 @@ function expectEcho(cluster: Exchange, operation: Asked): void {
 
 export const partA: readonly LabTest[] = [
   ...explained(explainedStops([aRequestIsAnswered], clientGotARequest), bareResponse),
-  ...explained([aLostRequestIsSentAgain], timerFindsNothing, replyHasAnotherNumber),
+  ...explained(
+    [aLostRequestIsSentAgain],
+    timerFindsNothing,
+    namedTimerSendsNothing,
+    replyHasAnotherNumber,
+  ),
   ...explained([aLostReplyIsAskedForAgain], bareResponse, replyHasAnotherNumber),
   ...explainedStops(
     [anAnswerEndsTheRetries],
@@ -540,6 +547,6 @@ export const partA: readonly LabTest[] = [
     smallestOfNone,
     clientGotARequest,
   ),
-  ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce),
+  ...explainedStops([aPartitionOnlyDelays], eachTimerRepeatsAll, retriesAtOnce, pauseOverflows),
   everyRequestIsAnswered,
 ];

@@ -13,6 +13,7 @@ import {
   expectALateConfirmationDoesNoHarm,
   expectAnOldCopyGetsItsOwnAnswer,
 } from './part-b/late-confirmation.ts';
+import { expectAnyLine } from './part-b/any-line.ts';
 import { expectEchoesForgotten } from './part-b/echoes.ts';
 import { expectStoredAnswersTold } from './part-b/exact-count.ts';
 import { expectNoPageFor } from './part-b/pages.ts';
@@ -21,7 +22,11 @@ import { expectNoLeak, isLeaking } from './leaks.ts';
 import { largestGrowth, MOST_REMEMBERED, sizeOf } from './memory.ts';
 import { expectPrintedOnce } from './paper.ts';
 import { bareResponse } from './causes/bare-response.ts';
-import { firstRequestIsDropped, smallestOfNone } from './causes/confirmations.ts';
+import {
+  firstRequestIsDropped,
+  retryConfirmsItself,
+  smallestOfNone,
+} from './causes/confirmations.ts';
 import { adviceOnOddField } from './causes/odd-fields.ts';
 import { forgotTheNumberToo, oldCopyHasNoAnswer } from './causes/old-copies.ts';
 import { kindHasNoResponse, takenForAnEcho } from './causes/missing-values.ts';
@@ -83,6 +88,7 @@ const aRetryDoesNotPrintTwice = labTest<FirstContact>({
     );
     await expectEmptyLineOnce(subject);
     await expectNoPageFor(subject, { kind: 'echo', text: 'hello' });
+    await expectAnyLine(subject);
   },
 });
 
@@ -643,7 +649,7 @@ export const partB: readonly LabTest[] = [
   ...explained([aDuplicateDoesNotPrintTwice], forgotTheNumberToo),
   ...explained([clientsAreNotConfused], printedAgainAfterAnother, deletedAnOpenAnswer),
   aLateReplyAnswersNothingElse,
-  ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped),
+  ...explained([anAnswerIsKeptWhileItMayBeNeeded], overtakenLineIsDropped, retryConfirmsItself),
   ...explainedStops([anOldCopyIsNotANewRequest], oldCopyHasNoAnswer),
   ...explained([memoryStaysBounded], neverDeletes),
   eachRequestTakesEffectOnce,

@@ -17,12 +17,13 @@ import {
   answersTheOldValue,
   beganAgain,
 } from './causes/store.ts';
+import { dueAdditionWaits } from './causes/due-requests.ts';
 import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
 import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
 import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
 import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
 import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
-import { expectNoPageFor } from './part-b/pages.ts';
+import { expectNoPageFor, expectPagesAreNoCounter } from './part-b/pages.ts';
 import { expectNoOldValueWhileCutOff } from './part-c/cut-off-reading.ts';
 import { expectNoLaterAdditionShown } from './part-c/earlier-reading.ts';
 import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
@@ -77,6 +78,7 @@ const countersCount = labTest<FirstContact>({
       await expectNoPageFor(subject, request);
     await expectNamesKeptApart(subject);
     await expectLargeSum(subject);
+    await expectPagesAreNoCounter(subject);
   },
 });
 
@@ -532,7 +534,7 @@ export const partC: readonly LabTest[] = [
     answersTheOldValue,
     answerDiffersFromOutput,
   ),
-  ...explainedStops([requestsKeepTheirOrder], repliesBeforeTheTurn),
+  ...explained(explainedStops([requestsKeepTheirOrder], repliesBeforeTheTurn), dueAdditionWaits),
   readingsNeverGoBack,
   ...explained([aPartitionStallsOnlyTheCutOff], clientsAreMixed),
   manyOpenRequestsAddUp,

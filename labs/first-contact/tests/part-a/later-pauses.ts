@@ -3,6 +3,7 @@
 import type { Subject } from '@netsplit/harness';
 import type { FirstContact } from '../../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../../given.ts';
+import { WRITE_A_POWER } from '../causes/computed-pauses.ts';
 import { LONGEST_PAUSE_MS, WAIT_LESS } from '../causes/long-timer.ts';
 import { ask, exchange, type Exchange, MANY_EVENTS, silence } from '../exchange.ts';
 import { sizeOf } from '../memory.ts';
@@ -101,7 +102,7 @@ export async function expectNoPauseTooShort(subject: Subject<FirstContact>): Pro
   await expectPatience(
     exchange(subject),
     30_000,
-    'Each pause has to be longer than ROUND_TRIP_MS. If you draw it by chance, add the random part to a pause that is long enough.',
+    `Each pause has to be longer than ROUND_TRIP_MS. If you draw it by chance, add the random part to a pause that is long enough. ${WRITE_A_POWER}`,
   );
   const fast = exchange(subject, { network: { delayMs: 1 } });
   for (let made = 1; made <= MANY; made++) await ask(fast, 'c1', echo(made));

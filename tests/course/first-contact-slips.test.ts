@@ -1,0 +1,91 @@
+// Reports on slips of JavaScript, and on the stalls that they cause.
+
+import { expect, test } from 'vitest';
+import { failuresWith } from './edited-reference.ts';
+
+type Change = readonly [was: string, now: string];
+
+const RETRY = 'this.ask(Number(timer));';
+const SET_TIMER = 'this.setTimer(String(number), RETRY_AFTER_MS);';
+const CANCEL = 'this.cancelTimer(String(reply.number));';
+const DUE = 'session.early.get(number);';
+
+const named = (name: string): Change => [SET_TIMER, `this.setTimer(${name}, RETRY_AFTER_MS);`];
+const pausing = (pause: string): Change => [
+  SET_TIMER,
+  `const tries = (waiting.tries = (waiting.tries ?? 0) + 1); this.setTimer(String(number), Math.min(1000, ${pause}));`,
+];
+
+test.each<[string, string, RegExp, ...Change[]]>([
+  ['A2', 'quotes in place of backticks', /backticks/, named("'${number}'")],
+  ['A2', 'a name that is no number', /Number\('retry1'\) is NaN/, named("'retry' + number")],
+  [
+    'A2',
+    'a loop that finds no request',
+    /forEach gives the value first/,
+    named("'all'"),
+    [RETRY, 'this.waiting.forEach((number) => this.ask(number));'],
+  ],
+  [
+    'A2',
+    'the length of a Map, in a timer that changes a field',
+    /sent nothing when its timer 'all' fired.*a size and no length/,
+    named("'all'"),
+    [RETRY, 'this.fired = true; if (this.waiting.length > 0) this.ask(1);'],
+  ],
+  [
+    'A4',
+    'one digit of a name',
+    /r(\d\d) has no answer.*sent nothing when its timer '\1' fired.*all digits/,
+    [RETRY, 'this.ask(Number(timer[0]));'],
+  ],
+  [
+    'A4',
+    'the cancelled timer of another request',
+    /c1 has no timer.*cancelTimer/,
+    [CANCEL, `${CANCEL} if (reply.number > 10) this.cancelTimer(String(this.nextNumber - 1));`],
+  ],
+  ['A5', 'the operator ^ as a power', /2 \*\* tries/, pausing('40 * (2 ^ tries)')],
+  ['A5', 'a shift that overflows', /<< has only 32 bits/, pausing('20 << tries')],
+  [
+    'B1',
+    'a condition that is always true',
+    /answered like an echo.*is always true/,
+    [
+      'switch (request.kind) {',
+      "if (request.kind === 'echo' || 'read') return { kind: 'echoed', text: request.text ?? '' }; $&",
+    ],
+  ],
+  [
+    'B5',
+    'a count of answers as the confirmation',
+    /answeredBelow 1 → \d+.*no count of answers/,
+    ['Math.min(this.nextNumber, ...this.waiting.keys())', 'this.nextNumber - this.waiting.size'],
+  ],
+  [
+    'B7',
+    'a server that deletes one answer for each confirmation',
+    /says that it keeps \d+ answers.*not only the last/,
+    ['number < answeredBelow', 'number === answeredBelow - 1'],
+  ],
+  [
+    'C2',
+    'a search that ends at the first waiting request',
+    /r1 is due, and s1 has not performed it.*order of arrival/,
+    [DUE, `[...session.early.keys()][0] === number ? ${DUE.slice(0, -1)} : undefined;`],
+  ],
+  [
+    'C2',
+    'waiting requests that are sorted as texts',
+    /r2 is due, and s1 has not performed it.*puts 10 before 2/,
+    [DUE, `[...session.early.keys()].sort()[0] === number ? ${DUE.slice(0, -1)} : undefined;`],
+  ],
+])(
+  '%s names %s',
+  async (id, _mistake, words, ...changes) => {
+    const edits = changes.map(([was, now]) => ['index.ts', was, now] as const);
+    const [failure] = await failuresWith('first-contact', edits, id, { briefAboveEvents: 2000 });
+    expect(`${failure?.violation.sentence}. ${failure?.advice}`).toMatch(words);
+  },
+  60_000,
+);
