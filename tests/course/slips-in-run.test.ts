@@ -176,3 +176,12 @@ test('a sort in an optional chain does not stop the search', async () => {
   const skipped = 'new Map<number, number[]>().get(0)?.sort().reverse()';
   expect(await slipsOf(`${skipped}; [9, 10].sort()`)).toHaveLength(1);
 });
+
+test('a long run is searched in its first 40,000 events', async () => {
+  const late = 'if (this.now() > 45) [1].slice(1 - 2);';
+  const flood = `[9, 10].sort(); ${late} this.setTimer(String(number), 0.001); if (this.id) return; $&`;
+  const slips = await slipsIn('first-contact', 'A1', ['index.ts', 'this.send(', flood], {
+    event: 90_000,
+  });
+  expect(slips).toMatchObject([{ what: expect.stringContaining('put 10 before 9') }]);
+});

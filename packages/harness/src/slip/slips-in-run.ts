@@ -30,7 +30,7 @@ type SuspectInFile = Suspect & { readonly file: SourceFile };
 /** Gets the value of the suspect with this slot, and returns the value with which the code goes on. */
 type Probe = (slot: number, value: unknown) => unknown;
 
-/** A longer run would make the student wait twice. */
+/** A longer run would make the student wait twice. It is searched only this far, and gets no experiments. */
 const MOST_EVENTS = 40_000;
 /** Handlers with long loops reach this limit first. It holds for all runs of a search together. */
 const MOST_VALUES = 5_000_000;
@@ -42,7 +42,7 @@ const MOST_VALUES = 5_000_000;
 export async function findSlipsInRun(search: SlipSearch): Promise<readonly Problem[]> {
   const { labDir, source, files, tests, failure, seed, faultSet, runs = DEFAULT_RUNS } = search;
   const test = tests.find(({ id }) => id === failure.test.id);
-  if (test === undefined || test.kind === 'exhaustive' || !isShort(failure)) return [];
+  if (test === undefined || test.kind === 'exhaustive' || isSlow(failure.violation)) return [];
   const suspects = suspectsIn(files);
   if (suspects.length === 0) return [];
   let probe: Probe = (_slot, value) => value;
@@ -55,9 +55,11 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
   const rewrite = (file: SourceFile): string => probed(file, suspects);
   const subject = await loadRewritten({ labDir, source, edited }, rewrite, { watch });
   const smallest = failure.counterexample?.scene ?? (failure.input ?? failure.walk)?.case;
+  const maxEvents = isShort(failure) ? undefined : MOST_EVENTS;
   const passesWith = async (next: Probe, budget: RunBudget): Promise<boolean> => {
     probe = next;
-    return (await budget.run(test, subject, { seed, runs, faultSet, case: smallest })) === 'passed';
+    const options = { seed, runs, faultSet, case: smallest, maxEvents };
+    return (await budget.run(test, subject, options)) === 'passed';
   };
 
   const found = new Map<number, { slip: Slip; file: SourceFile }>();
@@ -70,7 +72,7 @@ export async function findSlipsInRun(search: SlipSearch): Promise<readonly Probl
   const failsAgain = !(await passesWith(findSlips, new RunBudget(MOST_EVENTS)));
 
   const problems: Problem[] = [];
-  const experiments = new RunBudget(failsAgain ? MOST_EVENTS : 0);
+  const experiments = new RunBudget(failsAgain && isShort(failure) ? MOST_EVENTS : 0);
   for (const [slot, { slip, file }] of found) {
     const problem = problemOf(file, { ...slip, what: `in ${test.id}, ${slip.what}` });
     if (slip.standIns === undefined) problems.push(problem);
@@ -114,7 +116,7 @@ function replacing(suspects: readonly Suspect[], slot: number, index: number): P
 }
 
 function isShort({ violation }: FailureReport): boolean {
-  return !isSlow(violation) && (violation.noticedAt ?? violation.event ?? 0) <= MOST_EVENTS;
+  return (violation.noticedAt ?? violation.event ?? 0) <= MOST_EVENTS;
 }
 
 /** Passes each suspect's value to the probe. The slot of a suspect is its index. */
