@@ -185,6 +185,24 @@ describe('a stall', () => {
     );
   });
 
+  test('says when a timer that only changed a field also sent nothing', async () => {
+    class ArmedClient extends Client {
+      isArmed = true;
+      override onTimer(): void {
+        this.isArmed = false;
+      }
+    }
+    const { advice } = await stallOf(
+      subjectOf({ client: ArmedClient, server: Server }),
+      async (counter) => {
+        const cluster = counter.cluster(lossy);
+        const add = cluster.request('c1', { kind: 'add' });
+        await cluster.runUntil(() => add.answered, { withinMs: 1000, what: 'it is added' });
+      },
+    );
+    expect(advice).toMatch(/set the timer again.*it also sent nothing/);
+  });
+
   test('says when a timer fired and did nothing at all', async () => {
     class EarlyReturn extends Client {
       override onTimer(): void {}

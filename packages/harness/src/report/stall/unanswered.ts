@@ -142,10 +142,13 @@ function retryTimerOf(
     };
   }
   if (end.kind === 'timer') {
+    const silence = end.effects.some((effect) => effect.do === 'send')
+      ? ''
+      : ` At #${end.n} it also sent nothing. If it should have, find the condition that skipped the send.`;
     return {
       end,
       said: `did not set its timer again when it fired at #${end.n}`,
-      advice: `Let ${node} set the timer again in onTimer, until the answer is there.`,
+      advice: `Let ${node} set the timer again in onTimer, until the answer is there.${silence}`,
     };
   }
   const other = end.effects.find((effect) => effect.do === 'respond' && effect.id !== asked.id);
