@@ -1,7 +1,16 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { periods } from '../group.ts';
-import { amongPuppets, losePings, news, nextSent, sentSince, tell } from '../puppets.ts';
+import {
+  amongPuppets,
+  deliver,
+  losePings,
+  news,
+  nextSent,
+  numberOf,
+  sentSince,
+  tell,
+} from '../puppets.ts';
 
 export const suspectedTarget = labTest<Swim>({
   id: 'C14',
@@ -21,5 +30,29 @@ export const suspectedTarget = labTest<Swim>({
       `m1 probed ${probe.to} (#${probe.event}), and then heard that ${teller} suspects it. m1 got no ack, and asked no proxy`,
       heard,
     );
+    await forwardTheSuspect(subject);
   },
 });
+
+/** The probe of another member goes on, too. */
+async function forwardTheSuspect(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 5);
+  losePings(cluster);
+  const request = { from: 'm2', number: 70, target: 'm3', updates: [] };
+  const asked = await deliver(cluster, { kind: 'ping-req', ...request });
+  const ping = sentSince(cluster, asked, 'ping').find(({ to }) => to === 'm3');
+  // Part A judges whether a proxy pings at all.
+  if (ping === undefined) return;
+  const heard = await tell(cluster, [news('m3', 'suspect', 0, 'm4')], 'm4');
+  const said = { from: 'm3', number: numberOf(ping), member: 'm3', updates: [] };
+  const ack = await deliver(cluster, { kind: 'ack', ...said });
+  await cluster.runFor(50);
+  cluster.expect(
+    sentSince(cluster, ack, 'ack').some(
+      (act) => act.to === 'm2' && numberOf(act) === request.number,
+    ),
+    `m1 pinged m3 for m2 (#${ping.event}), and then heard that m4 suspects m3 (#${heard.event}). m3 acked in time, and m1 forwarded no ack`,
+    ack,
+    'A suspect is a member, so news of a suspicion leaves your errands alone. Forward its ack like any other.',
+  );
+}

@@ -16,6 +16,7 @@ import {
 import { answerALowerNumber } from '../part-a/lower-numbers.ts';
 import { expectAProbeInEachPeriod } from '../turns.ts';
 import { countEachNodeOnce } from './group-size.ts';
+import { forwardAnEarlierLife, pingAFailedTarget } from './other-lives.ts';
 import { welcomeAgain } from './second-hello.ts';
 
 export const changingGroup = labTest<Swim>({
@@ -36,6 +37,8 @@ export const changingGroup = labTest<Swim>({
     await answerALowerNumber(subject, 'ping', 'm2#2');
     await answerALowerNumber(subject, 'ping-req', 'm2#2');
     await countEachNodeOnce(subject);
+    await pingAFailedTarget(subject);
+    await forwardAnEarlierLife(subject);
   },
 });
 

@@ -22,6 +22,13 @@ const CHANGES = [
     story: 'm7 failed, and then that m7#2 is alive',
   },
   {
+    before: 8,
+    after: 8,
+    miscounted: 7,
+    updates: [news('m7', 'confirmed'), news('m7#2', 'suspect')],
+    story: 'm7 failed, and then that m7#2 is suspected',
+  },
+  {
     before: 7,
     after: 7,
     miscounted: 8,

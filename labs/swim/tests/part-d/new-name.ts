@@ -4,7 +4,17 @@ import type { Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
 import { spreadRounds } from '../../given.ts';
 import { periods } from '../group.ts';
-import { amongPuppets, deliver, expectBelief, news, sentSince, tell } from '../puppets.ts';
+import { howOften } from '../how-often.ts';
+import {
+  amongPuppets,
+  carries,
+  deliver,
+  expectBelief,
+  inWords,
+  news,
+  sentSince,
+  tell,
+} from '../puppets.ts';
 
 /** The wait may go on, or begin anew with the name or the welcome. */
 export async function suspectUnderANewName(subject: Subject<Swim>): Promise<void> {
@@ -43,5 +53,38 @@ export async function askUnderANewName(subject: Subject<Swim>): Promise<void> {
     `m1 restarted, and heard that m1#2 is confirmed before it had a 'welcome' (#${heard.event}). In the next 3 periods it sent no 'hello'`,
     heard,
     "A new name does not tell you of the group. Go on asking in each period until a 'welcome' comes.",
+  );
+}
+
+/** The message that ends a name is handled to its end, and the news of others goes on. */
+export async function spreadUnderANewName(subject: Subject<Swim>): Promise<void> {
+  const size = 6;
+  const cluster = await amongPuppets(subject, size);
+  const [before, behind] = [news('m5', 'alive', 1), news('m6', 'alive', 1)];
+  const told = await tell(cluster, [before]);
+  const updates = [news('m1', 'confirmed'), behind];
+  const request = { from: 'm2', number: 70, target: 'm3', updates };
+  const heard = await deliver(cluster, { kind: 'ping-req', ...request });
+  expectBelief(
+    cluster,
+    behind,
+    'a ping-req told m1 that it is confirmed, and its next update was about m6',
+    heard,
+    'Read all updates of a message, also those behind the one that makes you take a new name.',
+  );
+  await cluster.runFor(50);
+  cluster.expect(
+    sentSince(cluster, heard, 'ping').some(({ to }) => to === 'm3'),
+    'm2 asked m1 to ping m3, and that ping-req also told m1 that it is confirmed. m1 did not ping m3',
+    heard,
+    'Take the new name, and then handle the message as usual. Its sender waits for your help.',
+  );
+  const [ack] = sentSince(cluster, await tell(cluster, [], 'm4'), 'ack');
+  const { length } = sentSince(cluster, told).filter((act) => carries(act, before));
+  cluster.expect(
+    carries(ack, before) || length >= spreadRounds(size),
+    `m1 heard ${inWords(before)} (#${told.event}), and then that it is confirmed itself (#${heard.event}). It passed the news of m5 on only ${howOften(length)}, and its ack to m4 lacks it`,
+    ack ?? heard,
+    'Keep your news of the others when you take a new name. You may be the only member that still passes it on.',
   );
 }

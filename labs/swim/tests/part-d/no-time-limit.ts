@@ -3,6 +3,7 @@ import type { Swim } from '../../contract.ts';
 import { identity } from '../../given.ts';
 import { beliefs, periods } from '../group.ts';
 import { amongPuppets, carries, deliver, expectBelief, news, sentSince, tell } from '../puppets.ts';
+import { longAmongPuppets } from './long-run.ts';
 import { howOften } from '../how-often.ts';
 
 export const noTimeLimit = labTest<Swim>({
@@ -27,7 +28,7 @@ const KEEP_THE_RECORD =
 
 /** m1 is alone for an hour, so the run has few events. */
 async function rememberTheDeparted(subject: Subject<Swim>): Promise<void> {
-  const cluster = await amongPuppets(subject, 4);
+  const cluster = await longAmongPuppets(subject, 4);
   const ends = [news('m3', 'confirmed'), news('m4', 'left')];
   cluster.crash('m3');
   const heard = await tell(cluster, [...ends, news('m2', 'left')]);

@@ -13,8 +13,9 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { returnEarly } from './early-return.ts';
 import { spreadInALaterLife } from './later-counts.ts';
-import { askUnderANewName, suspectUnderANewName } from './new-name.ts';
+import { askUnderANewName, spreadUnderANewName, suspectUnderANewName } from './new-name.ts';
 
 const NAME = 'm1#2';
 
@@ -64,5 +65,7 @@ export const presentName = labTest<Swim>({
     await spreadInALaterLife(subject);
     await suspectUnderANewName(subject);
     await askUnderANewName(subject);
+    await spreadUnderANewName(subject);
+    await returnEarly(subject);
   },
 });

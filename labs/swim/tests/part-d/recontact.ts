@@ -4,6 +4,7 @@ import { RECONTACT_PERIODS } from '../../given.ts';
 import { names, periods } from '../group.ts';
 import { amongPuppets, news, sentSince, tell } from '../puppets.ts';
 import { howOften } from '../how-often.ts';
+import { longAmongPuppets } from './long-run.ts';
 
 const FAILED = ['m3', 'm4'];
 
@@ -65,15 +66,16 @@ const VERY_LONG = 1000;
 const LEAST_CONTACTS = 137;
 
 async function contactOftenEnough(subject: Subject<Swim>): Promise<void> {
-  const cluster = await amongPuppets(subject, 3);
+  const cluster = await longAmongPuppets(subject, 5);
   cluster.crash('m3');
-  const heard = await tell(cluster, [news('m3', 'confirmed')]);
+  const ends = [news('m3', 'confirmed'), news('m4', 'left'), news('m5', 'left')];
+  const heard = await tell(cluster, ends);
   await cluster.runFor(periods(VERY_LONG));
   const contacts = sentSince(cluster, heard).filter(({ to }) => to === 'm3');
   cluster.expect(
     contacts.length >= LEAST_CONTACTS,
-    `m1 heard that m3 failed (#${heard.event}), and contacted it only ${howOften(contacts.length)} in ${VERY_LONG} periods: once in ${RECONTACT_PERIODS} periods is ${VERY_LONG / RECONTACT_PERIODS} times`,
+    `m1 heard that m3 failed and that two others left (#${heard.event}). It contacted m3 only ${howOften(contacts.length)} in ${VERY_LONG} periods: once in ${RECONTACT_PERIODS} periods is ${VERY_LONG / RECONTACT_PERIODS} times`,
     contacts.at(-1) ?? heard,
-    'In each period, draw with a chance of 1 / RECONTACT_PERIODS, however long ago the failure was. Then choose among the failed members alone. With fewer contacts, a partition heals later.',
+    'In each period, draw with a chance of 1 / RECONTACT_PERIODS, however long ago the failure was. Then choose among the failed members alone, without those that left. With fewer contacts, a partition heals later.',
   );
 }

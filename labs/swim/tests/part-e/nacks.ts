@@ -15,6 +15,7 @@ import {
   sentSince,
   tell,
 } from '../puppets.ts';
+import { waitAfterNacks } from './ack-after-nacks.ts';
 
 /** The answer of one proxy. A late one has the number of the probe before. */
 type Answer = 'none' | 'ack' | 'nack' | 'late ack' | 'late nack';
@@ -43,6 +44,7 @@ export const nacks = labTest<Swim>({
     await failWithoutProxies(subject, pace);
     await stayAlone(subject);
     await hearOfTheNextLife(subject);
+    await waitAfterNacks(subject);
     await hearOfItsLastLife(subject);
     if (await knowsHello(subject)) await askALaterLife(subject, pace);
   },

@@ -1,6 +1,6 @@
 import { labTest, type Subject } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { spreadRounds } from '../../given.ts';
+import { identity, spreadRounds } from '../../given.ts';
 import { periods, type Group, type GroupAct } from '../group.ts';
 import {
   amongPuppets,
@@ -28,7 +28,10 @@ export const newsWithLifeguard = labTest<Swim>({
     await sendANack(subject);
     await tellTheFailed(subject);
     await nackUnderANewName(subject);
-    if (await knowsHello(subject)) await stayOut(subject);
+    if (!(await knowsHello(subject))) return;
+    await stayOut(subject);
+    await meetInANack(subject);
+    await nackWhileLeaving(subject);
   },
 });
 
@@ -116,5 +119,35 @@ async function stayOut(subject: Subject<Swim>): Promise<void> {
     `m1 had left, and got a nack and a ping-req. It still ${output === undefined ? `sent its ${sent?.message.kind}` : 'output a belief'}`,
     output ?? sent,
     'A member that has left ignores all messages. If LifeguardMember overrides onMessage, it has to check that, too.',
+  );
+}
+
+async function meetInANack(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  losePings(cluster);
+  const request = await nextSent(cluster, 'ping-req');
+  const from = identity(request.to, 2);
+  expectBelief(
+    cluster,
+    news(from, 'alive'),
+    `m1 asked ${request.to} for a ping, and the nack came from ${from}`,
+    await deliver(cluster, { kind: 'nack', from, number: numberOf(request), updates: [] }),
+    'The `from` of a nack is news, too: a life that you did not know is alive. Read it as you do in every other message.',
+  );
+}
+
+/** A member may finish its departure at once, with pings of its own. Then it owes nothing more. */
+async function nackWhileLeaving(subject: Subject<Swim>): Promise<void> {
+  const cluster = await amongPuppets(subject, 4, 'lifeguard');
+  const leave = cluster.request('m1', { kind: 'leave' });
+  await cluster.runFor(10);
+  await askInVain(cluster);
+  await cluster.runFor(periods(0.4));
+  const ping = sentSince(cluster, { event: 0 }, 'ping').at(-1);
+  cluster.expect(
+    leave.answered || sentSince(cluster, { event: 0 }, 'nack').length > 0,
+    `m1 was leaving (${leave.id}) when m3 asked it to ping m4. It got no ack, and sent no nack`,
+    ping,
+    'Until your departure is over, you are a proxy like any other (D21), so send the nack. Your silence would cost the asker health.',
   );
 }
