@@ -17,6 +17,8 @@ import {
 import { earlyRetirement } from './early-retirement.ts';
 import { emptyPeriod } from './empty-period.ts';
 import { fewPlaces } from './few-places.ts';
+import { sometimesTooFew } from './few-proxies.ts';
+import { freeProbeOfASuspect, paidForOldNews } from './health-events.ts';
 import { missedIntroduction } from './introductions.ts';
 import {
   activeAfterLeaving,
@@ -52,6 +54,7 @@ import {
   repeatedWitness,
   timerInThePast,
   waitFromAWitness,
+  waitOfASmallerGroup,
 } from './witness-waits.ts';
 import { unheardWitnesses } from './witnesses.ts';
 import { probeOfItself, shortRounds } from './wrong-rounds.ts';
@@ -77,6 +80,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         missingAckTimer,
         overwrittenAck,
         secondNumber,
+        sometimesTooFew,
       );
     case 'A4':
       // With part D built, the members of this test take new names.
@@ -171,6 +175,8 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         lostRefutation,
         restartedPeriod,
         wrongPace,
+        freeProbeOfASuspect,
+        paidForOldNews,
       );
     case 'E3':
       return explained(explainedStops([test], timerInThePast), lostVerdict, repeatedWitness);
@@ -179,6 +185,7 @@ export function withCauses(test: LabTest): readonly LabTest[] {
         explainedStops([test], timerInThePast),
         unheardWitnesses,
         firstWitnessCounts,
+        waitOfASmallerGroup,
         deafAndSilent,
       );
     case 'E7':

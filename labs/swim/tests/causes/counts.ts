@@ -30,7 +30,7 @@ export function whyNotRetired(
   const since = (carriers[0] ?? last).event;
   const facts = [`Its messages with that update: ${byKind(carriers)}`];
   const advice = [
-    'Count each message that carries an update, whatever its kind, and forget the update when its count reaches spreadRounds(n).',
+    'Count each message that carries an update, whatever its kind, and forget the update when its count reaches spreadRounds(n). Check your n, too: each node of the group counts once, whatever names it has had.',
   ];
   const departure = cluster
     .outputs('believes')

@@ -84,7 +84,7 @@ function unstretched(cluster: Group, node: string, sinceMs: number): Finding<Swi
   if (isStretched) return undefined;
   return {
     sentence: 'No period of this run has been longer than the first',
-    advice: `${order} A failed probe with a silent proxy costs a point at least, by either rule.`,
+    advice: `Either the health was still 0 when the timer was set, or it was below 0 before that probe. An ack never takes the health below 0. ${order} A failed probe with a silent proxy costs a point at least, by either rule.`,
   };
 }
 

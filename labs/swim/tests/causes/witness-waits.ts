@@ -2,7 +2,7 @@
 
 import type { Explainer, StopExplainer } from '@netsplit/harness';
 import type { Swim } from '../../contract.ts';
-import { nodeOf } from '../../given.ts';
+import { nodeOf, spreadRounds } from '../../given.ts';
 import { periods } from '../group.ts';
 import { newsIsForgotten } from '../invariants.ts';
 
@@ -78,5 +78,17 @@ export const timerInThePast: StopExplainer<Swim> = (cluster, { sentence }) => {
     at,
     advice:
       'A further witness may shorten the wait so much that it is over already. Then confirm at once, or set the timer to 0.',
+  };
+};
+
+/** A suspicion that all shared lasted the shortest wait of a group with one member less. */
+export const waitOfASmallerGroup: Explainer<Swim> = (cluster, { sentence }) => {
+  const [, took] = /confirmed \S+ (\S+) periods after .*: however many share/.exec(sentence) ?? [];
+  const size = cluster.nodes.length;
+  if (took === undefined || Math.round(Number(took)) !== spreadRounds(size - 1)) return undefined;
+  return {
+    sentence: `That is the shortest wait for ${size - 1} members, and the group has ${size}`,
+    advice:
+      'The shortest wait is that of part C: spreadRounds(n) periods. The n counts you, the living and the suspected, this suspect too.',
   };
 };

@@ -1,0 +1,171 @@
+// Mistakes on paths that few runs take: each must fail, and its report must name the cause.
+
+import { expect, it } from 'vitest';
+import { type Edit, failuresWith, findingWith, sentencesOf } from './edited-reference.ts';
+
+const TIMEOUT_MS = 120_000;
+
+const READ = 'for (const update of updates) this.learn(update);';
+const PROXIES = 'this.random.shuffle(this.others().filter((node) => node !== target))';
+
+const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
+  [
+    'a target that is taken out of the chosen proxies',
+    'A3',
+    /did ask 3\. Take the target out of the list before/,
+    ['prober.ts', PROXIES, 'this.random.shuffle(this.others())'],
+    ['prober.ts', 'others.slice(0, PROXIES)', '$&.filter((node) => node !== target)'],
+  ],
+  [
+    'a suspicion that ends an errand',
+    'C14',
+    /leaves your errands alone/,
+    [
+      'prober.ts',
+      'if (errand !== undefined) {',
+      "if (errand !== undefined && this.recordOf(nodeOf(member))?.state !== 'suspect') {",
+    ],
+  ],
+  [
+    'a contact that is drawn among those that left, too',
+    'D11',
+    /without those that left/,
+    ['prober.ts', "state === 'confirmed');", "state === 'confirmed' || state === 'left');"],
+    ['prober.ts', 'const { member }: Update', 'const { member, state }: Update'],
+    ['prober.ts', 'this.say(nodeOf(member),', "if (state === 'confirmed') $&"],
+  ],
+  [
+    'an ack that is forwarded under the known name',
+    'D14',
+    /forwarded it as an ack of m3#2/,
+    [
+      'prober.ts',
+      'number: errand.number, member',
+      '$&: this.recordOf(nodeOf(member))?.member ?? member',
+    ],
+  ],
+  [
+    'a later life that does not count if it arrives as a suspect',
+    'D14',
+    /m7#2 is suspected.*That is the wait for 7 members/,
+    ['believer.ts', 'isLeaving = false;', '$& uncounted = 0;'],
+    [
+      'believer.ts',
+      'this.records.set(node, update);',
+      "$& if (!wasMember && update.state === 'suspect') this.uncounted += 1;",
+    ],
+    ['believer.ts', 'return size;', 'return size - this.uncounted;'],
+  ],
+  [
+    'a new name that hides the rest of the updates',
+    'D17',
+    /Read all updates of a message/,
+    [
+      'believer.ts',
+      READ,
+      'const name = this.name(); for (const update of updates) if (name === this.name()) this.learn(update);',
+    ],
+  ],
+  [
+    'a new name that ends the handling of a message',
+    'D17',
+    /did not ping m3/,
+    [
+      'member.ts',
+      'this.hear(message);',
+      'const name = this.name(); $& if (name !== this.name()) return;',
+    ],
+  ],
+  [
+    'a join during a departure that asks nobody',
+    'D17',
+    /sent no 'hello'.*a join like any other/,
+    [
+      'member.ts',
+      "if (this.standing === 'leaving') this.goOut();",
+      'const was = this.standing; $&',
+    ],
+    ['member.ts', 'this.resumeSuspicions();', "$& if (was === 'leaving') this.standing = 'in';"],
+  ],
+  [
+    'a suspicion that loses its timer during a departure',
+    'D17',
+    /Confirm a suspect during your departure/,
+    [
+      'believer.ts',
+      'if (!timer.startsWith(SUSPICION))',
+      'if (!timer.startsWith(SUSPICION) || this.isLeaving)',
+    ],
+    [
+      'member.ts',
+      "if (this.standing === 'leaving') this.goOut();",
+      'const was = this.standing; $&',
+    ],
+    ['member.ts', 'this.resumeSuspicions();', "if (was === 'out') $&"],
+  ],
+  [
+    'a health below 0',
+    'E2',
+    /never takes the health below 0/,
+    ['lifeguard.ts', 'Math.max(this.health + events, 0)', 'this.health + events'],
+    ['lifeguard.ts', 'periodMs() * (this.health + 1)', 'periodMs() * Math.max(1, this.health + 1)'],
+    ['lifeguard.ts', 'WithinMs() * (this.health + 1)', 'WithinMs() * Math.max(1, this.health + 1)'],
+  ],
+  [
+    'a probe of a suspect that costs no health',
+    'E2',
+    /suspected m\d already \(#\d+\)\. A failed probe of a suspect costs/,
+    [
+      'prober.ts',
+      'this.hasProbed(probe.isAnswered);',
+      "if (probe.isAnswered || this.recordOf(nodeOf(probe.member))?.state !== 'suspect') $&",
+    ],
+  ],
+  [
+    'an old suspicion that costs health',
+    'E2',
+    /had refuted already \(#\d+\)\. Add 1 to your health only when/,
+    [
+      'believer.ts',
+      "if (state === 'suspect' && incarnation >=",
+      "if (state === 'suspect' && incarnation < this.incarnation) this.hasRefuted(); $&",
+    ],
+  ],
+  [
+    'a shortest wait that leaves a member out',
+    'E4',
+    /shortest wait for 7 members, and the group has 8/,
+    ['lifeguard.ts', 'spreadRounds(this.size())', 'spreadRounds(this.size() - 1)'],
+  ],
+  [
+    'a nack whose sender is no news',
+    'E9',
+    /The `from` of a nack is news/,
+    ['believer.ts', 'hear({ from, updates }', 'hear({ kind, from, updates }'],
+    ['believer.ts', 'this.learn({ member: from,', "if (kind !== 'nack') $&"],
+  ],
+  [
+    'a proxy that sends no nack while it leaves',
+    'E9',
+    /was leaving .* sent no nack/,
+    ['lifeguard.ts', 'if (errand !== undefined)', 'if (errand !== undefined && !this.isLeaving)'],
+  ],
+];
+
+it.for(MISTAKES)(
+  'swim reports %s in %s',
+  { timeout: TIMEOUT_MS },
+  async ([, id, said, ...edits]) => {
+    const { sentence, advice } = await findingWith('swim', edits, id);
+    expect(`${sentence}. ${advice}`).toMatch(said);
+  },
+);
+
+it('the long scenes of swim accept a timer of 10 ms', { timeout: TIMEOUT_MS }, async () => {
+  const poll = "this.setTimer('poll', 10);";
+  const edits: Edit[] = [
+    ['member.ts', 'override onStart(): void {', `$& ${poll}`],
+    ['prober.ts', "if (timer === 'period')", `if (timer === 'poll') ${poll} else $&`],
+  ];
+  expect(sentencesOf(await failuresWith('swim', edits, 'D11 D15'))).toEqual([]);
+});
