@@ -120,6 +120,10 @@ test.each([
   ['for (let i = 0; i < n; i++) if (this.left-- <= 0) return;', 'left = 9000;'],
   ['this.left = 9000; this.left -= n; if (this.left < 0) return;', 'left = 0;'],
   ['this.left = 9000; this.left -= n; if (this.left < 0) return;', 'left = 9000;'],
+  ['this.left = this.left - n; if (0 >= this.left) return;', 'left = 9000;'],
+  ['this.left -= n; if (this.left < 1) return;', 'left = 9000;'],
+  ['for (let i = 0; i < n; i++) if (!this.left) return; else this.left--;', 'left = 9000;'],
+  ['for (let i = 0; i < n; i++) if (this.left) this.left--; else return;', 'left = 9000;'],
   ['const job = { left: TRIES }; job.left -= n; if (job.left <= 0) return;', ''],
 ])('the start of a countdown is lowered: %s', async (code, members) => {
   const lab = labWith(code, 'const TRIES = 9000;', members);
@@ -166,6 +170,7 @@ const GIVES_UP = 'isGone = false; override onTimer() { this.isGone = true; }';
 test.each([
   ["if (this.isGone) return; this.setTimer('forget', 3_600_000);", GIVES_UP],
   ["if (this.isGone) return; this.setTimer('forget', HOUR_MS);", GIVES_UP],
+  ["if (this.isGone) return; this.setTimer('forget', this.ttl);", `ttl = 3_600_000; ${GIVES_UP}`],
   ['this.until ||= this.now() + HOUR_MS; if (this.until - this.now() < 0) return;', 'until = 0;'],
   [
     'const now = this.now(); this.until ||= HOUR_MS + now; if (this.until - now < 0) return;',
@@ -192,4 +197,12 @@ test('a duration is not lowered below a second', async () => {
   const lab = labWithAWait("this.setTimer('a', HOUR_MS);", 'override onTimer() {}');
   lab.write('tests/index.ts', lab.read('tests/index.ts').replace('60_000', '2000'));
   expect(await loweredIn(lab)).toMatchObject([{ to: 1000, passedTests: ['A1'] }]);
+});
+
+test('equal numbers that are written differently get an experiment each', async () => {
+  const lab = labWith('void (n > 9 * 1000);\nif (n > 9000) return;');
+  expect(await loweredIn(lab)).toMatchObject([
+    { was: '9 * 1000', passedTests: ['A1', 'B1'] },
+    { was: '9000', ...FAILS },
+  ]);
 });

@@ -9,9 +9,9 @@ import { looksConstant, textOf } from './written-numbers.ts';
 export interface Countdown {
   /** The constants from which it counts. All have the same text. */
   readonly starts: readonly [SyntaxNode, ...SyntaxNode[]];
-  /** `--left`, `left--` or `left -= 1` */
+  /** `--left`, `left--`, `left -= 1` or `left = left - 1` */
   readonly steps: readonly SyntaxNode[];
-  /** Its first comparison with 0. */
+  /** Its first check for 0. */
   readonly check: SyntaxNode;
 }
 
@@ -21,7 +21,7 @@ export function countdownsIn(file: SourceFile, program: SyntaxNode): readonly Co
   const names = new Set(nodes.flatMap((node) => decreasedName(node) ?? []));
   return [...names].flatMap((name) => {
     const [first, ...others] = nodes.flatMap((node) => startOfCount(node, name) ?? []);
-    const check = nodes.find((node) => isComparedWithZero(node, name));
+    const [check] = nodes.flatMap((node) => checkOf(node, name) ?? []);
     if (first === undefined || check === undefined) return [];
     if (others.some((node) => textOf({ file, node }) !== textOf({ file, node: first }))) return [];
     const steps = nodes.filter((node) => decreasedName(node) === name);
@@ -31,7 +31,10 @@ export function countdownsIn(file: SourceFile, program: SyntaxNode): readonly Co
 
 function decreasedName(node: SyntaxNode): string | undefined {
   if (node['operator'] === '--') return lastName(child(node, 'argument'));
-  return node['operator'] === '-=' ? lastName(child(node, 'left')) : undefined;
+  const [name, right] = [lastName(child(node, 'left')), child(node, 'right')];
+  if (node['operator'] === '-=') return name;
+  const isDifference = node['operator'] === '=' && right?.['operator'] === '-';
+  return isDifference && lastName(child(right, 'left')) === name ? name : undefined;
 }
 
 /** The constant that this node gives to the name. A 0 only says that no count is under way. */
@@ -46,8 +49,19 @@ function startOfCount(node: SyntaxNode, name: string): SyntaxNode | undefined {
   return looksConstant(value) && value['value'] !== 0 ? value : undefined;
 }
 
-function isComparedWithZero(node: SyntaxNode, name: string): boolean {
-  const left = child(node, 'left');
-  if (left === undefined || !/^(?:[<>]=?|[!=]==?)$/.test(String(node['operator']))) return false;
-  return child(node, 'right')?.['value'] === 0 && (decreasedName(left) ?? lastName(left)) === name;
+/** `left === 0`, `0 >= --left`, `left < 1`, `!left` or `if (left)`. */
+function checkOf(node: SyntaxNode, name: string): SyntaxNode | undefined {
+  const isCount = (side?: SyntaxNode): boolean =>
+    side !== undefined && (decreasedName(side) ?? lastName(side)) === name;
+  const operator = String(node['operator']);
+  if (operator === '!') return isCount(child(node, 'argument')) ? node : undefined;
+  if (node.type === 'IfStatement')
+    return isCount(child(node, 'test')) ? child(node, 'test') : undefined;
+  if (!/^(?:[<>]=?|[!=]==?)$/.test(operator)) return undefined;
+  const [left, right] = [child(node, 'left'), child(node, 'right')];
+  const isBelowOne = right?.['value'] === 1 && (operator === '<' || operator === '>=');
+  const isCheck = isCount(left)
+    ? right?.['value'] === 0 || isBelowOne
+    : isCount(right) && left?.['value'] === 0;
+  return isCheck ? node : undefined;
 }

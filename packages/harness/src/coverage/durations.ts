@@ -5,7 +5,7 @@ import type { Subject } from '../subject/subject.ts';
 import { methodCall } from '../subject/syntax/members.ts';
 import { child, nameOf, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import { type Observations, observe } from './observations.ts';
-import { looksConstant } from './written-numbers.ts';
+import { mayBeConstant } from './written-numbers.ts';
 
 /** Shorter durations are the pauses of a protocol, which right code cannot shorten at will. No duration is lowered below this. */
 export const SHORTEST_DURATION_MS = 1000;
@@ -16,10 +16,10 @@ export function durationIn(
   parent: SyntaxNode | undefined,
 ): SyntaxNode | undefined {
   const { method, args = [] } = methodCall(node) ?? {};
-  if (method === 'setTimer') return args.slice(1, 2).find(looksConstant);
+  if (method === 'setTimer') return args.slice(1, 2).find(mayBeConstant);
   if (node['operator'] !== '+' || /^[<>]/.test(String(parent?.['operator']))) return undefined;
   const terms = [child(node, 'left'), child(node, 'right')].flatMap((term) => term ?? []);
-  return terms.some(isNow) ? terms.find(looksConstant) : undefined;
+  return terms.some(isNow) ? terms.find((term) => !isNow(term) && mayBeConstant(term)) : undefined;
 }
 
 const isNow = (node: SyntaxNode): boolean =>

@@ -80,7 +80,7 @@ function sameNumbers(bounds: readonly ConstantBound[]): Iterable<[was: string, C
     const [place] = bound.limit < HIGHEST_LIMIT ? bound.places : [];
     // `2 * WINDOW` follows the limit `WINDOW`. A number in its place would break that relation.
     if (place === undefined || namesIn(place).some((name) => names.has(name))) continue;
-    const key = `${place.name} ${bound.limit}`;
+    const key = `${place.name ?? textOf(place)} ${bound.limit}`;
     groups.set(key, [textOf(place), [...(groups.get(key)?.[1] ?? []), bound]]);
   }
   return groups.values();

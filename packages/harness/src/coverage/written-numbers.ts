@@ -54,6 +54,11 @@ export function looksConstant(node: SyntaxNode): boolean {
   return isWrittenNumber(node) || /^#?[A-Z][A-Z\d_]*$/.test(lastName(node) ?? '');
 }
 
+/** A written number or any name. Only a run shows whether the name always has one value. */
+export function mayBeConstant(node: SyntaxNode): boolean {
+  return isWrittenNumber(node) || lastName(node) !== undefined;
+}
+
 function isWrittenNumber(typed: SyntaxNode): boolean {
   const node = untyped(typed);
   if (node.type === 'Literal') return typeof node['value'] === 'number';
