@@ -135,6 +135,7 @@ test('a count that is never missing may be asked for 0, also if the other branch
 
 test.each([
   ['a rounded quotient', 'Math.ceil([1, 2, 3].length / 2) === 1'],
+  ['a half that is compared as it is', '1 >= [1, 2, 3].length / 2'],
   ['a quotient of a time', '(this.now() + 5) / 2 === 2'],
   ['a log that is cut off at a given index', '((log, at) => (log.splice(at), log[0]))([1, 2], 0)'],
 ])('%s is not listed, also if the run would pass with the change', async (_what, condition) => {

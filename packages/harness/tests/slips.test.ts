@@ -31,11 +31,13 @@ test.each([
   ['f(this.heard.length);', '.length sees no entries of a Map: use this.heard.size'],
   [
     'delete (this.heard as any)[s];',
-    'a key in brackets sees no entries of a Map: use a method, such as this.heard.has(…)',
+    'a key in brackets sees no entries of a Map: use its methods get, set, has and delete',
   ],
   ['f(40 * 2 ^ tries);', '^ is the exclusive or of bits: for a power, write **'],
   ['f(40 * (2 ^ tries));', '^ is the exclusive or of bits: for a power, write **'],
   ['count =+ each.size;', '=+ replaces the old value: write +='],
+  ['count=+1;', '=+ replaces the old value: write +='],
+  ["f('${String(n)}');", 'these quotes put no value into the text: use backticks'],
   ['count =- 1;', '=- replaces the old value: write -='],
   [
     'this.next = this.next++;',
@@ -114,6 +116,8 @@ test.each([
   'this.list.forEach(this.onStart, this); this.list.forEach(this.plain); f(this.onStart);',
   'this.onStart = this.onStart.bind(this); this.list.forEach(this.onStart);',
   'class A { twice(n) { return 2 * n; } all() { return [1].map(this.twice); } }',
+  'f(0b10 ^ n, 0x2 ^ n, last ?? (0 + 1)); count=-1;',
+  'f({ heard: [1], size() { return this.heard.length; } });',
   'unknown syntax',
 ])('%s is no slip', (statements) => {
   expect(slipsOf(statements)).toEqual([]);

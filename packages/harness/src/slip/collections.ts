@@ -17,7 +17,13 @@ export function collectionSlips(body: SyntaxNode): readonly Slip[] {
   const kinds = new Map(
     children(body, 'body').map((member) => [keyOf(member, 'key'), kindOf(member)]),
   );
+  // An object's method or an inner class has a `this` of its own.
+  const inner = nodesIn(body).filter(
+    (node) => node !== body && (node.type === 'ClassBody' || node['method'] === true),
+  );
+  const foreign = new Set(inner.flatMap(nodesIn));
   return nodesIn(body)
+    .filter((node) => !foreign.has(node))
     .flatMap(readsAsObject)
     .flatMap(({ at: typed, how, instead }) => {
       const at = typed && untyped(typed);
@@ -28,7 +34,7 @@ export function collectionSlips(body: SyntaxNode): readonly Slip[] {
       return {
         at,
         what: `${how} sees no entries of a ${kind}`,
-        cure: `use ${instead(`this.${field}`)}`,
+        cure: `use ${instead(`this.${field}`, kind)}`,
       };
     });
 }
@@ -43,7 +49,7 @@ interface Read {
   /** The value that is read. */
   readonly at: SyntaxNode | undefined;
   readonly how: string;
-  readonly instead: (field: string) => string;
+  readonly instead: (field: string, kind: 'Map' | 'Set') => string;
 }
 
 const LISTING = new Set(['Object.keys', 'Object.values', 'Object.entries']);
@@ -83,6 +89,11 @@ function readOfMember(node: SyntaxNode): readonly Read[] {
   if (node['computed'] !== true || key === undefined || key.type === 'Literal') return [];
   if (nameOf(child(key, 'object')) === 'Symbol') return [];
   return [
-    { at, how: 'a key in brackets', instead: (field) => `a method, such as ${field}.has(…)` },
+    {
+      at,
+      how: 'a key in brackets',
+      instead: (_field, kind) =>
+        `its methods ${kind === 'Map' ? 'get, set' : 'add'}, has and delete`,
+    },
   ];
 }

@@ -1,6 +1,6 @@
 // A wrong or missing character that still gives valid code.
 
-import { startOf } from '../lines/insertions.ts';
+import { endOf, startOf } from '../lines/insertions.ts';
 import { lastName } from '../subject/syntax/members.ts';
 import { child, type SyntaxNode } from '../subject/syntax/syntax.ts';
 import type { Slip } from './slip.ts';
@@ -15,18 +15,20 @@ export function mistypedSlips(node: SyntaxNode): readonly Slip[] {
 function caretAsPower(at: SyntaxNode): Slip | undefined {
   const left = at['operator'] === '^' ? child(at, 'left') : undefined;
   const base = left?.['operator'] === '*' ? child(left, 'right') : left;
-  if (base?.['value'] !== 2 && base?.['value'] !== 10) return undefined;
+  // Code that means bits writes `0b10` or `0x2`.
+  if (!/^(?:2|10|\d\.\d+)$/.test(String(base?.['raw']))) return undefined;
   return { at, what: '^ is the exclusive or of bits', cure: 'for a power, write **' };
 }
 
-/** `count =+ 1`. A sign that is meant stands right before its number. */
+/** `count =+ 1`. A sign that is meant stands right before its number, and a written number needs no `+`. */
 function swappedSign(at: SyntaxNode): Slip | undefined {
   const right = at['operator'] === '=' ? child(at, 'right') : undefined;
   const sign = right?.type === 'UnaryExpression' ? String(right['operator']) : '';
   const number = right && child(right, 'argument');
   if (right === undefined || number === undefined || !/^[+-]$/.test(sign)) return undefined;
   // The parser drops brackets, so one of them looks like a space.
-  if (startOf(number) === startOf(right) + 1 || number['end'] !== right['end']) return undefined;
+  const hasSpace = startOf(number) > startOf(right) + 1 && endOf(number) === endOf(right);
+  if (!hasSpace && (sign === '-' || typeof number['value'] !== 'number')) return undefined;
   return { at, what: `=${sign} replaces the old value`, cure: `write ${sign}=` };
 }
 
@@ -53,6 +55,8 @@ function defaultInASum(at: SyntaxNode): Slip | undefined {
   const operator = String(at['operator']);
   const sum = operator === '??' || operator === '||' ? child(at, 'right') : undefined;
   if (sum?.['operator'] !== '+' || child(sum, 'left')?.['value'] !== 0) return undefined;
+  // Brackets around the sum end after it.
+  if (endOf(sum) !== endOf(at)) return undefined;
   return {
     at,
     what: `+ binds more tightly than ${operator}, so it adds only to the default`,
@@ -62,6 +66,6 @@ function defaultInASum(at: SyntaxNode): Slip | undefined {
 
 function plainQuotes(at: SyntaxNode): Slip | undefined {
   const text = at.type === 'Literal' ? at['value'] : undefined;
-  if (typeof text !== 'string' || !/\$\{[\w.]+\}/.test(text)) return undefined;
+  if (typeof text !== 'string' || !/\$\{[^}]+\}/.test(text)) return undefined;
   return { at, what: 'these quotes put no value into the text', cure: 'use backticks' };
 }

@@ -20,7 +20,14 @@ export function quotientSuspects(
   const indexes = nodes.flatMap(
     (node) => (node['computed'] === true && child(node, 'property')) || [],
   );
-  const leftOut = new Set([...nodes.filter(isRounding), ...indexes].flatMap(nodesIn));
+  // `votes >= count / 2` is a majority of an odd count, and would be none with a rounded half.
+  const compared = nodes
+    .filter((node) => /^[<>]=?$/.test(String(node['operator'])))
+    .flatMap((node) => [child(node, 'left'), child(node, 'right')]);
+  const leftOut = new Set([
+    ...[...nodes.filter(isRounding), ...indexes].flatMap(nodesIn),
+    ...compared,
+  ]);
   const counts = new Set(nodes.flatMap(nameOfCount));
   const isCount = (node: SyntaxNode | undefined): boolean =>
     hasTerm(node, (term) => isSize(term) || counts.has(lastName(term) ?? ''));
