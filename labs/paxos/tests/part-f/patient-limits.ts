@@ -173,9 +173,9 @@ const emptyValue = labTest<DelayedSynod>({
 });
 
 const SILENCE_MS = 2000;
-/** Patience that grows by 5 ms with each mistake needs this many. */
-const MOST_SILENCES = 400;
 const SILENCES_IN_A_ROW = 4;
+/** Patience may begin near zero and grow by 5 ms with each mistake. It has to outlast a silence and the heartbeats around it. */
+const MOST_SILENCES = (SILENCE_MS + 2 * HEARTBEAT_MS) / 5 + SILENCES_IN_A_ROW;
 /** A leader begins another ballot in this time, unless its time-outs grow so fast that it begins none in four silences. */
 const CALM_MS = 12_000;
 
