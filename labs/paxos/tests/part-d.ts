@@ -31,6 +31,7 @@ import {
   restart,
 } from './log-cluster.ts';
 import { expectLinearizable, logLaws } from './log-laws.ts';
+import { toldOfAChange } from './part-d/told-change.ts';
 import { runAtMost } from './steering.ts';
 
 const reading = { work: 'lamport-2001', section: '§3' };
@@ -135,8 +136,17 @@ async function handOver(
     await getDone(cluster, 'c2', append('x', number % 10));
   }
   for (const heir of heirs) cluster.restart(heir);
+  // They hear of the change before they can say what they lack. And the answer is quicker than what is sent to them.
+  const atMs = cluster.nowMs;
+  for (const heir of heirs) {
+    cluster.inject({ kind: 'rule', atMs, from: heir, verdict: 'drop', forMs: 12 });
+    cluster.inject({ kind: 'rule', atMs, to: heir, verdict: 'delay', byMs: 2 });
+  }
   await change(cluster, ...kept, ...heirs);
-  for (const old of ['r1', 'r2', 'r3']) cluster.crash(old);
+  // The new members keep only their disks: the messages that are under way to them get lost.
+  for (const replica of ['r1', 'r2', 'r3', ...heirs]) cluster.crash(replica);
+  await cluster.runFor(ROUND_TRIP_MS);
+  for (const heir of heirs) cluster.restart(heir);
   const asked = cluster.request('c2', get('x'));
   const value = await doneWith(cluster, asked);
   cluster.expect(
@@ -152,7 +162,7 @@ const oldOnesMayGo = labTest<ReplicatedLog>({
   title: 'when a change is answered, the old members can be switched off',
   reading,
   guide:
-    'A majority of the old members has the log, and perhaps nobody else. Answer the change when a majority of the new ones has applied everything up to it.',
+    'A majority of the old members has the log, and perhaps nobody else. Answer the change when a majority of the new ones has everything up to it on its disk.',
   run: async (subject) => {
     await handOver(movable(subject, 6), [], ['r4', 'r5', 'r6']);
     // A second change needs its own count. r1 stays a member and has the log, but one of three may crash.
@@ -183,6 +193,15 @@ const membersAreSaved = labTest<ReplicatedLog>({
       await getDone(cluster, 'c1', append('x', value));
       await cluster.runFor(1000);
     }
+    // The size of a majority changes, too.
+    await change(cluster, ...cluster.nodesOf('replica-with-members'));
+    await cluster.runFor(1000);
+    await restart(cluster, ...cluster.nodesOf('replica-with-members'));
+    await expectNoAnswer(
+      cluster,
+      ['r3', 'r4', 'r5'],
+      'all replicas restarted, all five are members, the clients reach r1 and r2',
+    );
     expectLinearizable(cluster);
   },
 });
@@ -288,6 +307,7 @@ const oldLeaderOfTheOldMembers = labTest<ReplicatedLog>({
     cluster.heal();
     for (const operation of asked) await doneWith(cluster, operation);
     expectLinearizable(cluster);
+    toldOfAChange(subject);
   },
 });
 

@@ -1,9 +1,9 @@
-// Part D: the first members of a large cluster, whose names begin like those of other replicas.
+// Part D: the members of a large cluster, whose names begin like those of other replicas.
 
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
-import { ANSWER_WITHIN_MS, type LogCluster, put } from '../log-cluster.ts';
+import { ANSWER_WITHIN_MS, doneWith, type LogCluster, put, told } from '../log-cluster.ts';
 import { logLaws as invariants } from '../log-laws.ts';
 import { ALONE_MS } from '../steering.ts';
 
@@ -21,6 +21,23 @@ function withOnly(subject: Subject<ReplicatedLog>, up: readonly NodeId[]): LogCl
   });
   for (const replica of REPLICAS) if (!up.includes(replica)) cluster.crash(replica);
   return cluster;
+}
+
+/** r10 and r11 become the members. Their names begin with that of r1, which is none. */
+async function expectWholeNames(subject: Subject<ReplicatedLog>): Promise<void> {
+  const cluster = withOnly(subject, ['r1', 'r2', 'r10', 'r11']);
+  await doneWith(cluster, cluster.request('c1', { kind: 'members', replicas: ['r10', 'r11'] }));
+  cluster.crash('r11');
+  const command = put('x', 'a');
+  cluster.request('c1', command);
+  await cluster.runFor(3 * ALONE_MS);
+  const applied = cluster.outputs('applied').find(({ data }) => data.command.kind === 'put');
+  cluster.expect(
+    applied === undefined,
+    `${applied?.node} applied ${told(command)}. The members are r10 and r11, and only r1, r2 and r10 are up`,
+    applied,
+    'A majority of two members is both. Keep the members as a list, and compare whole names: the text "r10 r11" contains r1.',
+  );
 }
 
 export const elevenReplicas: LabTest = labTest<ReplicatedLog>({
@@ -50,5 +67,6 @@ export const elevenReplicas: LabTest = labTest<ReplicatedLog>({
       `${applied?.node} applied a command, and only r2, r10 and r11 are up: one of the three members`,
       applied,
     );
+    await expectWholeNames(subject);
   },
 });

@@ -19,6 +19,8 @@ const holeAdvice =
   'In this scene r3 finds a change, and a hole behind it. The new members may have filled that hole. A command that does nothing waits like any other: propose it when you have applied all slots before it.';
 const overlapAdvice =
   'In this scene the promise of r2 names a change and a vote for the next slot, and r2 and r3 are a majority of the new members, too. A promise counts only together with its votes. If you drop the votes at a change, drop the promises too, and ask again.';
+const outsiderAdvice =
+  'In this scene r4 promises before r3 knows that r4 is a member, and names a vote behind the change. If you count such a promise after the change, you need its votes, too. Else ask again.';
 const gapAdvice =
   'In this scene r4 hears of the change in slot 2, and has missed slot 1. The old members choose slot 1. So take the new members only when you apply the change, and not when you learn that it is chosen.';
 const keepAdvice =
@@ -97,6 +99,9 @@ function holeBehindAChange(subject: Subject<ReplicatedLog>): void {
     hand.wake('r3', HEARTBEAT_MS);
     hand.roundTrip('r3', 'r2', 'r4');
   }
+  // A candidate that repeats no request asks r4 only in its next ballot.
+  hand.wake('r3');
+  for (let trips = 0; trips < 3; trips++) hand.roundTrip('r3', 'r2', 'r4');
 }
 
 /** The promises that r3 has collected for the old members are also a majority of the new ones. */
@@ -119,6 +124,28 @@ function behindAnOverlap(subject: Subject<ReplicatedLog>): void {
   for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
   askOnce(hand, 'c3', 'r3', append('x', 'c'));
   for (let trips = 0; trips < 4; trips++) hand.roundTrip('r3', 'r2');
+}
+
+/** The promise of the new member comes while r3 still counts the old ones. */
+function behindAnOutsider(subject: Subject<ReplicatedLog>): void {
+  const invariants = [...lawsWith(outsiderAdvice), { ...noAppendIsLost, advice: outsiderAdvice }];
+  const hand = new ByHand(subject.cluster({ nodes, invariants, network, isByHand: true }));
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r2');
+  askOnce(hand, 'c1', 'r1', { kind: 'members', replicas: ['r4'] });
+  hand.roundTrip('r1', 'r2');
+  // r4 misses the news of the change, and chooses b. Only r1 knows that.
+  hand.lose('r1', 'r4');
+  hand.wake('r1');
+  hand.roundTrip('r1', 'r4');
+  hand.lose('r1', 'r4');
+  askOnce(hand, 'c2', 'r1', append('x', 'b'));
+  hand.roundTrip('r1', 'r4');
+  hand.wake('r3', 2 * ALONE_MS);
+  hand.roundTrip('r3', 'r4');
+  for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r2');
+  askOnce(hand, 'c3', 'r3', append('x', 'c'));
+  for (let trips = 0; trips < 2; trips++) hand.roundTrip('r3', 'r4');
 }
 
 function changeBehindAHole(subject: Subject<ReplicatedLog>): void {
@@ -182,6 +209,7 @@ export const foundBehind: LabTest = labTest<ReplicatedLog>({
     behindCommands(subject);
     holeBehindAChange(subject);
     behindAnOverlap(subject);
+    behindAnOutsider(subject);
     changeBehindAHole(subject);
   },
 });
