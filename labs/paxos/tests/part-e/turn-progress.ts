@@ -73,7 +73,7 @@ const overtaken = labTest<ReplicatedLog>({
   title: 'a revoker goes on after a replica with a higher ballot has crashed',
   reading,
   guide:
-    'A revocation may be refused. Set the time-out again when it fires, and begin a ballot above the one that the refusal names.',
+    'Another ballot may be far ahead, and counting up takes too long. So answer a request below your promise with a refusal that names the promise. Set the time-out again when it fires, and begin a ballot above that promise.',
   run: async (subject) => {
     for (const aheadMs of [0, 2 * ANSWER_WITHIN_MS]) {
       const cluster = turnCluster(subject);
