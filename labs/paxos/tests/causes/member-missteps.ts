@@ -49,9 +49,10 @@ function whyMiscounted(
   const slot = changeBefore(cluster, data.slot)?.data.slot;
   if (slot === undefined)
     return `${count} The first members are replicasOf(…).slice(0, FIRST_MEMBERS).`;
+  // A restart may apply the change again, so the first output counts.
   const applied = cluster
     .outputs('applied')
-    .findLast((act) => act.node === node && act.data.slot === slot && act.event <= event);
+    .find((act) => act.node === node && act.data.slot === slot && act.event <= event);
   if (applied === undefined) {
     return `${node} had not output 'applied' for the change in slot ${slot}. Any open slot may get a change. So propose for a slot, and repeat a proposal, only when you have applied all slots before it.`;
   }
@@ -59,7 +60,7 @@ function whyMiscounted(
   const saved =
     crash === undefined
       ? ''
-      : `${node} has restarted since the change in slot ${slot}: save the members with the store, and read them in onStart. `;
+      : `${node} has restarted since the change in slot ${slot}: save the members with the store, and read them in onStart. Whatever follows from them, such as the size of a majority, has to follow again, and a change that onStart applies counts like any other. `;
   return `${saved}A change sets the members from the next slot on, and a copy of an earlier change sets nothing. ${count}`;
 }
 
@@ -112,7 +113,10 @@ function hasChange(cluster: LogCluster, replica: NodeId, until: number): boolean
   const own = cluster.acts.filter(({ node, event }) => node === replica && event <= until);
   const said = own.filter((act) => act.kind === 'output');
   if (said.some(({ output, data }) => output === 'applied' && data.slot >= slot)) return true;
-  const known = new Set(said.map(({ data }) => data.slot));
+  // A vote is not enough: without the old members, nobody can tell whether its value is chosen.
+  const known = new Set(
+    said.filter(({ output }) => output !== 'accepted').map(({ data }) => data.slot),
+  );
   if (cluster.outputs('applied').every(({ data }) => data.slot > slot || known.has(data.slot)))
     return true;
   const withOutput = new Set(said.map(({ event }) => event));

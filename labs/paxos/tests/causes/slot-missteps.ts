@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority, ownerOf, replicasOf } from '../../given.ts';
 import { type LogCluster, told } from '../log-cluster.ts';
+import type { Part } from './contents.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 import { NO_OP, type SlotMessage, slotMessages, type Vote } from './slot-messages.ts';
 
@@ -24,7 +25,14 @@ export const firstSlotMisstep: Explainer<ReplicatedLog> = (cluster, { kind, even
   const messages = all.filter(({ slot }) => slot === disputed.slot);
   for (const [at, message] of messages.entries()) {
     if (message.act.kind !== 'sent') continue;
-    for (const check of [sharedBallot, lowerVote, hiddenVote, wrongProposal]) {
+    for (const check of [
+      sharedBallot,
+      lowerVote,
+      raisedBallot,
+      hiddenVote,
+      noFirstPhase,
+      wrongProposal,
+    ]) {
       const found = check(message, messages.slice(0, at), cluster);
       if (found !== undefined) return { ...found, at: message.act };
     }
@@ -110,6 +118,19 @@ const lowerVote: Check = (vote, earlier, cluster) => {
   };
 };
 
+/** A copy of a prepare may come after the vote in its ballot. Before anybody has asked for that vote, no promise can name it. */
+const raisedBallot: Check = ({ kind, ballot, sender, slot, named, act }, earlier) => {
+  if (kind !== 'promise' || named?.ballot !== ballot) return undefined;
+  const ofBallot = earlier.filter((one) => one.ballot === ballot);
+  if (ofBallot.some((one) => one.kind === 'accept')) return undefined;
+  if (!ofBallot.some((one) => one.kind === 'prepare' && one.sender !== sender)) return undefined;
+  return {
+    sentence: `At #${act.event}, the promise of ${sender} for slot ${slot} named ${toldVote(named)}. That is the ballot that it promised, and nobody had asked for a vote in it`,
+    advice:
+      'A vote keeps the ballot in which it was cast. Keep that ballot apart from the promised one, and name it in a promise. Else an old vote can win against the chosen value.',
+  };
+};
+
 const hiddenVote: Check = (promise, earlier, cluster) => {
   const { kind, ballot, sender, slot, named, act } = promise;
   const vote = sentBy(earlier, sender, 'accepted').findLast(
@@ -133,6 +154,25 @@ const hiddenVote: Check = (promise, earlier, cluster) => {
       crash === undefined
         ? rule
         : `Save each vote before you answer, and read it in onStart. ${rule}`,
+  };
+};
+
+/** A revoker asks for votes in a slot in which it has asked for no promise. */
+const noFirstPhase: Check = ({ kind, ballot, sender, slot, value, act }, earlier, cluster) => {
+  if (kind !== 'accept' || sender === ownerOf(slot, replicasOf(cluster.nodes))) return undefined;
+  // A replica that passes on the request of another one needs no promises.
+  const isKnown = earlier.some((one) => one.ballot === ballot);
+  // A message of another name may ask for the promises of many slots.
+  const asksOtherwise = cluster.sent(({ node, event, message }) => {
+    const part = message as Part;
+    const isOther = !/^(prepare|promised?|accept(ed)?|refus\w+)$/i.test(String(part.kind));
+    return node === sender && event <= act.event && isOther && part.ballot === ballot;
+  });
+  if (isKnown || asksOtherwise.length > 0) return undefined;
+  return {
+    sentence: `At #${act.event}, ${sender} asked to accept ${value} for slot ${slot} in ballot ${ballot}. It had sent no prepare for that slot and ballot`,
+    advice:
+      'Only the owner may leave out phase 1. A revoker needs the promises of a majority for each slot, also if it suspects the owner already: the command of that slot may be chosen. A promise for several slots has to name the vote of each.',
   };
 };
 

@@ -17,6 +17,7 @@ import {
 import { ledOnOldPromises } from '../causes/old-promises.ts';
 import { partD } from '../part-d.ts';
 import { severalChanges } from './several-changes.ts';
+import { unsavedSlots, waitsForAll } from '../causes/stalled-handover.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
@@ -24,7 +25,9 @@ const causes = [
   chosenByOthers,
   countedTooSoon,
   ledOnOldPromises,
+  unsavedSlots,
   answeredEarly,
+  waitsForAll,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
 ];
 

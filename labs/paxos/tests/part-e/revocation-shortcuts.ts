@@ -6,6 +6,7 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { type ByHand, expectAnAnswer } from '../by-hand.ts';
 import { beforeTheScene } from '../causes/guides.ts';
+import { firstSlotMisstep } from '../causes/slot-missteps.ts';
 import { append } from '../log-cluster.ts';
 import { ALONE_MS } from '../steering.ts';
 import { COORDINATED as reading, turnCluster } from '../turn-laws.ts';
@@ -147,5 +148,5 @@ const scatteredVotes = labTest<ReplicatedLog>({
 });
 
 export const revocationShortcuts: readonly LabTest[] = [ranges, scatteredVotes].map((test) =>
-  explainedTest(test, beforeTheScene),
+  explainedTest(test, beforeTheScene, firstSlotMisstep),
 );

@@ -12,6 +12,7 @@ import { noLeader } from '../causes/no-leader.ts';
 import { partF } from '../part-f.ts';
 import { patientLimits } from './patient-limits.ts';
 import { lostGame, whyUndecided } from '../causes/patient-stalls.ts';
+import { endlessPatience, passedOver, rareHeartbeats } from '../causes/patient-timers.ts';
 import { restartedLeader } from './restarted-leader.ts';
 import { secondTurns } from './second-turns.ts';
 import { suspicions } from './suspicions.ts';
@@ -22,10 +23,14 @@ const examples = explained(
   wrongLearn,
   aliveUnasked,
   twoLeaders,
+  rareHeartbeats,
+  passedOver,
+  endlessPatience,
   whyUndecided,
   noLeader,
 );
 
 export const explainedF: readonly LabTest[] = explainedStops(examples, overflowAtAlive).map(
-  (test) => (test.kind === 'property' ? explainedTest(test, wrongLearn, noLeader) : test),
+  (test) =>
+    test.kind === 'property' ? explainedTest(test, wrongLearn, passedOver, noLeader) : test,
 );
