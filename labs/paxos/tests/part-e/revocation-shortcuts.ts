@@ -1,6 +1,12 @@
 // Part E: scenes for replicas that revoke many slots at once, or that learn a value from the votes of others.
 
-import { explainedTest, labTest, type LabTest, type Subject } from '@netsplit/harness';
+import {
+  explainedTest,
+  type Explainer,
+  labTest,
+  type LabTest,
+  type Subject,
+} from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
@@ -147,6 +153,13 @@ const scatteredVotes = labTest<ReplicatedLog>({
   },
 });
 
+/** A mistake in a range shows as a misstep in one slot. So the advice of the scene stays. */
+const misstepInTheScene: Explainer<ReplicatedLog> = (cluster, violation, test) => {
+  const found = firstSlotMisstep(cluster, violation, test);
+  if (found === undefined || violation.advice === undefined) return found;
+  return { ...found, advice: `${found.advice} About this scene: ${violation.advice}` };
+};
+
 export const revocationShortcuts: readonly LabTest[] = [ranges, scatteredVotes].map((test) =>
-  explainedTest(test, beforeTheScene, firstSlotMisstep),
+  explainedTest(test, beforeTheScene, misstepInTheScene),
 );
