@@ -74,6 +74,20 @@ test.each<[string, string, Edit[], RegExp, RegExp]>([
     /^Save a chosen value/,
   ],
   [
+    'D3',
+    'a chosen change that is not saved',
+    [
+      ...HANDS_OVER_EAGERLY,
+      [
+        'log-acceptor.ts',
+        'save(this.disk, `slot/',
+        'if (!accepted.isChosen || !accepted.entry.command?.replicas) $&',
+      ],
+    ],
+    /had not saved the members since it learned of them/,
+    /^Save a chosen value/,
+  ],
+  [
     'D4',
     'a change that onStart applies without effect',
     [[MOVABLE, 'super.onStart();', 'const first = this.members; $& this.members = first;']],

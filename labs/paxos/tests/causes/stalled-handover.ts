@@ -1,12 +1,16 @@
 // Explains a stall of part D: a member has lost slots in a crash, or a change waits for more members than it needs.
 
 import type { Explainer } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority } from '../../given.ts';
 import { told } from '../log-cluster.ts';
 import { partsAround } from './contents.ts';
 import { crashBetween, mayLackEffects } from './restarts.ts';
 import { changeBefore, membersOf } from './slot-members.ts';
+
+const saveFirst = (member: NodeId): string =>
+  `Save a chosen value, and that it is chosen, before you say that you have its slot. The others rely on that: they delete the slot, or answer a change. If ${member} has not said so, check that it gets the slot again.`;
 
 /** A running member has applied a command, never saved it, and has applied nothing since its restart. */
 export const unsavedSlots: Explainer<ReplicatedLog> = (cluster, { kind }) => {
@@ -30,7 +34,37 @@ export const unsavedSlots: Explainer<ReplicatedLog> = (cluster, { kind }) => {
     return {
       sentence: `${member} applied slot ${at.data.slot} at #${at.event}, and saved neither its command nor its result. It crashed at #${crash.event}, and has applied nothing since`,
       at,
-      advice: `Save a chosen value, and that it is chosen, before you say that you have its slot. The others rely on that: they delete the slot, or answer a change. If ${member} has not said so, check that it gets the slot again.`,
+      advice: saveFirst(member),
+    };
+  }
+  return undefined;
+};
+
+/** A running member has applied the last change, and has neither saved its members since nor applied it again after a crash. */
+export const unsavedChange: Explainer<ReplicatedLog> = (cluster, { kind }) => {
+  if (kind !== 'stalled' || mayLackEffects(cluster)) return undefined;
+  const members = membersOf(cluster, Infinity);
+  const slot = changeBefore(cluster, Infinity)?.data.slot ?? Infinity;
+  const names = JSON.stringify(members);
+  const writes = cluster.acts.filter(
+    (act) => act.kind === 'wrote' && JSON.stringify(act.value ?? null).includes(names),
+  );
+  // Without any such write, the code saves the members in another form.
+  if (writes.length === 0) return undefined;
+  for (const member of members.filter((one) => cluster.isUp(one))) {
+    const said = cluster
+      .outputs()
+      .filter((act) => act.node === member && act.output !== 'accepted');
+    const at = said.findLast(({ output, data }) => output === 'applied' && data.slot >= slot);
+    const learned = said.find(({ data }) => data.slot === slot);
+    if (at === undefined || learned === undefined || at.data.slot !== slot) continue;
+    const crash = crashBetween(cluster, member, at.event, Infinity);
+    const isSaved = writes.some(({ node, event }) => node === member && event >= learned.event);
+    if (crash === undefined || isSaved) continue;
+    return {
+      sentence: `${member} applied the change in slot ${slot} at #${at.event}, and crashed at #${crash.event}. It had not saved the members since it learned of them, and has not applied that slot again`,
+      at,
+      advice: saveFirst(member),
     };
   }
   return undefined;

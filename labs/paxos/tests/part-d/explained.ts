@@ -17,7 +17,7 @@ import {
 import { ledOnOldPromises } from '../causes/old-promises.ts';
 import { partD } from '../part-d.ts';
 import { severalChanges } from './several-changes.ts';
-import { unsavedSlots, waitsForAll } from '../causes/stalled-handover.ts';
+import { unsavedChange, unsavedSlots, waitsForAll } from '../causes/stalled-handover.ts';
 import { whyTwoValues } from '../causes/two-values.ts';
 import { unseenChanges } from './unseen-changes.ts';
 
@@ -26,6 +26,7 @@ const causes = [
   countedTooSoon,
   ledOnOldPromises,
   unsavedSlots,
+  unsavedChange,
   answeredEarly,
   waitsForAll,
   ...[whyTwoValues, missedChange, whereItStops].map(withGuide),
