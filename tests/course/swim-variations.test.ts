@@ -845,3 +845,11 @@ test('B8 rejects a member that passes an ack on without reading its updates', as
   const [failure] = await failuresWith('swim', [edit], 'B8');
   expect(failure?.advice).toContain('only pass that ack on');
 });
+
+test.each([
+  [50, 0],
+  [100, 1],
+])('a suspicion that ends %i ms late fails %i times in C3', async (lateMs, failures) => {
+  const edit: Edit = ['believer.ts', 'spreadRounds(this.size()) * PERIOD_MS', `$& + ${lateMs}`];
+  expect(await failuresWith('swim', [edit], 'C3')).toHaveLength(failures);
+});
