@@ -790,3 +790,15 @@ describe.each([100, 256])('if a message has at most %i entries, B23', (most) => 
     expect(verdicts).toEqual(failedWith(/committed an entry of an earlier term/));
   });
 });
+
+test.each(['E2.1', 'E2.5', 'E2.7', 'F2.21'])(
+  '%s accepts a leader whose first entry repeats the members',
+  async (id) => {
+    const edit: Edit = [
+      'leader.ts',
+      "{ kind: 'no-op',",
+      "{ kind: 'members', members: state.members,",
+    ];
+    expect(await verdictsWith([edit], id, [1])).toEqual(['passed']);
+  },
+);

@@ -8,6 +8,7 @@ import { latestLeader } from './cluster-scenes.ts';
 import { runUntilSeen } from './entries.ts';
 import { type Asked, cutOff, type RaftCluster } from './raft-cluster.ts';
 import { EACH_TERM_COMMITS_ANEW } from './reigns.ts';
+import { mayRepeatTheMembers } from './repeated-members.ts';
 
 /** Time limit for a change of the configuration. It leaves room for several elections. */
 const CHANGED_WITHIN_MS = 10_000;
@@ -116,6 +117,8 @@ const changesFollowEachOther = invariant<Raft>(
         const before = Math.max(0, ...[...reign.changes].filter((change) => change < index));
         reign.changes.add(index);
         if (entry.term !== term) return;
+        if (index === reign.firstOfTerm && mayRepeatTheMembers(cluster, index, entry, leaderCommit))
+          return;
         const what = `${act.node}, which leads term ${term}, changes the configuration to ${entry.members.join(', ')} at index ${index}`;
         if (before > leaderCommit) {
           report(`${what}, and its last change, at index ${before}, is not committed`);
