@@ -116,7 +116,7 @@ test.each([
   'this.list.forEach(this.onStart, this); this.list.forEach(this.plain); f(this.onStart);',
   'this.onStart = this.onStart.bind(this); this.list.forEach(this.onStart);',
   'class A { twice(n) { return 2 * n; } all() { return [1].map(this.twice); } }',
-  'f(0b10 ^ n, 0x2 ^ n, last ?? (0 + 1)); count=-1;',
+  'f(0b10 ^ n, 0x2 ^ n, last ?? (0 + 1)); count=-1; direction = +1;',
   'f({ heard: [1], size() { return this.heard.length; } });',
   'unknown syntax',
 ])('%s is no slip', (statements) => {

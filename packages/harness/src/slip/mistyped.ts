@@ -20,7 +20,7 @@ function caretAsPower(at: SyntaxNode): Slip | undefined {
   return { at, what: '^ is the exclusive or of bits', cure: 'for a power, write **' };
 }
 
-/** `count =+ 1`. A sign that is meant stands right before its number, and a written number needs no `+`. */
+/** `count =+ 1` or `count=+1`. `count=-1` and `direction = +1` may be meant. */
 function swappedSign(at: SyntaxNode): Slip | undefined {
   const right = at['operator'] === '=' ? child(at, 'right') : undefined;
   const sign = right?.type === 'UnaryExpression' ? String(right['operator']) : '';
@@ -28,7 +28,9 @@ function swappedSign(at: SyntaxNode): Slip | undefined {
   if (right === undefined || number === undefined || !/^[+-]$/.test(sign)) return undefined;
   // The parser drops brackets, so one of them looks like a space.
   const hasSpace = startOf(number) > startOf(right) + 1 && endOf(number) === endOf(right);
-  if (!hasSpace && (sign === '-' || typeof number['value'] !== 'number')) return undefined;
+  const isAtTheEquals = startOf(right) - endOf(child(at, 'left') ?? at) < ' = '.length;
+  const isPlusANumber = sign === '+' && typeof number['value'] === 'number' && isAtTheEquals;
+  if (!hasSpace && !isPlusANumber) return undefined;
   return { at, what: `=${sign} replaces the old value`, cure: `write ${sign}=` };
 }
 
