@@ -160,3 +160,18 @@ function idleMember(cluster: RaftCluster): Found {
   }
   return undefined;
 }
+
+/** Without the output, the scene asks for the same change until it reaches the limit of events. */
+export function answerWithoutOutput(cluster: RaftCluster): Found {
+  if (cluster.outputs('reconfigured').length > 0) return undefined;
+  const at = cluster.acts.find(
+    (act) => act.kind === 'responded' && act.response.kind === 'reconfigured',
+  );
+  if (at === undefined || at.atMs > cluster.nowMs - 2 * HEARTBEAT_MS) return undefined;
+  return {
+    sentence: `${at.node} answered 'reconfigured', and no server has that output, so the test asked for the change again`,
+    at,
+    advice:
+      "When you apply an entry of kind 'members', call output('reconfigured', { index, members }) with the index of that entry.",
+  };
+}

@@ -1,17 +1,12 @@
-// Part B, with an explainer for B10: its commands reach every server, and so also a candidate that takes them.
+// Finds a candidate that takes a command.
 
-import { explainedTest, type Finding, type LabTest } from '@netsplit/harness';
+import type { Finding } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
-import { earlyScenes } from './early-scenes.ts';
 import { actsOf, sentIn } from './steps.ts';
 
-export const replicationScenes: readonly LabTest[] = earlyScenes.B.map((test) =>
-  test.id === 'B10' ? explainedTest(test, candidateWithACommand) : test,
-);
-
 /** A server that has asked for votes, and replicates a request before it has won that election. */
-function candidateWithACommand(cluster: RaftCluster): Finding<Raft> | undefined {
+export function candidateWithACommand(cluster: RaftCluster): Finding<Raft> | undefined {
   const elections = cluster.outputs('elected');
   const at = sentIn(cluster, 'AppendEntries').find(
     (act) =>

@@ -1,0 +1,45 @@
+// The tests of part C that have explainers.
+
+import { explained, withCrashesBeforeSyncs } from '@netsplit/harness';
+import { partC } from '../../part-c.ts';
+import { anOwnVoteSurvives } from '../../part-c/own-vote.ts';
+import { twoCrashes } from '../../part-c/two-crashes.ts';
+import { anUnsyncedLeader } from '../../part-c/unsynced-leader.ts';
+import { assumedCommit } from '../assumed-commit.ts';
+import { outdatedVotes } from '../counted-votes.ts';
+import { unreadableJournal, unsavedCommand } from '../disk-steps.ts';
+import { firstMisstep, stepBeforeStop } from '../explained.ts';
+import { incompleteStore } from '../incomplete-stores.ts';
+import { misplacedRecord, misplacedWrite } from '../journal-steps.ts';
+import { appliedBeforeSync, lifeWithoutSync } from '../missing-syncs.ts';
+import { restartWithoutTimer } from '../missing-timers.ts';
+import { bareStall } from '../random-restarts.ts';
+import { asCause, inABareStall, wrongStepAmongRestarts } from '../step-explainers.ts';
+import { overdueSync } from '../unsaved-logs.ts';
+import { withCauses } from './with-causes.ts';
+
+export const explainedC = {
+  first: withCauses(
+    partC,
+    {
+      of: 'example',
+      causes: [misplacedRecord, firstMisstep, incompleteStore],
+      stops: [misplacedWrite, stepBeforeStop],
+    },
+    {
+      of: 'property',
+      causes: [
+        asCause(unreadableJournal),
+        asCause(assumedCommit),
+        wrongStepAmongRestarts,
+        bareStall,
+      ],
+    },
+    { of: ['C1', 'C2'], causes: [asCause(unreadableJournal), asCause(unsavedCommand)] },
+    { of: ['C10'], causes: [appliedBeforeSync] },
+    { of: ['C10'], causes: [inABareStall(restartWithoutTimer)] },
+  ),
+  ownVote: explained([anOwnVoteSurvives], outdatedVotes).map(withCrashesBeforeSyncs),
+  twoCrashes: explained([twoCrashes], lifeWithoutSync),
+  unsyncedLeader: explained([anUnsyncedLeader], overdueSync),
+};
