@@ -1,4 +1,4 @@
-// A scene of part F2: a follower hears its leader only by a message that it cannot append (dissertation §4.2.3).
+// Scenes of part F2: a follower hears its leader only by a message that it cannot append (dissertation §4.2.3).
 
 import { labTest } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
@@ -9,10 +9,12 @@ import { put } from '../commands.ts';
 import { aHeardLeaderKeepsItsVotes } from '../heard-leader.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { except, raftCluster } from '../raft-cluster.ts';
+import { aLaterTermKeepsThePromise, aSnapshotEndsPreVotes } from './broken-promises.ts';
 
 export const aLaggingFollowerRefusesVotes = labTest<Raft>({
   id: 'F2.23',
-  title: 'a follower that refuses entries, or gets a snapshot, refuses votes afterwards',
+  title:
+    'a follower that has heard its leader refuses votes, also after a refusal, a snapshot or a later term',
   reading: { work: 'ongaro-2014', section: '§4.2.3' },
   guide:
     'Every AppendEntries and InstallSnapshot of your term is word from the leader, whether your log matches or not. A refusal can renew a lease.',
@@ -43,5 +45,7 @@ export const aLaggingFollowerRefusesVotes = labTest<Raft>({
       lose(cluster, { from: leader });
       await cluster.runFor(HEARTBEAT_MS);
     }
+    await aLaterTermKeepsThePromise(raftCluster(subject, { invariants: contractInvariants }));
+    await aSnapshotEndsPreVotes(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
