@@ -1,54 +1,24 @@
-import { clusterProperty, invariant, labTest, oneWayCuts, partitions } from '@netsplit/harness';
-import {
-  explained,
-  explainedStops,
-  linkFaults,
-  requests,
-  scene,
-  type LabTest,
-  type Subject,
-} from '@netsplit/harness';
-import fc from 'fast-check';
+import { explained, explainedStops, labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { FirstContact } from '../contract.ts';
 import { ROUND_TRIP_MS, SERVER } from '../given.ts';
-import { answered, ask, EVENTUALLY_MS, exchange, silence, slowness, told } from './exchange.ts';
-import { EVENTS_OF_RETRIES, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
-import type { Asked, Exchange } from './exchange.ts';
 import { bareResponse } from './causes/bare-response.ts';
-import { longFirstTimer, LONGEST_PAUSE_MS, WAIT_LESS } from './causes/long-timer.ts';
-import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
+import { pauseOverflows } from './causes/computed-pauses.ts';
 import { smallestOfNone } from './causes/confirmations.ts';
-import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
-import { adviceOnRepliesOfOneEvent } from './causes/replies-of-one-event.ts';
-import { adviceOnChangedRetry } from './causes/changed-retry.ts';
 import { eachTimerRepeatsAll, retriesAtOnce } from './causes/floods.ts';
 import { namedTimerSendsNothing } from './causes/idle-timers.ts';
-import { pauseOverflows } from './causes/computed-pauses.ts';
+import { LONGEST_PAUSE_MS, longFirstTimer } from './causes/long-timer.ts';
+import { adviceOnSilentServer, whyLate, whyStarved, whyUnanswered } from './causes/missing-step.ts';
 import { clientGotARequest } from './causes/receivers.ts';
+import { replyHasAnotherNumber, retryIsANewRequest, timerFindsNothing } from './causes/retries.ts';
+import { answered, ask, exchange, type Exchange, silence, slowness, told } from './exchange.ts';
 import { expectNoLeak, isLeaking } from './leaks.ts';
 import { largestGrowth, sizeOf } from './memory.ts';
 import { expectRepliesCauseNoRetries } from './part-a/hasty-retries.ts';
-import { expectLaterPausesShort, expectNoPauseTooShort } from './part-a/later-pauses.ts';
-import { aPartitionCutAClientOff, aReplyWasLost, aRequestWasLost } from './needs.ts';
+import { aPartitionOnlyDelays } from './part-a/long-partitions.ts';
+import { expectEcho, isEcho, noEchoIsMixedUp } from './part-a/own-answers.ts';
+import { everyRequestIsAnswered } from './part-a/property.ts';
 
 // Part A: a request that survives loss.
-
-/** Long enough to show how often a client asks again. */
-const PARTITION_MS = 60_000;
-/** A client may send its request at most once in each round trip. */
-const MOST_COPIES = PARTITION_MS / ROUND_TRIP_MS;
-
-/** Ends a run at the first mix-up. The next reply may cause an error that hides it. */
-const noEchoIsMixedUp = invariant<FirstContact>(
-  'no request gets the answer to another one',
-  (report, cluster) => (act) => {
-    if (act.kind !== 'responded') return;
-    const operation = cluster.operations.find(({ id }) => id === act.id);
-    if (operation === undefined || isEcho(operation)) return;
-    const advice = adviceOnWrongEcho(cluster, operation);
-    if (advice !== undefined) report(told(operation), act, advice);
-  },
-);
 
 const aRequestIsAnswered = labTest<FirstContact>({
   id: 'A1',
@@ -307,228 +277,6 @@ async function expectRequestsForgotten(subject: Subject<FirstContact>): Promise<
     `the fields of c1 grew by ${grownBy} characters while it answered ${echoes} echoes of ${textLength} characters: c1 keeps their texts, and ${largestGrowth(fields[0], fields.at(-1))}`,
     cluster.operations.at(-1),
     'When the client responds, let it delete the request from its fields, and keep no answer. It knows a second reply by the missing entry.',
-  );
-}
-
-const aPartitionOnlyDelays = labTest<FirstContact>({
-  id: 'A5',
-  title:
-    'a client that is cut off keeps trying, with patience, and finishes once the network heals',
-  reading: { work: 'waldo-1994', section: 'Partial Failure and Concurrency' },
-  guide:
-    'Never give up: to the client a partition is a long silence, and it ends. But do not flood the ' +
-    'link either. If you wait longer after each attempt, stop growing at one second or so.',
-  run: async (subject) => {
-    const cluster = exchange(subject);
-    cluster.partition(['c1'], [SERVER]);
-    const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
-    await cluster.runFor(PARTITION_MS);
-    cluster.expect(
-      !hello.answered,
-      `c1 answered ${hello.id} while it was cut off from ${SERVER}`,
-      hello,
-      hello.answeredAtMs === hello.invokedAtMs
-        ? 'c1 responded at once, without a reply. Call this.respond only in Client.onMessage, with the answer of the server.'
-        : undefined,
-    );
-    const copies = cluster.sent(({ node }) => node === 'c1');
-    cluster.expect(copies.length > 0, `c1 was asked ${hello.id} and has sent nothing at all`);
-    const hasTimer = cluster.pending().some(({ kind, node }) => kind === 'timer' && node === 'c1');
-    const lastFired = cluster.acts.findLast(({ kind, node }) => kind === 'timer' && node === 'c1');
-    cluster.expect(
-      copies.some(({ atMs }) => atMs >= PARTITION_MS - LONGEST_PAUSE_MS),
-      `c1 tried ${copies.length} times, and not once in the last ${LONGEST_PAUSE_MS} ms of the partition: it gave up, or ` +
-        'pauses too long to notice soon that the network has healed',
-      (hasTimer ? undefined : lastFired) ?? copies.at(-1),
-      hasTimer
-        ? `Only an answer ends the retries. ${WAIT_LESS}`
-        : 'Only an answer ends the retries, but c1 has no timer now. A timer fires once: set it again with each attempt, however many there were.',
-    );
-    expectShortPauses(cluster);
-    cluster.expect(
-      copies.length <= MOST_COPIES,
-      `c1 sent the same request ${copies.length} times in ${PARTITION_MS} ms: more than one for each ` +
-        `round trip of ${ROUND_TRIP_MS} ms`,
-      copies[MOST_COPIES],
-      'Look at the pause that onTimer gives to setTimer: it has to be longer than ROUND_TRIP_MS, like the first one. Keep one timer for a request, and send one message when it fires.',
-    );
-    cluster.heal();
-    await answered(cluster, 'the request is answered once the network has healed', hello);
-    expectEcho(cluster, hello);
-    await expectNoGivingUp(subject);
-    await expectLaterPausesShort(subject);
-    await expectNoPauseTooShort(subject);
-  },
-});
-
-/** Expects that c1 never waits long between two messages. It must have had an open request all that time. */
-function expectShortPauses(cluster: Exchange): void {
-  const copies = cluster.sent(({ node }) => node === 'c1');
-  for (const [at, copy] of copies.entries()) {
-    const pauseMs = Math.round((copies[at + 1] ?? copy).atMs - copy.atMs);
-    cluster.expect(
-      pauseMs <= LONGEST_PAUSE_MS,
-      `c1 waited ${pauseMs} ms between two attempts: too long to notice soon that the network has healed`,
-      copy,
-      WAIT_LESS,
-    );
-  }
-}
-
-/** Fails a client that gives up after some minutes or some thousand attempts, or whose pauses grow slowly and without a limit. */
-async function expectNoGivingUp(subject: Subject<FirstContact>): Promise<void> {
-  const faults = [longSilence('c1', SERVER, 0)];
-  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
-  const hello = cluster.request('c1', { kind: 'echo', text: 'hello' });
-  await cluster.runFor(LONG_SILENCE_MS);
-  expectShortPauses(cluster);
-  const last = cluster.sent(({ node }) => node === 'c1').at(-1);
-  await cluster.runUntil(() => hello.answered, {
-    withinMs: EVENTUALLY_MS,
-    what: 'the request is answered after six minutes in which all that c1 sent was lost',
-    cause: () =>
-      last === undefined || cluster.sent(({ atMs }) => atMs > last.atMs).length > 0
-        ? undefined
-        : {
-            sentence: `c1 gave up: it sent its last message at ${Math.round(last.atMs)} ms`,
-            at: last,
-            advice:
-              'Only an answer ends the retries. Remove the limit on their time or their number: a link may be cut for any time.',
-          },
-  });
-  expectEcho(cluster, hello);
-}
-
-const anAnswerIsItsRequestsOwn = invariant<FirstContact>(
-  'an answer is the answer to its own request',
-  (report, cluster) => (act) => {
-    if (act.kind !== 'responded') return;
-    const operation = cluster.operations.find(({ id }) => id === act.id);
-    if (operation === undefined || isEcho(operation)) return;
-    report(told(operation), act, adviceOnWrongEcho(cluster, operation));
-  },
-  {
-    advice:
-      'Let the server send the text of the request back, and respond with the text of that reply.',
-  },
-);
-
-/** The request to which the wrong text belongs shows who mixed the two up. */
-function adviceOnWrongEcho(cluster: Exchange, operation: Asked): string | undefined {
-  const { node, response } = operation;
-  const owners = cluster.operations.filter(
-    ({ request, invokedAtMs }) =>
-      invokedAtMs <= cluster.nowMs &&
-      request.kind === 'echo' &&
-      response?.kind === 'echoed' &&
-      request.text === response.text,
-  );
-  const owner = owners.find((one) => one.node === node) ?? owners[0];
-  if (owner === undefined) return undefined;
-  if (owner.node !== node)
-    return `That is the text of ${owner.id}, a request of ${owner.node}. Two clients use the same numbers: let the server keep them apart, and reply to the client that asked.`;
-  const cause =
-    adviceOnChangedRetry(cluster, operation) ?? adviceOnRepliesOfOneEvent(cluster, operation);
-  if (cause !== undefined) return `That is the text of ${owner.id}. ${cause}`;
-  return owner.answered
-    ? `That is the text of ${owner.id}, which was answered before. Never give a number to a second request, and ignore a reply whose number is not open.`
-    : `That is the text of ${owner.id}, which is open, too. Give each request a number of its own, let the reply repeat it, and respond to the request with that number. If your code does that, check that onRequest stores the id under the number that it sends, and that onMessage takes the id from that entry.`;
-}
-
-const retriesArePatient = invariant<FirstContact>(
-  'a client asks again no sooner than an answer can have come',
-  (report, cluster) => {
-    const sent = new Map<string, number>();
-    return (act) => {
-      if (act.kind !== 'sent' || act.node === SERVER) return;
-      const { node } = act;
-      const count = (sent.get(node) ?? 0) + 1;
-      sent.set(node, count);
-      const own = cluster.operations.filter(
-        (operation) => operation.node === node && operation.invokedAtMs <= act.atMs,
-      );
-      const waits = own.map(({ invokedAtMs }) => (act.atMs - invokedAtMs) / ROUND_TRIP_MS);
-      // For each request: the first message, a message that confirms the answer, and a retry of either in each round trip.
-      const patient = waits.reduce((sum, roundTrips) => sum + 2 + Math.floor(roundTrips), 0);
-      if (count <= patient) return;
-      report(
-        `${node} has sent ${count} messages for ${own.length} of its requests: asked again once in each round ` +
-          `trip of ${ROUND_TRIP_MS} ms, they take ${patient} at most`,
-        act,
-        own.every((operation) => operation.answered)
-          ? `${node} has all its answers, and still sends. An answer ends the retries of its request: forget the request and cancel its timer when the answer comes.`
-          : undefined,
-      );
-    };
-  },
-  {
-    advice:
-      'Send a request again only when its own timer fires, and let that timer last for longer than ROUND_TRIP_MS. A timer ' +
-      'that fires resends one request, not all of them, and none that is answered.',
-  },
-);
-
-const everyRequestIsAnswered = clusterProperty<FirstContact>({
-  id: 'A6',
-  title: 'every request is answered in the end, whatever was lost',
-  reading: { work: 'fallacies', section: '1, the network is reliable' },
-  guide:
-    'Ask again for each open request until its answer comes, however often that takes. Give each request a number and a ' +
-    'timer of its own: several may be open at once.',
-  violates: 'a request is answered with its own answer, once the network is whole again',
-  scene: scene({
-    nodes: { client: [1, 3], server: 1 },
-    network: { lossProbability: [0, 0.4] },
-    workload: requests<FirstContact>({
-      to: 'client',
-      request: fc.noShrink(fc.nat(999)).map((number) => ({ kind: 'echo', text: `text ${number}` })),
-    }),
-    operations: [1, 16],
-    withinMs: 1000,
-    faults: [
-      partitions({ forMs: [100, 1000] }),
-      oneWayCuts(),
-      linkFaults({ lossProbability: [0.5, 1] }),
-    ],
-  }),
-  maxEvents: EVENTS_OF_RETRIES,
-  invariants: [anAnswerIsItsRequestsOwn, retriesArePatient],
-  liveness: {
-    goal: ({ operations }) => operations.every((operation) => operation.answered),
-    withinMs: EVENTUALLY_MS,
-    what: 'every request is answered',
-  },
-  check: async (cluster) => {
-    await cluster.runFor(5000);
-    const recent = () => {
-      const sent = cluster.sent(({ atMs }) => atMs > cluster.nowMs - 1000);
-      // A server that replies to a client's copies is not the cause.
-      return sent.find(({ node }) => cluster.nodesOf('client').includes(node)) ?? sent[0];
-    };
-    // The network still loses messages, so a confirmation may need many attempts.
-    if (recent() !== undefined) await cluster.runFor(EVENTUALLY_MS / 2);
-    const late = recent();
-    cluster.expect(
-      late === undefined,
-      `${late?.node} is still sending half a minute after every request was answered`,
-      late,
-      'An answer ends the retries of its request: forget the request and cancel its timer when the answer comes.',
-    );
-  },
-  needs: [aRequestWasLost, aReplyWasLost, aPartitionCutAClientOff],
-});
-
-function isEcho({ request, response }: Asked): boolean {
-  return request.kind === 'echo' && response?.kind === 'echoed' && response.text === request.text;
-}
-
-function expectEcho(cluster: Exchange, operation: Asked): void {
-  cluster.expect(
-    isEcho(operation),
-    `${told(operation)}: the answer to an echo is { kind: 'echoed', text } with the same text`,
-    operation,
-    adviceOnWrongEcho(cluster, operation) ??
-      'Look at the value that the client gives to this.respond. It has to be an Echoed (see contract.ts): not the request, the text alone, or the message around it.',
   );
 }
 

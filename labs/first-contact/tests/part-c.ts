@@ -1,10 +1,7 @@
-import { clusterProperty, labTest, linkFaults, oneWayCuts, partitions } from '@netsplit/harness';
-import { explained, explainedStops } from '@netsplit/harness';
-import { requests, scene, type LabTest, type Subject } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
-import fc from 'fast-check';
+import { explained, explainedStops, type LabTest, labTest, type Subject } from '@netsplit/harness';
 import type { FirstContact, Request } from '../contract.ts';
 import { SERVER } from '../given.ts';
+import { dueAdditionWaits } from './causes/due-requests.ts';
 import {
   kindHasNoResponse,
   newCounterHasNoValue,
@@ -16,36 +13,34 @@ import {
   answerDiffersFromOutput,
   answersTheOldValue,
   beganAgain,
+  clientsAreMixed,
+  countersAreMixed,
+  turnNeverComes,
 } from './causes/store.ts';
-import { dueAdditionWaits } from './causes/due-requests.ts';
-import { clientsAreMixed, countersAreMixed, turnNeverComes } from './causes/store.ts';
-import { answered, ask, EVENTUALLY_MS, exchange, shown, told, valueOf } from './exchange.ts';
-import { silence, slowness, type Asked, type Exchange, type ExchangeAct } from './exchange.ts';
-import { answeredInTurn, LONG_SILENCE_MS, longSilence, MANY_EVENTS } from './exchange.ts';
-import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
-import { expectNoPageFor, expectPagesAreNoCounter } from './part-b/pages.ts';
-import { expectNoOldValueWhileCutOff } from './part-c/cut-off-reading.ts';
-import { expectNoLaterAdditionShown } from './part-c/earlier-reading.ts';
-import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
-import { aClientNeverGoesBack, additionsKeepTheirOrder } from './invariants.ts';
-import { anAdditionAdds, anAdditionIsMadeOnce } from './invariants.ts';
-import { anAnswerShowsWhatWasAcknowledged } from './invariants.ts';
+import {
+  answered,
+  answeredInTurn,
+  ask,
+  type Asked,
+  exchange,
+  shown,
+  silence,
+  told,
+  valueOf,
+} from './exchange.ts';
+import { anAdditionAdds } from './invariants.ts';
 import { lastingExcess } from './kept-answers.ts';
 import { MOST_REMEMBERED } from './memory.ts';
-import { aClientHadSeveralRequestsOpen, aMessageOvertookAnother } from './needs.ts';
-import { aPartitionCutAClientOff, aReplyWasLostAfterTheEffect } from './needs.ts';
-import {
-  expectEchoInTurn,
-  expectOwnAnswers,
-  expectWaitersForgotten,
-} from './part-c/waiting-requests.ts';
+import { expectNoPageFor, expectPagesAreNoCounter } from './part-b/pages.ts';
+import { add, COUNTERS, expectValue, read } from './part-c/counters.ts';
+import { expectNoOldValueWhileCutOff } from './part-c/cut-off-reading.ts';
+import { anAnswerNamesItsCounter, anOutputRepeatsItsRequest } from './part-c/fields.ts';
+import { requestsKeepTheirOrder } from './part-c/order.ts';
+import { theStoreIsNeverBroken } from './part-c/property.ts';
+import { expectASecondReadingIsFresh } from './part-c/second-reading.ts';
+import { expectWaitersForgotten } from './part-c/waiting-requests.ts';
 
 // Part C: a counter store that a partition may stall and never break.
-
-const COUNTERS = ['apples', 'pears', 'plums'];
-
-/** More requests than a small buffer has room for: 32, 64 or 128. */
-const LONG_QUEUE = 140;
 
 const countersCount = labTest<FirstContact>({
   id: 'C1',
@@ -143,141 +138,6 @@ async function expectAllKindsTogether(subject: Subject<FirstContact>): Promise<v
     );
     expectValue(cluster, addition, index + 1);
   }
-}
-
-const requestsKeepTheirOrder = labTest<FirstContact>({
-  id: 'C2',
-  title: "a client's requests take effect in the order in which it made them",
-  reading: { work: 'saltzer-1984', section: 'Guaranteeing FIFO message delivery' },
-  guide:
-    'The numbers already say in which order the client asked. Let a request that came too early wait ' +
-    'until all before it have taken effect.',
-  run: async (subject) => {
-    // The first message takes so long that the second overtakes it.
-    const cluster = exchange(subject, { faults: [slowness('c1', SERVER, 1000, 3)] });
-    const addition = cluster.request('c1', add('apples', 7));
-    await cluster.runFor(4);
-    const reading = cluster.request('c1', read('apples'));
-    await answered(cluster, 'an addition and a reading are answered', addition, reading);
-    const added = cluster.outputs('added');
-    cluster.expect(
-      added.length <= 1,
-      `c1 asked for one addition, and ${SERVER} made ${added.length}`,
-      added[1],
-      'When the turn of a waiting request comes, perform that request, not the one in the message that has just arrived. A copy of a request adds nothing.',
-    );
-    expectValue(cluster, addition, 7);
-    cluster.expect(
-      valueOf(reading) !== 0,
-      `${addition.id} added 7 to apples, and after it ${told(reading)}: the reading took effect before the addition`,
-      reading,
-    );
-    expectValue(cluster, reading, 7);
-    cluster.expect(
-      added.length > 0,
-      `${told(addition)}, and ${SERVER} did not tell of it: output('added', { client, counter, amount, value })`,
-      addition,
-      'First make C1 pass: this test reads the order of the effects from the outputs of the server.',
-    );
-    await expectLinesInOrder(subject);
-    await expectEchoInTurn(subject);
-    await expectManyToWait(subject);
-    await expectLongWait(subject);
-    await expectOwnAnswers(subject);
-    await expectStopAtSecondGap(subject);
-    await expectNoLaterAdditionShown(subject);
-  },
-});
-
-/** Fails a server that keeps only additions and readings in order, or each kind of request by itself. */
-async function expectLinesInOrder(subject: Subject<FirstContact>): Promise<void> {
-  const pairs: readonly (readonly [Request, Request])[] = [
-    [print('one'), print('two')],
-    [add('apples', 1), print('two')],
-    [print('one'), add('apples', 1)],
-  ];
-  for (const [first, second] of pairs) {
-    const cluster = exchange(subject, { faults: [silence('c1', SERVER, 1)] });
-    cluster.request('c1', first);
-    await cluster.runFor(2);
-    cluster.request('c1', second);
-    await expectEffectsInOrder(
-      cluster,
-      'Keep one order for each client, not one for each kind of request or each counter. Let every request, a line too, wait until all earlier ones of its client have taken effect.',
-    );
-  }
-}
-
-/** Fails a server that stops waiting for a missing request when many others wait behind it. */
-async function expectManyToWait(subject: Subject<FirstContact>): Promise<void> {
-  const faults = [silence('c1', SERVER, 1)];
-  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
-  cluster.request('c1', add('apples', 1));
-  await cluster.runFor(2);
-  for (let amount = 2; amount <= LONG_QUEUE; amount++) cluster.request('c1', add('apples', amount));
-  await expectEffectsInOrder(
-    cluster,
-    'The server never skips a missing number, however many requests wait behind it. If it has no room for an early request, it may drop that one: the client sends it again. ' +
-      'If the client holds requests back, it numbers them in the order in which they were made.',
-  );
-}
-
-/** Fails a server that stops waiting for a missing request after some time. */
-async function expectLongWait(subject: Subject<FirstContact>): Promise<void> {
-  const faults = [silence('c1', SERVER, 1), longSilence('c1', SERVER, 3)];
-  const cluster = exchange(subject, { faults, maxEvents: MANY_EVENTS });
-  cluster.request('c1', add('apples', 1));
-  await cluster.runFor(2);
-  cluster.request('c1', add('apples', 2));
-  await cluster.runFor(LONG_SILENCE_MS);
-  await expectEffectsInOrder(
-    cluster,
-    'The server never skips a missing number, however long it waits: the client may be cut off, and sends it again.',
-  );
-}
-
-/** Fails a server that performs all waiting requests when the first of two missing ones arrives. */
-async function expectStopAtSecondGap(subject: Subject<FirstContact>): Promise<void> {
-  const cluster = exchange(subject, { faults: [silence('c1', SERVER, 3)] });
-  for (const amount of [1, 2, 3]) {
-    cluster.request('c1', add('apples', amount));
-    await cluster.runFor(2);
-  }
-  await cluster.runFor(2000);
-  await expectEffectsInOrder(
-    cluster,
-    'Two requests were missing here. When one arrives, perform waiting requests only while the next number is there. Stop at the next gap.',
-  );
-}
-
-/** Runs until all requests are answered, and expects their effects in the order of the requests. All are lines or additions of c1. */
-async function expectEffectsInOrder(cluster: Exchange, advice: string): Promise<void> {
-  const expectOrder = (): void => {
-    const effects = cluster.acts.filter(
-      (act) => act.kind === 'output' && act.output !== 'remembers',
-    );
-    for (const [index, effect] of effects.entries()) {
-      const due = cluster.operations[index];
-      const done = cluster.operations.findIndex(({ request }) => isEffectOf(effect, request));
-      cluster.expect(
-        done <= index,
-        `${cluster.operations[done]?.id} took effect before ${due?.id}, and c1 made ${due?.id} first`,
-        effect,
-        advice,
-      );
-    }
-  };
-  // A request that the server has skipped may never be answered, so the first check comes before the wait.
-  await cluster.runFor(10);
-  expectOrder();
-  await answeredInTurn(cluster, 'each request is answered, though the first message was lost');
-  expectOrder();
-}
-
-function isEffectOf(act: ExchangeAct, request: Request): boolean {
-  if (act.kind !== 'output') return false;
-  if (act.output === 'printed') return request.kind === 'print' && request.line === act.data.line;
-  return act.output === 'added' && request.kind === 'add' && request.amount === act.data.amount;
 }
 
 const readingsNeverGoBack = labTest<FirstContact>({
@@ -419,108 +279,6 @@ async function expectCountsForgotten(subject: Subject<FirstContact>): Promise<vo
     `${SERVER} remembers ${over?.data.answers} answers to additions and readings, and c1 has only one request open at a time`,
     over,
     'Forget the answer to an addition or a reading like the answer to a line in part B: when its client says that it has it.',
-  );
-}
-
-const theStoreIsNeverBroken = clusterProperty<FirstContact>({
-  id: 'C6',
-  title: 'no acknowledged addition is lost, none is made twice, and no reading goes back',
-  reading: { work: 'waldo-1994', section: 'Partial Failure and Concurrency' },
-  guide:
-    'An addition whose reply was lost has taken effect: its retry gets the remembered answer. Compare the outputs ' +
-    "'added' with the requests: which addition is missing, or was made twice?",
-  violates: 'a partition may stall the store, and never breaks it',
-  scene: scene({
-    nodes: { client: [1, 3], server: 1 },
-    network: { lossProbability: [0, 0.3], duplicateProbability: [0, 0.3], delayMs: [1, 40] },
-    workload: requests<FirstContact>({
-      to: 'client',
-      request: fc.oneof(
-        fc.record({
-          kind: fc.constant('add' as const),
-          counter: fc.constantFrom(...COUNTERS),
-          amount: fc.integer({ min: 1, max: 9 }),
-        }),
-        fc.record({ kind: fc.constant('read' as const), counter: fc.constantFrom(...COUNTERS) }),
-      ),
-    }),
-    operations: [1, 24],
-    withinMs: 600,
-    faults: [
-      partitions({ forMs: [100, 600] }),
-      oneWayCuts(),
-      linkFaults({ lossProbability: [0.5, 1], delayMs: [50, 500], forMs: [10, 300] }),
-    ],
-  }),
-  invariants: [
-    anOutputRepeatsItsRequest,
-    anAnswerNamesItsCounter,
-    anAdditionAdds,
-    anAdditionIsMadeOnce,
-    additionsKeepTheirOrder,
-    anAnswerShowsWhatWasAcknowledged,
-    aClientNeverGoesBack,
-  ],
-  liveness: {
-    goal: ({ operations }) => operations.every((operation) => operation.answered),
-    withinMs: EVENTUALLY_MS,
-    what: 'every request is answered',
-  },
-  check: async (cluster) => {
-    const totals = totalsOf(cluster);
-    for (const client of cluster.nodesOf('client')) await expectTotals(cluster, client, totals);
-  },
-  needs: [
-    aReplyWasLostAfterTheEffect,
-    aPartitionCutAClientOff,
-    aMessageOvertookAnother,
-    aClientHadSeveralRequestsOpen,
-  ],
-});
-
-function add(counter: string, amount: number): Request {
-  return { kind: 'add', counter, amount };
-}
-
-function print(line: string): Request {
-  return { kind: 'print', line };
-}
-
-function read(counter: string): Request {
-  return { kind: 'read', counter };
-}
-
-function totalsOf(cluster: Exchange): ReadonlyMap<string, number> {
-  const totals = new Map(COUNTERS.map((counter) => [counter, 0]));
-  for (const { request } of cluster.operations) {
-    if (request.kind !== 'add') continue;
-    totals.set(request.counter, (totals.get(request.counter) ?? 0) + request.amount);
-  }
-  return totals;
-}
-
-async function expectTotals(
-  cluster: Exchange,
-  client: NodeId,
-  totals: ReadonlyMap<string, number>,
-): Promise<void> {
-  for (const [counter, total] of totals) {
-    const reading = cluster.request(client, read(counter));
-    await answered(cluster, 'a last reading is answered', reading);
-    cluster.expect(
-      valueOf(reading) === total,
-      `the acknowledged additions to ${counter} make ${total}, and in the end ${told(reading)}`,
-      reading,
-    );
-  }
-}
-
-function expectValue(cluster: Exchange, operation: Asked, value: number, advice?: string): void {
-  cluster.expect(
-    valueOf(operation) === value,
-    `${told(operation)}: it is ${value} by then`,
-    operation,
-    advice,
   );
 }
 
