@@ -6,16 +6,18 @@ import { testsOf } from './edited-reference.ts';
 const checks = new Map();
 
 /** @param compared the ids of further examples that a repair must not break */
-async function repairOf(lab: string, mutant: string, id: string, ...compared: string[]) {
+async function foundFor(lab: string, mutant: string, id: string, ...compared: string[]) {
   const labDir = join(import.meta.dirname, '../../labs', lab);
   const subject = await loadSubject({ labDir, source: { mutant }, checks });
   const all = await testsOf(lab);
   const tests = [id, ...compared].flatMap((wanted) => all.filter((one) => one.id === wanted));
   const [result] = await runTests({ tests: tests.slice(0, 1), subject });
   if (result?.failure === undefined) throw new Error(`${mutant} passes ${id}`);
-  return (await findRepair({ code: subject.code, tests, failure: result.failure, seed: 1 }))
-    ?.change;
+  return findRepair({ code: subject.code, tests, failure: result.failure, seed: 1 });
 }
+
+const repairOf = async (...search: Parameters<typeof foundFor>) =>
+  (await foundFor(...search))?.change;
 
 test.each([
   [
@@ -37,6 +39,12 @@ test.each([
   ],
 ])('an experiment finds the cause of %s %s in %s', async (lab, mutant, id, change) => {
   expect(await repairOf(lab, mutant, id)).toMatch(change);
+});
+
+test('the advice on a field that a restart loses does not demand a write', async () => {
+  const found = await foundFor('raft', 'a-restart-ends-its-patience', 'F2.13');
+  expect(found?.change).toContain('refusesVotesUntilMs');
+  expect(found?.advice).toContain('Other fields need no write');
 });
 
 test('a repair that passes with one seed by chance is not named', async () => {

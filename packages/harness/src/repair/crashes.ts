@@ -42,7 +42,7 @@ function carryOver(holder: string | undefined, name: string): Repair {
     key: path,
     change: `has the same this.${path} after a restart as before the crash`,
     advice:
-      'Check that each change of that field reaches the disk before anything depends on it, and that onStart reads or rebuilds the field.',
+      'If that field belongs on the disk, check that each change gets there before anything depends on it, and that onStart reads it. Other fields need no write: onStart rebuilds them from the stored ones, or gives them a value that is safe after any crash.',
     apply: ({ fields, former }) => ({
       start: (handle) => {
         handle();
