@@ -358,6 +358,15 @@ describe.sequential('a class that is graded', () => {
       'kept',
     );
     expect(stdout).toContain(`Decision ${first['id']} (2 points) holds again.`);
+    const again = await typed({ dir }, 'grade', 'withdraw', `${second['id']}`, '--out', 'kept');
+    expect(again.trouble?.message).toBe(`Decision ${second['id']} is taken back already.`);
+  });
+
+  test('offers both namesakes, whatever the order of first and last name', async () => {
+    writeFileSync(join(dir, 'wang.csv'), 'student,name\nw1,"Wang, Wei"\nw2,"Wang, Wei"\n');
+    const options = [...OUT, '--roster', 'wang.csv', '--why', 'x'];
+    const { trouble } = await typed({ dir }, 'grade', 'override', 'Wei Wang', '1', ...options);
+    expect(trouble?.hint).toBe('Did you mean w1 (Wang, Wei) or w2 (Wang, Wei)?');
   });
 
   test('says that regrade takes no other hidden tests', async () => {

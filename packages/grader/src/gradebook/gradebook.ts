@@ -41,7 +41,7 @@ export interface Gradebook {
   readonly students: readonly StudentGrade[];
   /** Hand-ins that match no student. */
   readonly unclaimed: readonly Unclaimed[];
-  /** Lines of the table of times that match no hand-in. Without their time, those students count as in time. */
+  /** Lines of the table of times that have no effect. A hand-in without a time counts as in time. */
   readonly unusedTimes?: readonly UnusedTime[];
   readonly rulings: Rulings;
   readonly statistics: Statistics;

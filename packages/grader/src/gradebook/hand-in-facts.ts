@@ -11,6 +11,7 @@ import { isoOf } from '../intake/written-time.ts';
 import { identifierOf } from './identifier.ts';
 import { instantProblem } from './instant.ts';
 import { keyOf } from './student-index.ts';
+import { beginsWithParticipants, COLUMNS } from './roster-columns.ts';
 import type { TableOptions } from './roster.ts';
 import { headOf, plainNumber, readTable } from './table.ts';
 
@@ -107,12 +108,8 @@ const NAMES = [
   'sis login id',
   'username',
   'github username',
-  'email',
-  'email address',
-  'e-mail',
-  'e-mail-adresse',
-  'name',
-  'full name',
+  ...COLUMNS.email,
+  ...COLUMNS.name,
 ];
 const TIMES = [
   'handed in',
@@ -141,7 +138,18 @@ function fromTable(
   const heads = table?.head.cells.map(headOf) ?? [];
   const find = (names: readonly string[]): number =>
     heads.indexOf(names.find((name) => heads.includes(name)) ?? '');
-  const [nameAt, timeAt, attemptAt] = [find(NAMES), find(TIMES), find(ATTEMPTS)];
+  // In German, Moodle's worksheet has "ID" above "Teilnehmer/in4711". The later columns name the student.
+  const isWorksheet = beginsWithParticipants(
+    heads,
+    rows.map(({ cells }) => cells),
+  );
+  const laterAt =
+    isWorksheet && find(STATUSES) > 0 ? find(NAMES.filter((name) => name !== heads[0])) : -1;
+  const [nameAt, timeAt, attemptAt] = [
+    laterAt < 0 ? find(NAMES) : laterAt,
+    find(TIMES),
+    find(ATTEMPTS),
+  ];
   const complaints: Complaint[] = [];
   const complain = (line: number, column: number, message: string): void => {
     complaints.push({ path: `line ${line}, ${heads[column] ?? ''}`, message });

@@ -135,6 +135,8 @@ export interface Columns {
   readonly columns: readonly (Column | undefined)[];
   /** Titles of the unknown columns. */
   readonly unused: readonly string[];
+  /** Unknown columns that seem to give a student more time, each with the title that is understood. */
+  readonly misnamed: readonly { readonly title: string; readonly meant: string }[];
 }
 
 /**
@@ -153,6 +155,7 @@ export function columnsOf(
   const fromPlatform = platformTitles(heads, rows);
   const seen = new Set<Column>();
   const unused: string[] = [];
+  const misnamed: Columns['misnamed'][number][] = [];
   const columns = heads.map((head, at): Column | undefined => {
     // GitHub Classroom exports a number beside the GitHub name, but repositories have the name only.
     if (head === '' || head.startsWith('#') || head === 'github id') return undefined;
@@ -160,6 +163,11 @@ export function columnsOf(
     const title = titles[at] ?? head;
     if (column === undefined) {
       const meant = nearest(head, OURS);
+      const ours = meant === undefined ? timeColumnLike(head) : undefined;
+      if (ours !== undefined) {
+        misnamed.push({ title, meant: ours });
+        return undefined;
+      }
       // An export has many columns, and no one expects all to be used.
       if (fromPlatform !== undefined && meant === undefined) return undefined;
       if (fromPlatform !== undefined || meant === undefined) unused.push(title);
@@ -178,7 +186,18 @@ export function columnsOf(
     if (fromPlatform === undefined) complain(`"${title}" means the same as another column`);
     return undefined;
   });
-  return { columns, unused };
+  return { columns, unused, misnamed };
+}
+
+const TIME_COLUMNS = [
+  [/\bextensions?\b|\bextended\b|\bdue date\b|\bdeadline\b/, COLUMNS.extension[0]],
+  [/\bmultiplier\b/, COLUMNS.timeMultiplier[0]],
+  [/\blate days\b/, COLUMNS.lateDaysUsed[0]],
+] as const;
+
+function timeColumnLike(head: string): string | undefined {
+  // Canvas ends the title of an assignment with its number.
+  return /\(\d+\)$/.test(head) ? undefined : TIME_COLUMNS.find(([words]) => words.test(head))?.[1];
 }
 
 /** Columns that people type by hand. A misspelled title would lose their data. */
@@ -205,15 +224,20 @@ function platformTitles(
       ['id', 'canvasId'],
     ]);
   }
-  // The first column of Moodle's grading worksheet has "Participant 4711", in the exporter's language.
+  const [head = ''] = heads;
+  return beginsWithParticipants(heads, rows) ? new Map([[head, 'moodleParticipant']]) : undefined;
+}
+
+/** The first column of Moodle's grading worksheet has "Participant 4711", in the exporter's language. */
+export function beginsWithParticipants(
+  [head]: readonly string[],
+  rows: readonly (readonly string[])[],
+): boolean {
   const words = new Set(rows.map(([first = '']) => PARTICIPANT.exec(first)?.[1]));
-  const [head] = heads;
   // Other titles may stand above "Group 1" or "student01".
   const mayBeMoodle =
     head !== undefined && (['identifier', 'id'].includes(head) || !BY_NAME.has(head));
-  return mayBeMoodle && words.size === 1 && !words.has(undefined)
-    ? new Map([[head, 'moodleParticipant']])
-    : undefined;
+  return mayBeMoodle && words.size === 1 && !words.has(undefined);
 }
 
 /** "Participant 4711" in any language. The word has six letters or more, so a student number such as `ab123` does not match. */

@@ -1,4 +1,5 @@
 import { type Complaint, CourseFileError, readText } from '@netsplit/course';
+import { isDefaultGroup } from '../intake/platforms/moodle.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { identifierOf } from './identifier.ts';
 import { HOUR_MS, instantProblem } from './instant.ts';
@@ -66,7 +67,7 @@ export function parseRoster(
   const complainOfHead = (message: string): void => {
     complaints.push({ path: `line ${head.line}`, message });
   };
-  const { columns, unused } = columnsOf(
+  const { columns, unused, misnamed } = columnsOf(
     head.cells.map(headOf),
     head.cells,
     rows.map(({ cells }) => cells),
@@ -80,6 +81,8 @@ export function parseRoster(
   if (unused.length > 0 && unused.length < MOST_UNUSED_REPORTED) {
     note(`not used: ${unused.map((title) => `"${title}"`).join(', ')}`);
   }
+  for (const { title, meant } of misnamed)
+    note(`"${title}" is not used; to use it, call it "${meant}"`);
   if (columns.includes('sectionOrGroup')) {
     const title = head.cells[columns.indexOf('sectionOrGroup')] ?? '';
     note(
@@ -191,6 +194,8 @@ const STAFF =
 /** Cells of students who work alone. As a group, they would all get one score. */
 const NO_GROUP = /^(none|no (group|team)|#?n\/a|solo|alone|individual|tbd|\?+)$/i;
 
+const isNoGroup = (cell: string): boolean => NO_GROUP.test(cell) || isDefaultGroup(cell);
+
 /** Unifies spellings of a group (`One`, `one`), so that its members stay together. */
 function unifyGroups(all: readonly Cells[]): void {
   for (const column of ['group', 'section'] as const) {
@@ -252,11 +257,17 @@ function studentOf(
     const why = instantProblem(cells.extension, timeZone) ?? '';
     complain('extension', `${why}; or hours, as "48"; found "${cells.extension}"`);
   }
+  if (DATE_AS_NUMBER.test(plainNumber(cells.extension ?? ''))) {
+    complain(
+      'extension',
+      `a spreadsheet may have turned a date into this number: write the date as "2026-10-05T23:59", or hours with their unit, as "48 h"; found "${cells.extension}"`,
+    );
+  }
   const student = {
     id,
     name: nameOf(cells) ?? id,
     section: cells.section ?? cells.sectionOrGroup,
-    group: NO_GROUP.test(cells.group ?? '') ? undefined : cells.group,
+    group: isNoGroup(cells.group ?? '') ? undefined : cells.group,
     extension,
     timeMultiplier: number('timeMultiplier', 1, 'a factor of 1 or more, as "1.5"'),
     lateDaysUsed: number('lateDaysUsed', 0, 'a number of days'),
@@ -266,6 +277,9 @@ function studentOf(
     Object.entries(student).filter(([, value]) => value !== undefined),
   ) as unknown as Student;
 }
+
+/** Spreadsheets count days from 1900, so these are the years 2009 to 2064. As hours, they would be more than four years. */
+const DATE_AS_NUMBER = /^[45]\d{4}([.,]\d+)?$/;
 
 function extensionOf(text: string, timeZone: string | undefined): Extension | undefined {
   const [, amount, unit = 'h'] =

@@ -1,6 +1,6 @@
 import type { PlatformStudent, HandIn } from '../class/records.ts';
 import { canvasStudent } from '../intake/platforms/canvas.ts';
-import { moodleStudent } from '../intake/platforms/moodle.ts';
+import { isDefaultGroup, moodleStudent } from '../intake/platforms/moodle.ts';
 import type { Student } from './roster.ts';
 
 /** Students who share verdicts. */
@@ -61,11 +61,16 @@ export class StudentIndex {
     const owners = this.find(student, name ?? student);
     if (owners.length > 0 || name === undefined) return owners;
     if (who.brightspaceId !== undefined) return this.#ofBrightspace(name);
-    // For group hand-ins, older versions of Moodle put the group first: `Team 3-Ada Lovelace`.
+    return this.#afterGroup(name);
+  }
+
+  /** For group hand-ins, older versions of Moodle put the group first: `Team 3-Ada Lovelace`. But `Marie-Lena Meyer` is not Lena Meyer. */
+  #afterGroup(name: string): readonly Members[] {
     const parts = name.split('-');
     for (let at = 1; at < parts.length; at++) {
-      const rest = this.find(parts.slice(at).join('-'), undefined);
-      if (rest.length > 0) return rest;
+      const [group, person] = [parts.slice(0, at).join('-'), parts.slice(at).join('-')];
+      const owners = this.#byName(person).filter((members) => mayBeGroupOf(group, members));
+      if (owners.length > 0) return owners;
     }
     return [];
   }
@@ -75,12 +80,13 @@ export class StudentIndex {
     const owners = this.#byIdentifier(identifier);
     if (owners.length > 0) return owners;
     const called = name ?? identifier;
-    for (const index of [this.#groups, this.#names]) {
-      const found = index.get(called);
-      if (found.length > 0) return found;
-    }
-    const [spelling = ''] = spellingsOf(called);
-    return this.#likeNames.get(spelling);
+    const group = this.#groups.get(called);
+    return group.length > 0 ? group : this.#byName(called);
+  }
+
+  #byName(name: string): readonly Members[] {
+    const exactly = this.#names.get(name);
+    return exactly.length > 0 ? exactly : this.#likeNames.get(spellingsOf(name)[0]);
   }
 
   /** The name may come with a group (`Team 3 - Ada Lovelace`), or after the username (`ada Ada Lovelace`). */
@@ -105,6 +111,22 @@ export class StudentIndex {
       .get(number)
       .filter((members) => members.some((student) => student[column] === number));
   }
+}
+
+/** Whether a text is a group of these students on the roster, or cannot end in a person's name: `Team 3` cannot, and `Team 3-Marie` does. */
+function mayBeGroupOf(text: string, members: Members): boolean {
+  const plain = (name: string): string => keyOf(name.replaceAll('_', ' '));
+  // Moodle's list of participants has all groups of a student in one cell.
+  const listed = members.flatMap(({ group = '', section = '' }) => [
+    group,
+    section,
+    ...section.split(','),
+  ]);
+  return (
+    /\d[^-]*$/.test(text) ||
+    isDefaultGroup(text) ||
+    listed.some((name) => plain(name) === plain(text))
+  );
 }
 
 /** Reads the student from a file's name: earlier versions kept hand-ins under it. */

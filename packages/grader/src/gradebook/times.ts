@@ -2,9 +2,10 @@ import type { HandIn } from '../class/records.ts';
 import { isoOf } from '../intake/written-time.ts';
 import { type HandInFact, withTimeOf } from './hand-in-facts.ts';
 import { inOrder, type Party } from './attribution.ts';
+import { MINUTE_MS } from './instant.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 
-/** A line of the table of times that matches no hand-in. */
+/** A line of the table of times that gives its time to no hand-in. */
 export interface UnusedTime {
   readonly name: string;
   /** Line in the table. */
@@ -13,7 +14,7 @@ export interface UnusedTime {
 }
 
 /**
- * Adds times to hand-ins, found by any name that the roster has for the student. Returns lines that match nothing, because without
+ * Adds times to hand-ins, found by any name that the roster has for the student. Returns the lines that have no effect, because without
  * its time a hand-in counts as in time.
  *
  * @param used names of hand-ins that have their times already
@@ -27,11 +28,23 @@ export function withTimes(
 ): { readonly parties: readonly Party[]; readonly unused: readonly UnusedTime[] } {
   const index = new StudentIndex(parties.map(({ members }) => members));
   const timed = new Map(parties.map((party) => [party.members, party]));
+  const byName = handInsByName(parties);
   const unused: UnusedTime[] = [];
   for (const fact of facts) {
     const { name, attempt, handedInAt, students, line } = fact;
-    if (students !== undefined || handedInAt === undefined || used.has(keyOf(name))) continue;
+    if (students !== undefined || handedInAt === undefined) continue;
     const about = { name, ...(line === undefined ? {} : { line }) };
+    const noteOtherTime = ({ handedInAt: own }: Pick<HandIn, 'handedInAt'> = {}): void => {
+      if (Math.abs(Date.parse(own ?? '') - Date.parse(handedInAt)) >= MINUTE_MS)
+        unused.push({ ...about, why: `the hand-in has the time ${own} already` });
+    };
+    if (used.has(keyOf(name))) {
+      const named = byName.get(keyOf(name)) ?? [];
+      noteOtherTime(
+        attempt === undefined ? named.at(-1) : named.find((one) => one.attempt === attempt),
+      );
+      continue;
+    }
     const [members, other] = index.find(name, name);
     const party = members === undefined ? undefined : timed.get(members);
     if (party === undefined || other !== undefined) {
@@ -50,6 +63,7 @@ export function withTimes(
         why: attempt === undefined ? NOTHING : `there is no hand-in ${attempt}`,
       });
     } else {
+      noteOtherTime(handIn);
       const handIns = party.handIns.with(place, withTimeOf(fact, handIn));
       timed.set(party.members, { ...party, handIns });
     }
@@ -61,6 +75,17 @@ export function withTimes(
     })),
     unused,
   };
+}
+
+/** The hand-ins of each name, in the order of their attempts. */
+function handInsByName(parties: readonly Party[]): ReadonlyMap<string, readonly HandIn[]> {
+  const byName = new Map<string, readonly HandIn[]>();
+  const all = parties.flatMap(({ handIns }) => handIns);
+  for (const handIn of all.toSorted((one, other) => one.attempt - other.attempt)) {
+    const key = keyOf(handIn.student);
+    byName.set(key, [...(byName.get(key) ?? []), handIn]);
+  }
+  return byName;
 }
 
 function inZone(handIn: HandIn, timeZone: string | undefined): HandIn {

@@ -2,9 +2,10 @@ import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { type Complaint, CourseFileError, nearest, readText } from '@netsplit/course';
 import { writeWhole } from '@netsplit/course/durable';
+import type { HandIn } from '../class/records.ts';
 import { csvLine } from '../report/csv.ts';
 import type { Gradebook } from './gradebook.ts';
-import { NOBODY, type Unclaimed } from './attribution.ts';
+import { NOBODY } from './attribution.ts';
 import { keyOf, StudentIndex } from './student-index.ts';
 import type { Student, TableOptions } from './roster.ts';
 import { headOf, readTable } from './table.ts';
@@ -51,6 +52,7 @@ export function readWhose(
   }
   const index = new StudentIndex(roster.map((student) => [student]));
   const complaints: Complaint[] = [];
+  const firstOf = new Map<string, { readonly line: number; readonly student: string }>();
   const all = table.rows.map(({ cells, line }): Whose => {
     // `csvLine` protects formulas with an apostrophe.
     const cell = (at = -1): string => (cells[at] ?? '').replace(/^'(?=[=+\-@])/, '');
@@ -69,7 +71,16 @@ export function readWhose(
             : `the roster has no student "${student}"${near === undefined ? '' : ` (did you mean "${near}"?)`}; write "${NOBODY}" for a file that is not to be graded`,
       });
     }
-    return { name: cell(nameAt), file: cell(fileAt), student: meant[0]?.[0]?.id ?? student };
+    const whose = { name: cell(nameAt), file: cell(fileAt), student: meant[0]?.[0]?.id ?? student };
+    const first = firstOf.get(keyOf(whose.name)) ?? { line, student: whose.student };
+    firstOf.set(keyOf(whose.name), first);
+    if (whose.name !== '' && keyOf(first.student) !== keyOf(whose.student)) {
+      complaints.push({
+        path: `line ${line}, name`,
+        message: `"${whose.name}" is on line ${first.line} already, and all files of one name belong to one student. For namesakes, rename each file to its student's id, grade again, and write "${NOBODY}" here. For partners, name one here, and give both the same "group" in the roster`,
+      });
+    }
+    return whose;
   });
   if (complaints.length > 0) throw new CourseFileError(file, complaints);
   return all;
@@ -94,10 +105,11 @@ export function writeWhose(
   // If a student's data was deleted, delete the entry, too.
   const filled = before.filter(({ name, student }) => student !== '' && kept.has(keyOf(name)));
   const names = new Set(filled.map(({ name }) => keyOf(name)));
-  const unanswered = new Map<string, Unclaimed>();
-  for (const handIn of waiting) {
-    const key = keyOf(handIn.handIn.student);
-    if (!names.has(key)) unanswered.set(key, handIn);
+  const unanswered = new Map<string, { readonly handIn: HandIn; readonly files: Set<string> }>();
+  for (const { handIn } of waiting) {
+    const key = keyOf(handIn.student);
+    const files = unanswered.get(key)?.files ?? new Set();
+    if (!names.has(key)) unanswered.set(key, { handIn, files: files.add(basename(handIn.path)) });
   }
   if (unanswered.size === 0 && before.length === filled.length) return 0;
   const missing = students
@@ -106,8 +118,8 @@ export function writeWhose(
   const lines = [
     csvLine(HEADS),
     ...filled.map((entry) => csvLine([entry.name, entry.file, entry.student, ''])),
-    ...[...unanswered.values()].map(({ handIn: { student, who, path } }) =>
-      csvLine([student, basename(path), '', likely(who?.name ?? student, missing)]),
+    ...[...unanswered.values()].map(({ handIn: { student, who }, files }) =>
+      csvLine([student, [...files].join(' | '), '', likely(who?.name ?? student, missing)]),
     ),
   ];
   // Spreadsheets read UTF-8 only if the file begins with this mark.

@@ -6,16 +6,19 @@ import { pointsText } from '../gradebook/points.ts';
 import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { keyOf } from '../gradebook/student-index.ts';
 import { passedOverWarning } from '../intake/passed-over.ts';
 import { csvLine } from './csv.ts';
 import { whyNoScore } from './imported-score.ts';
 import { lackingFeedback } from './moodle-feedback.ts';
 import { moodleRows } from './moodle.ts';
+import { reassignedFiles } from './reassigned-files.ts';
 import { timeDoubts } from './time-doubts.ts';
 import { whyUnrun } from './unrun.ts';
 import { waitingFiles } from './waiting-files.ts';
 
-type Book = Pick<Gradebook, 'students' | 'rubric'> & Partial<Pick<Gradebook, 'unclaimed'>>;
+type Book = Pick<Gradebook, 'students' | 'rubric'> &
+  Partial<Pick<Gradebook, 'unclaimed' | 'rulings'>>;
 
 /** A student who needs attention before the grades are final. */
 export interface FollowUp {
@@ -26,6 +29,7 @@ export interface FollowUp {
 /** Students who have no final score, no row for Moodle, or a score that may not reflect their work. */
 export function followUps(book: Book): readonly FollowUp[] {
   const waitingFileOf = waitingFiles(book.unclaimed ?? []);
+  const reassigned = reassignedFiles(book.students, book.unclaimed ?? []);
   const without = new Map(moodleRows(book).leftOut.map(({ student, why }) => [student, why]));
   const withoutFeedback = new Set(lackingFeedback(book));
   return book.students.flatMap((grade) => {
@@ -33,10 +37,12 @@ export function followUps(book: Book): readonly FollowUp[] {
     const noRow = without.get(student);
     const reasons = [
       reasonOf(grade, book),
+      afterTheLastDay(grade),
       passedOver(grade),
       lackOfTime(grade),
       ...timeDoubts(grade, book.rubric),
       waitingFileOf(grade),
+      reassigned.get(student),
       disagreement(grade),
       loweredByHand(grade, book),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
@@ -82,6 +88,16 @@ function shortened(problem: string | undefined): string | undefined {
   return first.endsWith(':') && cause !== undefined ? `${first} ${cause}` : first;
 }
 
+/** The student may believe that their latest code counts. */
+function afterTheLastDay({ attempt, attempts }: StudentGrade): string | undefined {
+  const at = attempts.findLastIndex(
+    ({ handIn, lateness }) => lateness.isClosed && handIn.submission !== attempt?.handIn.submission,
+  );
+  return attempt === undefined || at < 0
+    ? undefined
+    : `hand-in ${at + 1} has other code, and came after the last day`;
+}
+
 function passedOver({ attempt, tests }: StudentGrade): string | undefined {
   if (attempt === undefined || tests.every(({ verdict }) => verdict?.status === 'passed'))
     return undefined;
@@ -110,11 +126,14 @@ function disagreement({ student, partners, attempts, attempt }: StudentGrade): s
   return `the group "${student.group}" has different code from ${size} members, and that of ${sender} counts for all`;
 }
 
-/** A better hand-in or a void may have come after an override. */
-function loweredByHand(grade: StudentGrade, { rubric }: Book): string | undefined {
-  const { attempts, tests, points } = grade;
+/** A better hand-in or a void may have come after an override. One of the whole score may even be older than the first hand-in. */
+function loweredByHand(grade: StudentGrade, { rubric, rulings }: Book): string | undefined {
+  const { student, attempts, tests, points } = grade;
+  const isScoreSet = rulings?.overrides.some(
+    (one) => one.test === undefined && keyOf(one.student) === keyOf(student.id),
+  );
   const hasLoweredVoid = tests.some((test) => test.isVoided && test.earned < test.points);
-  if (attempts.length < 2 && !hasLoweredVoid) return undefined;
+  if (attempts.length < 2 && !hasLoweredVoid && isScoreSet !== true) return undefined;
   const rivals = attempts.filter(({ isCounted, lateness }) =>
     rubric.counts === 'last' ? isCounted : !lateness.isClosed,
   );

@@ -79,7 +79,8 @@ function changedTime(
   if (before !== undefined)
     return `an earlier table gave this hand-in the time ${before}. If the same code was handed in again, write that time into the table`;
   const wasLate = [...earlier, last].some(
-    (one) => daysAt(one.handIn.handedInAt ?? one.handIn.listedTimes?.at(-1)) > 0,
+    (one) =>
+      one.lateness.days > 0 || daysAt(one.handIn.handedInAt ?? one.handIn.listedTimes?.at(-1)) > 0,
   );
   return handIn.handedInAt === undefined && lateness.days === 0 && wasLate
     ? 'counts as in time because its time is unknown, but this or an earlier hand-in was late'

@@ -188,3 +188,14 @@ describe('Gradescope’s metadata of one submission', () => {
     expect(read({ created_at, users: [] }).students).toEqual([]);
   });
 });
+
+it.each([
+  ['ID,Vollständiger Name,E-Mail-Adresse,Status,Zuletzt geändert (Abgabe)', 'Teilnehmer/in501'],
+  [
+    'Identifiant,Nom complet,Adresse de courriel,Statut,Dernière modification (travail remis)',
+    'Participant501',
+  ],
+])('Moodle’s worksheet with the titles %s names students by email', (head, participant) => {
+  const text = `${head}\n${participant},Ada Lovelace,ada@uni.example,,2026-10-05T22:10Z`;
+  expect(parseHandInFacts('times.csv', text)).toMatchObject([{ name: 'ada@uni.example' }]);
+});

@@ -41,6 +41,27 @@ describe('a hand-in is matched', () => {
   });
 });
 
+describe('a name with a hyphen on Moodle', () => {
+  const roster = [
+    { id: 'lena', name: 'Lena Meyer', section: 'Tuesday, Red_Ones' },
+    { id: 'wei', name: 'Wei Wang', email: 'wang@uni.example' },
+  ];
+
+  it.each([
+    ['Team 3-Lena Meyer', 'lena'],
+    ['Red Ones-Lena Meyer', 'lena'],
+    ['Default group-Wei Wang', 'wei'],
+    ['Marie-Lena Meyer', undefined],
+    ['Team 3-Marie-Lena Meyer', undefined],
+    ['Ada Smith-Wang', undefined],
+    ['Team 3-Ada Smith-Wang', undefined],
+  ])('%s is that of %s', (name, owner) => {
+    const one = handIn(`${name}_509`, { who: { name, moodleParticipant: '509' } });
+    const party = attribute([one], roster).parties.find(({ handIns }) => handIns.length > 0);
+    expect(party?.members[0]?.id).toBe(owner);
+  });
+});
+
 describe('the hand-in of a student who has left goes to no namesake', () => {
   const ofMoodle = (name: string, moodleParticipant: string) =>
     handIn(`${name}_${moodleParticipant}`, { who: { name, moodleParticipant } });
@@ -132,6 +153,24 @@ describe('a hand-in without a student', () => {
     expect(readFileSync(file, 'utf8')).toContain(',u1 or u2');
   });
 
+  it('is listed with all files of its name', () => {
+    const file = join(folder, 'whose.csv');
+    const both = [handIn('Bob Roe'), handIn('Bob Roe', { attempt: 2, path: 'Bob Roe (1).zip' })];
+    writeWhose(file, book({ roster: ROSTER, handIns: both }), []);
+    expect(readFileSync(file, 'utf8')).toContain('Bob Roe,Bob Roe.zip | Bob Roe (1).zip,,');
+  });
+
+  it.each(['kim2', 'nobody', ''])(
+    'cannot be given to kim1, and in another line to "%s"',
+    (other) => {
+      const file = join(folder, 'whose.csv');
+      writeFileSync(file, `name,file,student\r\nKim,Kim.zip,kim1\r\nkim,Kim (1).zip,${other}\r\n`);
+      expect(() => readWhose(file, ROSTER)).toThrow(
+        /line 3, name: "kim" is on line 2 already.*rename/s,
+      );
+    },
+  );
+
   it('is removed from the table when it is deleted', () => {
     const file = join(folder, 'whose.csv');
     const filled = [{ name: 'final version', file: '', student: '0077' }];
@@ -164,6 +203,23 @@ describe('a table of times', () => {
     expect(students[0]?.attempt?.handIn.handedInAt).toBe(at);
     expect(unusedTimes).toEqual([]);
   });
+
+  it.each(['max', 'Max Born'])(
+    'reports a line for %s that the platform’s time overrules',
+    (name) => {
+      const unused = (handedInAt: string) =>
+        book({
+          roster: ROSTER,
+          handIns: [handIn('max', { handedInAt: at })],
+          facts: [{ name, line: 2, handedInAt }],
+        }).unusedTimes;
+      expect(unused('2026-10-05T18:00:00.000Z')).toEqual([
+        { name, line: 2, why: `the hand-in has the time ${at} already` },
+      ]);
+      // Exports leave out the seconds.
+      expect(unused('2026-10-05T19:59:30.000Z')).toEqual([]);
+    },
+  );
 
   it('reports lines that match no hand-in', () => {
     const { unusedTimes } = book({

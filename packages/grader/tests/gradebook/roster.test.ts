@@ -22,15 +22,35 @@ describe('a roster', () => {
     expect(parse(...lines).map(({ id }) => id)).toEqual(['a@x.edu', '2']);
   });
 
-  it.each(['none', 'N/A', 'No group', 'solo', '?', '#N/A'])('makes no group of "%s"', (cell) => {
-    expect(parse('student,group', `ada,${cell}`)).toEqual([{ id: 'ada', name: 'ada' }]);
-  });
+  it.each(['none', 'N/A', 'No group', 'solo', '?', '#N/A', 'Default group', 'Standard-Gruppe'])(
+    'makes no group of "%s"',
+    (cell) => {
+      expect(parse('student,group', `ada,${cell}`)).toEqual([{ id: 'ada', name: 'ada' }]);
+    },
+  );
 
   it('names a misspelt column that was added to an export', () => {
     const notes: string[] = [];
     const text = 'Student,ID,SIS Login ID,Lab 1 (7),extention\nAda,1,ada,5,48';
     parseRoster('roster.csv', text, { onNote: (note) => notes.push(note) });
     expect(notes).toEqual(['roster.csv: not used: "extention"']);
+  });
+
+  it.each(['Extension (hours)', 'Extension until', 'Extended due date'])(
+    'says how to use the column "%s" in an export',
+    (title) => {
+      const notes: string[] = [];
+      const text = `Student,ID,SIS Login ID,Browser extension (7),${title}\nAda,1,ada,5,48`;
+      parseRoster('roster.csv', text, { onNote: (note) => notes.push(note) });
+      expect(notes).toEqual([`roster.csv: "${title}" is not used; to use it, call it "extension"`]);
+    },
+  );
+
+  it('refuses an extension that is a spreadsheet’s number for a date', () => {
+    expect(() => parse('student,extension', 'ada,46377.9993055556')).toThrow(
+      'a spreadsheet may have turned a date into this number',
+    );
+    expect(parse('student,extension', 'ada,46377 h', 'bob,99999')).toHaveLength(2);
   });
 
   it('names two students with one account on Canvas', () => {

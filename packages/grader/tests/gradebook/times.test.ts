@@ -38,6 +38,12 @@ test.each([
     [],
     /an earlier hand-in was late/,
   ],
+  [
+    'a mailed hand-in follows one that Canvas marks as late',
+    [handIn('ada', { isLate: true }), handIn('ada', { attempt: 2 })],
+    [],
+    /an earlier hand-in was late/,
+  ],
 ])('the staff is told if %s', (_, handIns, facts, why) => {
   const made = book({ handIns, facts, verdicts: verdicts('hash-of-ada'), rubric: { dueAt: DUE } });
   expect(followUps(made)[0]?.why).toMatch(why);

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { followUps } from '../../src/report/follow-up.ts';
-import { book, handIn, round, verdict } from '../gradebook/a-class.ts';
+import { book, decision, handIn, round, verdict, verdicts } from '../gradebook/a-class.ts';
 
 function whyIfAllFail(why: 'not-loaded' | 'threw', messageOf: (test: string) => string) {
-  const verdicts = round.tests.map(({ id }) =>
+  const failed = round.tests.map(({ id }) =>
     verdict('hash-of-ada', id, { status: 'failed', why, message: messageOf(id) }),
   );
-  return followUps(book({ handIns: [handIn('ada')], verdicts }))[0]?.why;
+  return followUps(book({ handIns: [handIn('ada')], verdicts: failed }))[0]?.why;
 }
 
 test.for([
@@ -37,3 +37,39 @@ test('follow-up.csv suspects the starter unless all tests fail by one error', ()
   );
   expect(whyIfAllFail('threw', (id) => `${id} failed.`)).toContain('this may be the starter');
 });
+
+test('follow-up.csv names a first hand-in that an override of the score hides', () => {
+  const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 0 } })];
+  const made = book({ handIns: [handIn('ada')], verdicts: verdicts('hash-of-ada'), decisions });
+  expect(followUps(made)[0]?.why).toBe('an override sets 0 points, and the hand-in earns 6');
+});
+
+test.each([
+  ['new', ['hand-in 2 has other code, and came after the last day']],
+  ['old', []],
+])('follow-up.csv judges %s code that follows after the last day', (submission, reasons) => {
+  const made = book({
+    handIns: [
+      handIn('ada', { submission: 'old', handedInAt: '2026-10-01T00:00:00Z' }),
+      handIn('ada', { submission, attempt: 2, handedInAt: '2026-10-09T00:00:00Z' }),
+    ],
+    verdicts: [...verdicts('old', ['B2']), ...verdicts('new')],
+    rubric: { dueAt: '2026-10-02T00:00:00Z', closesAfterDays: 1 },
+  });
+  expect(followUps(made).map(({ why }) => why)).toEqual(reasons);
+});
+
+test.each(['nobody', 'w1'])(
+  'follow-up.csv says that the file with a missing student’s name was given to %s',
+  (belongsTo) => {
+    const made = book({
+      roster: ['w1', 'w2'].map((id) => ({ id, name: 'Wei Wang' })),
+      handIns: [handIn('Wei Wang', { belongsTo })],
+      verdicts: verdicts('hash-of-Wei Wang'),
+    });
+    expect(followUps(made).at(-1)).toMatchObject({
+      student: { id: 'w2' },
+      why: `handed in nothing: 0 points; Wei Wang.zip fits their name, but whose.csv gives it to ${belongsTo}`,
+    });
+  },
+);

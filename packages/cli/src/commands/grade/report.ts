@@ -202,8 +202,11 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   const { students, handedIn, scores } = book.statistics;
   const open = book.students.filter(({ isOpen }) => isOpen).length;
   const waiting = book.students.filter((one) => one.waiting > 0).length - open;
+  const hasClosed = book.students.some(
+    (one) => one.attempt === undefined && one.attempts.length > 0,
+  );
   terminal.say(
-    bold(`${handedIn} of ${students} students have a hand-in`) +
+    bold(`${handedIn} of ${students} students have a hand-in${hasClosed ? ' that counts' : ''}`) +
       (scores === undefined
         ? ''
         : `: scores from ${scores.least} to ${scores.most}, median ${scores.median}`),
@@ -216,7 +219,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   }
   for (const { name, line, why } of book.unusedTimes ?? []) {
     const where = line === undefined ? '' : ` (line ${line})`;
-    terminal.say(yellow(`The time of ${name}${where} belongs to no hand-in: ${why}.`));
+    terminal.say(yellow(`The time of ${name}${where} is not used: ${why}.`));
   }
   for (const warning of timeWarnings(book)) terminal.say(yellow(warning));
   const ids = new Set(book.students.map(({ student }) => student.id.toLowerCase()));

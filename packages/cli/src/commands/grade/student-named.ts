@@ -25,8 +25,9 @@ export async function studentNamed(
     );
   }
   const known = roster?.map(({ id }) => id) ?? handIns.map((one) => one.student);
+  const words = name.toLowerCase().split(/[\s,]+/);
   const namesakes = (roster ?? [])
-    .filter((one) => one.name.toLowerCase().includes(name.toLowerCase()))
+    .filter((one) => words.every((word) => one.name.toLowerCase().includes(word)))
     .slice(0, MOST_OFFERED)
     .map((one) => `${one.id} (${one.name})`);
   const meant = namesakes.length > 0 ? namesakes.join(' or ') : nearest(name, known);

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { InputError } from '../../errors.ts';
@@ -30,6 +31,12 @@ export function defineWithdraw(command: Command, context: Context, finish: Finis
           }
           const { id, kind } = decision;
           const decided = { kind: 'withdraw', data: { decision: id } } as const;
+          if (
+            decisions.some(
+              (one) => one.kind === 'withdraw' && isDeepStrictEqual(one.data, decided.data),
+            )
+          )
+            throw new InputError(`Decision ${id} is taken back already.`);
           const { rulingsOf } = await import('@netsplit/grader');
           const before = rulingsOf(decisions).overrides.map((one) => one.decision);
           const revived = rulingsOf([

@@ -15,6 +15,15 @@ export function isMoodleName(name: string): boolean {
   return NAME.test(name);
 }
 
+/** The text `defaultteam` of Moodle's language packs. */
+const DEFAULT_GROUP =
+  /^(default (group|team)|standard-gruppe|standaard groep|groupe par défaut|gruppo di default|grupo (por defecto|predeterminado|predefinido|padrão))$/i;
+
+/** Whether this is Moodle's name for all students who are in no group. */
+export function isDefaultGroup(name: string): boolean {
+  return DEFAULT_GROUP.test(name.normalize('NFC'));
+}
+
 /** The student in the name of a file or folder. */
 export function moodleStudent(file: string): PlatformStudent | undefined {
   const [, name = '', moodleParticipant] = NAME.exec(file) ?? [];
