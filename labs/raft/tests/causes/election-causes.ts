@@ -10,6 +10,7 @@ import { carries, told } from '../commands.ts';
 import { stateLosses } from './evidence.ts';
 import type { RaftAct, RaftCluster } from '../raft-cluster.ts';
 import { isBehind, placeOf } from '../vote-rules.ts';
+import { endlessCandidacy, refusedFreeVote } from './wasted-elections.ts';
 
 type Cause = StallCause<Raft> | undefined;
 
@@ -24,6 +25,8 @@ export function noElection(cluster: RaftCluster, candidates: readonly NodeId[]):
     wrongLastIndex(cluster, candidates) ??
     equalTimeouts(cluster) ??
     refusedGoodLog(cluster, candidates) ??
+    refusedFreeVote(cluster) ??
+    endlessCandidacy(cluster, candidates) ??
     refusedVotes(cluster, candidates)
   );
 }

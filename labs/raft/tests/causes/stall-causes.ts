@@ -127,6 +127,14 @@ function refusedIn(act: RaftAct, term: number): number | undefined {
   return act.message.success || act.message.term !== term ? undefined : act.message.prevLogIndex;
 }
 
+/** The first index that a follower lacks, if it has refused because its log is too short. */
+function lackedIn(act: RaftAct): number {
+  if (act.kind !== 'sent' || act.message.kind !== 'AppendEntriesReply') return Infinity;
+  const { message } = act;
+  if (message.success || message.conflictTerm !== undefined) return Infinity;
+  return message.conflictIndex ?? Infinity;
+}
+
 /** The last index that an arriving message of this term's leader covers. */
 function offeredIn(act: RaftAct, term: number): number | undefined {
   if (act.kind !== 'delivered') return undefined;
@@ -156,6 +164,27 @@ function endlessRefusal(cluster: RaftCluster, reign: Reign, follower: NodeId): C
   if (ack !== undefined) {
     const { sentence, advice } = brokenPromise(cluster, { ack, refusal: first, index, term });
     return { sentence: `${refuses}. ${sentence}`, at: first, advice };
+  }
+  const lacked = lackedIn(first);
+  const earlier = own.find((act) => act.event < first.event && acknowledgedIn(act, term) >= lacked);
+  if (earlier !== undefined) {
+    const broken = { ack: earlier, refusal: first, index: lacked, term };
+    const { sentence, advice } = brokenPromise(cluster, broken);
+    return {
+      sentence: `${refuses}, and says that it lacks index ${lacked}. ${sentence}`,
+      at: first,
+      advice,
+    };
+  }
+  const lastAck = own.findLast((act) => act.event < first.event && acknowledgedIn(act, term) > 0);
+  const losses = lastAck && stateLosses(cluster, follower, lastAck.event, first.event);
+  if (lastAck !== undefined && losses?.crash !== undefined) {
+    return {
+      sentence: `${refuses}. It had acknowledged index ${acknowledgedIn(lastAck, term)} (#${lastAck.event})${losses.words}`,
+      at: first,
+      advice:
+        'Compare the log that the server read from its disk with the one that it had before the crash. Write every change, also a deletion of all entries, and repeat the changes in order in onStart. If the log is right, the leader has to move nextIndex back after a refusal.',
+    };
   }
   const [heard] = cluster.delivered(({ sentBy }) => sentBy === first.event);
   return {

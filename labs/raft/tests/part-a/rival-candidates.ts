@@ -24,7 +24,7 @@ const reading = { work: 'ongaro-ousterhout-2014', section: '§5.2' };
 /** In A15, a leader's no-op entry hides a forgotten vote: the voter refuses the rival for its log. Here it cannot take that entry. */
 const aVoteOutlivesAppendEntries = labTest<Raft>({
   id: 'A22',
-  title: 'a server that missed a term keeps its vote when it hears the new leader',
+  title: 'a voter or a candidate keeps its vote when it hears the new leader',
   reading,
   guide:
     'AppendEntries of your own term makes you a follower, and leaves votedFor as it is. Clear votedFor only when currentTerm grows.',
@@ -54,9 +54,30 @@ const aVoteOutlivesAppendEntries = labTest<Raft>({
       await cluster.runFor(msUntil(cluster, askedMs + HEARTBEAT_MS));
       endFaults(cluster);
       await leaderOf(cluster);
+      await askALoser(raftCluster(subject, { seed: seed + round, servers: 5, invariants }));
     }
   },
 });
+
+/** The voter has voted for itself, and then hears the winner of that term. */
+async function askALoser(cluster: RaftCluster): Promise<void> {
+  const [winner, rival, voter] = ['s1', 's2', 's3'];
+  const others = except(cluster, winner, rival, voter);
+  for (const node of cluster.nodes) stopClock(cluster, node);
+  await stand(cluster, voter, [winner, rival, ...others]);
+  for (const to of except(cluster, voter)) cluster.cutOneWay(voter, to);
+  await stand(cluster, rival, [winner, ...others]);
+  const askedMs = cluster.nowMs + 2 * STANDING_MS;
+  holdRequest(cluster, rival, voter, askedMs);
+  await stand(cluster, winner, others);
+  cluster.resume(winner);
+  const heartbeat = { from: winner, to: voter, kind: 'AppendEntries' } as const;
+  await waitForMessage(cluster, heartbeat, 2 * HEARTBEAT_MS);
+  stopClock(cluster, winner);
+  cluster.partition([voter], [winner]);
+  await outwaitRefusals(cluster, voter);
+  await cluster.runFor(msUntil(cluster, askedMs + HEARTBEAT_MS));
+}
 
 /** Each request comes before an election timer can fire that the one before it has set. */
 const REQUESTS_APART_MS = ELECTION_TIMEOUT_MIN_MS - 10;

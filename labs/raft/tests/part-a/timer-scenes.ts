@@ -10,16 +10,17 @@ import { runUntilSeen } from '../entries.ts';
 import { electionInvariants } from '../invariants.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
+import { refuseAfterTheVotes, refuseBeforeTheVotes } from './refused-winner.ts';
 
 const invariants = [...electionInvariants, whoHearsOrVotesWaits, whoHearsNobodyStands];
 
 const theLoserFollows = labTest<Raft>({
   id: 'A12',
-  title: 'a candidate that hears the leader of its own term follows it',
+  title: 'of two candidates in one term, the loser follows the winner, and does not stop it',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.2' },
   guide:
     'AppendEntries of your own term comes from the winner of that term. Become its follower and reset the election timer, even if you are a candidate or voted for another server. Refuse only an earlier term.',
-  run: async (subject) => {
+  run: async (subject, { seed }) => {
     const cluster = raftCluster(subject, { servers: 5, invariants: electionInvariants });
     const [winner, loser] = ['s1', 's2'];
     const voters = ['s3', 's4', 's5'];
@@ -53,6 +54,12 @@ const theLoserFollows = labTest<Raft>({
       `${restless?.node} lost the election and gets the AppendEntries of the winner ${leader}${heard === undefined ? '' : ` (#${heard.event})`}, but stands for election again`,
       restless,
     );
+    // The two may stand in different terms. Then the round shows nothing.
+    for (let round = 0; round < 4; round++) {
+      const spec = { seed: seed + round, servers: 5, invariants: electionInvariants };
+      await refuseBeforeTheVotes(raftCluster(subject, spec));
+      await refuseAfterTheVotes(raftCluster(subject, spec));
+    }
   },
 });
 

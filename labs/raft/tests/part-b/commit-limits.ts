@@ -11,6 +11,7 @@ import { actsOf, sentIn } from '../causes/steps.ts';
 import { safetyInvariants } from '../invariants.ts';
 import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 import { crown, depose } from '../reigns.ts';
+import { acknowledgeUnevenly } from './uneven-followers.ts';
 
 /** More entries than a leader with a limit of 64 sends in one message. */
 const BACKLOG = 70;
@@ -123,7 +124,7 @@ function expectNoEarlyCommit(
 
 const halfOfFour = labTest<Raft>({
   id: 'B24',
-  title: 'two of four servers commit nothing',
+  title: 'two of four servers commit nothing, and three of five commit what they all have',
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.3' },
   guide:
     'A majority of four servers is three. If you sort the matchIndex of all servers, the highest first, take the one at majority(…) - 1. An even number has two values in the middle, and only the lower one is on a majority. Sort them as numbers: sort() puts 10 before 9.',
@@ -144,6 +145,7 @@ const halfOfFour = labTest<Raft>({
       `${leader} committed ${told(command)}, which only it and ${follower} have: two of four servers`,
       applied,
     );
+    await acknowledgeUnevenly(raftCluster(subject, { servers: 5, invariants: safetyInvariants }));
   },
 });
 

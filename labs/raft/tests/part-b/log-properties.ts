@@ -4,12 +4,13 @@ import { clusterProperty, labTest, type LabTest, requests, rules, scene } from '
 import fc from 'fast-check';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
-import { agreeOn, allFollowOne, askEverybody } from '../cluster-scenes.ts';
+import { agreeOn, allFollowOne, askEverybody, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { whoHearsOrVotesWaits } from '../election-timers.ts';
 import { safetyInvariants } from '../invariants.ts';
 import { aLeaderWasReplaced, anEntryWasOverwritten, anOldAppendEntriesArrived } from '../needs.ts';
-import { except, raftCluster } from '../raft-cluster.ts';
+import { lose } from '../next-message.ts';
+import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { gone, loseLeaders, reaches } from '../steering.ts';
 
 const lateMessages = clusterProperty<Raft>({
@@ -103,8 +104,24 @@ const whoRefusesHearsItsLeader = labTest<Raft>({
     await cluster.runFor(4 * ELECTION_TIMEOUT_MAX_MS);
     cluster.heal();
     await agreeOn(cluster, put('x', 3));
+    await refuseForAConflict(raftCluster(subject, { servers: 5, invariants }));
   },
 });
+
+/** The follower has an entry of another term at prevLogIndex, and its refusals are lost. */
+async function refuseForAConflict(cluster: RaftCluster): Promise<void> {
+  const old = await agreeOn(cluster, put('x', 1));
+  cutOff(cluster, old);
+  for (let count = 0; count < 10; count++) propose(cluster, old, put('lost', count));
+  const second = await agreeOn(cluster, put('x', 2), { by: except(cluster, old) });
+  // The third leader begins among the lost entries.
+  cutOff(cluster, second);
+  await agreeOn(cluster, put('x', 3), { by: except(cluster, old, second) });
+  cluster.heal();
+  cutOff(cluster, second);
+  lose(cluster, { from: old });
+  await cluster.runFor(2 * ELECTION_TIMEOUT_MAX_MS);
+}
 
 export const logProperties: readonly LabTest[] = [
   lateMessages,

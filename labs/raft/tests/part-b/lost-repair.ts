@@ -12,6 +12,7 @@ import { replicate } from '../entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { keepTheLeaderBusy } from './steady-commands.ts';
 
 const EVERY_MS = HEARTBEAT_MS / 2;
 
@@ -29,6 +30,7 @@ export const aLostRepair: LabTest = labTest<Raft>({
   run: async (subject) => {
     await loseARepair(raftCluster(subject, { invariants: contractInvariants }));
     await fillTheWindow(raftCluster(subject, { invariants: contractInvariants }));
+    await keepTheLeaderBusy(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
 

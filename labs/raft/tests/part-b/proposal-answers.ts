@@ -11,6 +11,7 @@ import { endFaults, stand, waitForMessage } from '../held-requests.ts';
 import { holdLink, lose } from '../next-message.ts';
 import { type Asked, cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { commitManyAtOnce } from './large-commit.ts';
 
 /** Checks that a leader has answered a command with the index and the result of its own `applied` output. */
 function expectOwnAnswer(
@@ -71,6 +72,7 @@ const committedTogether = labTest<Raft>({
       }
       expectOwnAnswer(cluster, leader, command, asked);
     }
+    await commitManyAtOnce(raftCluster(subject, { invariants: contractInvariants }));
   },
 });
 

@@ -10,6 +10,7 @@ import { put, told } from '../commands.ts';
 import { lose } from '../next-message.ts';
 import { except, raftCluster, scatter } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
+import { askAfterARefusal } from './free-vote.ts';
 
 export const aRepeatedRequest = labTest<Raft>({
   id: 'B41',
@@ -17,7 +18,10 @@ export const aRepeatedRequest = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: '§5.4.1' },
   guide:
     'First make B7 pass. Compare the logs before every vote. A server that has refused a candidate is in its term, and its vote is still free.',
-  run: async (subject) => {
+  run: async (subject, { seed }) => {
+    // The voter may begin a term of its own before the requests arrive. Then the round shows nothing.
+    for (let round = 1; round <= 3; round++)
+      await askAfterARefusal(raftCluster(subject, { seed: seed + round, servers: 7, invariants }));
     const cluster = raftCluster(subject, { invariants });
     const voter = await agreeOn(cluster, put('x', 1));
     const command = put('x', 2);

@@ -16,7 +16,7 @@ export const aloneAndCrashed = labTest<Raft>({
   reading: { work: 'ongaro-ousterhout-2014', section: 'Figure 2' },
   guide:
     'One server gets no replies, so it commits an entry as soon as it has synced it, also if a timer does the sync. The order is the same as ever: write, sync, and then answer and say ' +
-    'what is applied.',
+    'what is applied. After a restart, one commit covers all earlier entries: apply them in a loop, which goes on after a no-op.',
   run: async (subject) => {
     for (let effects = 0; effects <= MOST_EFFECTS; effects++) {
       const cluster = raftCluster(subject, { servers: 1, invariants: safetyInvariants });

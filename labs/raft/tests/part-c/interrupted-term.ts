@@ -2,13 +2,14 @@
 
 import { labTest, withCrashesBeforeSyncs } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { agreeOn, LEADER_WITHIN_MS } from '../cluster-scenes.ts';
+import { ELECTION_TIMEOUT_MAX_MS } from '../../given.ts';
+import { agreeOn, LEADER_WITHIN_MS, leaderOf, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { runUntilSeen } from '../entries.ts';
 import { promiseInvariants as invariants, restartAlone } from '../kept-promises.ts';
 import { restart } from '../leaderless.ts';
-import { nextSent } from '../next-message.ts';
-import { except, type RaftAct, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { lose, nextSent } from '../next-message.ts';
+import { except, type RaftAct, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 
 export const interruptedTerm = withCrashesBeforeSyncs(
   labTest<Raft>({
@@ -21,6 +22,7 @@ export const interruptedTerm = withCrashesBeforeSyncs(
       await ofACandidate(raftCluster(subject, { invariants }));
       await ofALoneServer(raftCluster(subject, { servers: 1, invariants }));
       await ofAFollower(raftCluster(subject, { invariants }));
+      await ofARefusingVoter(raftCluster(subject, { invariants }));
     },
   }),
 );
@@ -44,6 +46,20 @@ async function ofALoneServer(cluster: RaftCluster): Promise<void> {
   await untilElected();
   restart(cluster, 's1');
   await untilElected();
+}
+
+/** An old leader has an entry that the others lack. It takes the term of their election, and gives no vote. */
+async function ofARefusingVoter(cluster: RaftCluster): Promise<void> {
+  const voter = await agreeOn(cluster, put('x', 1));
+  scatter(cluster);
+  propose(cluster, voter, put('x', 2));
+  // With CheckQuorum, the old leader steps down in this time. Until then it keeps its term.
+  await cluster.runFor(3 * ELECTION_TIMEOUT_MAX_MS);
+  cluster.heal();
+  for (const to of except(cluster, voter)) cluster.cutOneWay(voter, to);
+  lose(cluster, { to: voter, message: 'AppendEntries' });
+  await leaderOf(cluster, { among: except(cluster, voter) });
+  await restartAlone(cluster, voter);
 }
 
 async function ofAFollower(cluster: RaftCluster): Promise<void> {

@@ -10,6 +10,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
+import { actsOf, sentIn } from '../causes/steps.ts';
 import { agreeOn } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
 import { safetyInvariants as invariants } from '../invariants.ts';
@@ -28,6 +29,9 @@ export const tornVotes = withTornValue(
     run: async (subject, { seed }) => {
       await forEachOverwrite((runAndTear) => learnFromALeader(subject, seed, runAndTear));
       await forEachOverwrite((runAndTear) => learnFromACandidate(subject, seed, runAndTear));
+      // The restarted voter may begin a new term before the other request arrives. Then a round shows nothing.
+      for (let round = 1; round <= 3; round++)
+        await crashBetweenWrites(raftCluster(subject, { seed: seed + round }));
     },
   }),
   'Write no key twice, not for currentTerm and votedFor either. Put the two into one record of your journal, as given/journal.ts keeps it: each record has a new key.',
@@ -75,6 +79,31 @@ async function learnFromACandidate(
     await runAndTear(cluster, 's3', 2 * ELECTION_TIMEOUT_MAX_MS);
     await expectRunning(cluster, 's3');
   });
+}
+
+/** The same story, but the crash follows the first write for the next term, and the disk keeps that write whole. */
+async function crashBetweenWrites(cluster: RaftCluster): Promise<void> {
+  await askTwice(cluster, async () => {
+    restart(cluster, 's1');
+    cluster.crash('s3', { afterWrite: '', disk: 'kept' });
+    for (let ms = 0; ms < 2 * ELECTION_TIMEOUT_MAX_MS && cluster.isUp('s3'); ms += 5)
+      await cluster.runFor(5);
+    if (!cluster.isUp('s3')) cluster.restart('s3');
+  });
+  const own = actsOf(cluster, 's3');
+  const crash = own.acts.find(({ kind }) => kind === 'crashed');
+  const [first, ...later] = sentIn(own, 'RequestVoteReply').filter(
+    ({ message }) => message.voteGranted && !message.preVote,
+  );
+  const second = later.find(
+    ({ to, message }) => to !== first?.to && message.term === first?.message.term,
+  );
+  cluster.expect(
+    second === undefined,
+    `in term ${first?.message.term}, s3 voted for ${first?.to} (#${first?.event}), and now votes for ${second?.to}. In between, it crashed after its first write for a later term (#${crash?.event})`,
+    second,
+    'First make C3 pass. Write currentTerm and votedFor in one record. If the vote has a write of its own, a crash may leave the old term with the vote of the new one, or with none.',
+  );
 }
 
 async function expectRunning(cluster: RaftCluster, server: NodeId): Promise<void> {

@@ -13,19 +13,21 @@ import { firstMisstep, stepBeforeStop } from '../explained.ts';
 import { ignoredPreVote } from '../ignored-pre-votes.ts';
 import { misplacedWrite } from '../journal-steps.ts';
 import { starvedCommit } from '../starved-commit.ts';
-import { wrongStep } from '../step-explainers.ts';
+import { inABareStall, wrongStep } from '../step-explainers.ts';
 import { wrongTimeouts } from '../timeout-ranges.ts';
 import { candidateWithACommand } from '../unelected-senders.ts';
 import { unsentEntry } from '../unsent-entries.ts';
 import { withCauses } from './with-causes.ts';
+import { abandonedFollower } from '../heartbeat-causes.ts';
+import { indexOutsideTheLog } from '../index-errors.ts';
 
 export const explainedB = {
   first: withCauses(
     partB,
     {
       of: 'example',
-      causes: [firstMisstep, wrongTimeouts],
-      stops: [misplacedWrite, stepBeforeStop],
+      causes: [firstMisstep, wrongTimeouts, inABareStall(abandonedFollower)],
+      stops: [misplacedWrite, stepBeforeStop, indexOutsideTheLog],
     },
     { of: ['B10'], causes: [candidateWithACommand] },
     {

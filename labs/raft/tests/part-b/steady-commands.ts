@@ -1,0 +1,32 @@
+// A scene of part B: commands come more often than heartbeats, and nothing goes wrong (§5.2).
+
+import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
+import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
+import { put } from '../commands.ts';
+import type { RaftCluster } from '../raft-cluster.ts';
+
+const EVERY_MS = HEARTBEAT_MS / 2;
+
+export async function keepTheLeaderBusy(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 'first'));
+  const since = cluster.eventCount;
+  for (let ms = 0; ms < 2 * ELECTION_TIMEOUT_MAX_MS; ms += EVERY_MS) {
+    propose(cluster, leader, put('x', ms));
+    await cluster.runFor(EVERY_MS);
+  }
+  const request = sentIn(cluster, 'RequestVote').find(({ event }) => event > since);
+  if (request === undefined) return;
+  const heard = gotIn(actsOf(cluster, request.node), 'AppendEntries').findLast(
+    ({ event }) => event < request.event,
+  );
+  const agoMs = Math.round(request.atMs - (heard?.atMs ?? 0));
+  cluster.expect(
+    false,
+    `${leader} got a command every ${EVERY_MS} ms, and nothing was lost. ${request.node} stood for election ${agoMs} ms after the last AppendEntries had reached it (#${heard?.event})`,
+    request,
+    agoMs >= ELECTION_TIMEOUT_MIN_MS
+      ? 'Each follower needs an AppendEntries every HEARTBEAT_MS. If every command sets the sending timer anew, that timer never fires.'
+      : 'Every AppendEntries of your leader sets the election timer anew, also one with entries.',
+  );
+}
