@@ -74,7 +74,7 @@ test.each<[string, string, Edit[], RegExp]>([
     'B2',
     'promises without the slots that their sender has applied',
     [[ACCEPTOR, 'slot >= first', '$& && this.isOpen(slot)']],
-    /no message had brought it .* has answered r\d since, first at #\d+$/,
+    /no replica had brought it .* has answered r\d since, first at #\d+$/,
   ],
   [
     'B4',
@@ -103,4 +103,10 @@ test('A26 sends an acceptor that saves no vote to A9 first', async () => {
   ];
   const [failure] = await failuresWith('paxos', [edit], 'A26');
   expect(failure?.advice).toMatch(/^First make A9 pass/);
+});
+
+test('B10 says how many votes a leader can have known of', async () => {
+  const early: Edit = ['replica.ts', 'if (!this.isMajority(proposal.by)) return;', ''];
+  const [failure] = await failuresWith('paxos', [early], 'B10');
+  expect(failure?.violation.sentence).toMatch(/needs 2 of 3 votes, and it can have known only of/);
 });

@@ -196,3 +196,50 @@ test.each<[string, string, Edit]>([
     /r2 takes a no-op for chosen|and r2 a no-op/,
   );
 });
+
+/** A promise does not say that a value is chosen, so only the ballots of the votes decide. */
+const PROMISES_NAME_VOTES: Edit[] = [
+  ['replica.ts', 'if (proposal.isChosen) this.learn(slot, proposal.entry);', ''],
+  [
+    'log-learner.ts',
+    '{ ballot: this.promised, entry,',
+    '{ ballot: JSON.stringify(this.log.get(slot)?.entry) === JSON.stringify(entry) ? this.log.get(slot).ballot : this.promised, entry,',
+  ],
+];
+
+test('B42 rejects a leader that leaves its own vote for the same command in the old ballot', async () => {
+  expect(sentencesOf(await failuresWith('paxos', PROMISES_NAME_VOTES, 'B42'))).toEqual([]);
+  const keepsIt: Edit = [
+    'log-acceptor.ts',
+    'if (this.isOpen(slot)) this.write(',
+    'if (from !== this.id || JSON.stringify(this.log.get(slot)?.entry) !== JSON.stringify(entry)) $&',
+  ];
+  const [failure] = await failuresWith('paxos', [...PROMISES_NAME_VOTES, keepsIt], 'B42');
+  expect(failure?.violation.sentence).toMatch(/r1 took .* and needed its own vote of #\d+/);
+  expect(failure?.advice).toContain('has to cast it in the new ballot');
+});
+
+/** A leader collects commands for 5 ms. `onTimer` begins with the code that `check` has. */
+const collectsCommands = (check: string): Edit[] => [
+  ['replica.ts', 'next: Slot = 1;', '$& collected = [];'],
+  [
+    'replica.ts',
+    'this.propose(this.next - 1, request);',
+    "this.collected.push([this.ballot, this.next - 1, request]); this.setTimer('send', 5);",
+  ],
+  [
+    'replica.ts',
+    "if (timer === 'leader') this.standForLeader();",
+    `if (timer === 'send') {
+      for (const [ballot, slot, request] of this.collected.splice(0)) { ${check} this.propose(slot, request); }
+    } else $&`,
+  ],
+];
+
+test('B71 rejects a replaced leader that proposes the commands that it has collected', async () => {
+  const drops = collectsCommands('if (ballot !== this.ballot) continue;');
+  expect(sentencesOf(await failuresWith('paxos', drops, 'B71'))).toEqual([]);
+  const goesOn = collectsCommands('this.ballot = this.promised;');
+  const [failure] = await failuresWith('paxos', goesOn, 'B71');
+  expect(failure?.advice).toContain('drops the commands that it has collected');
+});

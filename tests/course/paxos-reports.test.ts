@@ -405,7 +405,7 @@ test.each([
     'replica.ts',
     'Math.max(this.applied, ...highest.keys())',
     'this.applied + highest.size',
-    /behind the highest slot/,
+    /take the maximum, as a number, of all slots/,
   ],
   ['B70', 'replica.ts', '!by.has(replica)', '$& && by.size < 2', /until the slot is chosen/],
 ])('the advice of %s fits a mistake in %s', async (id, file, was, now, advice) => {

@@ -15,6 +15,7 @@ import {
   restart,
   synod,
 } from './synod.ts';
+import { fourAcceptors } from './part-a/four-acceptors.ts';
 import { lateAndTorn } from './part-a/late-and-torn.ts';
 import { returningValue } from './part-a/returning-value.ts';
 import { sevenAcceptors } from './part-a/seven-acceptors.ts';
@@ -64,14 +65,7 @@ const aMajority = labTest<Synod>({
     cluster.heal();
     cutOff(cluster, 'a4', 'a5');
     await chosenFor(cluster, asked, 'p1 answers, now that it reaches three of five acceptors');
-    const four = synod(subject, { acceptors: 4, proposers: 1, invariants });
-    cutOff(four, 'a1', 'a2');
-    const half = propose(four, 'p1', 'red');
-    await four.runFor(1000);
-    four.expect(
-      !half.answered,
-      'p1 could reach two of four acceptors, and answered that a value is chosen',
-    );
+    await fourAcceptors(subject);
     await sevenAcceptors(subject);
   },
 });

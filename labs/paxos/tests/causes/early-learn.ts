@@ -6,7 +6,10 @@ import { acceptorsOf, majority } from '../../given.ts';
 
 export const earlyLearn: Explainer<Synod> = (cluster, { kind, event }) => {
   const answer = cluster.responses().find((act) => act.event === event);
-  const [arrival] = cluster.delivered((act) => act.event === event);
+  // The proposer may have got the Learn before its request.
+  const arrival = cluster
+    .delivered((act) => act.node === answer?.node && act.event <= answer.event)
+    .findLast((act) => act.event === event || act.message.kind === 'Learn');
   if (kind !== 'invariant' || answer === undefined || arrival?.message.kind !== 'Learn')
     return undefined;
   const { value } = arrival.message;

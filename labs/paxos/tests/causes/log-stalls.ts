@@ -168,13 +168,14 @@ function proposedInVain(
   cluster: LogCluster,
   { node, request, invokedAtMs }: Asked,
 ): Cause | undefined {
-  if (cluster.faults.length > 0) return undefined;
   const text = JSON.stringify(request);
   for (const at of cluster.delivered(({ from, atMs }) => from === node && atMs >= invokedAtMs)) {
     const copies = cluster.sent(
       ({ event, message }) => event === at.event && JSON.stringify(message).includes(text),
     );
     if (new Set(copies.map(({ to }) => to)).size < 2) continue;
+    // A fault may keep the command from the others. And an old leader is refused by right, so it has to try again and again.
+    if (cluster.faults.length > 0 && !keepsArriving(cluster, at.node, text)) return undefined;
     return {
       sentence: `${at.node} sent that command to other replicas at #${at.event}, and none has output 'accepted' for it`,
       at,
@@ -183,6 +184,16 @@ function proposedInVain(
     };
   }
   return undefined;
+}
+
+/** An old leader hears of a higher ballot long before that. */
+const MANY_ARRIVALS = 20;
+
+function keepsArriving(cluster: LogCluster, sender: NodeId, text: string): boolean {
+  const arrivals = cluster.delivered(
+    ({ from, message }) => from === sender && JSON.stringify(message).includes(text),
+  );
+  return arrivals.length >= MANY_ARRIVALS;
 }
 
 function notProposed(cluster: LogCluster, asked: Asked): Cause | undefined {

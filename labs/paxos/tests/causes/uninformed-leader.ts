@@ -1,12 +1,15 @@
 // Part B: a leader proposes another value for a chosen slot, and no message has told it of the chosen one.
 
-import type { Explainer } from '@netsplit/harness';
+import type { Explainer, Finding, OutputAct } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority } from '../../given.ts';
+import type { LogCluster } from '../log-cluster.ts';
 import { valueText } from '../vote-count.ts';
 import { partsAround } from './contents.ts';
 import { removalOf } from './lost-slots.ts';
 import { crashBetween } from './restarts.ts';
+
+type Said = OutputAct<ReplicatedLog>;
 
 export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
   const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
@@ -17,10 +20,26 @@ export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, even
   const held = votes.filter(
     (act) => act.event <= claim.event && valueText(act.data.command) === value,
   );
-  const at = votes.find((act) => act.event > claim.event && valueText(act.data.command) !== value);
   const holders = new Map(held.map((vote) => [vote.node, vote]));
-  if (at === undefined || holders.has(at.node)) return undefined;
   if (holders.size < majority(cluster.nodesOf('replica').length)) return undefined;
+  // The first vote for another value may be of an old ballot, which does no harm.
+  for (const at of votes) {
+    if (at.event <= claim.event || valueText(at.data.command) === value || holders.has(at.node))
+      continue;
+    const found = untoldProposal(cluster, at, claim, holders);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+};
+
+/** @param holders the votes that have chosen the value of the claim */
+function untoldProposal(
+  cluster: LogCluster,
+  at: Said,
+  claim: Said,
+  holders: ReadonlyMap<string, Said>,
+): Finding<ReplicatedLog> | undefined {
+  const value = valueText(claim.data.command);
   const arrivals = cluster.delivered((act) => act.event <= at.event);
   const causes = new Map(arrivals.map((act) => [act.event, act]));
   // A follower answers only the sender. And a replica that passes a vote on has got its command from another one.
@@ -31,7 +50,14 @@ export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, even
     cluster.nodesOf('replica').includes(cause.from) &&
     causes.get(cause.sentBy)?.from !== at.node;
   if (receivers.size < 2 || isAsked) return undefined;
-  const carriers = arrivals.filter(({ message }) => partsAround(message, claim.data).length > 0);
+  // The client repeats its request, and an earlier slot may hold an equal command. Neither tells of this slot.
+  const since = Math.min(...[...holders.values()].map((vote) => vote.event));
+  const carriers = arrivals.filter(
+    ({ from, sentBy, message }) =>
+      cluster.nodesOf('replica').includes(from) &&
+      sentBy >= since &&
+      partsAround(message, claim.data).length > 0,
+  );
   // The code may send commands in another form.
   if (!carriers.some(({ node, from }) => holders.has(node) && holders.has(from))) return undefined;
   if (carriers.some(({ node }) => node === at.node)) return undefined;
@@ -44,7 +70,7 @@ export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, even
   const vote = reply && holders.get(reply.from);
   if (reply === undefined || vote === undefined) return undefined;
   if (crashBetween(cluster, vote.node, vote.event - 1, at.event) !== undefined) return undefined;
-  const sentence = `${at.node} proposed its value at #${at.event}, and no message had brought it ${value}. ${vote.node} had accepted that command at #${vote.event}, and has answered ${at.node} since, first at #${reply.sentBy}`;
+  const sentence = `${at.node} proposed its value at #${at.event}, and no replica had brought it ${value}. ${vote.node} had accepted that command at #${vote.event}, and has answered ${at.node} since, first at #${reply.sentBy}`;
   const name = `A promise names each vote and each chosen value from the first slot that the candidate has not applied, also if ${vote.node} itself has applied that slot. Check that bound on both sides.`;
   const count = `If ${vote.node} has not promised, check that ${at.node} counts only the promises for its present ballot.`;
   const removal = removalOf(cluster, vote.node, vote.data);
@@ -54,4 +80,4 @@ export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, even
     sentence: `${sentence}. It had taken the command off its disk at #${removal.event}`,
     advice: `A promise cannot name a deleted slot. Delete a slot only when every replica has said that it has applied it. If you delete sooner, say so in your promise: ${at.node} needs your whole store before it proposes.`,
   };
-};
+}

@@ -1,12 +1,13 @@
 // Part B: a late refusal, a command in two slots, and stores that stand in for slots.
 
-import { labTest, type LabTest } from '@netsplit/harness';
-import type { NodeId } from '@netsplit/simulator';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
 import { append, logCluster, put } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
+import { lead } from './hand-steps.ts';
+import { askARestartedVoter } from './restarted-voter.ts';
 
 const ALL = Infinity;
 /** Code may send a store at once, or only beyond the usual limits for single slots: 64 and 100. */
@@ -17,7 +18,7 @@ const DELETED_MS = 2000;
 /** Makes a test whose scene calls `begin` for each cluster of three replicas that it needs. */
 function testByHand(
   about: { readonly id: string; readonly title: string; readonly guide: string },
-  scene: (begin: () => ByHand) => void,
+  scene: (begin: () => ByHand, subject: Subject<ReplicatedLog>) => void,
 ): LabTest {
   const spec = { clients: 3, invariants: lawsWith(about.guide), isByHand: true };
   return labTest<ReplicatedLog>({
@@ -25,14 +26,9 @@ function testByHand(
     reading: { work: 'lamport-2001', section: '§3' },
     run: async (subject) => {
       await expectAnAnswer(logCluster(subject));
-      scene(() => new ByHand(logCluster(subject, spec)));
+      scene(() => new ByHand(logCluster(subject, spec)), subject);
     },
   });
-}
-
-function lead(hand: ByHand, candidate: NodeId, ...voters: readonly NodeId[]): void {
-  hand.wake(candidate, ALONE_MS);
-  hand.roundTrip(candidate, ...voters);
 }
 
 /** The leader r1 gets commands of c1 chosen with r2. Its messages to r3 are lost. */
@@ -131,7 +127,7 @@ const askedForADeletedSlot = testByHand(
     guide:
       'In this scene r3 is an old leader that has missed commands. It asks r1 to accept b, and then for a promise. Refuse a ballot below your promise, also for a slot that you have applied. Keep a slot until all replicas have applied it. If you delete it sooner, a candidate that lacks it needs your store before it may count your promise.',
   },
-  (begin) => {
+  (begin, subject) => {
     for (const missed of MISSED) {
       const hand = begin();
       lead(hand, 'r3', 'r1', 'r2');
@@ -147,6 +143,7 @@ const askedForADeletedSlot = testByHand(
       lead(hand, 'r3', 'r1');
       hand.roundTrip('r3', 'r2');
     }
+    askARestartedVoter(subject, DELETED_MS);
   },
 );
 

@@ -3,11 +3,12 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
-import { ROUND_TRIP_MS } from '../../given.ts';
 import { ByHand, expectAnAnswer } from '../by-hand.ts';
-import { append, logCluster } from '../log-cluster.ts';
+import { logCluster } from '../log-cluster.ts';
 import { ALONE_MS, lawsWith } from '../steering.ts';
 import { hearOfAForeignChoice } from './foreign-choice.ts';
+import { propose } from './hand-steps.ts';
+import { collectedCommand, requestBetweenVoteAndPromise } from './overtaken-leader.ts';
 
 const guide =
   'A replica may promise a higher ballot while it waits for the promises of its own. Then its own ballot is over: it must not lead with promises that arrive later, nor accept its own proposals in that ballot.';
@@ -19,9 +20,7 @@ const ORDERS = [
 ] as const;
 
 function proposeToR2(hand: ByHand, client: NodeId, leader: NodeId): void {
-  hand.askThrough(client, leader, append('x', client));
-  // A leader may collect commands before it sends them.
-  hand.wake(leader, ROUND_TRIP_MS);
+  propose(hand, client, leader, client);
   hand.roundTrip(leader, 'r2');
 }
 
@@ -62,5 +61,7 @@ export const overtakenCandidate: LabTest = labTest<ReplicatedLog>({
     }
     hearOfAForeignChoice(subject);
     promiseOfAnOldBallot(subject);
+    collectedCommand(subject);
+    requestBetweenVoteAndPromise(subject);
   },
 });

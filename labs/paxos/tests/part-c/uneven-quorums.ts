@@ -18,6 +18,30 @@ const SMALL = [
 ];
 const LARGE = ['a2', 'a3', 'a4'];
 
+/** A grid of two rows and two columns. */
+const GRID = {
+  promises: [
+    ['a1', 'a3'],
+    ['a2', 'a4'],
+  ],
+  acceptances: [
+    ['a1', 'a2'],
+    ['a3', 'a4'],
+  ],
+};
+
+/** In each phase, an acceptor outside of the only whole quorum answers before that quorum is complete. */
+async function oneAnswerMore(subject: Subject<FlexibleSynod>): Promise<void> {
+  const cluster = subject.cluster({ nodes: NODES, network: { delayMs: 5 } });
+  cluster.crash('a1');
+  cluster.inject({ kind: 'link', atMs: 0, from: 'a4', to: 'p1', delayMs: 6 });
+  const asked = cluster.request('p1', { kind: 'propose', value: 'red', quorums: GRID });
+  await cluster.runUntil(() => asked.answered, {
+    withinMs: CHOSEN_WITHIN_MS,
+    what: 'p1 answers which value is chosen: a2, a3 and a4 answer. They contain the quorum {a2 a4} of phase 1 and {a3 a4} of phase 2, and a further answer does no harm',
+  });
+}
+
 export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
   id: 'C6',
   title: 'each quorum is enough, whatever its size',
@@ -37,20 +61,9 @@ export const unevenQuorums: LabTest = labTest<FlexibleSynod>({
         what: `p1 answers which value is chosen: it reaches {${quorum.join(' ')}}, a quorum of both phases`,
       });
     }
+    await oneAnswerMore(subject);
   },
 });
-
-/** A grid of two rows and two columns. */
-const GRID = {
-  promises: [
-    ['a1', 'a3'],
-    ['a2', 'a4'],
-  ],
-  acceptances: [
-    ['a1', 'a2'],
-    ['a3', 'a4'],
-  ],
-};
 
 export const fastColumn: LabTest = labTest<FlexibleSynod>({
   id: 'C9',

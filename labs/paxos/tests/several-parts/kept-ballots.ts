@@ -14,6 +14,7 @@ import {
   logCluster,
   put,
 } from '../log-cluster.ts';
+import { leadWithAnOldVote } from '../part-b/renewed-vote.ts';
 import { leadAfterReversedVotes } from '../part-b/reversed-votes.ts';
 import { ALONE_MS, connectOnly, favour, finish, lawsWith, runAtMost } from '../steering.ts';
 import { chosenFor, cutOff, propose, restart, synod } from '../synod.ts';
@@ -128,6 +129,7 @@ export const sameCommand: LabTest = labTest<ReplicatedLog>({
   run: async (subject, { seed }) => {
     // Otherwise the restarts below show this mistake, and it looks like a missing sync.
     leadAfterReversedVotes(subject);
+    leadWithAnOldVote(subject);
     for (let round = 0; round < 3; round++) {
       const { cluster, first, second, voter } = await twoLeaders(
         subject,
