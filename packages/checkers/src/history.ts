@@ -3,7 +3,7 @@
  * invocation.
  *
  * `invokedAt` and `returnedAt` are positions in real time, in any unit that is the same for the whole history. An operation
- * that returned before another was invoked precedes it. Operations with equal times overlap.
+ * that returned before another was invoked precedes it. Operations with equal times overlap, unless they are of one process.
  *
  * @see Herlihy and Wing 1990, section 2, for histories, pending operations and the order of real time.
  */

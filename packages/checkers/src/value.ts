@@ -51,7 +51,7 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** Whether two values have the same content. */
 export function isSame(one: unknown, other: unknown): boolean {
-  if (one === other) return true;
+  if (one === other || Object.is(one, other)) return true;
   if (typeof one !== 'object' || typeof other !== 'object') return false;
   if (one === null || other === null) return false;
   return haveSameFields(one as Fields, other as Fields) || textOf(one) === textOf(other);

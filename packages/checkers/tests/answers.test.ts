@@ -423,3 +423,47 @@ test('transactions that end in one line get different ids', () => {
 test('a question to a set needs its answer', () => {
   expect(() => holds(table('client,op,value', 'a,contains,1'), 'set')).toThrow('true or false');
 });
+
+test('the end of a compare-and-set may have its answer as its value', () => {
+  const log = (value: boolean) =>
+    json(
+      { process: 0, type: 'invoke', f: 'cas', value: [null, 1] },
+      { process: 0, type: 'ok', f: 'cas', value },
+    );
+  expect([true, false].map((value) => holds(log(value), 'cas-register'))).toEqual([true, false]);
+});
+
+test('the end of an acquire may have its answer as its value', () => {
+  const log = [0, 1].flatMap((process) => [
+    { process, type: 'invoke', f: 'acquire' },
+    { process, type: 'ok', f: 'acquire', value: process === 0 },
+  ]);
+  expect(holds(json(...log), 'lock')).toBe(true);
+});
+
+test('a note names an unknown column that has answers', () => {
+  const notesOn = (title: string, cell: string) =>
+    readHistoryFile(table(`client,op,from,to,${title}`, `a,cas,1,2,${cell}`), 'cas-register').notes;
+  expect(notesOn('swapped', 'false').join()).toContain('the column swapped is not read');
+  expect(notesOn('region', 'north')).toEqual([]);
+});
+
+test('a note names a read whose result is null beside a value', () => {
+  const read = timed({ op: 'read', value: 1, result: null });
+  expect(readHistoryFile(read, 'register').notes.join()).toContain('its value counts');
+});
+
+test('a table whose start and end have different units is refused', () => {
+  const text = 'client,op,value,start_ms,end_us\na,write,1,1,2000';
+  expect(() => readHistoryFile(text, 'register')).toThrow(/start_ms and end_us have different/);
+  expect(holds(text.replace('end_us', 'end_millis'), 'register')).toBe(true);
+});
+
+test('a read may return the NaN that was written', () => {
+  const common = { process: 0, outcome: 'ok' } as const;
+  const history = [
+    { ...common, id: 1, input: { kind: 'write', value: NaN }, invokedAt: 0, returnedAt: 1 },
+    { ...common, id: 2, input: { kind: 'read' }, output: NaN, invokedAt: 2, returnedAt: 3 },
+  ];
+  expect(checkLinearizability(history, models.register()).verdict).toBe('linearizable');
+});

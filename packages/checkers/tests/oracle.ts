@@ -18,7 +18,7 @@ export function bruteForce(
     if (!left.some(isRequired)) return true;
     return left.some((operation) => {
       const others = left.filter((other) => other !== operation);
-      if (others.some((other) => precedes(other, operation))) return false;
+      if (others.some((other) => precedes(other, operation, history))) return false;
       const { input, output, outcome } = operation;
       const after = model.step(state, input, outcome === 'ok' ? (output ?? null) : undefined);
       return after !== undefined && canGoOn(after, others);
@@ -26,6 +26,9 @@ export function bruteForce(
   }
 }
 
-function precedes(one: Operation, other: Operation): boolean {
-  return one.outcome === 'ok' && (one.returnedAt ?? Infinity) < other.invokedAt;
+/** The history lists the operations of each process in their order. */
+function precedes(one: Operation, other: Operation, history: History): boolean {
+  if (one.outcome !== 'ok') return false;
+  if (one.process === other.process) return history.indexOf(one) < history.indexOf(other);
+  return (one.returnedAt ?? Infinity) < other.invokedAt;
 }

@@ -1,3 +1,4 @@
+import { tiedPredecessors } from '../process-order.ts';
 import { type DependencyGraph, LINK, RT } from './graph.ts';
 import type { Transaction } from './transaction.ts';
 
@@ -30,7 +31,17 @@ export function addRealTime(transactions: readonly Transaction[], graph: Depende
     }
     if (latest >= 0) graph.add(latest, transaction, LINK, -1);
   }
+  addOwnOrder(transactions, graph);
   return begun.length > 0;
+}
+
+/** Orders a transaction after the one of its process that ended at the very time at which it began. */
+function addOwnOrder(transactions: readonly Transaction[], graph: DependencyGraph): void {
+  const tied = tiedPredecessors(transactions);
+  if (tied.size === 0) return;
+  const numbers = new Map(transactions.map((one, at) => [one, at]));
+  for (const [later, earlier] of tied)
+    graph.add(numbers.get(earlier) as number, numbers.get(later) as number, RT, -1);
 }
 
 /**

@@ -2,6 +2,7 @@ import { type AnyHistory, asHistory } from '../readers/client-history.ts';
 import { Allowance, type Bound, type Budget, type Effort } from '../budget.ts';
 import { type History, type Operation, validateHistory } from '../history.ts';
 import type { Model } from '../model.ts';
+import { tiedPredecessors } from '../process-order.ts';
 import { describe, describeState } from '../wording.ts';
 import { Search } from './search.ts';
 
@@ -77,9 +78,12 @@ export function checkLinearizability<State, Input, Output>(
   validateHistory(history);
   const known = model as Model;
   const parts = partsOf(history, known);
+  const tied = tiedPredecessors(history, ({ input }) =>
+    parts.size > 1 ? String(known.partition?.(input)) : undefined,
+  );
   const searches = [...parts].map(([partition, operations]) => ({
     partition,
-    search: new Search(operations, known),
+    search: new Search(operations, known, tied),
   }));
   const allowance = new Allowance(budget);
   let taken = 0;

@@ -26,16 +26,23 @@ export interface Events {
   readonly reach: Int32Array;
   readonly openReach: Int32Array;
   /**
-   * For each operation that never returned: the previous one of the same kind, or -1. The two are
-   * interchangeable, so the search tries them in this order only.
+   * For each operation that never returned: an earlier one of the same kind that can always take its place, or -1. The
+   * search tries the two in this order only.
    */
   readonly twin: Int32Array;
+  /** For each operation: the one of its process that returned at the time of its invocation, or -1. */
+  readonly predecessor: Int32Array;
 }
 
-export function eventsOf(history: readonly Operation[], model: Model, steps: Steps): Events {
+export function eventsOf(
+  history: readonly Operation[],
+  model: Model,
+  steps: Steps,
+  tied: ReadonlyMap<Operation, Operation>,
+): Events {
   const returned = history
     .filter(({ outcome }) => outcome === 'ok')
-    .sort((one, other) => returnOf(one) - returnOf(other));
+    .sort((one, other) => returnOf(one) - returnOf(other) || one.invokedAt - other.invokedAt);
   const open = history
     .filter(({ outcome }) => outcome === 'info')
     // A read that never returned fits into every order.
@@ -51,6 +58,7 @@ export function eventsOf(history: readonly Operation[], model: Model, steps: Ste
     readOnly[index] = model.isReadOnly?.(input, known) === true ? 1 : 0;
   });
   const order = inOrder(operations, completed);
+  const predecessor = predecessorsOf(operations, tied);
   return {
     operations,
     completed,
@@ -58,7 +66,8 @@ export function eventsOf(history: readonly Operation[], model: Model, steps: Ste
     kinds,
     readOnly,
     ...reaches(order, completed, operations.length),
-    twin: twins(kinds, completed),
+    twin: twins(operations, kinds, completed, predecessor),
+    predecessor,
   };
 }
 
@@ -107,12 +116,33 @@ function reaches(order: Int32Array, completed: number, count: number) {
   return { reach, openReach };
 }
 
-function twins(kinds: Int32Array, completed: number): Int32Array {
+function predecessorsOf(
+  operations: readonly Operation[],
+  tied: ReadonlyMap<Operation, Operation>,
+): Int32Array {
+  if (tied.size === 0) return new Int32Array(operations.length).fill(-1);
+  const numbers = new Map<Operation | undefined, number>(operations.map((one, at) => [one, at]));
+  return Int32Array.from(operations, (one) => numbers.get(tied.get(one)) ?? -1);
+}
+
+function twins(
+  operations: readonly Operation[],
+  kinds: Int32Array,
+  completed: number,
+  predecessor: Int32Array,
+): Int32Array {
   const last = new Map<number, number>();
-  return kinds.map((kind, index) => {
-    if (index < completed) return -1;
+  const twin = new Int32Array(kinds.length).fill(-1);
+  for (let index = completed; index < kinds.length; index += 1) {
+    const kind = kinds[index] as number;
     const before = last.get(kind) ?? -1;
+    // An operation of the same instant may have to wait for its predecessor when this one need not.
+    const mayWait =
+      before >= 0 &&
+      predecessor[before] !== -1 &&
+      invokedAt(operations, before) === invokedAt(operations, index);
+    twin[index] = mayWait ? (twin[before] as number) : before;
     last.set(kind, index);
-    return before;
-  });
+  }
+  return twin;
 }

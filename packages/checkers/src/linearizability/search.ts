@@ -46,9 +46,14 @@ export class Search {
   #reading = 1;
   #furthest: Furthest = { lowest: -1, order: new Int32Array(), state: 0 };
 
-  constructor(operations: readonly Operation[], model: Model) {
+  /** @param tied for an operation, the one of its process that it must follow although their times touch */
+  constructor(
+    operations: readonly Operation[],
+    model: Model,
+    tied: ReadonlyMap<Operation, Operation>,
+  ) {
     this.steps = new Steps(model);
-    this.events = eventsOf(operations, model, this.steps);
+    this.events = eventsOf(operations, model, this.steps, tied);
     const { order, operations: all, completed } = this.events;
     const count = all.length;
     this.#count = count;
@@ -100,12 +105,13 @@ export class Search {
     readonly candidates: readonly Operation[];
   } {
     const { lowest, order, state } = this.#furthest;
-    const { operations, order: events } = this.events;
-    const done = new Set(order);
+    const { operations, order: events, predecessor } = this.events;
+    const done = new Set([-1, ...order]);
     const candidates: Operation[] = [];
     for (const event of events) {
       if (event === this.#count + lowest) break;
-      if (event < this.#count && !done.has(event)) candidates.push(operations[event] as Operation);
+      if (event < this.#count && !done.has(event) && done.has(predecessor[event] as number))
+        candidates.push(operations[event] as Operation);
     }
     return {
       order: this.#operations(order),
@@ -120,7 +126,7 @@ export class Search {
    * known yet.
    */
   run(budget: number): boolean | undefined {
-    const { kinds, readOnly, twin, completed } = this.events;
+    const { kinds, readOnly, twin, predecessor, completed } = this.events;
     const { steps } = this;
     const next = this.#next;
     const count = this.#count;
@@ -131,7 +137,12 @@ export class Search {
     for (;;) {
       if (at < count) {
         const earlier = twin[at] as number;
-        if (readOnly[at] !== reading || (earlier >= 0 && !this.#isDone(earlier))) {
+        const own = predecessor[at] as number;
+        if (
+          readOnly[at] !== reading ||
+          (earlier >= 0 && !this.#isDone(earlier)) ||
+          (own >= 0 && !this.#isDone(own))
+        ) {
           at = next[at] as number;
           continue;
         }

@@ -77,6 +77,18 @@ export function fieldNames(titles: readonly string[], isFoundAFlag = false): rea
   return fieldNames(titles.with(returned, 'returnedAt'), isFoundAFlag);
 }
 
+export function isFieldName(name: string): boolean {
+  return Object.hasOwn(NAMES, name);
+}
+
+const UNIT_NAMES = [/(ns|nanos)$/, /(us|micros)$/, /(ms|millis)$/, /(sec|secs|seconds)$/];
+
+/** The unit that the title of a time names, as a number that is the same for all its spellings; -1 if it names none. */
+export function unitIn(title: string): number {
+  const letters = title.toLowerCase().replaceAll(/[^a-z]/g, '');
+  return UNIT_NAMES.findIndex((unit) => unit.test(letters));
+}
+
 /** The titles that are recognised for a field, for error messages. */
 export function aliasesOf(name: FieldName): string {
   return NAMES[name].filter((alias) => alias.length > 1).join(', ');

@@ -1,7 +1,7 @@
 import type { History } from '../history.ts';
 import type { ModelName } from '../models/index.ts';
 import { textOf } from '../value.ts';
-import { answerOf, isOk } from './answer.ts';
+import { answerOf, isOk, truthIn } from './answer.ts';
 import type { EventLog, LogEvent } from './event.ts';
 import { quoted } from './lines.ts';
 import { type Ending, type Entry, pair } from './pairing.ts';
@@ -217,5 +217,9 @@ function endingOf(
   if (model === 'own') {
     return { outcome: 'ok', output: fields['output'] ?? fields['value'] ?? null };
   }
-  return { outcome: 'ok', output: answerOf(line, f, fields) };
+  // These operations take no lone true or false as their input.
+  const { value, output, from } = fields;
+  const isAnswer = (f === 'cas' || model === 'lock') && from === undefined;
+  const said = isAnswer ? { ...fields, output: output ?? truthIn(value) } : fields;
+  return { outcome: 'ok', output: answerOf(line, f, said) };
 }

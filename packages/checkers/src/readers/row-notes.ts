@@ -47,8 +47,17 @@ export function notesOnRows(
     const isHarmless = /^(|true|-?\d+)$/i.test(String(output)) || output === fields['value'];
     return !isOk(output) && (answersTruth(kind, model) || !isHarmless);
   });
+  const twofold = rows.filter(({ fields }, at) => {
+    const isRead = model !== 'own' && returnsValue(kindIn(fields));
+    return isRead && fields['output'] === null && (history[at]?.output ?? null) !== null;
+  });
   return [
     ...noteOnUnsure(unsure),
+    ...noteOn(
+      twofold,
+      'a read has the result null beside a value, and its value counts',
+      'leave the value out if the read returned null',
+    ),
     ...noteOn(
       endless,
       'an operation with an answer and without an end counts as unknown',

@@ -1,6 +1,7 @@
 import { CsvError, parse } from 'csv-parse/sync';
 import { withFoundDecided } from './answer.ts';
 import { type EventLog, eventOf, inOrder } from './event.ts';
+import { checkedNames, noteOnColumn } from './columns.ts';
 import { aliasesOf, fieldNames } from './field-names.ts';
 import { isEntryType } from './pairing.ts';
 import { HistoryFileError } from './problem.ts';
@@ -59,9 +60,10 @@ export function readTable(text: string, model: Vocabulary): EventLog | WholeOper
     'a spreadsheet has rounded times, so operations may seem to overlap',
     'check the file as it was before the spreadsheet saved it',
   );
+  const unread = model === 'own' ? [] : [...named].flatMap((name) => noteOnColumn(name, rows));
   const isLog = rows.some(({ cells }) => isEntryType(cells['type']?.toLowerCase() ?? ''));
   const read = isLog ? eventsOf(rows, model) : operationsOf(rows, named, model);
-  return { ...read, notes: [...(read.notes ?? []), ...rounded] };
+  return { ...read, notes: [...(read.notes ?? []), ...rounded, ...unread] };
 }
 
 const TIMES = ['time', 'invokedAt', 'returnedAt'];
@@ -98,7 +100,7 @@ function rowsOf(text: string, isFoundAFlag: boolean): Row[] {
       skip_empty_lines: true,
       skip_records_with_empty_values: true,
       delimiter: separatorOf(head),
-      columns: (titles: string[]) => [...fieldNames(titles, isFoundAFlag)],
+      columns: (titles: string[]) => checkedNames(titles, isFoundAFlag, above + 1),
     }) as unknown as { record: Record<string, string>; info: { lines: number } }[];
     const cellsOf = separatorOf(head) === ';' ? withDecimalPoints : (cells: Row['cells']) => cells;
     return records.map(({ record, info }) => ({ cells: cellsOf(record), line: info.lines }));

@@ -43,7 +43,7 @@ function plainRow(record: Fields, areWrapped: boolean): Fields {
     ...said,
     ...rest,
     ...('value' in record && { value: isRequest ? fieldLike(value, /^value$/i) : value }),
-    ...(answer !== null && { output: answer }),
+    ...((answer !== null || output === null) && { output: answer }),
   };
 }
 

@@ -1,0 +1,40 @@
+// Finds the columns of a table that would turn a verdict without a word.
+
+import { fieldNames, isFieldName, unitIn } from './field-names.ts';
+import { HistoryFileError } from './problem.ts';
+import { noteOn } from './row-notes.ts';
+import { outcomeIn } from './row-outcome.ts';
+
+/**
+ * The names of the fields for a table's titles.
+ *
+ * @throws {HistoryFileError} if the titles of start and end name different units
+ */
+export function checkedNames(
+  titles: readonly string[],
+  isFoundAFlag: boolean,
+  line: number,
+): string[] {
+  const names = [...fieldNames(titles, isFoundAFlag)];
+  const [start = '', end = ''] = ['invokedAt', 'returnedAt'].map(
+    (one) => titles[names.indexOf(one)],
+  );
+  if (unitIn(start) < 0 || unitIn(end) < 0 || unitIn(start) === unitIn(end)) return names;
+  throw new HistoryFileError(line, `${start} and ${end} have different units: convert one of them`);
+}
+
+/** The readers take these columns by their own titles. */
+const ALSO_READ = /^(isFound|ok|success|err|error|owner)$/i;
+
+/** A note on a column that is not read, if it has words such as `false` or `timeout`. */
+export function noteOnColumn(
+  name: string,
+  rows: readonly { readonly line: number; readonly cells: Readonly<Record<string, string>> }[],
+): string[] {
+  if (isFieldName(name) || ALSO_READ.test(name)) return [];
+  return noteOn(
+    rows.filter(({ cells }) => (outcomeIn(cells[name]) ?? 'ok') !== 'ok'),
+    `the column ${name} is not read, and has words such as false or timeout`,
+    'call it output if it has answers, or outcome if it says whether operations took effect',
+  );
+}
