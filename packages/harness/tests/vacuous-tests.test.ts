@@ -52,6 +52,18 @@ async function violationOf(one: LabTest, subject = subjectOf({ store: Store })) 
   return (await runTests({ tests: [one], subject }))[0]?.failure?.violation;
 }
 
+class Reporter extends Node<never, never, never, { done: { atMs: number } }> {
+  override onStart(): void {
+    this.output('done', { atMs: this.now() });
+  }
+}
+
+const exploreReporters = (more: object) =>
+  violationOf(
+    exploring({ properties: [{ kind: 'always', name: 'all agree', holds: () => true }], ...more }),
+    subjectOf({ store: Reporter }),
+  );
+
 async function failureOf(more: object, runs = 2): Promise<string | undefined> {
   const subject = subjectOf({ store: Store });
   const [result] = await runTests({ tests: [property(more)], subject, runs });
@@ -196,11 +208,30 @@ test.each<[string, () => unknown]>([
   ],
   ['it is called runs', () => runTests({ tests: [], numRuns: 1 } as never)],
   ['no option "workload"', () => exploring({ workload: [], properties: [] })],
+  ['no property sees the outputs "done"', () => exploreReporters({ ticks: 0 })],
+  ['no node has the output "Done"', () => exploreReporters({ ticks: 0, outputs: ['Done'] })],
+  ['the clock stands still', () => exploreReporters({ outputs: ['done'] })],
+  [
+    'returned "a stale read"',
+    () => violationOf(labTest({ title: 'says', run: async () => 'a stale read' as never })),
+  ],
 ])('a possible slip gets one warning: %s', async (words, slip) => {
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   onTestFinished(() => warn.mockRestore());
   await slip();
   expect(warn.mock.calls).toEqual([[expect.stringContaining(words)]]);
+});
+
+test('an exploration that says it wants no outputs and no time gets no warning', async () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  await exploreReporters({ outputs: [], ticks: 0 });
+  expect(warn).not.toHaveBeenCalled();
+});
+
+test('a check fails if it returns a list with a bad verdict', async () => {
+  const verdicts = [{ verdict: 'linearizable' }, { verdict: 'not-linearizable' }];
+  expect(await failureOf(checking(() => verdicts))).toContain('the verdict not-linearizable');
 });
 
 test('a failure that depends on its case alone gets no warning of shared state', async () => {

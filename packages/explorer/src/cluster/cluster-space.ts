@@ -8,7 +8,7 @@ import {
 } from '../space/space.ts';
 import { SpaceFailure } from '../space/failure.ts';
 import { usedOf } from './budgets.ts';
-import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts';
+import type { ClusterAction, ClusterState, ExploredCluster, NodesUsed } from './cluster.ts';
 import { LearnedBehaviour } from './learned-behaviour.ts';
 import { actionOf, detailsOf } from './move-action.ts';
 import { PropertyChecks } from './property-checks.ts';
@@ -76,6 +76,11 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
   /** Whether any states were taken for one although their keys are in another order. */
   get hasMergedOrders(): boolean {
     return this.#transitions.hasMergedOrders;
+  }
+
+  get nodesUsed(): NodesUsed {
+    const { outputKinds, hasReadClock } = this.#transitions;
+    return { outputKinds: [...outputKinds], hasReadClock };
   }
 
   /** Whether a property or `allows` has read the messages under way, among which those stayed that their receivers ignore. */

@@ -194,3 +194,9 @@ export type ClusterAction =
   | { readonly kind: 'cut'; readonly partition: readonly (readonly NodeId[])[] }
   | { readonly kind: 'heal' }
   | { readonly kind: 'tick' };
+
+/** A search shows outputs only with `outputs`, and lets time pass only with `ticks`. This says whether the nodes need them. */
+export interface NodesUsed {
+  readonly outputKinds: readonly string[];
+  readonly hasReadClock: boolean;
+}

@@ -2,7 +2,7 @@ import type { Bound, SearchOptions } from '../search/options.ts';
 import type { Progress, Run, SearchResult } from '../search/result.ts';
 import { Search } from '../search/search.ts';
 import { canHappen } from './can-happen.ts';
-import type { ClusterAction, ClusterState, ExploredCluster } from './cluster.ts';
+import type { ClusterAction, ClusterState, ExploredCluster, NodesUsed } from './cluster.ts';
 import { ClusterSpace } from './cluster-space.ts';
 
 /** The result of exploring a cluster. */
@@ -34,6 +34,8 @@ export interface ClusterSearch {
   /** Ends the search now. */
   stop(bound?: Bound): void;
   readonly progress: Progress;
+  /** The outputs and the clock, as the nodes have used them so far. */
+  readonly nodesUsed?: NodesUsed;
   /** The result so far. */
   result(): ClusterResult;
   /**
@@ -55,6 +57,9 @@ export function clusterSearch(
     stop: (bound) => search.stop(bound),
     get progress() {
       return search.progress;
+    },
+    get nodesUsed() {
+      return space.nodesUsed;
     },
     result: () => resultOf(space, search.result()),
     canHappen: (run) => !space.hasMergedOrders || canHappen(cluster, run),

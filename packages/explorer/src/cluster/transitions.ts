@@ -37,6 +37,8 @@ export class Transitions {
   hasMergedOrders = false;
   /** Whether a delivery was left out because it changes nothing. */
   hasLeftOutNoOps = false;
+  /** The kinds of all outputs of nodes, also those that no history keeps. */
+  readonly outputKinds = new Set<string>();
   readonly #countsNoOps: boolean;
 
   constructor(cluster: ExploredCluster) {
@@ -53,6 +55,10 @@ export class Transitions {
 
   get bytes(): number {
     return this.parts.bytes + this.#byStateAndEvent.bytes + this.#outcomes.length * OUTCOME_BYTES;
+  }
+
+  get hasReadClock(): boolean {
+    return this.#clockReaders.size > 0;
   }
 
   /** A node before its first start. */
@@ -213,6 +219,7 @@ export class Transitions {
     const entries =
       event.kind === 'request' ? [{ entry: this.eventPart(event), begins: true }] : [];
     for (const effect of effects) {
+      if (effect.do === 'output') this.outputKinds.add(effect.kind);
       if (!this.#isHistory(effect)) continue;
       const begins = effect.do === 'output' && effect.kind === this.#cluster.operations?.begin;
       entries.push({ entry: this.parts.part(effect, 'a history'), begins });

@@ -31,6 +31,8 @@ export function doubtOf(returned: unknown): string | undefined {
 /** The sentence for a `check` that returned its finding, as a property of the explorer does. */
 export function complaintOf(returned: unknown): string | undefined {
   if (typeof returned === 'string') return `check returned "${returned}"`;
+  const bad = Array.isArray(returned) ? returned.map(verdictOf).find(isBadVerdict) : undefined;
+  if (bad !== undefined) return `check returned a list with the verdict ${String(bad)}`;
   const { ok } = fieldsOf(returned);
   const isFinding = (one: unknown) =>
     one === false || typeof one === 'string' || sureFinding(one) !== undefined;

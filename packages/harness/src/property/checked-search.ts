@@ -1,6 +1,7 @@
 import type { ClusterResult, ClusterSearch } from '@netsplit/explorer';
 import type { Protocol } from '../contract/contract.ts';
 import { NO_LAB, type Subject } from '../subject/subject.ts';
+import { warnOfBlindSpots } from './blind-spots.ts';
 import type { Exploration } from './exploration.ts';
 
 /** The second search of code that has passed gets at most this many states, and at most this many times those of the first. */
@@ -28,6 +29,7 @@ export function checkedSearch<P extends Protocol>(
     withGoalsDue(finished({ ...cluster, keepsOrder: true }, limit).result());
   const search = finished(cluster, states);
   const first = withGoalsDue(search.result());
+  if (subject.lab === NO_LAB && !isBroken(first)) warnOfBlindSpots(cluster, search.nodesUsed);
   // As `exploreCluster` does. The author of a lab decides this for each test.
   const mayCount =
     subject.lab === NO_LAB && cluster.countsNoOps === undefined && cluster.from === undefined;

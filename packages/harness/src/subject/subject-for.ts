@@ -55,6 +55,9 @@ export function subjectFor(hosting: Hosting): Subject {
         get progress() {
           return search.progress;
         },
+        get nodesUsed() {
+          return search.nodesUsed;
+        },
         result: () => search.result(),
         canHappen: (run) => hosting.guard(() => search.canHappen(run)),
       };

@@ -13,7 +13,7 @@ import { DEFAULT_MAX_EVENTS, HostedCluster } from '../cluster/hosted-cluster.ts'
 import { LabFailure } from './lab-failure.ts';
 import type { TestDescription } from './test-description.ts';
 import { recordable } from '../contract/recorded-violation.ts';
-import { falseOrFinding } from '../contract/returned-finding.ts';
+import { falseOrFinding, isLikeFinding } from '../contract/returned-finding.ts';
 import type { RunOptions, RunReport } from './test-run.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
 
@@ -131,7 +131,12 @@ export class TestExecution {
   async #withAssertions(run: () => Promise<unknown>): Promise<void> {
     let sentence: string | undefined;
     try {
-      const finding = falseOrFinding(await run());
+      const returned = await run();
+      if (typeof returned === 'string' && isLikeFinding(returned))
+        warnOnce(
+          `a test returned "${returned}", which fails no run: report it with cluster.expect`,
+        );
+      const finding = falseOrFinding(returned);
       sentence = finding && `the test returned ${finding}`;
     } catch (thrown) {
       if (!isAssertion(thrown)) throw thrown;
