@@ -98,6 +98,8 @@ export const decisionSchema = z.object({
     'forget',
   ]),
   student: z.string().optional(),
+  /** `student` is an id of a roster. Without this, it may be the name of a hand-in. */
+  hadRoster: z.literal(true).optional(),
   /** The id of a test. */
   test: z.string().optional(),
   /** Author of the decision. */

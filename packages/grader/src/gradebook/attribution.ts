@@ -49,7 +49,7 @@ export function attribute(
   const unclaimed: Unclaimed[] = [];
   for (const handIn of handIns) {
     const belongsTo = assigned.get(keyOf(handIn.student));
-    if (belongsTo === NOBODY) {
+    if (keyOf(belongsTo ?? '') === NOBODY) {
       unclaimed.push({
         handIn,
         why: 'a person decided that it belongs to nobody',

@@ -33,8 +33,15 @@ export function withCurrentIds(
   // Older decisions have the # that Brightspace writes before a username.
   const marked = new Map(roster.map(({ id }) => [`#${keyOf(id)}`, [id]]));
   for (const { id } of roster) owners.delete(keyOf(id));
+  // A person may give the hand-in of a student who has left to their partner.
+  const given = new Set(
+    handIns.flatMap(({ student, belongsTo }) => (belongsTo === undefined ? [] : keyOf(student))),
+  );
+  for (const { email, login, sisId, moodleId, github } of roster)
+    for (const name of [email, login, sisId, moodleId, github]) given.delete(keyOf(name ?? ''));
   return decisions.map((decision) => {
     const then = keyOf(decision.student ?? '');
+    if (decision.hadRoster === true && given.has(then)) return decision;
     const [id, other] = owners.get(then) ?? marked.get(then) ?? [];
     return id === undefined || other !== undefined ? decision : { ...decision, student: id };
   });

@@ -71,7 +71,12 @@ export function withTimes(
   return {
     parties: [...timed.values()].map((party) => ({
       ...party,
-      handIns: inOrder(withEarlierTimes(party.handIns.map((handIn) => inZone(handIn, timeZone)))),
+      handIns: inOrder(
+        withEarlierTimes(
+          party.handIns.map((handIn) => inZone(handIn, timeZone)),
+          party.members.length > 1,
+        ),
+      ),
     })),
     unused,
   };
@@ -95,10 +100,13 @@ function inZone(handIn: HandIn, timeZone: string | undefined): HandIn {
 }
 
 /** Exports list only a student's latest hand-in. An earlier one keeps its time from an earlier table. */
-function withEarlierTimes(handIns: readonly HandIn[]): readonly HandIn[] {
+function withEarlierTimes(handIns: readonly HandIn[], isGroup: boolean): readonly HandIn[] {
   const timed: HandIn[] = [];
-  let nextMs = -Infinity;
+  let ofAnybody = -Infinity;
+  const ofName = new Map<string, number>();
   for (const handIn of handIns.toReversed()) {
+    // Each member of a group counts their own attempts.
+    const nextMs = (isGroup ? ofName.get(keyOf(handIn.student)) : undefined) ?? ofAnybody;
     const { listedTimes = [] } = handIn;
     // A table that came before the next hand-in has given that one's time to this one, too.
     const handedInAt =
@@ -106,7 +114,9 @@ function withEarlierTimes(handIns: readonly HandIn[]): readonly HandIn[] {
       listedTimes.findLast((time) => Date.parse(time) < nextMs) ??
       listedTimes.find((time) => Date.parse(time) === nextMs);
     timed.unshift(handedInAt === undefined ? handIn : { ...handIn, handedInAt });
-    if (handedInAt !== undefined) nextMs = Date.parse(handedInAt);
+    if (handedInAt === undefined) continue;
+    ofAnybody = Date.parse(handedInAt);
+    ofName.set(keyOf(handIn.student), ofAnybody);
   }
   return timed;
 }

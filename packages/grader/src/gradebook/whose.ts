@@ -19,7 +19,14 @@ export interface Whose {
   readonly student: string;
 }
 
-const HEADS = ['name', 'file', 'student', 'perhaps'];
+interface WhoseOptions extends TableOptions {
+  /** The lines that name another round are left out. */
+  readonly round?: string;
+  /** The ids of earlier answers. Such a student may have left the roster: the hand-in then waits again. */
+  readonly answered?: ReadonlySet<string | undefined>;
+}
+
+const HEADS = ['name', 'file', 'student', 'perhaps', 'round'];
 
 /**
  * Reads the filled-in table.
@@ -29,7 +36,7 @@ const HEADS = ['name', 'file', 'student', 'perhaps'];
 export function readWhose(
   file: string,
   roster: readonly Student[],
-  options: TableOptions = {},
+  options: WhoseOptions = {},
 ): readonly Whose[] {
   if (!existsSync(file)) return [];
   const text = readText(file, options.onNote);
@@ -39,7 +46,7 @@ export function readWhose(
     (heads) => heads.filter((head) => HEADS.includes(head)).length,
   );
   const heads = table?.head.cells.map(headOf) ?? [];
-  const [nameAt, fileAt, studentAt] = HEADS.map((head) => heads.indexOf(head));
+  const [nameAt, fileAt, studentAt, , roundAt] = HEADS.map((head) => heads.indexOf(head));
   if (
     table === undefined ||
     nameAt === undefined ||
@@ -53,12 +60,16 @@ export function readWhose(
   const index = new StudentIndex(roster.map((student) => [student]));
   const complaints: Complaint[] = [];
   const firstOf = new Map<string, { readonly line: number; readonly student: string }>();
-  const all = table.rows.map(({ cells, line }): Whose => {
+  const all = table.rows.flatMap(({ cells, line }): Whose[] => {
     // `csvLine` protects formulas with an apostrophe.
     const cell = (at = -1): string => (cells[at] ?? '').replace(/^'(?=[=+\-@])/, '');
+    const { round } = options;
+    if (round !== undefined && !['', round, roundCell(round)].includes(cell(roundAt))) return [];
     const student = cell(studentAt);
-    const meant = student === '' || keyOf(student) === NOBODY ? [] : index.find(student, student);
-    if (student !== '' && keyOf(student) !== NOBODY && meant.length !== 1) {
+    const isSettled =
+      student === '' || keyOf(student) === NOBODY || options.answered?.has(student) === true;
+    const meant = isSettled ? [] : index.find(student, student);
+    if (!isSettled && meant.length !== 1) {
       const near = nearest(
         student,
         roster.map(({ id }) => id),
@@ -80,7 +91,7 @@ export function readWhose(
         message: `"${whose.name}" is on line ${first.line} already, and all files of one name belong to one student. For namesakes, rename each file to its student's id, grade again, and write "${NOBODY}" here. For partners, name one here, and give both the same "group" in the roster`,
       });
     }
-    return whose;
+    return [whose];
   });
   if (complaints.length > 0) throw new CourseFileError(file, complaints);
   return all;
@@ -93,17 +104,12 @@ export function readWhose(
  */
 export function writeWhose(
   file: string,
-  { unclaimed, students }: Pick<Gradebook, 'unclaimed' | 'students'>,
+  book: Pick<Gradebook, 'unclaimed' | 'students'> & Partial<Pick<Gradebook, 'round'>>,
   before: readonly Whose[],
 ): number {
+  const { unclaimed, students } = book;
   const waiting = unclaimed.filter(({ isDecided }) => !isDecided);
-  const kept = new Set(
-    [...students.flatMap(({ attempts }) => attempts), ...unclaimed].map(({ handIn }) =>
-      keyOf(handIn.student),
-    ),
-  );
-  // If a student's data was deleted, delete the entry, too.
-  const filled = before.filter(({ name, student }) => student !== '' && kept.has(keyOf(name)));
+  const filled = answersOf(book, before);
   const names = new Set(filled.map(({ name }) => keyOf(name)));
   const unanswered = new Map<string, { readonly handIn: HandIn; readonly files: Set<string> }>();
   for (const { handIn } of waiting) {
@@ -111,20 +117,47 @@ export function writeWhose(
     const files = unanswered.get(key)?.files ?? new Set();
     if (!names.has(key)) unanswered.set(key, { handIn, files: files.add(basename(handIn.path)) });
   }
-  if (unanswered.size === 0 && before.length === filled.length) return 0;
+  const isSame = before.length === filled.length && filled.every((one, at) => one === before[at]);
+  if (unanswered.size === 0 && isSame) return 0;
+  const round = book.round === undefined ? '' : roundCell(book.round.name);
   const missing = students
     .filter(({ attempts }) => attempts.length === 0)
     .map(({ student }) => student);
   const lines = [
     csvLine(HEADS),
-    ...filled.map((entry) => csvLine([entry.name, entry.file, entry.student, ''])),
+    ...filled.map((entry) => csvLine([entry.name, entry.file, entry.student, '', round])),
     ...[...unanswered.values()].map(({ handIn: { student, who }, files }) =>
-      csvLine([student, [...files].join(' | '), '', likely(who?.name ?? student, missing)]),
+      csvLine([student, [...files].join(' | '), '', likely(who?.name ?? student, missing), round]),
     ),
   ];
   // Spreadsheets read UTF-8 only if the file begins with this mark.
   writeWhole(file, `\uFEFF${lines.join('')}`);
   return unanswered.size;
+}
+
+/** With a word before it, a spreadsheet does not turn a name such as 2026-10 into a date. */
+function roundCell(name: string): string {
+  return `round ${name}`.trim();
+}
+
+/** The lines that have a student: those of the table, and those that only the class has kept. A deleted hand-in has no line. */
+function answersOf(
+  { students, unclaimed }: Pick<Gradebook, 'unclaimed' | 'students'>,
+  before: readonly Whose[],
+): readonly Whose[] {
+  const attempts = students.flatMap((grade) => grade.attempts);
+  const kept = new Set([...attempts, ...unclaimed].map(({ handIn }) => keyOf(handIn.student)));
+  const answers = new Map(
+    before
+      .filter(({ name, student }) => student !== '' && kept.has(keyOf(name)))
+      .map((line) => [keyOf(line.name), line]),
+  );
+  for (const { handIn } of [...attempts, ...unclaimed.filter(({ isDecided }) => isDecided)]) {
+    const { student: name, belongsTo: student, path } = handIn;
+    if (student !== undefined && answers.get(keyOf(name))?.student !== student)
+      answers.set(keyOf(name), { name, file: basename(path), student });
+  }
+  return [...answers.values()];
 }
 
 /** Suggests the student without a hand-in whose name is most similar, or all of that name. */

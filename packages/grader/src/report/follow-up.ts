@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
 import { attribute } from '../gradebook/attribution.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { pointsText } from '../gradebook/points.ts';
+import { pointsText, sumOf } from '../gradebook/points.ts';
 import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
@@ -45,6 +45,7 @@ export function followUps(book: Book): readonly FollowUp[] {
       reassigned.get(student),
       disagreement(grade),
       loweredByHand(grade, book),
+      raisedAboveWorth(grade),
       noRow === undefined ? undefined : `not in moodle.csv: ${noRow}`,
       withoutFeedback.has(grade)
         ? 'not in moodle-feedback.zip: use the assignment’s grading worksheet as the roster'
@@ -93,9 +94,9 @@ function afterTheLastDay({ attempt, attempts }: StudentGrade): string | undefine
   const at = attempts.findLastIndex(
     ({ handIn, lateness }) => lateness.isClosed && handIn.submission !== attempt?.handIn.submission,
   );
-  return attempt === undefined || at < 0
-    ? undefined
-    : `hand-in ${at + 1} has other code, and came after the last day`;
+  if (attempt === undefined || at < 0) return undefined;
+  const state = attempts[at]?.handIn.submission === '' ? 'could not be read' : 'has other code';
+  return `hand-in ${at + 1} ${state}, and came after the last day`;
 }
 
 function passedOver({ attempt, tests }: StudentGrade): string | undefined {
@@ -140,6 +141,14 @@ function loweredByHand(grade: StudentGrade, { rubric, rulings }: Book): string |
   const most = Math.max(...rivals.map(({ pointsByRules = 0 }) => pointsByRules));
   if (most <= points) return undefined;
   return `an override sets ${pointsText(points)} points, and the hand-in earns ${pointsText(most)}`;
+}
+
+/** The rubric may have changed since the override. */
+function raisedAboveWorth({ points, worth, lines }: StudentGrade): string | undefined {
+  const byHand = lines.filter(({ kind }) => kind === 'override').map((line) => line.points);
+  return points > worth && sumOf(byHand) > 0
+    ? `an override gives ${pointsText(points)} of ${pointsText(worth)} points`
+    : undefined;
 }
 
 /** Right code may be slow, or the machine. */

@@ -1,6 +1,7 @@
 // Finds scores that rest on a doubtful time. Only the staff can tell which time is right.
 
 import { basename } from 'node:path';
+import { instantMs } from '../gradebook/instant.ts';
 import { latenessOf } from '../gradebook/lateness.ts';
 import { pointsText } from '../gradebook/points.ts';
 import type { Rubric } from '../gradebook/rubric.ts';
@@ -17,6 +18,7 @@ export function timeDoubts(grade: StudentGrade, rubric: Rubric): readonly string
   return [
     unusedExtraTime(grade, rubric),
     unusedExtension(attempts),
+    earlyExtension(grade, rubric),
     unusedLateMark(last) ?? changedTime(last, earlier, rubric),
     changedLateMark(last),
     sharedTime(last, earlier),
@@ -46,6 +48,18 @@ function unusedExtension(attempts: readonly Attempt[]): string | undefined {
     late &&
     `counts as late, but the table of times has an extension until ${late.handIn.extendedUntil}. To grant it, write that into the roster's column "extension"`
   );
+}
+
+/** The date may have the wrong year, or be that of an earlier assignment. */
+function earlyExtension(
+  { student: { extension }, attempts }: StudentGrade,
+  { dueAt = '' }: Rubric,
+): string | undefined {
+  if (extension?.kind !== 'until' || attempts.every(({ lateness }) => lateness.days === 0))
+    return undefined;
+  return (instantMs(extension.at) ?? NaN) <= (instantMs(dueAt) ?? NaN)
+    ? `counts as late: the extension until ${extension.at} ends before the due date, and has no effect`
+    : undefined;
 }
 
 function unusedLateMark({ handIn, lateness: { due, lateMs, days } }: Attempt): string | undefined {

@@ -134,7 +134,7 @@ describe('a hand-in without a student', () => {
     const file = join(folder, 'whose.csv');
     expect(writeWhose(file, made(), [])).toBe(1);
     const asked = readFileSync(file, 'utf8');
-    expect(asked).toContain('name,file,student,perhaps\r\nfinal version,final version.zip,,');
+    expect(asked).toContain('name,file,student,perhaps,round\r\nfinal version,final version.zip,,');
     writeFileSync(file, 'name;file;student;perhaps\r\nfinal version;;Emmy Noether;\r\n');
     const filled = readWhose(file, ROSTER);
     expect(filled).toEqual([{ name: 'final version', file: '', student: '0077' }]);

@@ -23,3 +23,21 @@ test.each(['lovelace_7', 'ada@uni.example'])('a decision about %s follows its st
 test.each(['bob', '7'])('a decision about the former student %s passes to no other', (name) => {
   expect(book(overriding(name)).students.map(({ points }) => points)).toEqual([0, 0]);
 });
+
+test.each([
+  [true, 0],
+  [undefined, 4],
+] as const)(
+  'if a decision had a roster (%s), the student who is given that hand-in gets %i points',
+  (hadRoster, points) => {
+    const decisions = [
+      decision(1, { kind: 'override', student: 'left', data: { points: 4 }, hadRoster }),
+    ];
+    const { students } = book({
+      roster,
+      handIns: [handIn('left', { belongsTo: 's2' })],
+      decisions,
+    });
+    expect(students[1]?.points).toBe(points);
+  },
+);

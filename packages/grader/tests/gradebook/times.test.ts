@@ -58,3 +58,28 @@ test('a report says why the tests of a hand-in after the last day earn nothing',
   const [first] = students.flatMap((grade) => reportedTests(grade, 'student'));
   expect(first?.message).toContain('after the last day');
 });
+
+test('an earlier hand-in of a member keeps its time, whenever the partners handed in', () => {
+  const day = (number: number) => `2026-10-0${number}T00:00:00.000Z`;
+  const { students } = book({
+    roster: ['ada', 'bob', 'cem'].map((id) => ({ id, name: id, group: 'g' })),
+    handIns: [
+      handIn('cem', { handedInAt: day(4) }),
+      handIn('ada', { listedTimes: [day(2)] }),
+      handIn('bob', { handedInAt: day(1) }),
+      handIn('ada', { attempt: 2, handedInAt: day(3) }),
+    ],
+    rubric: { counts: 'last' },
+  });
+  expect(students[0]?.attempt?.handIn.student).toBe('cem');
+});
+
+test('follow-up.csv names an extension that ends before the due date', () => {
+  const made = book({
+    roster: [{ id: 'ada', name: 'Ada', extension: { kind: 'until', at: IN_TIME } }],
+    handIns: [handIn('ada', { handedInAt: LATE })],
+    verdicts: verdicts('hash-of-ada'),
+    rubric: { dueAt: DUE },
+  });
+  expect(followUps(made)[0]?.why).toMatch(/extension .* ends before the due date/);
+});

@@ -73,3 +73,21 @@ test.each(['nobody', 'w1'])(
     });
   },
 );
+
+test('follow-up.csv names an override above the points of the round', () => {
+  const decisions = [decision(1, { kind: 'override', student: 'ada', data: { points: 80 } })];
+  const made = book({ handIns: [handIn('ada')], verdicts: verdicts('hash-of-ada'), decisions });
+  expect(followUps(made)[0]?.why).toBe('an override gives 80 of 6 points');
+});
+
+test('follow-up.csv does not say that an unreadable late hand-in has other code', () => {
+  const made = book({
+    handIns: [
+      handIn('ada', { handedInAt: '2026-10-01T00:00:00Z' }),
+      handIn('ada', { attempt: 2, submission: '', handedInAt: '2026-10-20T00:00:00Z' }),
+    ],
+    verdicts: verdicts('hash-of-ada'),
+    rubric: { dueAt: '2026-10-05T00:00:00Z', closesAfterDays: 1 },
+  });
+  expect(followUps(made)[0]?.why).toBe('hand-in 2 could not be read, and came after the last day');
+});

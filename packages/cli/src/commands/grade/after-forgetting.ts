@@ -20,10 +20,11 @@ export async function writeOwnFiles(
   const { writeResults } = await import('@netsplit/grader');
   await writeResults(store, round, out);
   const hasReports = isOwn(reportedRound(join(out, 'reports')));
-  if (hasReports) await writeRoundReports(store, round, options, context);
+  const after = { ...options, isAfterDeletion: true };
+  if (hasReports) await writeRoundReports(store, round, after, context);
   const anonymous = join(out, 'anonymous');
   if (existsSync(anonymous) && isOwn(reportedRound(anonymous)))
-    await writeRoundReports(store, round, { ...options, anonymous: true }, context);
+    await writeRoundReports(store, round, { ...after, anonymous: true }, context);
   return hasReports;
 }
 

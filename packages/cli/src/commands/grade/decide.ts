@@ -82,7 +82,12 @@ export async function decideOn(
     const test = options.test === undefined ? undefined : testNamed(options.test, round);
     const { decided, message } = await make(id, test, round);
     return {
-      decided: { ...decided, student: id, ...(test === undefined ? {} : { test }) },
+      decided: {
+        ...decided,
+        student: id,
+        ...(roster !== undefined && { hadRoster: true }),
+        ...(test === undefined ? {} : { test }),
+      },
       message,
     };
   });

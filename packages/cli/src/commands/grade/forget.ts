@@ -9,6 +9,7 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { writeOwnFiles } from './after-forgetting.ts';
+import { storeNamedStudents } from './hand-in-tables.ts';
 import { asInLastReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
 
@@ -93,6 +94,7 @@ async function forgetOne(
   const { terminal } = context;
   const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
   const listed = await rosterFor(options, context);
+  await storeNamedStudents(store, round, { roster: listed }, options, context);
   const plan = await planFor(student, store, round, listed);
   if (isEmpty(plan)) throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
   const whose = plan.student;

@@ -12,11 +12,17 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { reportCommand } from './class-command.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { assignmentOf, rememberOptions, withLastFiles } from './last-report.ts';
+import { sayReportChanges } from './report-changes.ts';
 import { labOfRound } from './round-lab.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
 import { timeWarnings } from './time-warnings.ts';
-import { storeNamedStudents, sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
+import {
+  namedStudents,
+  storeNamedStudents,
+  sayWaitingFiles,
+  writeHandInTables,
+} from './hand-in-tables.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly to?: string;
@@ -24,6 +30,8 @@ interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly anonymous?: boolean;
   readonly secret?: string;
   readonly similar?: boolean;
+  /** A student's data has just been deleted, and `whose.csv` may still name that student. */
+  readonly isAfterDeletion?: boolean;
 }
 
 /** The file in the results that pseudonyms are made with, unless another is named. */
@@ -124,7 +132,8 @@ export async function writeRoundReports(
 ) {
   const { desk } = context;
   const lab = labOfRound(round, options, desk);
-  const { anonymised, capWarnings, intakeWarning, writeReports } = await import('@netsplit/grader');
+  const { anonymised, capWarnings, changesSinceReports, intakeWarning, writeReports } =
+    await import('@netsplit/grader');
   const incomplete = await intakeWarning(store, round);
   if (incomplete !== undefined)
     context.terminal.aside(context.terminal.asideColours.yellow(incomplete));
@@ -133,7 +142,10 @@ export async function writeRoundReports(
     context.terminal.aside(
       'Without --out, only the files of --roster, --rubric and --times are read.',
     );
-  const whose = await storeNamedStudents(store, round, rules, options, context);
+  const whose =
+    options.isAfterDeletion === true
+      ? await namedStudents(store, round, rules, options, context)
+      : await storeNamedStudents(store, round, rules, options, context);
   const named = await gradebookFor(store, round, rules, lab, context);
   for (const warning of capWarnings(named))
     context.terminal.say(context.terminal.colours.yellow(warning));
@@ -154,6 +166,7 @@ export async function writeRoundReports(
   const isCompared = options.similar !== false && !isAnonymous;
   const similar = isCompared ? await similarPairs(store, round, named, lab) : undefined;
   const assignment = assignmentOf(options, round.round.name, context);
+  const changes = isAnonymous ? undefined : changesSinceReports(folder, book);
   const written = await writeReports(folder, book, {
     titles: titlesOf(lab),
     ...similar,
@@ -161,6 +174,8 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
+  if (changes !== undefined && options.isAfterDeletion !== true)
+    sayReportChanges(changes, options, context);
   if (!isAnonymous && options.to === undefined) rememberOptions(options, round.round.name, context);
   return { book, folder, received, ...written };
 }

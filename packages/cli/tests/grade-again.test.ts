@@ -1,0 +1,121 @@
+// The files in the results outlive a report. They must not change a score without a word.
+
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { writeGradedRound } from './graded-class.ts';
+import { typed } from './in-process.ts';
+
+let dir: string;
+
+beforeAll(async () => {
+  dir = mkdtempSync(join(tmpdir(), 'netsplit-again-'));
+  await writeGradedRound(join(dir, 'graded'), 'spring', 'another-solution');
+  await writeGradedRound(join(dir, 'graded'), 'autumn');
+  await writeGradedRound(join(dir, 'graded'), 'autumn-mended');
+}, 120_000);
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+/** A copy of the graded class, with these files. */
+function resultsWith(out: string, files: Record<string, string>) {
+  cpSync(join(dir, 'graded'), join(dir, out), { recursive: true });
+  const write = (name: string, text: string) => writeFileSync(join(dir, out, name), text);
+  for (const [name, text] of Object.entries(files)) write(name, text);
+  const read = (name: string) => readFileSync(join(dir, out, name), 'utf8');
+  const grade = async (round: string, ...words: string[]) => {
+    const said = await typed({ dir }, 'grade', ...words, '--out', out, '--round', round);
+    expect(said.trouble).toBeUndefined();
+    return said.stdout + said.stderr;
+  };
+  return {
+    write,
+    read,
+    grade,
+    report: (round = 'autumn') => grade(round, 'report', '--no-similar'),
+  };
+}
+
+const LATE_DAYS = JSON.stringify({
+  netsplitRubric: 1,
+  dueAt: '2026-10-05T00:00:00Z',
+  late: { kind: 'days', allowance: 3, percentADayBeyond: 25 },
+});
+
+test('a report names each score that has fallen since the last one, with the likely cause', async () => {
+  const { write, report } = resultsWith('fallen', {
+    'rubric.json': LATE_DAYS,
+    'roster.csv': 'student,name,late days used\nalice,Alice,0\nbob,Bob,0\n',
+    'times.csv': 'student,time\nalice,2026-10-01T00:00:00Z\nbob,2026-10-07T12:00:00Z\n',
+  });
+  await report();
+  expect(await report()).not.toContain('lower');
+  write('roster.csv', 'student,name,late days used\nalice,Alice,0\nbob,Bob,3\n');
+  write('times.csv', 'student,time\nalice,2026-11-01T00:00:00Z\nbob,2026-10-07T12:00:00Z\n');
+  const said = await report();
+  expect(said).toContain('2 scores are lower than in the last reports');
+  expect(said).toMatch(/Alice: \d+ → 0 .*had the time 2026-10-01.*has 2026-11-01/);
+  expect(said).toMatch(/Bob: \d+ → [\d.]+ .*"late days used" was 0, and is 3/);
+});
+
+test('a report of another round warns that both share the times', async () => {
+  const { report } = resultsWith('shared', {
+    'times.csv': 'student,time\nbob,2026-10-07T12:00Z\n',
+  });
+  expect(await report('spring')).not.toContain('all rounds');
+  expect(await report('autumn')).toMatch(/times\.csv .* for all rounds in this folder/);
+});
+
+const ROSTER = 'student,name\nbob,Bob\ncem,Cem\ndan,Dan\n';
+
+test('an answer in whose.csv holds for its own hand-in, and is written again', async () => {
+  const { write, read, report } = resultsWith('whose', { 'roster.csv': ROSTER });
+  const answer = async (round: string, student: string) => {
+    await report(round);
+    write('whose.csv', read('whose.csv').replace('alice,alice,,', `alice,alice,${student},`));
+    await report(round);
+  };
+  await answer('spring', 'cem');
+  await answer('autumn', 'dan');
+  await report('spring');
+  expect(read('whose.csv')).toContain('alice,alice,cem,');
+  rmSync(join(dir, 'whose/whose.csv'));
+  await report('autumn');
+  expect(read('whose.csv')).toContain('alice,alice,dan,');
+  // This round has the same code again.
+  expect(await report('autumn-mended')).not.toContain('waits');
+  expect(read('whose.csv')).toContain('alice,alice,dan,,round autumn-mended');
+});
+
+test('Nobody in whose.csv means nobody', async () => {
+  const { report } = resultsWith('nobody', {
+    'roster.csv': ROSTER,
+    'whose.csv': 'name,student\nalice,Nobody\n',
+  });
+  expect(await report()).not.toContain('waits');
+});
+
+test('a group keeps a hand-in that whose.csv gave to its forgotten member', async () => {
+  const { write, read, grade, report } = resultsWith('heir', {
+    'roster.csv': 'student,name,group\nbob,Bob,\ncem,Cem,g\ndan,Dan,g\n',
+    'whose.csv': 'name,student\nalice,cem\n',
+  });
+  await report();
+  await grade('autumn', 'forget', 'cem', '--yes');
+  expect(read('whose.csv')).not.toContain('cem');
+  write('roster.csv', 'student,name,group\nbob,Bob,\ndan,Dan,g\n');
+  expect(await report()).toContain('2 of 2 students have a hand-in');
+  write('roster.csv', 'student,name\nbob,Bob\n');
+  expect(await report()).toContain('alice waits');
+});
+
+test('the comment for a student who has left does not pass on with their hand-in', async () => {
+  const { write, read, grade, report } = resultsWith('left', {
+    'roster.csv': 'student,name\nalice,Alice\nbob,Bob\ncem,Cem\n',
+  });
+  await grade('autumn', 'comment', 'alice', 'Only for Alice.');
+  write('roster.csv', ROSTER);
+  write('whose.csv', 'name,student\nalice,cem\n');
+  await report();
+  expect(read('reports/students/cem/report.html')).not.toContain('Only for Alice.');
+});

@@ -1,0 +1,79 @@
+// Compares a gradebook with the reports that it replaces. A changed table can lower a score long after its upload.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Gradebook } from '../gradebook/gradebook.ts';
+import { pointsText } from '../gradebook/points.ts';
+import type { StudentGrade } from '../gradebook/student-grade.ts';
+import { keyOf } from '../gradebook/student-index.ts';
+import type { FollowUp } from './follow-up.ts';
+
+/** The fields of a line of `grades.jsonl` that the comparison needs. */
+const earlierGrade = z.object({
+  round: z.string(),
+  lab: z.string(),
+  student: z.object({ id: z.string(), lateDaysUsed: z.number().default(0) }),
+  points: z.number(),
+  worth: z.number(),
+  waiting: z.number(),
+  submission: z.string().nullable(),
+  handedInAt: z.string().nullable(),
+  lateDays: z.number(),
+  attempts: z.array(z.unknown()),
+});
+
+type EarlierGrade = z.infer<typeof earlierGrade>;
+
+/** The differences between a gradebook and the reports in a folder. */
+export interface ReportChanges {
+  /** The round of those reports, if it is another one. */
+  readonly otherRound?: string;
+  /** Final scores of the same lab that are lower now. */
+  readonly fallen: readonly FollowUp[];
+}
+
+/** Call it before `writeReports`. Missing or damaged reports give no changes. */
+export function changesSinceReports(folder: string, book: Gradebook): ReportChanges {
+  const all = readGrades(folder);
+  const earlier = new Map(all.map((grade) => [keyOf(grade.student.id), grade]));
+  const fallen = book.students.flatMap((grade) => {
+    const before = earlier.get(keyOf(grade.student.id));
+    if (before?.lab !== book.round.lab || before.waiting > 0 || grade.waiting > 0) return [];
+    if (grade.points >= before.points) return [];
+    const change = `${pointsText(before.points)} → ${pointsText(grade.points)}`;
+    const cause = causeOf(before, grade);
+    return { student: grade.student, why: cause === undefined ? change : `${change} (${cause})` };
+  });
+  const round = all[0]?.round ?? book.round.name;
+  return { fallen, ...(round !== book.round.name && { otherRound: round }) };
+}
+
+function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined {
+  const { student, attempt, attempts, worth } = grade;
+  if (attempts.length < before.attempts.length)
+    return `there were ${before.attempts.length} hand-ins, and now there are ${attempts.length}`;
+  const same = attempts.findLast(({ handIn }) => handIn.submission === before.submission);
+  const time = same?.handIn.handedInAt ?? null;
+  if (same !== undefined && same.lateness.days > before.lateDays) {
+    return time === before.handedInAt
+      ? 'the due date is earlier'
+      : `the hand-in had the time ${before.handedInAt ?? 'unknown'}, and has ${time ?? 'none'}`;
+  }
+  if (same !== attempt) return 'another hand-in counts';
+  const { lateDaysUsed = 0 } = student;
+  if (lateDaysUsed > before.student.lateDaysUsed && before.lateDays > 0)
+    return `the roster's "late days used" was ${before.student.lateDaysUsed}, and is ${lateDaysUsed}: it must count only earlier assignments`;
+  return worth === before.worth
+    ? undefined
+    : `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`;
+}
+
+function readGrades(folder: string): readonly EarlierGrade[] {
+  try {
+    const lines = readFileSync(join(folder, 'grades.jsonl'), 'utf8').split('\n');
+    return lines.filter((line) => line !== '').map((line) => earlierGrade.parse(JSON.parse(line)));
+  } catch {
+    return [];
+  }
+}
