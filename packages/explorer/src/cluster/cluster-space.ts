@@ -78,6 +78,7 @@ export class ClusterSpace implements Space<ClusterState, ClusterAction> {
     return this.#transitions.hasMergedOrders;
   }
 
+  /** The outputs and the clock, as the nodes have used them so far. */
   get nodesUsed(): NodesUsed {
     const { outputKinds, hasReadClock } = this.#transitions;
     return { outputKinds: [...outputKinds], hasReadClock };
