@@ -70,6 +70,21 @@ test.each<Row>([
     ],
   ],
   ['B1', 'never set it anew while it runs', FIRST_ATTEMPT_PUT_OFF],
+  [
+    'B2',
+    'check that an acknowledgement has taken the earlier texts out',
+    [['endpoint.ts', 'this.unconfirmed.set(to, left);', '']],
+  ],
+  [
+    'B2',
+    'has set no timer that could fire',
+    [['endpoint.ts', 'waiting.length === 1', 'waiting.length === 0']],
+  ],
+  [
+    'B2',
+    "name the timer after that receiver, not 'resend'",
+    [['endpoint.ts', '=== 1) this.setTimer(to,', "=== 1) this.setTimer('resend',"]],
+  ],
   ['B2', 'The link was idle before', [['endpoint.ts', 'waiting.length === 1', 'number === 1']]],
   [
     'C3',

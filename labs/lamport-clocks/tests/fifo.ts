@@ -145,8 +145,20 @@ export function whyUndelivered(cluster: Cluster<FifoLinks>): StallCause<FifoLink
     const idle = hasStopped && !wasAnswered ? idleTimer(cluster, from, last.event) : undefined;
     if (idle !== undefined && arrived === undefined) {
       const fired = `${sentence}. A timer fired at #${idle.event}, and ${from} sent nothing`;
-      return { sentence: fired, at: idle, advice: SEND_ON_THE_TIMER };
+      const name = idle.kind === 'timer' ? idle.name : to;
+      const byName = ` If onTimer finds the receiver by the timer's name, name the timer after that receiver, not '${name}'.`;
+      return {
+        sentence: fired,
+        at: idle,
+        advice: SEND_ON_THE_TIMER + (name.includes(to) ? '' : byName),
+      };
     }
+    if (hasStopped && heard === undefined && arrived === undefined && !hasHadATimer(cluster, from))
+      return {
+        sentence: `${sentence}. ${from} has set no timer that could fire`,
+        at: requested,
+        advice: SET_A_TIMER,
+      };
     const previous = cluster
       .outputs('delivered')
       .findLast(({ node, data }) => node === to && data.from === from);
@@ -176,6 +188,14 @@ function idleTimer(
   return later.find(({ kind }) => kind === 'timer');
 }
 
+function hasHadATimer(cluster: Cluster<FifoLinks>, node: NodeId): boolean {
+  return [...cluster.acts, ...cluster.pending()].some(
+    (one) => one.kind === 'timer' && one.node === node,
+  );
+}
+
+const SET_A_TIMER =
+  'Set a timer for the receiver in onRequest, unless one is running. If your code has that line, check its condition: a list is no longer empty once the new text is in it. When the timer fires, send again what is not confirmed, and set it again.';
 const SEND_ON_THE_TIMER =
   'In onTimer, send each text again that is not confirmed, however often the timer has fired. If your code does that, it found no text: store each text in onRequest, under the same key that onTimer looks up.';
 const KEEP_THE_TEXT =

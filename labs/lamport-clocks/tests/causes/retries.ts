@@ -104,6 +104,6 @@ export function noTimerAfterARest(cluster: Cluster<FifoLinks>): StallCause<FifoL
     sentence: `${at.node} was given that text at #${at.event}. The link was idle before. Since then no timer of ${at.node} has fired, and none is set`,
     at,
     advice:
-      'A timer that has stopped has to start again with the next text. If a field tells you whether the timer runs, set it back wherever the timer ends: when you cancel it, and when it fires and you do not set it again.',
+      'A timer that has stopped has to start again with the next text. If you start it when no other text waits, check that an acknowledgement has taken the earlier texts out. If a field tells you whether the timer runs, set it back wherever the timer ends: when you cancel it, and when it fires and you do not set it again.',
   };
 }
