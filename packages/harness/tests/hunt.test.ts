@@ -82,6 +82,12 @@ describe('a plan', () => {
     expect(await hunted([])).toMatchObject({ outcome: 'survived', score: { faults: 0 } });
   });
 
+  test('a network far slower than those of the property counts as a fault', () => {
+    const caseWith = (delayMs: number) => caseOfPlan({ ...plan, delayMs }, labTest, [labTest]);
+    expect([5, 900].map((delayMs) => caseWith(delayMs).score.faults)).toEqual([0, 1]);
+    expect(caseWith(900).told.join()).toContain('counts as a fault');
+  });
+
   test('a plan does not count if the reference breaks as well', async () => {
     const slow = await hunted([], { delayMs: 2000 });
     expect(slow).toMatchObject({

@@ -14,12 +14,13 @@ import { admittedHarms, harmsOf, losesOnly, sampleCases, unknownNodeIn } from '.
 import { sampleInput, differenceFrom } from './input.ts';
 import { oddityOf } from './oddity.ts';
 import { type HuntScore, scoreOf } from './par.ts';
+import { isFarSlower } from './slow-network.ts';
 
 /** A run that a hunter writes to show a mistake: a cluster, requests and faults. */
 export interface HuntPlan<Request = unknown> {
   /** Node → role. */
   readonly nodes: Readonly<Record<NodeId, string>>;
-  /** How long a message takes. Default 5. The network has no faults of its own: they all stand in `faults`. */
+  /** How long a message takes. Default 5. All other faults stand in `faults`. More than twice the property's longest delay counts as a fault. */
   readonly delayMs?: Distribution;
   /** The requests of clients, with their times. */
   readonly requests: readonly {
@@ -85,7 +86,19 @@ export function caseOfPlan(plan: unknown, test: LabTest, tests: readonly LabTest
     ),
     ...value.faults.map(plannedFault),
   ];
-  return { value, score: scoreOf(test, value), told, losesOnly: losesOnly(value), oddity };
+  const score = scoreOf(test, value);
+  if (!isFarSlower(value, samples))
+    return { value, score, told, losesOnly: losesOnly(value), oddity };
+  return {
+    value,
+    score: { ...score, faults: score.faults + 1 },
+    told: [
+      ...told,
+      "messages take far longer than in the property's cases, which counts as a fault",
+    ],
+    losesOnly: false,
+    oddity,
+  };
 }
 
 /** A case of the right form may still be outside the property's domain. */
