@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Newcomer } from './newcomer.ts';
+import { typedNpm } from './typing.ts';
 
 const LAB = 'first-contact';
 
@@ -26,6 +27,14 @@ describe('a newcomer, in a fresh clone', () => {
       newcomer.read(`labs/${LAB}/starter/index.ts`),
     );
     expect(newcomer.gitStatus()).toBe('');
+  });
+
+  it('types npx in src, and a relative path begins there', async () => {
+    const src = join(newcomer.folder, 'labs', LAB, 'src');
+    writeFileSync(join(src, 'mine.csv'), 'client,op,value,start,end\na,write,1,0,1\n');
+    const words = 'exec -- netsplit check mine.csv --model register'.split(' ');
+    const { exitCode, stderr } = await typedNpm(src, words);
+    expect([exitCode, stderr]).toEqual([0, expect.not.stringContaining('mine.csv')]);
   });
 
   it('runs the tests of the first part, and every one fails', async () => {

@@ -1,5 +1,6 @@
 import type { Context } from './command.ts';
 import { Desk } from './workspace/desk.ts';
+import { returnToTypedFolder } from './workspace/typed-folder.ts';
 import { ExitCode } from './exit-code.ts';
 import { runProgram } from './program.ts';
 import { Terminal } from './terminal/terminal.ts';
@@ -27,7 +28,7 @@ export async function main(argv: readonly string[]): Promise<void> {
   try {
     const context: Context = {
       terminal,
-      desk: new Desk(process.cwd(), terminal),
+      desk: new Desk(returnToTypedFolder(), terminal),
       env: process.env,
     };
     code = await runProgram(args, context);
