@@ -1,19 +1,18 @@
 // A scene of B5: a retry for a new text must not carry the texts that were confirmed long before.
 
-import type { Subject } from '@netsplit/harness';
+import type { Cluster } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { undelivered } from '../fifo.ts';
-import { CALM, endpoints, transmit } from '../part-b.ts';
 
 /** Longer than two of the longest first pauses. */
 const REST_MS = 1000;
 
-export async function expectConfirmedTextsForgotten(subject: Subject<FifoLinks>): Promise<void> {
-  const cluster = endpoints(subject, { network: CALM });
+export async function expectConfirmedTextsForgotten(cluster: Cluster<FifoLinks>): Promise<void> {
+  const transmit = (text: string) => cluster.request('p1', { kind: 'transmit', to: 'p2', text });
   const old = Array.from({ length: 12 }, (_, index) => `old text ${index + 1}.`);
   for (const text of old) {
-    transmit(cluster, 'p1', 'p2', text);
+    transmit(text);
     await cluster.runFor(2 * ROUND_TRIP_MS);
   }
   await cluster.runFor(REST_MS);
@@ -21,7 +20,7 @@ export async function expectConfirmedTextsForgotten(subject: Subject<FifoLinks>)
   const since = cluster.eventCount;
   cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links: [['p1', 'p2']], forMs: ROUND_TRIP_MS });
   await cluster.runFor(1);
-  transmit(cluster, 'p1', 'p2', 'new text');
+  transmit('new text');
   await cluster.runFor(REST_MS);
   const later = cluster.sent(({ node, event }) => node === 'p1' && event > since);
   const carrierOf = (text: string) =>
