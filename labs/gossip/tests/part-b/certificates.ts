@@ -16,6 +16,7 @@ import {
   resolveBy,
 } from '../replicas.ts';
 import { stampOf, text, write, type Replicas } from '../replicas.ts';
+import { readADormantKey } from './dormant-reads.ts';
 import { enoughSitesRetainIt } from './retention-sites.ts';
 import { cycles } from '../sites.ts';
 import { delay, pair } from './pairs.ts';
@@ -69,6 +70,12 @@ const lateCertificateCancels = labTest<AntiEntropy>({
       `the certificate of "tea" came to s2 after its time, and s2 still finds ${text(value)}`,
       late,
     );
+    cluster.expect(
+      hasDeleted(cluster, 's2'),
+      'the certificate of "tea" came to s2 after its time. s2 finds nothing now, and did not output that change',
+      late,
+      "A late certificate that cancels an item changes the version of its key, like any newer entry. Call output('changed', …) before you put the certificate aside.",
+    );
     await wantADormantCertificate(pair(subject));
   },
 });
@@ -107,6 +114,7 @@ const pushedItemAwakens = labTest<AntiEntropy>({
       },
     });
     await outliveAnOlderCertificate(await allHaveTea(subject, 2, seed));
+    await readADormantKey(subject);
   },
 });
 

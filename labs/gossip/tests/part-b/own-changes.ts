@@ -6,6 +6,7 @@ import { compareStamps } from '../../given.ts';
 import { allAgree, changes, remove, stampOf, stampText, write } from '../replicas.ts';
 import { cycles } from '../sites.ts';
 import { pair } from './pairs.ts';
+import { replaceStampsAhead } from './stamps-ahead.ts';
 
 const TURNS = [
   ['s1', write('tea', 'green')],
@@ -16,10 +17,10 @@ const TURNS = [
 
 export const ownChanges = labTest<AntiEntropy>({
   id: 'B33',
-  title: 'a stamp names the site that made the change, and each site outputs an item once',
+  title: 'a stamp names its site and exceeds the one before, and each site outputs an item once',
   reading: { work: 'demers-1987', section: 'Basic Techniques: Notation' },
   guide:
-    "A new stamp has site: this.id, whichever site made the entry that it replaces. Take an entry and output 'changed' only if it is newer than yours.",
+    "A new stamp has site: this.id and is greater than that of the entry that it replaces, whichever site made that entry. Take an entry and output 'changed' only if it is newer than yours.",
   run: async (subject) => {
     const cluster = pair(subject);
     for (const [node, request] of TURNS) {
@@ -49,5 +50,6 @@ export const ownChanges = labTest<AntiEntropy>({
         "An entry may arrive twice. Take it and output 'changed' only if it is newer than yours: an item with an equal stamp is not.",
       );
     }
+    await replaceStampsAhead(subject);
   },
 });

@@ -6,6 +6,8 @@ import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, delivered, names, nodes, NODES, reached, type Group } from '../broadcasts.ts';
 import { whyMissing } from '../causes/missing-text.ts';
 import { PUNCTUATED } from '../several-parts/punctuated.ts';
+import { missATextOnABusyLink } from './busy-link.ts';
+import { missOneTextAfterAnother } from './many-repairs.ts';
 
 const REPAIR = { work: 'leitao-2007', section: 'Fault Tolerance and Tree Repair' };
 
@@ -105,6 +107,8 @@ const aLongCutIsMadeUp = labTest<TreeBroadcast>({
     for (const texts of [['tea'], ['tea', 'milk', 'bread']])
       await passOnFetched(subject, seed, texts);
     for (const away of ['b1', `b${NODES}`]) await comeBackToMany(subject, seed, away);
+    await missATextOnABusyLink(subject, seed);
+    await missOneTextAfterAnother(subject, seed);
   },
 });
 

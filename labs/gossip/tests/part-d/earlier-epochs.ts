@@ -51,14 +51,18 @@ async function loseEachAnswer(subject: Subject<Aggregation>): Promise<void> {
   );
 }
 
-/** The first transfer of n1 arrives when n2 has added the first one of the next epoch. The invariants object to a receipt. */
+/**
+ * The first transfer of n1 arrives when n2 has added the first one of the next epoch. The invariants object to a receipt.
+ * n1 gets no receipts by then, so a copy of its last transfer follows, which n2 must still know.
+ */
 async function meetAKnownNumber(subject: Subject<Aggregation>): Promise<void> {
   const byMs = cycles(6.5);
   const cluster = aggregators(subject, 2, {
     faults: [
       { kind: 'rule', atMs: 0, from: 'n1', message: 'transfer', nth: 1, verdict: 'delay', byMs },
       { kind: 'crash', atMs: cycles(1.6), node: 'n2', forMs: 100 },
+      { kind: 'rule', atMs: byMs, from: 'n2', message: 'receipt', verdict: 'drop' },
     ],
   });
-  await cluster.runFor(byMs + cycles(2));
+  await cluster.runFor(byMs + cycles(3));
 }
