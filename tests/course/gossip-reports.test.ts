@@ -791,7 +791,7 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
   [
     'an epoch that is joined without an output',
     'D5',
-    /It outputs what it holds now/,
+    /It wrote to its disk, and output nothing.*output\('holds'/,
     ['aggregator.ts', 'this.added.clear();\n    this.show();', 'this.added.clear();'],
     ['aggregator.ts', "this.setTimer('round',", "this.show(); this.setTimer('round',"],
   ],
@@ -913,6 +913,67 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
       'theirs.has(entry.key) && isNewer(versionOf(entry), theirs',
     ],
   ],
+  [
+    'an outdated that is ignored',
+    'D7',
+    /got outdated of epoch 2. It wrote nothing.*outdated too/,
+    ['aggregator.ts', 'message.epoch > this.epoch', "$& && message.kind !== 'outdated'"],
+  ],
+  [
+    'numbers that outlast their epoch',
+    'D7',
+    /it had got that number or a greater one.*Numbers begin anew/,
+    ['aggregator.ts', 'this.added.clear();', ''],
+  ],
+  [
+    'a transfer that names an epoch and is not added',
+    'D7',
+    /has only its own mass. After you join/,
+    [
+      'aggregator.ts',
+      'this.join(message.epoch);',
+      "{ $& if (message.kind === 'transfer') this.added.set(from, message.number); }",
+    ],
+  ],
+  [
+    'a first epoch that is not on the disk',
+    'D7',
+    /your very first one too/,
+    ['aggregator.ts', "this.disk.write('epoch', epoch);", 'if (epoch > 1) $&'],
+  ],
+  [
+    'an answer that stays useful',
+    'A3',
+    /one useful contact does not make the later ones useful/,
+    ['rumour-site.ts', "state.contact = 'unanswered';", "if (state.contact !== 'useful') $&"],
+  ],
+  [
+    'a tired site that always knew',
+    'A8',
+    /lost interest at #\d+: that changes nothing/,
+    [
+      'rumour-site.ts',
+      '?? cycle) < cycle',
+      '$& || (this.learnedIn.has(rumour) && !this.hot.has(rumour))',
+    ],
+  ],
+  [
+    'a site that pulls and sends no wanted entries',
+    'B2',
+    /whatever your own direction is/,
+    ['replica.ts', 'answer.length > 0', "$& && this.direction !== 'pull'"],
+  ],
+  [
+    'a write that loses against a stamp ahead of the clock',
+    'B33',
+    /is not greater, so that change is lost.*from another site, too/,
+    ['version.ts', 'held?.stamp.time ?? 0', 'held?.stamp.site === site ? held.stamp.time : 0'],
+    [
+      'replica.ts',
+      'const { key, stamp } = entry;',
+      '$& if (!isNewer(versionOf(entry), this.versionOf(key))) return;',
+    ],
+  ],
 ];
 
 it.for(MISTAKES)('gossip reports %s in %s', async ([, id, said, ...edits]) => {
@@ -937,6 +998,12 @@ it.for([
 
 it.each([
   ['B5', 'only-recent-changes', /both sent the checksum 0/],
+  ['B15', 'a-late-certificate-is-no-news', /did not output that change/],
+  ['B16', 'a-read-drops-a-dormant-certificate', /Without the read, it does/],
+  ['B33', 'exceeds-only-its-own-stamps', /made this stamp itself.*an entry from another site/],
+  ['C12', 'no-turn-while-there-is-news', /and no other has come.*in which you announce news/],
+  ['C12', 'the-graft-wait-only-grows', /The repairs got slower.*a wait that grows/],
+  ['D20', 'an-old-transfer-clears-the-number', /forget its number only when you join/],
   ['A10', 'never-tells-the-last-peer', /^s1's timer.*s1 has 3 peers/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/gossip');

@@ -41,6 +41,20 @@ const ALLOWED: readonly (readonly [name: string, ids: string, edit: Edit])[] = [
       '$& for (const [to, transfer] of this.unacknowledged) if (transfer.number === this.lastNumber) this.send(to, transfer);',
     ],
   ],
+  [
+    'the wait before a graft doubles until a text comes',
+    'C12',
+    [
+      'broadcaster.ts',
+      'if (!isMissingSome(this.texts, digest)) continue;',
+      '$& this.patienceMs = this.texts.list.length === this.had ? 2 * this.patienceMs : 500; this.had = this.texts.list.length;',
+    ],
+  ],
+  [
+    'the neighbour in turn is drawn at random',
+    'C12',
+    ['broadcaster.ts', TURN, 'this.turn = this.random.integer(0, 839);'],
+  ],
   ['a batch waits for 40 ms', 'C8', ['thrifty-broadcaster.ts', 'BATCH_MS = 200', 'BATCH_MS = 40']],
   [
     'a transfer of a later epoch is added only when it comes again',

@@ -2,6 +2,7 @@ import { invariant, type Act, type Report as ReportOf } from '@netsplit/harness'
 import type { NodeId } from '@netsplit/simulator';
 import type { Aggregation, AggregatorOutputs } from '../contract.ts';
 import { measurement, type AggregatorMessage, type Transfer } from '../given.ts';
+import { whyNotJoined } from './causes/failed-join.ts';
 import { whyWaiting } from './causes/waiting-transfer.ts';
 
 type Mass = AggregatorOutputs['holds'];
@@ -23,7 +24,7 @@ interface Account {
   /** Whether the last message was a transfer that made the node join its epoch, and has got no receipt. */
   mayAwaitRetry: boolean;
   /** The node's last event, and the rule for it. A wrong mass is noticed only when the next event begins. */
-  last?: { readonly act: Act<Aggregation>; readonly advice: string };
+  last?: { readonly act: Act<Aggregation>; readonly advice: string; readonly isJoin?: boolean };
 }
 
 /** A transfer as it was first sent. */
@@ -71,15 +72,19 @@ export const massIsConserved = invariant<Aggregation>(
           advice: 'A node begins with measurement(this.id) and a weight of 1.',
         };
       } else if (act.kind === 'delivered') {
-        compare(report, node, account);
-        account.last = { act, advice: ruleFor(account, act.from, act.message) };
+        compare(report, cluster.acts, node, account);
+        account.last = {
+          act,
+          advice: ruleFor(account, act.from, act.message),
+          isJoin: act.message.epoch > (account.mass?.epoch ?? Infinity),
+        };
         arrive(node, account, act.from, act.message);
         if (act.message.kind === 'receipt') {
           const first = sent.get(`${node} ${act.message.epoch} ${act.message.number}`);
           if (first !== undefined) first.confirmedAt ??= act.event;
         }
       } else if (act.kind === 'timer' || act.kind === 'requested') {
-        compare(report, node, account);
+        compare(report, cluster.acts, node, account);
         account.last = { act, advice: HALVES };
       } else if (act.kind === 'sent' && act.message.kind === 'transfer') {
         leave(report, sent, { node, account, to: act.to, transfer: act.message });
@@ -218,7 +223,7 @@ function begin(report: Report, node: NodeId, account: Account, shown: Mass): voi
     report(
       `${node} came back from its crash in epoch ${shown.epoch}, and had mass in epoch ${account.lastEpoch} before: it brings in its own a second time`,
       undefined,
-      'Write and sync the epoch whenever you join one, also one that another node began. In onStart, begin the epoch after the one on the disk.',
+      'Write and sync the epoch whenever you join one: your very first one too, and one that another node began. In onStart, begin the epoch after the one on the disk.',
     );
   }
   account.mass = ownMass(node, shown.epoch);
@@ -238,7 +243,7 @@ function ruleFor({ mass, added }: Account, from: NodeId, message: AggregatorMess
   if (message.epoch < epoch)
     return 'Do not add a transfer of an earlier epoch. Answer it with outdated.';
   return added.has(`${from} ${message.number}`)
-    ? 'This transfer had arrived before. Remember the greatest number added from each sender. A transfer with that number or a smaller one is a copy: acknowledge it, and do not add it. Look each sender up by its whole name.'
+    ? 'This transfer had arrived before. Remember the greatest number added from each sender. A transfer with that number or a smaller one is a copy: acknowledge it, and do not add it. Look each sender up by its whole name, and forget its number only when you join an epoch.'
     : "This transfer is new in this epoch. Add its sum and its weight, and call output('holds', …). Each sender counts for itself: the same number from another sender is no copy. Compare numbers as numbers, and join a sender and a number only with a separator. If you added it, look at the round before: halve only when you send a new transfer, not for a retry.";
 }
 
@@ -335,7 +340,12 @@ function isSameMass(a: Mass, b: Mass): boolean {
   return a.epoch === b.epoch && isClose(a.sum, b.sum) && isClose(a.weight, b.weight);
 }
 
-function compare(report: Report, node: NodeId, account: Account): void {
+function compare(
+  report: Report,
+  acts: readonly Act<Aggregation>[],
+  node: NodeId,
+  account: Account,
+): void {
   allowRetry(node, account);
   const { mass, shown, last } = account;
   if (mass === undefined) return;
@@ -343,10 +353,14 @@ function compare(report: Report, node: NodeId, account: Account): void {
     return report(`${node} has not said what it holds: output('holds', …) in onStart`);
   }
   if (isSameMass(shown, mass)) return;
+  const cause =
+    last?.isJoin === true && last.act.kind === 'delivered'
+      ? whyNotJoined(acts, last.act)
+      : undefined;
   report(
-    `${node} says that it holds ${massText(shown)}. By its messages, it should hold ${massText(mass)}`,
+    `${node} says that it holds ${massText(shown)}. By its messages, it should hold ${massText(mass)}${cause === undefined ? '' : `. ${cause.sentence}`}`,
     last?.act,
-    last?.advice,
+    cause?.advice ?? last?.advice,
   );
 }
 

@@ -120,7 +120,7 @@ function adviceAfterDeletion(value: string | null, ageMs: number): string | unde
 }
 
 const OWN_STAMP =
-  'The site made this stamp itself, for a request. For a write and for a deletion, the time is this.now(), or one more than the time of the entry that it replaces, if that is greater. A death certificate is such an entry, too.';
+  'The site made this stamp itself, for a request. For a write and for a deletion, the time is this.now(), or one more than the time of the entry that it replaces, if that is greater. A death certificate is such an entry, too. So is an entry from another site: its stamp may be ahead of your clock.';
 
 /** A site's stamp of a key only grows, until the site may forget a death certificate. */
 const nothingOlderComesBack = invariant<AntiEntropy>(
@@ -269,7 +269,7 @@ const wantedIsSent = invariant<AntiEntropy>(
   },
   {
     advice:
-      'Answer an update that wants keys with an update that has these entries. Send it at once, in onMessage. If you have no entry for one of the keys, go on with the others.',
+      'Answer an update that wants keys with an update that has these entries. Send it at once, in onMessage, whatever your own direction is: the site that began the contact has decided. If you have no entry for one of the keys, go on with the others.',
   },
 );
 

@@ -31,12 +31,19 @@ function learnedAgain(node: NodeId, rumour: string, event: number): string {
   return `${node} learned "${rumour}" a second time: it had learned it at #${event}`;
 }
 
+const KEEP_THE_CYCLE =
+  'Keep with each rumour the cycle in which you learned it, by your own clock, and never change it. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.';
+
 /** A site's answers must agree with the cycle in which it heard the rumour. */
 export const feedbackIsOfTheCyclesStart = invariant<Gossip>(
   'a contact is answered with whether the site knew the rumour when the cycle began',
   (report) => {
     const learnedIn = new Map<string, number>();
+    const tiredAt = new Map<string, number>();
     return (act) => {
+      if (act.kind === 'output' && act.output === 'tired') {
+        tiredAt.set(`${act.node} ${act.data.rumour}`, act.event);
+      }
       if (act.kind === 'output' && act.output === 'learned') {
         learnedIn.set(`${act.node} ${act.data.rumour}`, cycleAt(act.atMs));
       }
@@ -47,15 +54,17 @@ export const feedbackIsOfTheCyclesStart = invariant<Gossip>(
       const truth = Number.isFinite(since)
         ? `it learned it in cycle ${since}`
         : 'it has not learned it';
+      const tired = tiredAt.get(`${act.node} ${rumour}`);
       report(
         `${act.node} answered that it ${knew ? 'knew' : 'did not know'} "${rumour}" when cycle ${cycle} began: ${truth}`,
+        undefined,
+        tired === undefined
+          ? undefined
+          : `${KEEP_THE_CYCLE} ${act.node} lost interest at #${tired}: that changes nothing about its answers.`,
       );
     };
   },
-  {
-    advice:
-      'Keep with each rumour the cycle in which you learned it, by your own clock, and never change it. Compare it with the cycle that the message carries: a late message is of an earlier cycle than the present one.',
-  },
+  { advice: KEEP_THE_CYCLE },
 );
 
 interface Interest {
@@ -202,7 +211,7 @@ function adviceIfTooLate({ manner, answer }: Interest): string {
     'Only knew: false, for the present contact and in its cycle, sets the counter back. A late answer does not, and to hear the rumour again changes nothing.';
   return answer === undefined
     ? `A contact without an answer in its cycle counts like a useless one. So forget the last answer when you make a new contact. ${judging} ${reset}`
-    : `${judging} ${reset}`;
+    : `${judging} Forget the last answer when you make a new contact: one useful contact does not make the later ones useful. ${reset}`;
 }
 
 function adviceIfTooSoon({ manner, answer }: Interest): string | undefined {

@@ -79,7 +79,7 @@ export const partnersOfRumours: LabTest = labTest<Gossip>({
   id: 'A10',
   title: 'a site draws the partners for a rumour from all of its peers',
   reading: { work: 'demers-1987', section: 'Complex Epidemics' },
-  guide,
+  guide: `${guide} Leave out no peer, not even one that has told you the rumour.`,
   run: async (subject, { seed }) => {
     const cluster = sites(subject, SITES, { seed });
     for (const site of cluster.nodes)
