@@ -1,4 +1,4 @@
-import { stateBefore } from '@netsplit/simulator/trace';
+import { changesOf, stateBefore } from '@netsplit/simulator/trace';
 import { describe, expect, it } from 'vitest';
 import { NONE } from '../src/model/columns.ts';
 import { fieldLabel, isSameField, valueIn, type FieldRef } from '../src/model/field.ts';
@@ -47,6 +47,23 @@ describe('the changes of a field', () => {
     expect(changes('log', 0)).toEqual([0]);
     expect(changes('log', 1)).toEqual([0, 2]);
     expect(changes('log', 2)).toEqual([0, 1, 3]);
+  });
+
+  it('name a new kind before the fields that only the old kind had', () => {
+    const role = { followers: 2, kind: 'leader' };
+    const { trace } = modelOf(
+      new TraceLines(['n1'])
+        .event({ node: 'n1', kind: 'start', incarnation: 0, state: [[['role'], role]] })
+        .event({
+          node: 'n1',
+          kind: 'sync',
+          state: [[['role', 'followers']], [['role', 'kind'], 'follower']],
+        }).text,
+    );
+    const labels = trace.events.flatMap((event) =>
+      changesOf(event, trace).map(({ label }) => label),
+    );
+    expect(labels).toEqual(['role.kind', 'role.followers']);
   });
 
   it('are gone to and fro', () => {

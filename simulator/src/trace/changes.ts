@@ -76,7 +76,18 @@ function changesIn(patch: Patch, before: Encoded, after: Encoded): readonly Stat
     const label = labelOf(changed);
     if (!changes.has(label)) changes.set(label, change(label, changed, before, after));
   }
-  return [...changes.values()];
+  return withNewKindsFirst([...changes.values()]);
+}
+
+/** If an object gets another `kind`, the fields that it loses with the old one say little. They come last. */
+function withNewKindsFirst(changes: readonly StateChange[]): readonly StateChange[] {
+  const ownerOf = ({ label }: StateChange): string => label.slice(0, label.lastIndexOf('.') + 1);
+  const owners = new Set(
+    changes.filter(({ kind, label }) => kind === 'changed' && label.endsWith('.kind')).map(ownerOf),
+  );
+  if (owners.size === 0) return changes;
+  const isLost = (one: StateChange): boolean => one.kind === 'removed' && owners.has(ownerOf(one));
+  return [...changes.filter((one) => !isLost(one)), ...changes.filter(isLost)];
 }
 
 /** So many changes inside a resized array are told one by one: they show which item came or went. */
