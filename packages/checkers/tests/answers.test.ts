@@ -445,6 +445,7 @@ test('a note names an unknown column that has answers', () => {
   const notesOn = (title: string, cell: string) =>
     readHistoryFile(table(`client,op,from,to,${title}`, `a,cas,1,2,${cell}`), 'cas-register').notes;
   expect(notesOn('swapped', 'false').join()).toContain('the column swapped is not read');
+  expect(notesOn('timed_out', 'true').join()).toContain('the column timed_out is not read');
   expect(notesOn('region', 'north')).toEqual([]);
 });
 

@@ -7,6 +7,7 @@ import {
   type History,
   models,
   type Operation,
+  readHistoryFile,
   register,
   type RegisterInput,
 } from '../src/index.ts';
@@ -107,3 +108,32 @@ test('a process must see its own transaction, which returned when the next one b
 
 const APPEND = { kind: 'append', key: 'x', value: 1 } as const;
 const EMPTY_READ = { kind: 'read', key: 'x', value: [] } as const;
+
+test('a process must read the later of two writes of a register that it made back to back', () => {
+  const steps = [
+    { kind: 'write', key: 'x', value: 1 },
+    { kind: 'write', key: 'x', value: 2 },
+    { kind: 'read', key: 'x', value: 1 },
+  ] as const;
+  const { broken } = checkIsolation(
+    steps.map((step, id) => ({
+      id,
+      process: 'a',
+      outcome: 'ok',
+      invokedAt: 5 * id,
+      returnedAt: 5 * id + 5,
+      steps: [step],
+    })),
+  );
+  expect(broken).toEqual(['strict-serializable']);
+});
+
+test('a note says when only the order of the rows orders two operations', () => {
+  const notesOn = (end: number) =>
+    readHistoryFile(`client,op,value,start,end\na,write,1,7,7\na,read,1,7,${end}`, 'register')
+      .notes;
+  expect(notesOn(7).join()).toMatch(
+    /count in the order of their rows \(1 in all, the first in line 3/,
+  );
+  expect(notesOn(8)).toEqual([]);
+});

@@ -72,7 +72,7 @@ export function checkIsolation(
   if (unclear !== undefined) {
     return { verdict: 'unknown', level, broken: [], kept: [], anomalies: [], why: unclear };
   }
-  const isTimed = addRealTime(transactions, graph);
+  const isTimed = addRealTime(transactions, findings.ownNext, graph);
   graph.seal();
   const cycles = new Cycles(findings, remaining);
   const shown = findings.shown.map(({ name, by, why }) => anomalyOf(findings, name, why, by, []));

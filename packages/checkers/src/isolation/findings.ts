@@ -2,6 +2,7 @@ import type { Value } from '../value.ts';
 import { textOf } from '../value.ts';
 import type { DependencyGraph, Edge } from './graph.ts';
 import type { AnomalyName } from './level.ts';
+import { ownSuccessors } from './realtime.ts';
 import { keyText, type Transaction } from './transaction.ts';
 
 /** An anomaly that single reads show, without a cycle. */
@@ -19,6 +20,8 @@ export class Findings {
   /** Keys by their number in the graph. */
   readonly keys: string[] = [];
   readonly assumedInitial: { readonly key: string; readonly value: Value }[] = [];
+  /** Transaction → the one that its process began at the very time of its commit. */
+  readonly ownNext: ReadonlyMap<number, number>;
   /** Words for an edge that rests on other transactions than its two. */
   inferredWords: (edge: Edge) => string | undefined = () => undefined;
   readonly #read = new Set<number>();
@@ -26,6 +29,7 @@ export class Findings {
 
   constructor(transactions: readonly Transaction[], graph: DependencyGraph) {
     this.transactions = transactions;
+    this.ownNext = ownSuccessors(transactions);
     this.graph = graph;
   }
 

@@ -6,7 +6,11 @@ import type { Transaction } from './transaction.ts';
  * Orders each transaction after those that had ended before it began. The ends form a chain, so that each
  * transaction needs only two edges. Returns whether the history tells when transactions began.
  */
-export function addRealTime(transactions: readonly Transaction[], graph: DependencyGraph): boolean {
+export function addRealTime(
+  transactions: readonly Transaction[],
+  ownNext: ReadonlyMap<number, number>,
+  graph: DependencyGraph,
+): boolean {
   const ended = transactions.flatMap(({ outcome, returnedAt }, transaction) =>
     outcome === 'ok' && returnedAt !== undefined ? [{ transaction, returnedAt }] : [],
   );
@@ -31,17 +35,17 @@ export function addRealTime(transactions: readonly Transaction[], graph: Depende
     }
     if (latest >= 0) graph.add(latest, transaction, LINK, -1);
   }
-  addOwnOrder(transactions, graph);
+  for (const [earlier, later] of ownNext) graph.add(earlier, later, RT, -1);
   return begun.length > 0;
 }
 
-/** Orders a transaction after the one of its process that ended at the very time at which it began. */
-function addOwnOrder(transactions: readonly Transaction[], graph: DependencyGraph): void {
+/** For each committed transaction, the one that its process began at the very time of its commit. */
+export function ownSuccessors(transactions: readonly Transaction[]): ReadonlyMap<number, number> {
   const tied = tiedPredecessors(transactions);
-  if (tied.size === 0) return;
+  if (tied.size === 0) return new Map();
   const numbers = new Map(transactions.map((one, at) => [one, at]));
-  for (const [later, earlier] of tied)
-    graph.add(numbers.get(earlier) as number, numbers.get(later) as number, RT, -1);
+  const numberOf = (one: Transaction) => numbers.get(one) as number;
+  return new Map([...tied].map(([later, earlier]) => [numberOf(earlier), numberOf(later)]));
 }
 
 /**

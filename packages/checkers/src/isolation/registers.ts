@@ -196,8 +196,10 @@ function addMissedWrites(
     const writer = writes.of(value)?.transaction;
     if (writer === undefined || writer === transaction || findings.isAborted(writer)) continue;
     if (isChange === true) findings.graph.add(transaction, writer, RW, key);
-    const next = nextAfter(writer);
-    if (next !== undefined) findings.graph.add(transaction, next, STALE, key);
+    const own = findings.ownNext.get(writer) ?? -1;
+    const isRewritten = writers.has(own) && findings.transactions[own]?.outcome === 'ok';
+    for (const next of [nextAfter(writer), isRewritten ? own : undefined])
+      if (next !== undefined) findings.graph.add(transaction, next, STALE, key);
   }
 }
 

@@ -33,8 +33,8 @@ export function noteOnColumn(
 ): string[] {
   if (isFieldName(name) || ALSO_READ.test(name)) return [];
   return noteOn(
-    rows.filter(({ cells }) => (outcomeIn(cells[name]) ?? 'ok') !== 'ok'),
-    `the column ${name} is not read, and has words such as false or timeout`,
-    'call it output if it has answers, or outcome if it says whether operations took effect',
+    rows.filter(({ cells }) => (cells[name] ?? '') !== '' && outcomeIn(cells[name]) !== undefined),
+    `the column ${name} is not read, and has words such as true, false or timeout`,
+    'if it has answers, call it output; if it tells of failures, add a column outcome with ok, fail or info',
   );
 }

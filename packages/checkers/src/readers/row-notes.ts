@@ -1,6 +1,7 @@
 // Notes on rows that were read with a doubt.
 
 import type { Operation } from '../history.ts';
+import { tiedPredecessors } from '../process-order.ts';
 import { answersTruth, isAnswer, isOk } from './answer.ts';
 import type { RowOutcomes } from './row-outcome.ts';
 import { type Fields, kindIn, returnsValue, type Vocabulary } from './vocabulary.ts';
@@ -51,8 +52,19 @@ export function notesOnRows(
     const isRead = model !== 'own' && returnsValue(kindIn(fields));
     return isRead && fields['output'] === null && (history[at]?.output ?? null) !== null;
   });
+  const tied = tiedPredecessors(history);
+  const ofOneInstant = rows.filter((_, at) => {
+    const one = history[at];
+    const before = one && tied.get(one);
+    return before !== undefined && before.invokedAt === (one?.returnedAt ?? one?.invokedAt);
+  });
   return [
     ...noteOnUnsure(unsure),
+    ...noteOn(
+      ofOneInstant,
+      'operations of one client at one instant count in the order of their rows',
+      'keep the rows in the order in which they were logged',
+    ),
     ...noteOn(
       twofold,
       'a read has the result null beside a value, and its value counts',
