@@ -226,6 +226,8 @@ test('an exploration that says it wants no outputs and no time gets no warning',
   const warn = vi.spyOn(console, 'warn').mockReturnValue();
   onTestFinished(() => warn.mockRestore());
   await exploreReporters({ outputs: [], ticks: 0 });
+  // Right code never has this output.
+  await exploreReporters({ outputs: ['error'], ticks: 0 });
   expect(warn).not.toHaveBeenCalled();
 });
 

@@ -15,7 +15,9 @@ export function warnOfBlindSpots(
   const kept = new Set([...(outputs ?? []), operations?.begin, operations?.end]);
   const hidden = used.outputKinds.filter((kind) => !kept.has(kind));
   if (hidden.length === 0) return;
-  const missing = outputs?.find((kind) => !used.outputKinds.includes(kind));
+  const missing = outputs?.find(
+    (kind) => !used.outputKinds.includes(kind) && hidden.some((other) => isAlike(kind, other)),
+  );
   if (outputs === undefined) {
     warnOnce(
       `no property sees the outputs ${quoted(hidden)} in this exploration: list them in outputs, or give outputs: []`,
@@ -23,6 +25,11 @@ export function warnOfBlindSpots(
   } else if (missing !== undefined) {
     warnOnce(`no node has the output "${missing}" in this exploration, but ${quoted(hidden)}`);
   }
+}
+
+/** Right code may never have a listed output, such as `error`. So only a similar name suggests a slip. */
+function isAlike(one: string, other: string): boolean {
+  return one.slice(0, 3).toLowerCase() === other.slice(0, 3).toLowerCase();
 }
 
 const quoted = (kinds: readonly string[]): string => kinds.map((kind) => `"${kind}"`).join(', ');
