@@ -119,3 +119,54 @@ test('the comment for a student who has left does not pass on with their hand-in
   await report();
   expect(read('reports/students/cem/report.html')).not.toContain('Only for Alice.');
 });
+
+test('a new round takes an answer from the class, until it is taken back there', async () => {
+  const { write, read, report } = resultsWith('taken-back', {
+    'roster.csv': ROSTER,
+    'whose.csv': 'name,student\nalice,cem\n',
+  });
+  await report('autumn');
+  rmSync(join(dir, 'taken-back/whose.csv'));
+  expect(await report('autumn-mended')).not.toContain('waits');
+  write('whose.csv', read('whose.csv').replace(',cem,', ',,'));
+  // The report of another round must not lose that change.
+  expect(await report('autumn')).not.toContain('waits');
+  expect(await report('autumn-mended')).toContain('alice waits');
+});
+
+test('forget deletes the hand-in that was given to a student who has left, and only with --yes', async () => {
+  const { write, read, grade, report } = resultsWith('gone', {
+    'roster.csv': ROSTER,
+    'whose.csv': 'name,student\nalice,cem\n',
+  });
+  const log = await grade('autumn', 'audit');
+  expect(await grade('autumn', 'forget', 'cem')).toContain('1 hand-in');
+  expect(await grade('autumn', 'audit')).toBe(log);
+  await report();
+  write('roster.csv', 'student,name\nbob,Bob\n');
+  expect(await grade('autumn', 'forget', 'cem', '--yes')).toContain('cem: 1 hand-in');
+  expect(read('whose.csv') + read('received.csv')).not.toMatch(/cem|alice/);
+});
+
+test('forget names the fallen scores of the others', async () => {
+  const { write, grade, report } = resultsWith('others', {
+    'roster.csv': 'student,name\nalice,Alice\nbob,Bob\n',
+    'times.csv': 'student,time\nbob,2026-10-07T12:00:00Z\n',
+  });
+  await report();
+  write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');
+  const said = await grade('autumn', 'forget', 'alice', '--yes');
+  expect(said).toMatch(/1 score is lower.*\s+Bob: \d+ → 0 \(the due date is earlier\)/);
+  write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z"}');
+  await report();
+  write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');
+  expect(await report()).toContain('(the hand-in now counts as after the last day)');
+});
+
+test('anonymous reports leave out the decisions about a student who has left', async () => {
+  const { write, read, grade } = resultsWith('unnamed', { 'roster.csv': ROSTER });
+  await grade('autumn', 'override', 'cem', '1', '--why', 'Cem was ill');
+  write('roster.csv', 'student,name\nbob,Bob\n');
+  await grade('autumn', 'report', '--anonymous');
+  expect(read('anonymous/class.html')).not.toContain('Cem');
+});

@@ -50,6 +50,8 @@ export const handInSchema = z.object({
   who: platformStudentSchema.optional(),
   /** The student that a person named for this hand-in, by the roster's id; or `nobody`. */
   belongsTo: z.string().optional(),
+  /** A person has taken `belongsTo` back, so the answer of an earlier round does not apply. */
+  isAnswerTakenBack: z.literal(true).optional(),
   /** The instructor's path to the file, for messages to staff. */
   path: z.string(),
   /** All files, if there are several. */

@@ -229,7 +229,8 @@ export class ClassStore {
       );
       const changed = rows.map(handInOf).filter((handIn) => handIn.belongsTo !== belongsTo);
       for (const { id, ...handIn } of changed) {
-        const record: HandIn = { ...handIn, belongsTo };
+        const isAnswerTakenBack = belongsTo === undefined || undefined;
+        const record: HandIn = { ...handIn, belongsTo, isAnswerTakenBack };
         await replaceRecord(sql, id, record);
       }
       if (changed.length === 0) return false;

@@ -32,18 +32,23 @@ export function anonymised(book: Gradebook, secret: string): Gradebook {
     book.students.map(({ student }) => student),
     secret,
   );
+  // The name of a student who has left is unknown, so a text about that student cannot be redacted.
+  const ids = new Set(book.students.map(({ student }) => keyOf(student.id)));
+  const isListed = ({ student }: { readonly student: string }): boolean => ids.has(keyOf(student));
   const anonymousRulings = ({ voided, overrides, comments }: Rulings): Rulings => ({
     voided: new Map(
       [...voided].map(
         ([test, voidedTest]) => [test, { ...voidedTest, why: redactAll(voidedTest.why) }] as const,
       ),
     ),
-    overrides: overrides.map((override) => ({
+    overrides: overrides.filter(isListed).map((override) => ({
       ...override,
       student: pseudonymOf(secret, override.student),
       why: redactAll(override.why),
     })),
-    comments: comments.map((comment) => anonymousComment(comment, secret, redactAll)),
+    comments: comments
+      .filter(isListed)
+      .map((comment) => anonymousComment(comment, secret, redactAll)),
   });
   return {
     ...book,

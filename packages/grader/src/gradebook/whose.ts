@@ -17,11 +17,11 @@ export interface Whose {
   readonly file: string;
   /** The student's id or `nobody`; empty until a person fills it in. */
   readonly student: string;
+  /** The name of the line's round; absent if it applies to every round. */
+  readonly round?: string;
 }
 
 interface WhoseOptions extends TableOptions {
-  /** The lines that name another round are left out. */
-  readonly round?: string;
   /** The ids of earlier answers. Such a student may have left the roster: the hand-in then waits again. */
   readonly answered?: ReadonlySet<string | undefined>;
 }
@@ -60,11 +60,10 @@ export function readWhose(
   const index = new StudentIndex(roster.map((student) => [student]));
   const complaints: Complaint[] = [];
   const firstOf = new Map<string, { readonly line: number; readonly student: string }>();
-  const all = table.rows.flatMap(({ cells, line }): Whose[] => {
+  const all = table.rows.map(({ cells, line }): Whose => {
     // `csvLine` protects formulas with an apostrophe.
     const cell = (at = -1): string => (cells[at] ?? '').replace(/^'(?=[=+\-@])/, '');
-    const { round } = options;
-    if (round !== undefined && !['', round, roundCell(round)].includes(cell(roundAt))) return [];
+    const round = cell(roundAt).replace(/^round /, '');
     const student = cell(studentAt);
     const isSettled =
       student === '' || keyOf(student) === NOBODY || options.answered?.has(student) === true;
@@ -83,15 +82,16 @@ export function readWhose(
       });
     }
     const whose = { name: cell(nameAt), file: cell(fileAt), student: meant[0]?.[0]?.id ?? student };
-    const first = firstOf.get(keyOf(whose.name)) ?? { line, student: whose.student };
-    firstOf.set(keyOf(whose.name), first);
+    const key = JSON.stringify([round, keyOf(whose.name)]);
+    const first = firstOf.get(key) ?? { line, student: whose.student };
+    firstOf.set(key, first);
     if (whose.name !== '' && keyOf(first.student) !== keyOf(whose.student)) {
       complaints.push({
         path: `line ${line}, name`,
         message: `"${whose.name}" is on line ${first.line} already, and all files of one name belong to one student. For namesakes, rename each file to its student's id, grade again, and write "${NOBODY}" here. For partners, name one here, and give both the same "group" in the roster`,
       });
     }
-    return [whose];
+    return round === '' ? whose : { ...whose, round };
   });
   if (complaints.length > 0) throw new CourseFileError(file, complaints);
   return all;
@@ -109,7 +109,8 @@ export function writeWhose(
 ): number {
   const { unclaimed, students } = book;
   const waiting = unclaimed.filter(({ isDecided }) => !isDecided);
-  const filled = answersOf(book, before);
+  const own = before.filter(({ round }) => round === undefined || round === book.round?.name);
+  const filled = answersOf(book, own);
   const names = new Set(filled.map(({ name }) => keyOf(name)));
   const unanswered = new Map<string, { readonly handIn: HandIn; readonly files: Set<string> }>();
   for (const { handIn } of waiting) {

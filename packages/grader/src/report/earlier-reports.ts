@@ -60,6 +60,7 @@ function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined 
       ? 'the due date is earlier'
       : `the hand-in had the time ${before.handedInAt ?? 'unknown'}, and has ${time ?? 'none'}`;
   }
+  if (same?.lateness.isClosed === true) return 'the hand-in now counts as after the last day';
   if (same !== attempt) return 'another hand-in counts';
   const { lateDaysUsed = 0 } = student;
   if (lateDaysUsed > before.student.lateDaysUsed && before.lateDays > 0)

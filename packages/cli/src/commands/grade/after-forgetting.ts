@@ -10,7 +10,7 @@ import { writeRoundReports } from './report.ts';
 export async function writeOwnFiles(
   store: ClassStore,
   round: KeptRound,
-  options: RulesOptions,
+  options: RulesOptions & { readonly forgotten: string },
   context: Context,
 ): Promise<boolean> {
   if (options.out === undefined) return false;
@@ -20,11 +20,10 @@ export async function writeOwnFiles(
   const { writeResults } = await import('@netsplit/grader');
   await writeResults(store, round, out);
   const hasReports = isOwn(reportedRound(join(out, 'reports')));
-  const after = { ...options, isAfterDeletion: true };
-  if (hasReports) await writeRoundReports(store, round, after, context);
+  if (hasReports) await writeRoundReports(store, round, options, context);
   const anonymous = join(out, 'anonymous');
   if (existsSync(anonymous) && isOwn(reportedRound(anonymous)))
-    await writeRoundReports(store, round, { ...after, anonymous: true }, context);
+    await writeRoundReports(store, round, { ...options, anonymous: true }, context);
   return hasReports;
 }
 

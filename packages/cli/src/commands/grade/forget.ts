@@ -1,5 +1,13 @@
 import { userInfo } from 'node:os';
-import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Student } from '@netsplit/grader';
+import type {
+  ClassStore,
+  ForgetPlan,
+  HandIn,
+  Forgotten,
+  KeptRound,
+  Student,
+  Whose,
+} from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -9,7 +17,7 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { writeOwnFiles } from './after-forgetting.ts';
-import { storeNamedStudents } from './hand-in-tables.ts';
+import { namedStudents, storeNamedStudents, withNamedStudents } from './named-students.ts';
 import { asInLastReports } from './report.ts';
 import { studentNamed } from './student-named.ts';
 
@@ -94,8 +102,8 @@ async function forgetOne(
   const { terminal } = context;
   const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
   const listed = await rosterFor(options, context);
-  await storeNamedStudents(store, round, { roster: listed }, options, context);
-  const plan = await planFor(student, store, round, listed);
+  const lines = await namedStudents(store, listed, options, context);
+  const plan = await planFor(student, store, round, listed, lines);
   if (isEmpty(plan)) throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
   const whose = plan.student;
   const isListed = listed?.some(({ id }) => id === whose) === true;
@@ -109,8 +117,9 @@ async function forgetOne(
     warn(`Other rounds have data of ${whose}, too: ${others.join(', ')}. Name each with --round.`);
   if (options.yes !== true) return sayPreview(whose, plan, terminal);
   const { forgetStudent } = await import('@netsplit/grader');
+  await storeNamedStudents(store, round, lines);
   const forgotten = await forgetStudent(store, round, plan, options.by);
-  const hasReports = await writeOwnFiles(store, round, options, context);
+  const hasReports = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
   sayDeleted(whose, forgotten, options.by, terminal);
   terminal.say(
     hasReports
@@ -131,14 +140,22 @@ async function planFor(
   store: ClassStore,
   round: KeptRound,
   listed: readonly Student[] | undefined,
+  lines: readonly Whose[] = [],
 ): Promise<ForgetPlan> {
   const { attribute, forgetPlan, studentsNamed } = await import('@netsplit/grader');
-  const [stored, decisions] = [await store.handIns(round), await store.decisions(round)];
+  const stored = withNamedStudents(await store.handIns(round), round, lines);
+  const decisions = await store.decisions(round);
   // The roster may have lost a student who left the class, and the partner who got the group's hand-ins.
-  const roster = studentsNamed(student, stored, listed).length > 0 ? listed : undefined;
+  const isListed = listed === undefined || studentsNamed(student, stored, listed).length > 0;
+  const isGiven = ({ belongsTo }: HandIn): boolean =>
+    belongsTo?.toLowerCase() === student.trim().toLowerCase();
+  const alone = stored.some(isGiven) ? [{ id: student.trim(), name: student.trim() }] : undefined;
+  const roster = isListed ? listed : alone;
   const orphans = new Set(attribute(stored, listed).unclaimed.map(({ handIn }) => handIn));
   const handIns = stored.map((handIn) =>
-    roster !== listed && orphans.has(handIn) ? { ...handIn, belongsTo: undefined } : handIn,
+    !isListed && orphans.has(handIn) && !isGiven(handIn)
+      ? { ...handIn, belongsTo: undefined }
+      : handIn,
   );
   const isKnown = studentsNamed(student, handIns, roster).length > 0;
   const id = isKnown ? (await studentNamed(student, round, handIns, roster)).id : student;

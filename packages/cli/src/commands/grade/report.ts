@@ -17,12 +17,8 @@ import { labOfRound } from './round-lab.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
 import { timeWarnings } from './time-warnings.ts';
-import {
-  namedStudents,
-  storeNamedStudents,
-  sayWaitingFiles,
-  writeHandInTables,
-} from './hand-in-tables.ts';
+import { sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
+import { namedStudents, storeNamedStudents, takeOverAnswers } from './named-students.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly to?: string;
@@ -30,8 +26,8 @@ interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly anonymous?: boolean;
   readonly secret?: string;
   readonly similar?: boolean;
-  /** A student's data has just been deleted, and `whose.csv` may still name that student. */
-  readonly isAfterDeletion?: boolean;
+  /** The id of a student whose data has just been deleted. `whose.csv` may still name that student. */
+  readonly forgotten?: string;
 }
 
 /** The file in the results that pseudonyms are made with, unless another is named. */
@@ -142,10 +138,11 @@ export async function writeRoundReports(
     context.terminal.aside(
       'Without --out, only the files of --roster, --rubric and --times are read.',
     );
-  const whose =
-    options.isAfterDeletion === true
-      ? await namedStudents(store, round, rules, options, context)
-      : await storeNamedStudents(store, round, rules, options, context);
+  const whose = await namedStudents(store, rules.roster, options, context);
+  if (options.forgotten === undefined && rules.roster !== undefined) {
+    await storeNamedStudents(store, round, whose);
+    await takeOverAnswers(store, round);
+  }
   const named = await gradebookFor(store, round, rules, lab, context);
   for (const warning of capWarnings(named))
     context.terminal.say(context.terminal.colours.yellow(warning));
@@ -174,8 +171,10 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
-  if (changes !== undefined && options.isAfterDeletion !== true)
-    sayReportChanges(changes, options, context);
+  if (changes !== undefined) {
+    const fallen = changes.fallen.filter(({ student }) => student.id !== options.forgotten);
+    sayReportChanges({ ...changes, fallen }, options, context);
+  }
   if (!isAnonymous && options.to === undefined) rememberOptions(options, round.round.name, context);
   return { book, folder, received, ...written };
 }

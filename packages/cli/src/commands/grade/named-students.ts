@@ -1,0 +1,76 @@
+// Brings the answers of `whose.csv` into the class.
+
+import { join, resolve } from 'node:path';
+import type { ClassStore, HandIn, KeptRound, Student, Whose } from '@netsplit/grader';
+import type { Context } from '../../command.ts';
+import type { RulesOptions } from './gradebook.ts';
+
+/** The table in which a person names the student of each hand-in that could not be matched. */
+export const WHOSE = 'whose.csv';
+
+/** The lines of `whose.csv`, of all rounds. Without a roster there are none. */
+export async function namedStudents(
+  store: ClassStore,
+  roster: readonly Student[] | undefined,
+  { out, forgotten }: RulesOptions & { readonly forgotten?: string },
+  { desk }: Context,
+): Promise<readonly Whose[]> {
+  if (out === undefined || roster === undefined) return [];
+  const { readWhose } = await import('@netsplit/grader');
+  const answered = new Set([forgotten]);
+  for (const round of await store.rounds())
+    for (const { belongsTo } of await store.handIns(round)) answered.add(belongsTo);
+  return readWhose(join(resolve(desk.cwd, out), WHOSE), roster, { answered });
+}
+
+/** Stores each line in its round, or else in this one. Every later command uses the answers. */
+export async function storeNamedStudents(
+  store: ClassStore,
+  round: KeptRound,
+  lines: readonly Whose[],
+): Promise<void> {
+  const rounds = await store.rounds();
+  for (const { name, student, round: named = round.round.name } of lines) {
+    const own = rounds.find((one) => one.round.name === named);
+    if (own !== undefined) await store.assign(own, name, student === '' ? undefined : student);
+  }
+}
+
+/** A class that is graded again in a new round keeps its answers, for the same code under the same name. */
+export async function takeOverAnswers(store: ClassStore, round: KeptRound): Promise<void> {
+  const earlier = (await store.rounds())
+    .filter((one) => one.id < round.id && one.round.lab === round.round.lab)
+    .toSorted((one, other) => one.id - other.id);
+  const answers = new Map<string, string | undefined>();
+  for (const one of earlier) {
+    for (const handIn of (await store.handIns(one)).filter(isAnswered))
+      answers.set(codeAndName(handIn), handIn.belongsTo);
+  }
+  if (answers.size === 0) return;
+  const handIns = await store.handIns(round);
+  const settled = new Set(handIns.filter(isAnswered).map(({ student }) => student));
+  for (const handIn of handIns) {
+    const student = answers.get(codeAndName(handIn));
+    if (student !== undefined && handIn.submission !== '' && !settled.has(handIn.student))
+      await store.assign(round, handIn.student, student);
+  }
+}
+
+/** The hand-ins of a round as they would be with these lines. */
+export function withNamedStudents<Kept extends HandIn>(
+  handIns: readonly Kept[],
+  { round }: KeptRound,
+  lines: readonly Whose[],
+): readonly Kept[] {
+  const own = lines.filter((line) => (line.round ?? round.name) === round.name);
+  const answers = new Map(own.map(({ name, student }) => [name, student]));
+  return handIns.map((handIn) => {
+    const student = answers.get(handIn.student);
+    return student === undefined ? handIn : { ...handIn, belongsTo: student || undefined };
+  });
+}
+
+const isAnswered = ({ belongsTo, isAnswerTakenBack }: HandIn): boolean =>
+  belongsTo !== undefined || isAnswerTakenBack === true;
+
+const codeAndName = ({ submission, student }: HandIn): string => `${submission} ${student}`;
