@@ -802,3 +802,12 @@ test.each(['E2.1', 'E2.5', 'E2.7', 'F2.21'])(
     expect(await verdictsWith([edit], id, [1])).toEqual(['passed']);
   },
 );
+
+test('B24 accepts a leader that sends entries only when a follower replies', async () => {
+  const edit: Edit = [
+    'leader.ts',
+    'sendEntries(step, leader, follower, progress);',
+    'void follower;',
+  ];
+  expect(await verdictsWith([edit], 'B24')).toEqual(PASSED);
+});

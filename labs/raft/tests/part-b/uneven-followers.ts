@@ -3,12 +3,14 @@
 import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { firstApplication } from '../causes/evidence.ts';
 import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
-import { agreeOn } from '../cluster-scenes.ts';
-import { put, told } from '../commands.ts';
-import { replicate } from '../entries.ts';
+import { agreeOn, propose } from '../cluster-scenes.ts';
+import { carries, put, told } from '../commands.ts';
+import { replicate, runUntilSeen } from '../entries.ts';
 import { holdLink, lose } from '../next-message.ts';
-import { except, type RaftCluster } from '../raft-cluster.ts';
+import { except, type RaftAct, type RaftCluster } from '../raft-cluster.ts';
 import { connect } from '../reigns.ts';
+
+const SENT_WITHIN_MS = 1000;
 
 /** The cluster needs five servers. */
 export async function acknowledgeUnevenly(cluster: RaftCluster): Promise<void> {
@@ -17,8 +19,22 @@ export async function acknowledgeUnevenly(cluster: RaftCluster): Promise<void> {
   const [behind = '', ahead = ''] = except(cluster, leader);
   const command = put('x', 2);
   connect(cluster, leader, [behind, ahead]);
+  propose(cluster, leader, command);
+  const wait = { withinMs: SENT_WITHIN_MS, what: `${leader} sends ${told(command)} to ${behind}` };
+  const hasIt = (act: RaftAct): boolean =>
+    'message' in act && act.message.kind === 'AppendEntries' && carries(act.message, command);
+  await runUntilSeen(
+    cluster,
+    (act) => act.kind === 'sent' && act.to === behind && hasIt(act),
+    wait,
+  );
+  // Not sooner: a leader may send entries only after the reply to a heartbeat.
   holdLink(cluster, behind, leader);
-  await replicate(cluster, leader, command, [behind, ahead]);
+  await runUntilSeen(
+    cluster,
+    (act) => act.kind === 'delivered' && act.node === behind && hasIt(act),
+    wait,
+  );
   lose(cluster, { to: behind });
   await replicate(cluster, leader, put('x', 3), [ahead]);
   await cluster.runFor(HEARTBEAT_MS / 2);
