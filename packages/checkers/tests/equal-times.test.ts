@@ -137,3 +137,47 @@ test('a note says when only the order of the rows orders two operations', () => 
   );
   expect(notesOn(8)).toEqual([]);
 });
+
+test('a read may see the unanswered write of another process, although its own process makes the same one next', () => {
+  const unanswered = (process: string): Operation<RegisterInput> => ({
+    ...op(process, 'write', [5, 5]),
+    outcome: 'info',
+  });
+  const read = { ...op('a', 'stale read', [0, 5]), output: 1 };
+  expect(verdictOf(read, unanswered('a'), unanswered('b'))).toBe('linearizable');
+});
+
+test('the verdict blames the wrong read, and not the one that waits behind it', () => {
+  const wrong = { ...op('a', 'stale read', [0, 5]), output: 1 };
+  const result = checkLinearizability([op('a', 'stale read', [5, 5]), wrong], register());
+  expect(result).toMatchObject({ culprit: wrong, blocked: [{ operation: wrong }] });
+});
+
+test('an operation on another key does not hide a process’s own order', () => {
+  const { history } = readHistoryFile(
+    'client,op,key,value,start,end\na,put,x,1,0,5\na,get,y,,5,5\na,get,x,,5,6',
+    'kv',
+  );
+  expect(checkLinearizability(history, models.kv()).verdict).toBe('not-linearizable');
+});
+
+test.each([
+  [2, ['strict-serializable']],
+  [1, []],
+])(
+  'an unanswered write follows its process’s last one only if it was read (%i)',
+  (seen, levels) => {
+    const at = (id: number, process: string, kind: 'read' | 'write', value: number) =>
+      ({
+        id,
+        process,
+        outcome: 'ok',
+        invokedAt: id,
+        returnedAt: id + 5,
+        steps: [{ kind, key: 'x', value }],
+      }) as const;
+    const unanswered = { ...at(5, 'a', 'write', 2), outcome: 'info' } as const;
+    const reads = [at(20, 'b', 'read', seen), at(30, 'c', 'read', 1)];
+    expect(checkIsolation([at(0, 'a', 'write', 1), unanswered, ...reads]).broken).toEqual(levels);
+  },
+);

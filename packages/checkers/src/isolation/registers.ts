@@ -197,7 +197,7 @@ function addMissedWrites(
     if (writer === undefined || writer === transaction || findings.isAborted(writer)) continue;
     if (isChange === true) findings.graph.add(transaction, writer, RW, key);
     const own = findings.ownNext.get(writer) ?? -1;
-    const isRewritten = writers.has(own) && findings.transactions[own]?.outcome === 'ok';
+    const isRewritten = writers.has(own) && findings.isCommitted(own);
     for (const next of [nextAfter(writer), isRewritten ? own : undefined])
       if (next !== undefined) findings.graph.add(transaction, next, STALE, key);
   }

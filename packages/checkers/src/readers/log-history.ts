@@ -218,8 +218,8 @@ function endingOf(
     return { outcome: 'ok', output: fields['output'] ?? fields['value'] ?? null };
   }
   // These operations take no lone true or false as their input.
-  const { value, output, from } = fields;
-  const isAnswer = (f === 'cas' || model === 'lock') && from === undefined;
+  const { value, output } = fields;
+  const isAnswer = f === 'cas' || model === 'lock';
   const said = isAnswer ? { ...fields, output: output ?? truthIn(value) } : fields;
   return { outcome: 'ok', output: answerOf(line, f, said) };
 }

@@ -41,3 +41,13 @@ test.each([
     expect(students[1]?.points).toBe(points);
   },
 );
+
+test('a decision follows its student’s email, also if a person has named the student of that hand-in', () => {
+  const student = 'ada@uni.example';
+  const { students } = book({
+    roster,
+    handIns: [handIn(student, { belongsTo: 's1' })],
+    decisions: [decision(1, { kind: 'override', student, data: { points: 4 }, hadRoster: true })],
+  });
+  expect(students[0]?.points).toBe(4);
+});
