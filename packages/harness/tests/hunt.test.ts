@@ -88,6 +88,11 @@ describe('a plan', () => {
     expect(caseWith(900).told.join()).toContain('counts as a fault');
   });
 
+  test('a fast network with a long tail is no fault', () => {
+    const delayMs = { kind: 'exponential', meanMs: 2 };
+    expect(caseOfPlan({ ...plan, delayMs }, labTest, [labTest]).score.faults).toBe(0);
+  });
+
   test('a plan does not count if the reference breaks as well', async () => {
     const slow = await hunted([], { delayMs: 2000 });
     expect(slow).toMatchObject({
