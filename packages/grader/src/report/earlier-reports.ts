@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Gradebook } from '../gradebook/gradebook.ts';
 import { pointsText } from '../gradebook/points.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
@@ -53,11 +53,14 @@ function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined 
   const { student, attempt, attempts, worth } = grade;
   if (attempts.length < before.attempts.length)
     return `there were ${before.attempts.length} hand-ins, and now there are ${attempts.length}`;
-  const same = attempts.findLast(({ handIn }) => handIn.submission === before.submission);
+  // The same code may have been handed in twice.
+  const copies = attempts.filter(({ handIn }) => handIn.submission === before.submission);
+  const same =
+    copies.find(({ handIn }) => (handIn.handedInAt ?? null) === before.handedInAt) ?? copies.at(-1);
   const time = same?.handIn.handedInAt ?? null;
   if (same !== undefined && same.lateness.days > before.lateDays) {
     return time === before.handedInAt
-      ? 'the due date is earlier'
+      ? `the hand-in was ${before.lateDays} days late, and is ${same.lateness.days} by the present rubric and roster`
       : `the hand-in had the time ${before.handedInAt ?? 'unknown'}, and has ${time ?? 'none'}`;
   }
   if (same?.lateness.isClosed === true) return 'the hand-in now counts as after the last day';

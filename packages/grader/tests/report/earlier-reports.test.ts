@@ -1,0 +1,35 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { changesSinceReports, writeReports } from '../../src/index.ts';
+import { book, handIn, verdicts } from '../gradebook/a-class.ts';
+
+type Rubric = NonNullable<Parameters<typeof book>[0]>['rubric'];
+
+async function whyFallen(times: readonly string[], before: Rubric, after: Rubric) {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const handIns = times.map((handedInAt, at) => handIn('ada', { handedInAt, attempt: at + 1 }));
+  const common = {
+    dueAt: '2026-10-05T00:00:00Z',
+    late: { kind: 'percent', percentADay: 50 },
+  } as const;
+  const bookWith = (rubric: Rubric) =>
+    book({ handIns, verdicts: verdicts('hash-of-ada'), rubric: { ...common, ...rubric } });
+  await writeReports(folder, bookWith(before));
+  return changesSinceReports(folder, bookWith(after)).fallen.map(({ why }) => why);
+}
+
+test('a shorter grace is not called an earlier due date', async () => {
+  expect(await whyFallen(['2026-10-05T00:10:00Z'], { graceMinutes: 15 }, {})).toEqual([
+    '6 → 3 (the hand-in was 0 days late, and is 1 by the present rubric and roster)',
+  ]);
+});
+
+test('a late copy of the same code is not taken for a changed time', async () => {
+  const times = ['2026-10-01T00:00:00Z', '2026-10-09T00:00:00Z'];
+  expect(await whyFallen(times, { counts: 'best' }, { counts: 'best', outOf: 3 })).toEqual([
+    '6 → 3 (the round was worth 6, and is worth 3)',
+  ]);
+});
