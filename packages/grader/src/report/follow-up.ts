@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { HandIn } from '../class/records.ts';
 import { attribute } from '../gradebook/attribution.ts';
 import type { Gradebook } from '../gradebook/gradebook.ts';
-import { pointsText, sumOf } from '../gradebook/points.ts';
+import { points as rounded, pointsText, sumOf } from '../gradebook/points.ts';
 import { rivalFiles } from '../gradebook/rival-files.ts';
 import type { Student } from '../gradebook/roster.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
@@ -144,9 +144,12 @@ function loweredByHand(grade: StudentGrade, { rubric, rulings }: Book): string |
 }
 
 /** The rubric may have changed since the override. */
-function raisedAboveWorth({ points, worth, lines }: StudentGrade): string | undefined {
+function raisedAboveWorth({ points, worth, lines, tests }: StudentGrade): string | undefined {
+  const all = sumOf(tests.map((test) => test.points));
+  const regular = sumOf(tests.map((test) => (test.isExtra ? 0 : test.points)));
+  const withExtraCredit = rounded((worth * all) / regular);
   const byHand = lines.filter(({ kind }) => kind === 'override').map((line) => line.points);
-  return points > worth && sumOf(byHand) > 0
+  return points > withExtraCredit && sumOf(byHand) > 0
     ? `an override gives ${pointsText(points)} of ${pointsText(worth)} points`
     : undefined;
 }

@@ -18,7 +18,7 @@ export function timeDoubts(grade: StudentGrade, rubric: Rubric): readonly string
   return [
     unusedExtraTime(grade, rubric),
     unusedExtension(attempts),
-    earlyExtension(grade, rubric),
+    earlyExtension(grade, last, rubric),
     unusedLateMark(last) ?? changedTime(last, earlier, rubric),
     changedLateMark(last),
     sharedTime(last, earlier),
@@ -52,11 +52,11 @@ function unusedExtension(attempts: readonly Attempt[]): string | undefined {
 
 /** The date may have the wrong year, or be that of an earlier assignment. */
 function earlyExtension(
-  { student: { extension }, attempts }: StudentGrade,
+  { student: { extension } }: StudentGrade,
+  { lateness }: Attempt,
   { dueAt = '' }: Rubric,
 ): string | undefined {
-  if (extension?.kind !== 'until' || attempts.every(({ lateness }) => lateness.days === 0))
-    return undefined;
+  if (extension?.kind !== 'until' || lateness.days === 0) return undefined;
   return (instantMs(extension.at) ?? NaN) <= (instantMs(dueAt) ?? NaN)
     ? `counts as late: the extension until ${extension.at} ends before the due date, and has no effect`
     : undefined;

@@ -83,3 +83,20 @@ test('follow-up.csv names an extension that ends before the due date', () => {
   });
   expect(followUps(made)[0]?.why).toMatch(/extension .* ends before the due date/);
 });
+
+test('an early extension is no doubt if the hand-in that counts is in time', () => {
+  const made = book({
+    roster: [{ id: 'ada', name: 'Ada', extension: { kind: 'until', at: IN_TIME } }],
+    handIns: [
+      handIn('ada', { handedInAt: IN_TIME }),
+      handIn('ada', { attempt: 2, handedInAt: LATE }),
+    ],
+    verdicts: verdicts('hash-of-ada'),
+    rubric: { dueAt: DUE, counts: 'best' },
+  });
+  expect(
+    followUps(made)
+      .map(({ why }) => why)
+      .join(),
+  ).not.toContain('counts as late');
+});

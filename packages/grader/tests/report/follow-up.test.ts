@@ -91,3 +91,14 @@ test('follow-up.csv does not say that an unreadable late hand-in has other code'
   });
   expect(followUps(made)[0]?.why).toBe('hand-in 2 could not be read, and came after the last day');
 });
+
+test('follow-up.csv does not blame an override for extra credit', () => {
+  const made = book({
+    handIns: [handIn('ada')],
+    verdicts: verdicts('hash-of-ada', ['A1']),
+    decisions: [decision(1, { kind: 'override', student: 'ada', test: 'A1', data: { points: 1 } })],
+    rubric: { tests: { C1: { points: 1, extraCredit: true } } },
+  });
+  expect(made.students[0]).toMatchObject({ points: 6, worth: 5 });
+  expect(followUps(made)).toEqual([]);
+});
