@@ -156,7 +156,9 @@ test('forget names the fallen scores of the others', async () => {
   await report();
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');
   const said = await grade('autumn', 'forget', 'alice', '--yes');
-  expect(said).toMatch(/1 score is lower.*\s+Bob: \d+ → 0 \(the due date is earlier\)/);
+  expect(said).toMatch(
+    /1 score is lower.*\s+Bob: \d+ → 0 \(the hand-in was 0 days late, and is 3 /,
+  );
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z"}');
   await report();
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');
@@ -169,4 +171,16 @@ test('anonymous reports leave out the decisions about a student who has left', a
   write('roster.csv', 'student,name\nbob,Bob\n');
   await grade('autumn', 'report', '--anonymous');
   expect(read('anonymous/class.html')).not.toContain('Cem');
+});
+
+test('a line of whose.csv that names an unknown round is reported', async () => {
+  const { report } = resultsWith('misspelt', {
+    'roster.csv': ROSTER,
+    'whose.csv': 'name,student,round\nbob,cem,round autum\nalice,dan,Round autumn\n',
+  });
+  const said = await report();
+  expect(said).toContain(
+    'whose.csv gives bob to cem in round autum, and the class has no such round',
+  );
+  expect(said).not.toContain('waits');
 });

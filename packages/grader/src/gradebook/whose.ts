@@ -17,7 +17,7 @@ export interface Whose {
   readonly file: string;
   /** The student's id or `nobody`; empty until a person fills it in. */
   readonly student: string;
-  /** The name of the line's round; absent if it applies to every round. */
+  /** The name of the line's round; absent if it applies to the round that is reported. */
   readonly round?: string;
 }
 
@@ -63,7 +63,7 @@ export function readWhose(
   const all = table.rows.map(({ cells, line }): Whose => {
     // `csvLine` protects formulas with an apostrophe.
     const cell = (at = -1): string => (cells[at] ?? '').replace(/^'(?=[=+\-@])/, '');
-    const round = cell(roundAt).replace(/^round /, '');
+    const round = cell(roundAt).replace(/^round /i, '');
     const student = cell(studentAt);
     const isSettled =
       student === '' || keyOf(student) === NOBODY || options.answered?.has(student) === true;

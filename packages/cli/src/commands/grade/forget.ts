@@ -117,7 +117,7 @@ async function forgetOne(
     warn(`Other rounds have data of ${whose}, too: ${others.join(', ')}. Name each with --round.`);
   if (options.yes !== true) return sayPreview(whose, plan, terminal);
   const { forgetStudent } = await import('@netsplit/grader');
-  await storeNamedStudents(store, round, lines);
+  await storeNamedStudents(store, round, lines, context);
   const forgotten = await forgetStudent(store, round, plan, options.by);
   const hasReports = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
   sayDeleted(whose, forgotten, options.by, terminal);

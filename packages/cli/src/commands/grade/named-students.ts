@@ -28,11 +28,16 @@ export async function storeNamedStudents(
   store: ClassStore,
   round: KeptRound,
   lines: readonly Whose[],
+  { terminal }: Context,
 ): Promise<void> {
   const rounds = await store.rounds();
   for (const { name, student, round: named = round.round.name } of lines) {
     const own = rounds.find((one) => one.round.name === named);
     if (own !== undefined) await store.assign(own, name, student === '' ? undefined : student);
+    else if (student !== '') {
+      const warning = `${WHOSE} gives ${name} to ${student} in round ${named}, and the class has no such round. That line is not used.`;
+      terminal.aside(terminal.asideColours.yellow(warning));
+    }
   }
 }
 

@@ -140,7 +140,7 @@ export async function writeRoundReports(
     );
   const whose = await namedStudents(store, rules.roster, options, context);
   if (options.forgotten === undefined && rules.roster !== undefined) {
-    await storeNamedStudents(store, round, whose);
+    await storeNamedStudents(store, round, whose, context);
     await takeOverAnswers(store, round);
   }
   const named = await gradebookFor(store, round, rules, lab, context);
