@@ -1,5 +1,3 @@
-import * as z from 'zod';
-import { LANGUAGE_NAMES } from '@netsplit/languages/language';
 import { type Story, storySchema } from '../grade/story.ts';
 import { type Verdict, verdictSchema } from '../grade/verdict.ts';
 import type { LeftOut } from '../intake/class-files.ts';
@@ -13,23 +11,10 @@ import {
   type Round,
   roundSchema,
 } from './records.ts';
+import { type RoundSettings, roundSettingsSchema } from './round-settings.ts';
 import { migrate } from './schema.ts';
 import type { SeedSet } from './seeds.ts';
 import type { Database, Sql, SqlRow } from './sql.ts';
-
-/** Private settings of a round. */
-export const roundSettingsSchema = z.object({
-  host: z.enum(['jail', 'direct']),
-  /** Languages that are accepted besides TypeScript. */
-  languages: z.array(z.enum(LANGUAGE_NAMES)).readonly().optional(),
-  /** The hidden tests as one module, so that workers on other machines can run them. */
-  hidden: z.string().optional(),
-  /** Number of stories for a submission; default none. */
-  stories: z.int().min(0).optional(),
-  /** Folder of a lab outside of the course, on the machine where the round began. */
-  labDir: z.string().optional(),
-});
-export type RoundSettings = z.infer<typeof roundSettingsSchema>;
 
 export interface KeptRound {
   /** Id in the database. */
@@ -229,7 +214,7 @@ export class ClassStore {
       );
       const changed = rows.map(handInOf).filter((handIn) => handIn.belongsTo !== belongsTo);
       for (const { id, ...handIn } of changed) {
-        const isAnswerTakenBack = belongsTo === undefined || undefined;
+        const isAnswerTakenBack = belongsTo === undefined ? true : undefined;
         const record: HandIn = { ...handIn, belongsTo, isAnswerTakenBack };
         await replaceRecord(sql, id, record);
       }
