@@ -71,12 +71,7 @@ export function withTimes(
   return {
     parties: [...timed.values()].map((party) => ({
       ...party,
-      handIns: inOrder(
-        withEarlierTimes(
-          party.handIns.map((handIn) => inZone(handIn, timeZone)),
-          party.members.length > 1,
-        ),
-      ),
+      handIns: inOrder(withEarlierTimes(party.handIns.map((handIn) => inZone(handIn, timeZone)))),
     })),
     unused,
   };
@@ -100,13 +95,13 @@ function inZone(handIn: HandIn, timeZone: string | undefined): HandIn {
 }
 
 /** Exports list only a student's latest hand-in. An earlier one keeps its time from an earlier table. */
-function withEarlierTimes(handIns: readonly HandIn[], isGroup: boolean): readonly HandIn[] {
+function withEarlierTimes(handIns: readonly HandIn[]): readonly HandIn[] {
   const timed: HandIn[] = [];
   let ofAnybody = -Infinity;
   const ofName = new Map<string, number>();
   for (const handIn of handIns.toReversed()) {
-    // Each member of a group counts their own attempts.
-    const nextMs = (isGroup ? ofName.get(keyOf(handIn.student)) : undefined) ?? ofAnybody;
+    // Each name counts its own attempts, such as that of each member of a group.
+    const nextMs = ofName.get(keyOf(handIn.student)) ?? ofAnybody;
     const { listedTimes = [] } = handIn;
     // A table that came before the next hand-in has given that one's time to this one, too.
     const handedInAt =

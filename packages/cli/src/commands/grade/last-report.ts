@@ -10,7 +10,7 @@ import { writeResult } from '../../workspace/write-result.ts';
 const FILE = 'last-report.json';
 
 /** An option, and the file in the results that is read without it. */
-const FILES = [
+export const FILES = [
   ['rubric', 'rubric.json'],
   ['roster', 'roster.csv'],
   ['times', 'times.csv'],

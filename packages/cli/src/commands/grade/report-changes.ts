@@ -4,14 +4,12 @@ import type { ReportChanges } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { count } from '../../terminal/count.ts';
 import type { RulesOptions } from './gradebook.ts';
+import { FILES } from './last-report.ts';
 
 const MOST_TOLD = 8;
 
-/** An option, and the file in the results that every round reads without it. */
-const OF_ONE_ASSIGNMENT = [
-  ['rubric', 'rubric.json'],
-  ['times', 'times.csv'],
-] as const;
+/** A roster serves all assignments of a class. */
+const OF_ONE_ASSIGNMENT = FILES.filter(([option]) => option !== 'roster');
 
 /** Warns of scores that have fallen since the last reports, and of files that two rounds share. */
 export function sayReportChanges(
