@@ -30,7 +30,7 @@ export function leadWithAnOldVote(subject: Subject<ReplicatedLog>): void {
     hand.roundTrip('r2', 'r1');
     if (restarts) hand.restart('r1');
     lead(hand, 'r2', 'r1');
-    // What r1 tells of its slots at a heartbeat comes too late.
+    // r1 answers the request to accept and the heartbeats. r2 gets the latest answer first.
     hand.deliverFirst('r2', 'r1', Infinity);
     hand.deliverInReverse('r1', 'r2');
   }

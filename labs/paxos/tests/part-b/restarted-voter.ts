@@ -30,7 +30,7 @@ export function askARestartedVoter(subject: Subject<ReplicatedLog>, deletedMs: n
   hand.restart('r2');
   lead(hand, 'r3', 'r2');
   propose(hand, 'c3', 'r3', 'c');
-  // What r2 tells of its slots at a heartbeat comes too late.
+  // r2 answers the request to accept and the heartbeats. r3 gets the latest answer first.
   hand.deliverFirst('r3', 'r2', Infinity);
   hand.deliverInReverse('r2', 'r3');
 }
