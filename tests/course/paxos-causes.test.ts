@@ -110,3 +110,46 @@ test('B10 says how many votes a leader can have known of', async () => {
   const [failure] = await failuresWith('paxos', [early], 'B10');
   expect(failure?.violation.sentence).toMatch(/needs 2 of 3 votes, and it can have known only of/);
 });
+
+test.each<[string, string, Edit[], RegExp]>([
+  [
+    'A16',
+    'acceptances of several ballots that count together',
+    [
+      ['proposer.ts', 'this.acceptances.clear();', ''],
+      [
+        'proposer.ts',
+        '!== this.ballot || this.value === null',
+        '> this.ballot || this.value === null',
+      ],
+    ],
+    /when it had Accepted for ballot \d+ only from a1$/,
+  ],
+  [
+    'B10',
+    'a leader that gives an open slot to a second request',
+    [
+      [
+        REPLICA,
+        'this.propose(this.next - 1, request);',
+        'this.propose(this.applied + 1, request);',
+      ],
+    ],
+    /had accepted .* and gave that slot to a request of c\d+/,
+  ],
+  [
+    'B27',
+    'an old vote that is sent as the chosen value',
+    [
+      [
+        'log-learner.ts',
+        'this.write(slot, { ballot: this.promised, entry, isChosen: true });',
+        'if (this.log.has(slot)) (this.votes ??= new Map()).set(slot, this.log.get(slot).entry); $&',
+      ],
+      [REPLICA, 'const entry = this.log', 'const entry = this.votes?.get(slot) ?? this.log'],
+    ],
+    /named its own vote of #\d+ instead$/,
+  ],
+])('%s traces its failure to %s', async (id, _, edits, sentence) => {
+  expect(sentencesOf(await failuresWith('paxos', edits, id)).join()).toMatch(sentence);
+});

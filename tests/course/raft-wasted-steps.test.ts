@@ -35,3 +35,17 @@ test('an error names the leaderCommit that lay beyond the message', async () => 
   const { advice } = await findingWith('raft', edits, 'B2');
   expect(advice).toMatch(/leaderCommit \d+ in an AppendEntries that ends at index/);
 });
+
+test('an error names the earlier term from which a leader has kept nextIndex', async () => {
+  const edits: Edit[] = [
+    [
+      'terms.ts',
+      "effects.push({ kind: 'cancel', name: 'heartbeat' });",
+      '$& state.kept = role.followers;',
+    ],
+    ['leader.ts', 'newProgress(next)]', 'newProgress(state.kept?.get(member)?.nextIndex ?? next)]'],
+    ['replication.ts', 'prevLogIndex) ?? 0', 'prevLogIndex) + 0'],
+  ];
+  const { advice } = await findingWith('raft', edits, 'B7');
+  expect(advice).toMatch(/has led before, in term \d+.*Set nextIndex anew/);
+});
