@@ -156,9 +156,7 @@ test('forget names the fallen scores of the others', async () => {
   await report();
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');
   const said = await grade('autumn', 'forget', 'alice', '--yes');
-  expect(said).toMatch(
-    /1 score is lower.*\s+Bob: \d+ → 0 \(the hand-in was 0 days late, and is 3 /,
-  );
+  expect(said).toMatch(/1 score is lower.*\s+Bob: \d+ → 0 \(the late days were 0, and are 3 /);
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z"}');
   await report();
   write('rubric.json', '{"netsplitRubric":1,"dueAt":"2026-10-05T00:00:00Z","closesAfterDays":1}');

@@ -60,7 +60,7 @@ function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined 
   const time = same?.handIn.handedInAt ?? null;
   if (same !== undefined && same.lateness.days > before.lateDays) {
     return time === before.handedInAt
-      ? `the hand-in was ${before.lateDays} days late, and is ${same.lateness.days} by the present rubric and roster`
+      ? `the late days were ${before.lateDays}, and are ${same.lateness.days} by the present rubric and roster`
       : `the hand-in had the time ${before.handedInAt ?? 'unknown'}, and has ${time ?? 'none'}`;
   }
   if (same?.lateness.isClosed === true) return 'the hand-in now counts as after the last day';

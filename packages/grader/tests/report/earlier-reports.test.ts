@@ -23,7 +23,7 @@ async function whyFallen(times: readonly string[], before: Rubric, after: Rubric
 
 test('a shorter grace is not called an earlier due date', async () => {
   expect(await whyFallen(['2026-10-05T00:10:00Z'], { graceMinutes: 15 }, {})).toEqual([
-    '6 → 3 (the hand-in was 0 days late, and is 1 by the present rubric and roster)',
+    '6 → 3 (the late days were 0, and are 1 by the present rubric and roster)',
   ]);
 });
 

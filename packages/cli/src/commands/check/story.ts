@@ -5,6 +5,7 @@ import {
   type Operation,
   type Ordering,
 } from '@netsplit/checkers';
+import { count } from '../../terminal/count.ts';
 import { withCommas } from '../../terminal/with-commas.ts';
 import { VERDICT_WIDTH } from './each-file.ts';
 import type { Checked, Searched } from './result.ts';
@@ -82,7 +83,7 @@ function story(result: Violation, model: Model): string[] {
       : 'No order of the operations keeps those of the processes.',
     prefix.length === 0
       ? `Nothing can come first, while the state is ${state}.`
-      : `The longest order found has ${prefix.length} operations, and ends with:`,
+      : `The longest order found has ${count(prefix.length, 'operation')}, and ends with:`,
     ...(left > 0 ? [`  … ${left} before`] : []),
     ...shown.map((operation) => `  ${named(operation, model)}`),
     'Then none of these can follow:',
