@@ -34,6 +34,26 @@ describe('netsplit check', () => {
     expect(exitCode).toBe(1);
   });
 
+  test('says when a violation rests on the order of one client at equal times', async () => {
+    const table = (reader: string, from: number) =>
+      `client,op,value,start,end\napp,write,1,0,1\napp,write,2,2,5\n${reader},read,1,${from},8\n`;
+    const { lab, paths } = withFiles({ 'tie.csv': table('app', 5), 'late.csv': table('app', 6) });
+    const [tie = '', late = ''] = paths;
+    const said = await typed(lab, 'check', tie, '--model', 'register');
+    expect(said.stdout).toContain('The violation rests on equal times');
+    expect(said.exitCode).toBe(1);
+    expect((await typed(lab, 'check', late, '--model', 'register')).stdout).not.toContain('rests');
+    expect(await asked(lab, 'check', tie, late, '--model', 'register')).toMatchObject({
+      files: [{ restsOnEqualTimes: true }, { verdict: 'not-linearizable' }],
+    });
+  });
+
+  test('counts one operation in the singular', async () => {
+    const { lab, paths } = withFiles({ 'one.csv': 'client,op,value,start,end\na,write,1,0,1\n' });
+    const { stdout } = await typed(lab, 'check', ...paths, '--model', 'register');
+    expect(stdout).toMatch(/ 1 operation, 1 step, /);
+  });
+
   test('answers in JSON: a verdict, time and steps per file', async () => {
     const { lab, paths } = withFiles({ 'right.log': RIGHT, 'stale.log': STALE });
     const document = await asked(lab, 'check', ...paths, '--model', 'cas-register');

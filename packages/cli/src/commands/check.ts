@@ -21,6 +21,7 @@ import {
 import { type Command, Option } from 'commander';
 import { documentOf } from './check/document.ts';
 import { exitCodeOf, type Judged, judgeEach } from './check/each-file.ts';
+import { RESTS_ON_EQUAL_TIMES, restsOnEqualTimes } from './check/equal-times.ts';
 import { historyIn } from './check/history.ts';
 import { checkFrom } from './check/initial-value.ts';
 import { checkIsolationOf } from './check/isolation.ts';
@@ -204,6 +205,8 @@ async function check(
       const result = decide(history, own, options);
       const checked = { file, history, result, ms: performance.now() - begun, model: own };
       sayVerdict(checked, own, terminal);
+      const isTied = restsOnEqualTimes(checked, options);
+      if (isTied) terminal.say(terminal.colours.yellow(`  ${RESTS_ON_EQUAL_TIMES}`));
       if (result.verdict === 'holds' && lacksOtherGuarantees(history, own, options))
         terminal.say(
           terminal.colours.yellow(
@@ -214,7 +217,12 @@ async function check(
         terminal.say(terminal.colours.yellow('  The history is empty: nothing was checked.'));
       if (drawn === undefined || (isViolated(result) && !isViolated(drawn.result))) drawn = checked;
       const document = terminal.json
-        ? { ...documentOf(checked, own), format, ...(notes.length > 0 && { notes }) }
+        ? {
+            ...documentOf(checked, own),
+            format,
+            ...(isTied && { restsOnEqualTimes: true }),
+            ...(notes.length > 0 && { notes }),
+          }
         : {};
       return { verdict: verdictOf(result), document };
     });

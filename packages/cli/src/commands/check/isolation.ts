@@ -11,6 +11,7 @@ import {
   type Transaction,
 } from '@netsplit/checkers';
 import type { ExitCode } from '../../exit-code.ts';
+import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { writeResult } from '../../workspace/write-result.ts';
 import { exitCodeOf, judgeEach, VERDICT_WIDTH } from './each-file.ts';
@@ -49,14 +50,13 @@ export function checkIsolationOf(
     );
     if (anomaly !== undefined) drawn ??= { file, anomaly };
     const document = documentOf(result);
-    const count = transactions.length;
     return {
       verdict: result.verdict,
       document: {
         file,
         format,
         ms,
-        transactions: count,
+        transactions: transactions.length,
         ...document,
         ...(notes.length > 0 && { notes }),
       },
@@ -80,7 +80,7 @@ const writesRegister = ({ steps }: Transaction) => steps.some(({ kind }) => kind
 
 function sayIsolation(
   file: string,
-  count: number,
+  transactions: number,
   { verdict, level, broken, kept, anomalies, why }: Isolation,
   ms: number,
   terminal: Terminal,
@@ -88,7 +88,7 @@ function sayIsolation(
   const { bold, green, red, yellow, dim } = terminal.colours;
   const colour = { holds: green, violated: red, unknown: yellow }[verdict];
   const text = verdict === 'holds' ? level : verdict === 'violated' ? `not ${level}` : 'unknown';
-  const cost = dim(`${count} transactions, ${ms.toFixed(0)} ms`);
+  const cost = dim(`${count(transactions, 'transaction')}, ${ms.toFixed(0)} ms`);
   terminal.say(`${colour(bold(text.padEnd(VERDICT_WIDTH)))}  ${file}  ${cost}`);
   if (broken.length > 0) {
     terminal.say(`  Broken: ${broken.join(', ')}. Kept: ${kept.join(', ') || 'none'}.`);

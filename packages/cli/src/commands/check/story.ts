@@ -20,13 +20,13 @@ export function sayVerdict(
   const { bold, green, red, yellow, dim } = terminal.colours;
   if (!('effort' in result)) {
     const colour = { holds: green, violated: red, unknown: yellow }[result.verdict];
-    const cost = dim(`${history.length} operations, ${ms.toFixed(0)} ms`);
+    const cost = dim(`${count(history.length, 'operation')}, ${ms.toFixed(0)} ms`);
     terminal.say(`${colour(bold(result.verdict.padEnd(VERDICT_WIDTH)))}  ${file}  ${cost}`);
     for (const line of reasonOf(result, model)) terminal.say(`  ${line}`);
     return;
   }
-  const steps = withCommas(result.effort.steps);
-  const cost = dim(`${history.length} operations, ${steps} steps, ${ms.toFixed(0)} ms`);
+  const steps = `${withCommas(result.effort.steps)} ${result.effort.steps === 1 ? 'step' : 'steps'}`;
+  const cost = dim(`${count(history.length, 'operation')}, ${steps}, ${ms.toFixed(0)} ms`);
   switch (result.verdict) {
     case 'linearizable':
     case 'sequential':
