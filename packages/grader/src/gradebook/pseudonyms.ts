@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto';
 import type { HandIn } from '../class/records.ts';
+import type { Unclaimed } from './attribution.ts';
 import type { Gradebook } from './gradebook.ts';
 import type { StudentGrade } from './student-grade.ts';
 import type { Student } from './roster.ts';
@@ -29,10 +30,11 @@ export function pseudonymOf(secret: string, id: string): string {
  */
 export function anonymised(book: Gradebook, secret: string): Gradebook {
   const redactAll = redactor(
-    book.students.map(({ student }) => student),
+    // Of equal spellings the last one counts, and that is the roster's.
+    [...book.unclaimed.flatMap(platformStudentOf), ...book.students.map(({ student }) => student)],
     secret,
   );
-  // The name of a student who has left is unknown, so a text about that student cannot be redacted.
+  // The name of a student who has left may be unknown, so a text about that student is left out.
   const ids = new Set(book.students.map(({ student }) => keyOf(student.id)));
   const isListed = ({ student }: { readonly student: string }): boolean => ids.has(keyOf(student));
   const anonymousRulings = ({ voided, overrides, comments }: Rulings): Rulings => ({
@@ -67,6 +69,21 @@ export function anonymised(book: Gradebook, secret: string): Gradebook {
     rulings: anonymousRulings(book.rulings),
     isAnonymous: true,
   };
+}
+
+/** The student of a hand-in that is on no roster, as far as the platform names one. */
+function platformStudentOf({ handIn: { student, who } }: Unclaimed): Student[] {
+  if (who === undefined) return [];
+  const { name = student, email, github, sid: sisId } = who;
+  return [
+    {
+      id: student,
+      name,
+      ...(email && { email }),
+      ...(github && { github }),
+      ...(sisId && { sisId }),
+    },
+  ];
 }
 
 type Redact = (text: string) => string;

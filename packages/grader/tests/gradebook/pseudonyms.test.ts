@@ -97,6 +97,20 @@ describe('an anonymous gradebook', () => {
     expect(comment?.text).toBe(`${said}, ${pseudonymOf(SECRET, 's2')}.`);
   });
 
+  it('hides a student who has left the roster, as the platform named them', () => {
+    const who = { name: 'Alan Turing', sid: '19120623' };
+    const text = 'You worked with Alan Turing (19120623). Ask Turing.';
+    const left = book({
+      roster: [{ id: 's1', name: 'Ada Lovelace' }],
+      handIns: [handIn('turingalan', { submission: 'h', who })],
+      decisions: [decision(1, { kind: 'comment', student: 's1', data: { text } })],
+    });
+    const name = pseudonymOf(SECRET, 'turingalan');
+    expect(anonymised(left, SECRET).rulings.comments).toMatchObject([
+      { text: `You worked with ${name} (${name}). Ask ${name}.` },
+    ]);
+  });
+
   it('does not reveal the order of the roster', () => {
     const roster = ['a', 'b', 'c', 'd'].map((id) => ({ id, name: id }));
     const lines = (order: typeof roster) => jsonLines(anonymised(book({ roster: order }), SECRET));
