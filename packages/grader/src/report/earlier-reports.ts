@@ -35,7 +35,7 @@ export interface ReportChanges {
 
 /** Call it before `writeReports`. Missing or damaged reports give no changes. */
 export function changesSinceReports(folder: string, book: Gradebook): ReportChanges {
-  const all = readGrades(folder);
+  const all = readGrades(folder, earlierGrade);
   const earlier = new Map(all.map((grade) => [keyOf(grade.student.id), grade]));
   const fallen = book.students.flatMap((grade) => {
     const before = earlier.get(keyOf(grade.student.id));
@@ -47,6 +47,11 @@ export function changesSinceReports(folder: string, book: Gradebook): ReportChan
   });
   const round = all[0]?.round ?? book.round.name;
   return { fallen, ...(round !== book.round.name && { otherRound: round }) };
+}
+
+/** The name of the round whose reports a folder has. Missing or damaged reports have none. */
+export function reportedRound(folder: string): string | undefined {
+  return readGrades(folder, earlierGrade.pick({ round: true }), 1)[0]?.round;
 }
 
 function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined {
@@ -73,10 +78,10 @@ function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined 
     : `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`;
 }
 
-function readGrades(folder: string): readonly EarlierGrade[] {
+function readGrades<Grade>(folder: string, schema: z.ZodType<Grade>, most?: number): Grade[] {
   try {
-    const lines = readFileSync(join(folder, 'grades.jsonl'), 'utf8').split('\n');
-    return lines.filter((line) => line !== '').map((line) => earlierGrade.parse(JSON.parse(line)));
+    const lines = readFileSync(join(folder, 'grades.jsonl'), 'utf8').split('\n', most);
+    return lines.filter((line) => line !== '').map((line) => schema.parse(JSON.parse(line)));
   } catch {
     return [];
   }

@@ -2,7 +2,6 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { ClassStore, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
-import { textIfThere } from '../../workspace/text-if-there.ts';
 import type { RulesOptions } from './gradebook.ts';
 import { writeRoundReports } from './report.ts';
 
@@ -17,7 +16,7 @@ export async function writeOwnFiles(
   const out = resolve(context.desk.cwd, options.out);
   const isOwn = (name: string | undefined): boolean =>
     (name ?? round.round.name) === round.round.name;
-  const { writeResults } = await import('@netsplit/grader');
+  const { reportedRound, writeResults } = await import('@netsplit/grader');
   await writeResults(store, round, out);
   const hasReports = isOwn(reportedRound(join(out, 'reports')));
   if (hasReports) await writeRoundReports(store, round, options, context);
@@ -25,14 +24,4 @@ export async function writeOwnFiles(
   if (existsSync(anonymous) && isOwn(reportedRound(anonymous)))
     await writeRoundReports(store, round, { ...options, anonymous: true }, context);
   return hasReports;
-}
-
-/** The name of the round whose reports a folder has. */
-function reportedRound(folder: string): string | undefined {
-  const [line = ''] = (textIfThere(join(folder, 'grades.jsonl')) ?? '').split('\n', 1);
-  try {
-    return (JSON.parse(line) as { readonly round?: string }).round;
-  } catch {
-    return undefined;
-  }
 }

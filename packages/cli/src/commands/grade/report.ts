@@ -18,7 +18,7 @@ import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
 import { timeWarnings } from './time-warnings.ts';
 import { sayWaitingFiles, writeHandInTables } from './hand-in-tables.ts';
-import { namedStudents, storeNamedStudents, takeOverAnswers } from './named-students.ts';
+import { namedStudents, storeNamedStudents } from './named-students.ts';
 
 interface ReportOptions extends PlaceOptions, RulesOptions {
   readonly to?: string;
@@ -128,8 +128,14 @@ export async function writeRoundReports(
 ) {
   const { desk } = context;
   const lab = labOfRound(round, options, desk);
-  const { anonymised, capWarnings, changesSinceReports, intakeWarning, writeReports } =
-    await import('@netsplit/grader');
+  const {
+    anonymised,
+    capWarnings,
+    changesSinceReports,
+    intakeWarning,
+    takeOverAnswers,
+    writeReports,
+  } = await import('@netsplit/grader');
   const incomplete = await intakeWarning(store, round);
   if (incomplete !== undefined)
     context.terminal.aside(context.terminal.asideColours.yellow(incomplete));
