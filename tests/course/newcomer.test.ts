@@ -57,6 +57,15 @@ describe('a newcomer, in a fresh clone', () => {
     expect(stdout).toContain('labs/lamport-clocks/src');
   });
 
+  it('is sent on along the path, which leaves that lab after part B', async () => {
+    newcomer.solve('lamport-clocks');
+    const afterA = await newcomer.netsplit('test', 'lamport-clocks', 'A');
+    expect(afterA.stdout).toContain('Next: B');
+    const { stdout } = await newcomer.netsplit('test', 'lamport-clocks', 'B');
+    expect(stdout).toMatch(/Next in the course: .*: npx netsplit test gossip A\n/);
+    expect(stdout).toMatch(/Or stay in this lab: .*: npx netsplit test lamport-clocks C\n/);
+  });
+
   it('leaves git as clean as it was', () => {
     expect(newcomer.gitStatus()).toBe('');
   });

@@ -11,6 +11,8 @@ import {
   labHolding,
   type LabSearch,
   nearest,
+  type CoursePath,
+  lastOnPath,
   type NextStep,
   nextStep,
   ProgressFile,
@@ -148,8 +150,18 @@ export class Desk {
 
   /** The next unsolved part on the paths of the course, else of the first unsolved lab that is on no path. */
   next(): NextStep | undefined {
-    const paths = unlessBroken(() => readPaths(this.#readingsFolder)) ?? [];
-    return nextStep(this.labs, this.homeProgress.read(), paths);
+    return nextStep(this.labs, this.homeProgress.read(), this.#paths);
+  }
+
+  /** The next step, if the student has followed the paths up to this part and they go on in another lab. */
+  nextElsewhere(lab: Lab, part: string): NextStep | undefined {
+    const last = lastOnPath(this.#paths, this.labs, this.homeProgress.read());
+    const next = last?.lab === lab.name && last.parts.includes(part) ? this.next() : undefined;
+    return next?.lab.name === lab.name ? undefined : next;
+  }
+
+  get #paths(): readonly CoursePath[] {
+    return unlessBroken(() => readPaths(this.#readingsFolder)) ?? [];
   }
 
   get #readingsFolder(): string {

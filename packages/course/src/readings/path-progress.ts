@@ -82,3 +82,14 @@ export function nextOnPath(
   }
   return undefined;
 }
+
+/** The lab step right before the first unsolved one: the last step of a student who follows the paths. */
+export function lastOnPath(
+  paths: readonly CoursePath[],
+  labs: readonly Lab[],
+  progress: Progress,
+): LabStep | undefined {
+  const next = nextOnPath(paths, labs, progress)?.step;
+  const steps = paths.flatMap((path) => path.steps).filter((step) => step.kind === 'lab');
+  return next && steps[steps.indexOf(next) - 1];
+}

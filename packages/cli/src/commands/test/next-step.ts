@@ -126,7 +126,17 @@ function sayNextStep(
       );
       return;
     }
-    terminal.say(`Next: ${part.id}, ${part.title}: npx netsplit test ${word} ${part.id}${options}`);
+    const inThisLab = `${part.id}, ${part.title}: npx netsplit test ${word} ${part.id}${options}`;
+    const onPath = tested === undefined ? undefined : desk.nextElsewhere(lab, tested);
+    if (onPath !== undefined) {
+      const command = `npx netsplit test ${desk.wordFor(onPath.lab)} ${onPath.part.id}`;
+      terminal.say(
+        `Next in the course: ${onPath.lab.manifest.title}, part ${onPath.part.id}: ${command}`,
+      );
+      terminal.say(`Or stay in this lab: ${inThisLab}`);
+      return;
+    }
+    terminal.say(`Next: ${inThisLab}`);
     terminal.say(
       terminal.colours.dim(
         `${tests.length} to solve; what to read first: npx netsplit readings ${word}`,
