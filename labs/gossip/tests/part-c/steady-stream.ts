@@ -4,6 +4,7 @@ import { labTest } from '@netsplit/harness';
 import type { TreeBroadcast } from '../../contract.ts';
 import { broadcast, nodes, reached } from '../broadcasts.ts';
 import { FIRST_TEXT_AT_MS } from './first-text.ts';
+import { expectBatchesAfterPruning } from './pruned-pair.ts';
 
 /** No node of nine is more than two links from b1. The tree of C8 has ways of four. */
 const GROUP = 9;
@@ -16,7 +17,7 @@ const MAX_MS = 2000;
 
 export const steadyStream = labTest<TreeBroadcast>({
   id: 'C16',
-  title: 'a batch leaves in time while one node broadcasts text after text',
+  title: 'a batch leaves in time, in a steady stream and after a node had no link of the tree',
   reading: { work: 'leitao-2007', section: 'Gossip and Tree Construction' },
   guide:
     'Set the timer of a batch only for the first text that waits: setTimer replaces a pending timer, so a steady stream would put it off for ever. When the timer fires, send the batch and empty it, so that the next text sets the timer again.',
@@ -49,5 +50,6 @@ export const steadyStream = labTest<TreeBroadcast>({
         cluster.outputs('delivered').find(({ data }) => data.text === text),
       );
     }
+    await expectBatchesAfterPruning(subject, seed, MAX_MS);
   },
 });
