@@ -83,15 +83,15 @@ export class ReachedStates<State, Action> {
       this.#ahead = this.space.lookAhead?.(this.store);
     }
     const edges = this.#edges?.next === state ? this.#edges : undefined;
-    const meet: Found = (action, row) => {
+    // This function has no name, because tsx would set the name again for each state.
+    this.#from(state, this.#ahead, (action, row) => {
       if (this.over) return;
       const before = this.store.size;
       const next = this.#meet(row, state, action);
       if (next < 0) return;
       if (next !== state) edges?.add(next);
       found(next, next === before, action);
-    };
-    this.#from(state, meet, this.#ahead);
+    });
     if (this.over) return;
     edges?.close();
     this.#markExpanded(state);
@@ -100,7 +100,7 @@ export class ReachedStates<State, Action> {
   /** At the bound on depth: checks whether a state has unknown successors, without adding them. */
   probe(state: number): void {
     let isNew = false;
-    this.#from(state, (_action, row) => {
+    this.#from(state, undefined, (_action, row) => {
       this.generated++;
       if (!isNew && this.store.find(row) < 0) isNew = true;
     });
@@ -111,7 +111,7 @@ export class ReachedStates<State, Action> {
   /** Reports the successors of a state again, after the search. Unknown ones are reported as -1, and the state itself may be left out. */
   revisit(state: number, found: (state: number) => void): void {
     if (this.#edges?.visit(state, found) === true) return;
-    this.#from(state, (_action, row) => found(this.store.find(row)));
+    this.#from(state, undefined, (_action, row) => found(this.store.find(row)));
   }
 
   /** Why a reached state does not satisfy a property. Undefined if it does. */
@@ -158,7 +158,7 @@ export class ReachedStates<State, Action> {
     const row = emptyRow();
     let number = this.store.parentOf(state) === before ? this.store.actionOf(state) : NO_ACTION;
     if (number === NO_ACTION) {
-      this.#from(before, (action, next) => {
+      this.#from(before, undefined, (action, next) => {
         if (number === NO_ACTION && this.store.find(next) === state) number = action;
       });
     }
@@ -192,7 +192,7 @@ export class ReachedStates<State, Action> {
     }
   }
 
-  #from(state: number, found: Found, ahead?: LookAhead): void {
+  #from(state: number, ahead: LookAhead | undefined, found: Found): void {
     try {
       if (ahead !== undefined) return ahead.successors(state, found);
       this.store.read(state, this.#source);
