@@ -1,4 +1,8 @@
+import { clusterExploration, labTest, runTests, subjectOf } from '@netsplit/harness';
+import { Node } from '@netsplit/simulator/node';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { runOneTest } from '../src/commands/test/one-test.ts';
+import { emptyLeads, noteLead } from '../src/commands/test/side-failures.ts';
 import { asked, typed, typedByHand } from './in-process.ts';
 import { LoneLab } from './lone-lab.ts';
 
@@ -141,3 +145,46 @@ test.each([
     expect(recorded(lab)).toBe('A1');
   },
 );
+
+/** A search of that many states takes many seconds. */
+const MANY_STATES = 1_000_000;
+
+class Counter extends Node<never> {
+  ticks = 0;
+
+  override onStart(): void {
+    this.setTimer('tick', 1);
+  }
+
+  override onTimer(): void {
+    this.ticks += 1;
+    this.setTimer('tick', 1);
+  }
+}
+
+test('a search stops after the deadline, also if it began before the earlier failure was known', async () => {
+  const about = { title: 'a title', reading: { work: 'waldo-1994', section: '4.3' } };
+  const earlier = labTest({
+    ...about,
+    id: 'A1',
+    run: async (subject) => subject.cluster({ nodes: { s1: 'server' } }).expect(false, 'it fails'),
+  });
+  const subject = subjectOf({ server: Counter });
+  const failures = await runTests({ tests: [earlier], subject });
+  let states = 0;
+  const holds = () => {
+    for (const failure of failures) noteLead(leads, failure);
+    return ++states > 0;
+  };
+  const properties = [{ kind: 'always', name: 'the search goes on', holds }] as const;
+  const search = clusterExploration({
+    ...about,
+    id: 'B1',
+    violates: 'the rule',
+    explore: { nodes: { s1: 'server' }, properties, states: MANY_STATES },
+  });
+  const leads = emptyLeads([earlier, search]);
+  const how = { subject, twice: false };
+  expect(await runOneTest(search, how, { leads, deadlineMs: 0 })).toBeUndefined();
+  expect(states).toBeLessThan(MANY_STATES);
+});

@@ -16,13 +16,17 @@ export async function runOneTest(
   haste: Haste | undefined,
 ): Promise<SentResult | undefined> {
   const isBehind = haste !== undefined && comesAfterClearer(haste.leads, test);
-  const isLate = (): boolean => isBehind && Date.now() > haste.deadlineMs;
+  // A search leaves no trace when it is stopped, so it also heeds a failure that is found while it runs.
+  const mayStop = isBehind || (haste !== undefined && test.kind === 'exhaustive');
+  const isLate = (): boolean =>
+    mayStop && Date.now() > haste.deadlineMs && comesAfterClearer(haste.leads, test);
   if (isLate()) return undefined;
+  const subject = mayStop ? withStoppedSearches(isLate, how.subject) : how.subject;
   const hasty = isBehind && {
     briefAboveEvents: QUICK_EVENTS,
-    subject: stoppedAt(haste.deadlineMs, how.subject),
+    subject: stoppedAt(haste.deadlineMs, subject),
   };
-  const [result] = await runTests({ ...how, ...hasty, tests: [test] });
+  const [result] = await runTests({ ...how, subject, ...hasty, tests: [test] });
   // The deadline itself may have failed the test.
   if (isLate()) return undefined;
   if (result === undefined) throw new Error(`${test.id} was not run`);
@@ -43,6 +47,28 @@ function stoppedAt(deadlineMs: number, subject: Subject): Subject {
       const leftMs = deadlineMs + GRACE_MS - Date.now();
       if (leftMs <= 0) throw new Error('the deadline has passed');
       return subject.cluster({ ...spec, wallMs: Math.min(leftMs, spec.wallMs ?? leftMs) }, place);
+    },
+  };
+}
+
+/** A search looks at the deadline this often. */
+const SEARCHED_AT_ONCE_MS = 300;
+
+/** The subject with searches that throw when they are late. */
+function withStoppedSearches(isLate: () => boolean, subject: Subject): Subject {
+  return {
+    ...subject,
+    search: (...given) => {
+      const search = subject.search(...given);
+      const slice = search.advance.bind(search);
+      const advance = (forMs = Infinity): boolean => {
+        for (let leftMs = forMs; leftMs > 0; leftMs -= SEARCHED_AT_ONCE_MS) {
+          if (isLate()) throw new Error('the deadline has passed');
+          if (!slice(Math.min(leftMs, SEARCHED_AT_ONCE_MS))) return false;
+        }
+        return true;
+      };
+      return Object.assign(search, { advance });
     },
   };
 }
