@@ -241,15 +241,16 @@ describe('a failure', () => {
     });
   });
 
-  test('of a run that takes too much real time says how far it came', async () => {
-    class Ticking extends Client {
-      override onStart(): void {
-        this.setTimer('tick', 1);
-      }
-      override onTimer(): void {
-        this.setTimer('tick', 1);
-      }
+  class Ticking extends Client {
+    override onStart(): void {
+      this.setTimer('tick', 1);
     }
+    override onTimer(): void {
+      this.setTimer('tick', 1);
+    }
+  }
+
+  test('of a run that takes too much real time says how far it came', async () => {
     const scene = labTest<Counter>({
       ...about,
       run: async (subject) => {
@@ -268,6 +269,22 @@ describe('a failure', () => {
     });
     expect(failure.cluster).toBeUndefined();
   });
+
+  test.each(['runFor', 'step'] as const)(
+    'ends many calls of %s that together take too much real time',
+    async (call) => {
+      const scene = labTest<Counter>({
+        ...about,
+        run: async (subject) => {
+          const cluster = subject.cluster({ nodes, wallMs: 0 });
+          for (let calls = 0; calls < 100; calls++) await cluster[call](1);
+        },
+      });
+      const ticking = subjectOf({ client: Ticking, server: Server });
+      const failure = await thrownBy(scene.run(ticking, { seed: 1, runs: 1 }));
+      expect(failure.violation).toMatchObject({ kind: 'runaway', limit: 'wall time' });
+    },
+  );
 
   test.each([{ maxVirtualMs: -1 }, { wallMs: NaN }])('cannot have the budget %j', (budget) => {
     expect(() => subjectOf(counter).cluster({ nodes, ...budget })).toThrow(/give 0 or more/);

@@ -75,7 +75,9 @@ export class BoundedRun {
 
   /** Runs one event; false if there was none. */
   step(): boolean {
-    const happened = this.#guarded(() => this.#cluster.simulation.step());
+    this.#expectWallTimeIsLeft();
+    const { simulation } = this.#cluster;
+    const happened = this.#stopwatch.time(() => this.#guarded(() => simulation.step()));
     this.#expectNoViolation();
     return happened;
   }
@@ -94,7 +96,7 @@ export class BoundedRun {
   /** Like {@link until}, without letting other clusters advance. */
   aloneUntil(goal: () => boolean, withinMs: number): boolean {
     const { untilMs, askedMs } = this.#endOf(withinMs);
-    let end = this.#guardedSlices(goal, untilMs);
+    let end: SliceEnd = 'slice';
     while (end === 'slice') {
       this.#expectWallTimeIsLeft();
       end = this.#guardedSlices(goal, untilMs);
