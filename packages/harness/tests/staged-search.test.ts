@@ -135,3 +135,39 @@ test('a property that is added on the way holds only the later stages to its rul
   });
   expect(result?.failure?.violation.sentence).toBe('s1 heard 4');
 });
+
+describe('a stage that is one endless run', () => {
+  const endless = (stages: (stages: Stages) => void) =>
+    runTests({
+      tests: [
+        stagedSearch({
+          id: 'T1',
+          title: 'a server hears copies of one call',
+          reading: { work: 'lamport-1978', section: 'x' },
+          violates: 'the rule',
+          explore: {
+            nodes: { c1: 'client', s1: 'server' },
+            outputs: ['heard'],
+            properties: [],
+            states: 1000,
+          },
+          stages,
+        }),
+      ],
+      subject: subjectOf({ client: Caller, server: Counter }),
+      twice: false,
+    });
+
+  test('looks for its goal for 100 steps', async () => {
+    let most = 0;
+    await endless((stages) =>
+      stages.reach('never', noTimer, (state) => (most = Math.max(most, heard(state))) < 0),
+    );
+    expect(most).toBe(100);
+  });
+
+  test('says that it has tried only 100 steps', async () => {
+    const [result] = await endless((stages) => void stages.explore(1000, noTimer));
+    expect(result?.explored).toMatchObject({ complete: false, steps: 100 });
+  });
+});

@@ -22,6 +22,12 @@ type Goal = (state: ClusterState) => boolean;
 const GOAL = 'the goal of the stage is not met';
 const SAME_WAY = 'the same steps lead to the same state again';
 
+/**
+ * The most steps of one stage. A node that sends new messages for ever can make a stage one long run, in which each state
+ * costs more than the last. Such a stage would not reach its limit on states in an hour.
+ */
+const MOST_STEPS = 100;
+
 /** Limits for code whose messages cause new ones for ever. */
 const SETTLING_STATES = 100;
 const SETTLING_ROUNDS = 6;
@@ -72,9 +78,10 @@ export class Stages {
     return this.#way.at(-1)?.state;
   }
 
-  /** Moves on to a nearest state that meets the goal. If it finds none, the test plays its scene in time instead. */
+  /** Moves on to a nearest state that meets the goal, at most 100 steps away. If it finds none, the test plays its scene in time instead. */
   reach(name: string, allows: Allows, goal: Goal): void {
-    if (this.#moveOn(this.#search({ states: this.#mostStates }, allows, goal))) return;
+    const bounds = { states: this.#mostStates, depth: MOST_STEPS + 1 };
+    if (this.#moveOn(this.#search(bounds, allows, goal))) return;
     this.#broken ??= { kind: 'sometimes', name, verdict: 'violated' };
   }
 
@@ -110,7 +117,7 @@ export class Stages {
   /**
    * Tries all runs from here, the shortest first. Moves on only if it finds a suspect state, and returns whether it did.
    *
-   * @param limits the most states, or the most steps and states. In the second form, the states may exceed those of the test
+   * @param limits the most states, within 100 steps, or the most steps and states. In the second form, the states may exceed those of the test
    */
   explore(
     limits: number | { readonly states: number; readonly steps: number },
@@ -121,7 +128,7 @@ export class Stages {
     const wanted = asked ?? limits;
     const { states, steps } =
       typeof wanted === 'number'
-        ? { states: Math.min(wanted, this.#mostStates), steps: Infinity }
+        ? { states: Math.min(wanted, this.#mostStates), steps: MOST_STEPS }
         : wanted;
     const bounds = { states: Math.min(states, maxStates), depth: steps + 1 };
     const result = this.#search(bounds, allows, isSuspect);
