@@ -128,21 +128,23 @@ const aLateAcceptance = labTest<Synod>({
   guide:
     'A value is chosen when a majority has accepted one and the same proposal. Begin to count anew with each ballot, and compare the ballot of each Accepted.',
   run: async (subject) => {
-    const cluster = synod(subject, { invariants });
-    // In the first ballot, only a1 accepts the value, and its answer is late. In a later ballot, only a2 accepts it.
-    const late = { kind: 'rule', atMs: 0, message: 'Accepted', verdict: 'delay' } as const;
-    cluster.inject({ ...late, from: 'a1', byMs: LATE_MS, forMs: 40 });
-    cutOff(cluster, 'a3');
-    lose(cluster, 'Accept', { to: 'a2' });
-    const asked = propose(cluster, 'p1', 'red');
-    await acceptedBy(cluster, 'red', 'a1');
-    cluster.heal();
-    cutOff(cluster, 'a3');
-    lose(cluster, 'Accept', { to: 'a1' });
-    await acceptedBy(cluster, 'red', 'a2');
-    await cluster.runFor(LATE_MS + 200);
-    cluster.heal();
-    await chosenFor(cluster, asked);
+    // In the first ballot, only a1 accepts the value. In a later one, only a2 does. The answer of a1 comes after that, or before.
+    for (const isLate of [true, false]) {
+      const cluster = synod(subject, { invariants });
+      const late = { kind: 'rule', atMs: 0, message: 'Accepted', verdict: 'delay' } as const;
+      if (isLate) cluster.inject({ ...late, from: 'a1', byMs: LATE_MS, forMs: 40 });
+      cutOff(cluster, 'a3');
+      lose(cluster, 'Accept', { to: 'a2' });
+      const asked = propose(cluster, 'p1', 'red');
+      await acceptedBy(cluster, 'red', 'a1');
+      cluster.heal();
+      cutOff(cluster, 'a3');
+      lose(cluster, 'Accept', { to: 'a1' });
+      await acceptedBy(cluster, 'red', 'a2');
+      await cluster.runFor(LATE_MS + 200);
+      cluster.heal();
+      await chosenFor(cluster, asked);
+    }
   },
 });
 

@@ -17,7 +17,7 @@ import {
   put,
   restart,
 } from '../log-cluster.ts';
-import { ALONE_MS, lawsWith } from '../steering.ts';
+import { ALONE_MS, favour, lawsWith } from '../steering.ts';
 import { DELETED_WITHIN_MS, expectToCatchUp } from './catching-up.ts';
 
 const guide =
@@ -62,17 +62,26 @@ async function restartTheLeader(cluster: LogCluster, { leader, follower }: Parts
   cluster.crash(leader);
 }
 
+/** The replica that was away leads. It learns the later slots from promises, which a design may keep apart from its log. */
+async function restartBothToFollow(
+  cluster: LogCluster,
+  { leader, follower, away }: Parts,
+): Promise<void> {
+  cluster.restart(away);
+  await favour(cluster, away, [leader, follower]);
+}
+
 const test = labTest<ReplicatedLog>({
   id: 'B84',
   title: 'replicas that delete their first slots keep the later ones, also after a restart',
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
   guide,
   run: async (subject) => {
-    for (const restarts of [restartBoth, restartTheLeader]) {
+    for (const restarts of [restartBoth, restartTheLeader, restartBothToFollow]) {
       const cluster = logCluster(subject, { invariants: lawsWith(guide), maxEvents: 1_000_000 });
       const parts = await deleteTheFirstSlot(cluster);
       await restarts(cluster, parts);
-      cluster.restart(parts.away);
+      if (!cluster.isUp(parts.away)) cluster.restart(parts.away);
       await expectToCatchUp(cluster, parts.away, 'c1');
     }
   },
