@@ -1,16 +1,18 @@
 // Explanations for the tests of part A that a wrong acceptor, a wrong Learn or a wrong count fails first.
 
 import { explainedTest, type LabTest } from '@netsplit/harness';
-import { contradictedAnswer } from '../causes/broken-promises.ts';
+import { contradictedAnswer, lowerVote } from '../causes/broken-promises.ts';
 import { answerWithoutMajority } from '../causes/early-answer.ts';
 import { earlyLearn } from '../causes/early-learn.ts';
 import { firstMisstep } from '../causes/synod-missteps.ts';
 import { explainedA } from './explained.ts';
 
-const OF_ACCEPTORS = ['A3', 'A4', 'A5', 'A7', 'A9'];
+const OF_ACCEPTORS = ['A2', 'A3', 'A4', 'A5', 'A7', 'A9'];
 
 export const withAcceptorCauses: readonly LabTest[] = explainedA.map((test) => {
-  if (OF_ACCEPTORS.includes(test.id)) return explainedTest(test, contradictedAnswer, earlyLearn);
+  if (OF_ACCEPTORS.includes(test.id))
+    return explainedTest(test, lowerVote, contradictedAnswer, earlyLearn);
+  if (test.id === 'A6') return explainedTest(test, lowerVote);
   if (test.id === 'A14') return explainedTest(test, firstMisstep, earlyLearn);
   if (['A12', 'A13', 'A16'].includes(test.id)) return explainedTest(test, answerWithoutMajority);
   return test.id === 'A23' ? explainedTest(test, earlyLearn) : test;

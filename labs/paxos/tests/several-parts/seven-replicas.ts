@@ -4,6 +4,7 @@ import { explainedTest, labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, LEADER_TIMEOUT_MAX_MS } from '../../given.ts';
+import { whoIsBehind } from '../causes/log-stalls.ts';
 import { deletedTooEarly } from '../causes/lost-slots.ts';
 import { onlyStores } from '../causes/only-stores.ts';
 import {
@@ -90,7 +91,7 @@ const largeClusters = labTest<ReplicatedLog>({
   title: 'none of seven replicas is left out, and no two of eleven share a ballot',
   reading: { work: 'lamport-2001', section: '§3' },
   guide:
-    'First make B1 to B4 pass. There may be any number of replicas, and any majority is enough.',
+    'First make B1 to B4 and B17 pass. There may be any number of replicas, and any majority is enough.',
   run: async (subject) => {
     for (const scene of [expectHeartbeats, expectLastFourToDo, expectSlotsKeptForTheLast])
       await scene(logCluster(subject, { replicas: 7, invariants: logLaws, maxEvents: 1_000_000 }));
@@ -98,7 +99,12 @@ const largeClusters = labTest<ReplicatedLog>({
   },
 });
 
-export const sevenWithALeader: LabTest = explainedTest(largeClusters, onlyStores, deletedTooEarly);
+export const sevenWithALeader: LabTest = explainedTest(
+  largeClusters,
+  onlyStores,
+  deletedTooEarly,
+  whoIsBehind,
+);
 
 export const sevenOwners: LabTest = labTest<ReplicatedLog>({
   id: 'E46',
