@@ -112,8 +112,8 @@ test.each<[string, Edit[]]>([
     'early deletion, with no promise for a candidate that is behind',
     [...DELETES_EARLY, NO_PROMISE_FOR_WHO_IS_BEHIND],
   ],
-])('B89 to B92 accept %s', { timeout: 60_000 }, async (_, edits) => {
-  expect(sentencesOf(await failuresWith('paxos', edits, 'B89 B90 B91 B92'))).toEqual([]);
+])('B84 and B89 to B92 accept %s', { timeout: 60_000 }, async (_, edits) => {
+  expect(sentencesOf(await failuresWith('paxos', edits, 'B84 B89 B90 B91 B92'))).toEqual([]);
 });
 
 test('B92 rejects a promise that is silent about deleted slots', async () => {
