@@ -51,6 +51,10 @@ test('a repair that passes with one seed by chance is not named', async () => {
   expect(await repairOf('transactions', 'hands-over-a-served-shard', 'G23')).toBeUndefined();
 });
 
+test('no timer is blamed for a broken invariant', async () => {
+  expect((await repairOf('paxos', 'outsiders-save-no-votes', 'D34')) ?? '').not.toContain('timer');
+});
+
 test('a repair that breaks another example is not named', async () => {
   const mistake = ['transactions', 'start-forgets-the-change', 'A16'] as const;
   expect(await repairOf(...mistake)).toContain('this.shares');

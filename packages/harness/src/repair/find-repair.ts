@@ -8,7 +8,7 @@ import type { LabTest } from '../testing/lab-test.ts';
 import { DEFAULT_RUNS, type RunOptions } from '../testing/test-run.ts';
 import { earlySync, lastingField } from './crashes.ts';
 import { withIntervention } from './intervention.ts';
-import type { Repair } from './remedy.ts';
+import type { Remedy, Repair } from './remedy.ts';
 import { RunBudget } from './run-budget.ts';
 import { repeatedTimer, restartedTimer, uncancelledTimer, undisturbedTimer } from './timers.ts';
 
@@ -40,6 +40,9 @@ const REMEDIES = [
   repeatedTimer,
   lastingField,
 ];
+
+/** A timer that fires more often mends no invariant. It only leads the run past the mistake. */
+const REMEDIES_FOR_INVARIANTS = [earlySync, lastingField];
 
 const KINDS: ReadonlySet<Violation['kind']> = new Set([
   'invariant',
@@ -78,7 +81,8 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
   const others = tests
     .filter(({ kind }) => kind === 'example')
     .filter((one, at) => one !== test && (one.part === test.part || at < FIRST_EXAMPLES));
-  for (const { role, repair } of await proposals(code, test, failing, budget)) {
+  const remedies = failure.violation.kind === 'invariant' ? REMEDIES_FOR_INVARIANTS : REMEDIES;
+  for (const { role, repair } of await proposals(code, remedies, test, failing, budget)) {
     const repaired = withIntervention(code, (life, own) =>
       own === role ? repair.apply(life) : {},
     );
@@ -113,14 +117,15 @@ interface Proposal {
 /** The repairs that would change the failing run. None if that run passes now. */
 async function proposals(
   code: Hosting,
+  remedies: readonly Remedy[],
   test: LabTest,
   options: RunOptions,
   budget: RunBudget,
 ): Promise<readonly Proposal[]> {
   let watched = code;
   // The fields of a node in another process cannot be set.
-  const remedies = REMEDIES.filter((one) => one !== lastingField || code.isRemote !== true);
-  const found = remedies.map((remedy) => {
+  const usable = remedies.filter((one) => one !== lastingField || code.isRemote !== true);
+  const found = usable.map((remedy) => {
     const own = new Map<string, Proposal>();
     watched = withIntervention(watched, (life, role) =>
       remedy(life, (repair) => {
