@@ -79,6 +79,25 @@ test('a failure of the example itself keeps its report', async () => {
   expect((await failureOf('write give'))?.text).toBe(plain?.text);
 });
 
+test('a late sync is not blamed if a crash after the handler does the same harm', async () => {
+  /** Repeats its last ticket after two restarts. The example has only one. */
+  class Forgetful extends dispenser('busy write sync give') {
+    override onStart(): void {
+      const starts = Number(this.disk.read('starts') ?? 0) + 1;
+      this.disk.write('starts', starts);
+      if (starts === 3) this.disk.write('last', 0);
+      this.disk.sync();
+      this.setTimer('give', starts === 2 ? 1 : 5);
+    }
+  }
+  const scene = withCrashesBeforeSyncs(example);
+  const subject = subjectOf({ server: Forgetful });
+  expect((await runTests({ tests: [example], subject }))[0]?.status).toBe('passed');
+  const [result] = await runTests({ tests: [scene], subject });
+  expect(result?.failure?.text).toContain('a ticket came again');
+  expect(result?.failure?.advice ?? '').not.toContain('sync first');
+});
+
 test('the replay of mended code first differs in the mended handler', async () => {
   const scene = withCrashesBeforeSyncs(example);
   const wrong = subjectOf({ server: dispenser('write give sync') });

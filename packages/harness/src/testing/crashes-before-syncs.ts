@@ -12,7 +12,17 @@ import type { RunOptions, RunReport } from './test-run.ts';
 /** A further crash in one of an example's clusters. */
 interface Interruption {
   readonly cluster: number;
-  readonly crash: Extract<Fault, { kind: 'crash' }>;
+  readonly crash: Crash;
+  /** The crash comes after the handler's last effect, so no sync is late for it. */
+  readonly isAfterHandler?: true;
+}
+
+type Crash = Extract<Fault, { kind: 'crash' }>;
+
+/** A crash just before a sync, and one at the end of the same handler. */
+interface Place {
+  readonly beforeSync: Interruption;
+  readonly afterHandler: Interruption;
 }
 
 /** Each one costs a run of the whole example. */
@@ -42,12 +52,17 @@ export function withCrashesBeforeSyncs(example: LabTest): LabTest {
     const rehearsal = await rehearse(example, subject, unwatched).catch((thrown: unknown) => {
       if (!isWatched || !(thrown instanceof LabFailure)) throw thrown;
     });
-    for (const interruption of rehearsal?.interruptions ?? []) {
-      const scene = interrupted(example, interruption);
-      if (!(await breaksAnInvariant(scene, subject, unwatched))) continue;
-      return scene.run(subject, options).catch((thrown: unknown) => {
-        throw thrown instanceof LabFailure ? withVariation(thrown, interruption) : thrown;
-      });
+    const breaks = (one: Interruption): Promise<boolean> =>
+      breaksAnInvariant(interrupted(example, one), subject, unwatched);
+    for (const { beforeSync, afterHandler } of rehearsal?.places ?? []) {
+      if (!(await breaks(beforeSync))) continue;
+      // Any crash of that node may lead the run to another mistake. The sync is then not to blame.
+      const shown = (await breaks(afterHandler)) ? afterHandler : beforeSync;
+      return interrupted(example, shown)
+        .run(subject, options)
+        .catch((thrown: unknown) => {
+          throw thrown instanceof LabFailure ? withVariation(thrown, shown) : thrown;
+        });
     }
     return isWatched || rehearsal === undefined ? example.run(subject, options) : rehearsal.report;
   };
@@ -63,7 +78,7 @@ async function rehearse(
   example: LabTest,
   subject: Subject,
   options: RunOptions,
-): Promise<{ report: RunReport; interruptions: readonly Interruption[] }> {
+): Promise<{ report: RunReport; places: readonly Place[] }> {
   const clusters: Cluster[] = [];
   const cluster: Subject['cluster'] = (spec, place) => {
     const made = subject.cluster(spec, place);
@@ -71,15 +86,28 @@ async function rehearse(
     return made;
   };
   const report = await example.run({ ...subject, cluster }, options);
-  const interruptions = clusters.flatMap(({ acts }, ordinal) =>
-    crashesBeforeSyncs(acts).map((crash) => ({ cluster: ordinal, crash })),
+  const places = clusters.flatMap(({ acts }, ordinal) =>
+    lateSyncs(acts).map(({ crash, handler }): Place => ({
+      beforeSync: { cluster: ordinal, crash },
+      afterHandler: {
+        cluster: ordinal,
+        crash: { ...crash, afterEffects: handler.effects },
+        isAfterHandler: true,
+      },
+    })),
   );
-  return { report, interruptions: interruptions.slice(0, MOST_INTERRUPTIONS) };
+  return { report, places: places.slice(0, MOST_INTERRUPTIONS) };
 }
 
-/** A crash for each sync that follows a message, an answer or an output of the same handler. */
-function crashesBeforeSyncs(acts: readonly Act[]): Interruption['crash'][] {
-  const crashes: Interruption['crash'][] = [];
+/** A sync that follows a message, an answer or an output of the same handler. */
+interface LateSync {
+  readonly crash: Crash;
+  /** The count of all its effects, also of those after the sync. */
+  readonly handler: { readonly effects: number };
+}
+
+function lateSyncs(acts: readonly Act[]): LateSync[] {
+  const syncs: LateSync[] = [];
   const lastCrash = new Map(
     acts.filter(({ kind }) => kind === 'crashed').map(({ node, event }) => [node, event]),
   );
@@ -89,16 +117,20 @@ function crashesBeforeSyncs(acts: readonly Act[]): Interruption['crash'][] {
     if (event !== handler.event) handler = { event, effects: 0, hasSpoken: false };
     if (kind === 'synced' && handler.hasSpoken) {
       const afterEffects = handler.effects;
-      crashes.push({ kind: 'crash', atMs, node, afterEffects, ignoreTimers: true, forMs: DOWN_MS });
+      syncs.push({
+        handler,
+        crash: { kind: 'crash', atMs, node, afterEffects, ignoreTimers: true, forMs: DOWN_MS },
+      });
       handler.hasSpoken = false;
     }
     handler.hasSpoken ||= OUTWARD.has(kind);
     if (OUTWARD.has(kind) || kind === 'wrote' || kind === 'synced') handler.effects += 1;
   }
-  return crashes;
+  return syncs;
 }
 
-function interrupted(example: LabTest, { cluster: ordinal, crash }: Interruption): LabTest {
+function interrupted(example: LabTest, interruption: Interruption): LabTest {
+  const { cluster: ordinal, crash, isAfterHandler = false } = interruption;
   const run: LabTest['run'] = (subject, options) => {
     const cluster: Subject['cluster'] = (spec, place) =>
       subject.cluster(
@@ -107,6 +139,7 @@ function interrupted(example: LabTest, { cluster: ordinal, crash }: Interruption
       );
     return example.run({ ...subject, cluster }, options);
   };
+  if (isAfterHandler) return { ...example, run };
   return explainedTest({ ...example, run }, ({ acts }) => {
     const struck = acts.find(
       ({ kind, node, atMs }) => kind === 'crashed' && node === crash.node && atMs >= crash.atMs,
