@@ -51,7 +51,7 @@ const FORWARDS: readonly Edit[] = [
   ],
 ];
 
-test.each([
+test.each<[string, string, readonly Edit[]]>([
   ['C6', 'the old group passes a command on to the new one', FORWARDS],
   ['C1 C29', 'a shard travels as an object, as a dict of Python does', AS_AN_OBJECT],
   [
@@ -63,6 +63,17 @@ test.each([
     'C16 C39 D1 D17 D18',
     'a group waits for its confirmations before it goes on',
     WAITS_FOR_CONFIRMATIONS,
+  ],
+  [
+    'D15 D18',
+    'a group confirms the shards of a change when all of them have come',
+    [
+      [
+        SERVER,
+        '|| this.isAwaited(message)',
+        '|| (message.number === this.configuration.number && this.awaited.size > 0)',
+      ],
+    ],
   ],
 ])('%s pass if %s', SLOW, async (ids, _how, edits) => {
   expect(sentencesOf(await failuresWith('sharded-store', edits, ids))).toEqual([]);

@@ -15,7 +15,17 @@ import {
   storeWithShard,
 } from '../one-shard.ts';
 import { AFTER_OUTAGE_MS, outage, OUTAGE_MS } from '../outage.ts';
-import { ask, done, leave, move, MOVED_WITHIN_MS, put, query, type Store } from '../store.ts';
+import {
+  ask,
+  done,
+  keysOf,
+  leave,
+  move,
+  MOVED_WITHIN_MS,
+  put,
+  query,
+  type Store,
+} from '../store.ts';
 import { group, keepsToOne } from '../causes/traffic.ts';
 
 const reading = { work: 'corbett-2012', section: '2.2 Directories and Placement' };
@@ -175,6 +185,38 @@ async function expectDeletedDespiteLag(subject: Subject<ShardedStore>): Promise<
   });
 }
 
+/** One change moves all shards of g1. Each server of g1 gets one confirmation into the log, and loses the others. */
+async function expectEachShardDeleted(subject: Subject<ShardedStore>): Promise<void> {
+  const cluster = await storeWithShard(subject, ['g1', 'g2']);
+  const keys = keysOf('g1', await ask(cluster, query()));
+  for (const key of keys) {
+    await done(cluster, put(key, 'v'.repeat(SIZE)));
+    // A 'd' keeps a key in its shard, whose last answer has to be short.
+    await done(cluster, put(`${key}d`, '1'));
+  }
+  // g1 needs its log for the configuration, so it must hear no confirmation yet.
+  cutGroups(cluster, 'g2', 'g1');
+  await ask(cluster, leave('g1'));
+  await cluster.runFor(300);
+  cluster.heal();
+  cutFromLog(cluster, 'g1');
+  await cluster.runFor(400);
+  cluster.heal();
+  for (const from of ['s1', 's2']) {
+    const entries = { kind: 'rule', atMs: cluster.nowMs, message: 'append-to-log', from } as const;
+    cluster.inject({ ...entries, nth: 1, verdict: 'deliver' });
+    cluster.inject({ ...entries, verdict: 'drop' });
+  }
+  await cluster.runFor(400);
+  cluster.heal();
+  await expectDeleted(cluster, ['s1', 's2'], {
+    story: `g1 left, so one change moved ${keys.length} shards to g2. For 800 ms, only one entry of each server of g1 reached the log. Then the network healed`,
+    withinMs: MOVED_WITHIN_MS,
+    advice:
+      'The entry with the confirmation of one shard may reach the log, while those of the others are lost. Repeat each confirmation until its own entry has come out. A reply that one shard is deleted ends only the confirmation of that shard and that configuration.',
+  });
+}
+
 export const lostDeletion = labTest<ShardedStore>({
   id: 'D15',
   title: 'a moved shard is deleted although the entry with the confirmation was lost',
@@ -192,6 +234,7 @@ export const lostDeletion = labTest<ShardedStore>({
       withinMs: MOVED_WITHIN_MS,
     });
     await expectDeletedDespiteLag(subject);
+    await expectEachShardDeleted(subject);
   },
 });
 
