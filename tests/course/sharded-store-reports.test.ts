@@ -189,6 +189,51 @@ const MISTAKES = {
     inServer('if (this.awaited.size === 0) ', ''),
     inServer('this.shards.get(shard) ?? {}', 'this.shards.get(shard)'),
   ],
+  'a confirmation by a server that is behind its log': [
+    inServer(
+      'message.number > this.configuration.number || this.isAwaited(message)',
+      'this.awaited.has(message.shard)',
+    ),
+  ],
+  'a confirmation on the configuration alone': [inServer(' || this.isAwaited(message)', '')],
+  'a confirmation of a shard that comes before its configuration': [
+    ...UNASKED,
+    inServer('message.number <= this.configuration.number', 'message.number > 0'),
+  ],
+  'a shard that is handed out while it is served': [
+    before(
+      'if (data !== undefined) this.send',
+      `const live = this.shards.get(message.shard);
+      if (live && message.number === this.configuration.number + 1)
+        this.send(from, { ...message, kind: 'given', data: { store: [...live.store], answered: [...live.answered] } });`,
+    ),
+    // g1 hears of each configuration late. The new group appends the first data when g1 has stopped.
+    inServer(
+      'if (this.awaited.size === 0',
+      "$& && (groupOf(this.id) !== 'g1' || this.ticks % 5 === 0)",
+    ),
+    before('ticks = 0;', 'first = new Map();'),
+    inServer(
+      'if (this.isAwaited(message)) this.append(message);',
+      `const name = message.shard + ' ' + message.number;
+      if (!this.first.has(name)) this.first.set(name, [this.ticks, message]);
+      const [since, given] = this.first.get(name);
+      if (this.isAwaited(given) && this.ticks >= since + 7) this.append(given);`,
+    ),
+  ],
+  'a copy that is handed out in its own configuration only': [
+    inServer('data !== undefined', '$& && message.number === this.configuration.number'),
+  ],
+  'a group that refuses logged commands while it waits': [
+    inServer(
+      'const shard = this.shards.get(',
+      'const shard = this.awaited.size > 0 ? undefined : this.shards.get(',
+    ),
+    inServer('!this.shards.has(shardOf(command.key))', 'false'),
+  ],
+  'an answer that only the asked server stores': [
+    before('shard.answered.set(', 'if (this.asked.get(client) === number)'),
+  ],
   'shard 0 without a confirmation': [inServer('of this.leaving) {', '$& if (!shard) continue;')],
   'a copy for members only': [
     inServer('data !== undefined', '$& && this.configuration.groups.includes(groupOf(from))'),
@@ -243,6 +288,49 @@ test.each<[string, Mistake, RegExp, RegExp]>([
   ['D14', 'a late confirmation of a shard that is sent unasked', /got entries/, /removes the copy/],
   ['C11', 'a client that stays with the last master', /sends to m2, which/, /first one again/],
   ['C26', 'a put that gets a new number at the next group', /with number/, /also for a put/],
+  [
+    'D4',
+    'a confirmation by a server that is behind its log',
+    /s\d sent that message at #\d+, when it had not read configuration 3/,
+    /has not come to a configuration confirms none/,
+  ],
+  [
+    'D4',
+    'a confirmation on the configuration alone',
+    /had read configuration 3 from its log, but had not output 'serves'/,
+    /Neither the configuration nor a message/,
+  ],
+  [
+    'D5',
+    'a confirmation on the configuration alone',
+    /had read configuration 3 from its log, but had not output 'serves'/,
+    /Neither the configuration nor a message/,
+  ],
+  [
+    'D4',
+    'a confirmation of a shard that comes before its configuration',
+    /replied to such a message/,
+    /behind its log confirms nothing/,
+  ],
+  [
+    'C3',
+    'a shard that is handed out while it is served',
+    /had sent the key to s\d at #\d+, when it still served the shard/,
+    /^Hand a shard out only after/,
+  ],
+  [
+    'C5',
+    'a copy that is handed out in its own configuration only',
+    /has a key of that shard/,
+    /hands out every copy, however old/,
+  ],
+  ['D1', 'a group that refuses logged commands while it waits', /g1 is down/, /of each shard/],
+  [
+    'B3',
+    'an answer that only the asked server stores',
+    /first message that has 'b' twice/,
+    /every server/,
+  ],
 ])('%s names %s', async (id, mistake, sentence, advice) => {
   const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
   expect(failure?.violation.sentence).toMatch(sentence);
@@ -268,8 +356,9 @@ test.each([
   ['A4', 'the-last-group-leaves', /The rule .* every shard to one of its groups/],
   ['A10', 'finds-a-group-by-a-part-of-its-name', /lack g1, g2, which no leave has named/],
   ['B14', 'skips-an-empty-put', /The key should hold ''/],
+  ['C2', 'marks-of-gets-begin-anew', /^(?!.*Hand a shard out only after)/s],
   ['C3', 'asks-the-first-owner-again', /still sends to g3 .* had the shard earlier/s],
-  ['C5', 'gives-nothing-while-it-waits', /also while it waits for another one/],
+  ['C5', 'gives-nothing-while-it-waits', /also\s+while\s+it\s+waits\s+for\s+a\s+shard/],
   ['C6', 'reads-from-the-kept-copy', /as soon as the command arrived/],
   ['C6', 'a-new-number-for-the-next-group', /keeps\s+the\s+number\s+of\s+its\s+command/],
   ['C7', 'deletes-what-it-has-sent', /was moved to g2, and the network has healed/],
@@ -284,6 +373,7 @@ test.each([
   ['D10', 'confirms-no-past-move', /At (#\d+), .* neither replied.*\n +\1 [^\n]*got have-you/s],
   ['D11', 'deletes-in-order-only', /At (#\d+), an entry .*\n +\1 [^\n]*delete/s],
   ['D11', 'gives-up-on-old-confirmations', /Neither group has sent the other anything/],
+  ['D15', 'one-reply-ends-all-confirmations', /ends\s+only\s+the\s+confirmation/],
   ['D19', 'asks-an-earlier-owner-to-confirm', /no field of g1 had the value.*confirmed\s+nothing/s],
   ['D19', 'does-not-wait-for-its-shards', /give away only data that it has/],
   ['D19', 'skips-configurations', /never got that configuration/],

@@ -84,7 +84,7 @@ const performedOnce = labTest<ShardedStore>({
   title: 'a command takes effect once, though its answer is lost and the log’s leader fails',
   reading: once,
   guide:
-    'The client sends its command again, to another server perhaps, and it comes into the log twice. It has to have the same number each time. What each client was answered last is a part of the replicated state.',
+    'The client sends its command again, to another server perhaps, and it comes into the log twice. It has to have the same number each time. What each client was answered last is a part of the replicated state, so every server stores it in onEntry.',
   run: async (subject) => {
     const cluster = store(subject, { groups: 1, clients: 1, invariants });
     await ask(cluster, join('g1'));

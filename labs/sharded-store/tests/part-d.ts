@@ -1,9 +1,17 @@
 // Part D: shards that do not move are served all the time, and data that have moved are deleted.
 
-import { labTest, type LabTest, type Operation } from '@netsplit/harness';
+import {
+  explained,
+  type Explainer,
+  labTest,
+  type LabTest,
+  type Operation,
+} from '@netsplit/harness';
 import type { ShardedStore } from '../contract.ts';
 import { LOG, serversOf, shardOf, TICK_MS } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
+import { earlyConfirmation } from './causes/early-confirmation.ts';
+import { endedSending } from './causes/ended-sending.ts';
 import { commandsOf } from './history.ts';
 import { sizeOf } from './memory.ts';
 import { invariants } from './rules.ts';
@@ -75,6 +83,16 @@ const othersGoOn = labTest<ShardedStore>({
     await expectServedWhileBehind(subject);
   },
 });
+
+/** The group of the shard serves it and gives no result, while another group is down. */
+const waitsAsAWhole: Explainer<ShardedStore> = (cluster, { sentence, advice }) =>
+  sentence.includes("which has output 'serves' for the shard") &&
+  advice !== undefined &&
+  !cluster.isUp('s1')
+    ? {
+        advice: `Look whether a move that waits for g1 keeps the group from performing this command. A shard is served, or it is awaited: that is a state of each shard, and not of the whole group. If it does not: ${advice}`,
+      }
+    : undefined;
 
 function waitMsOf({ invokedAtMs, answeredAtMs = Infinity }: Operation<ShardedStore>): number {
   return answeredAtMs - invokedAtMs;
@@ -225,4 +243,9 @@ const notTooEarly = labTest<ShardedStore>({
   },
 });
 
-export const partD: readonly LabTest[] = [othersGoOn, noPause, movedIsDeleted, notTooEarly];
+export const partD: readonly LabTest[] = [
+  ...explained([othersGoOn], waitsAsAWhole),
+  noPause,
+  movedIsDeleted,
+  ...explained([notTooEarly], endedSending, earlyConfirmation),
+];

@@ -7,6 +7,7 @@ import type { Store } from '../store.ts';
 import { valuesIn } from './contents.ts';
 import { blamedMove } from './move-steps.ts';
 import { type Move, sendsUnasked, stopOf } from './moves.ts';
+import { hasKey, writtenKeys } from './shard-keys.ts';
 import { alone, arrivals, entries, group, isRecent, messages, type Party } from './traffic.ts';
 
 export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
@@ -25,17 +26,34 @@ export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
   if (at === undefined || at.event < stop.event) return undefined;
   if (requests.some(({ event }) => active.has(event))) return undefined;
   // The old group may send the data in onTick.
-  if (messages(cluster, old, next).some(isOpen)) return undefined;
+  const other = messages(cluster, old, next).findLast(isOpen);
+  if (other !== undefined && !lacksData(cluster, old, next, move)) return undefined;
+  const withoutKeys =
+    other === undefined ? '' : '. Of its own messages about the move, none has a key of that shard';
   return {
-    sentence: `this did not happen within ${violation.withinMs} ms: ${violation.goal}. ${next.name} still waits for shard ${move.shard}, which ${stop.node} stopped serving in configuration ${move.number} (#${stop.event}). ${toldEntry(cluster, old, next, move)}${old.name} sends nothing on the latest messages of ${next.name} about that move, such as #${at.event}`,
+    sentence: `this did not happen within ${violation.withinMs} ms: ${violation.goal}. ${next.name} still waits for shard ${move.shard}, which ${stop.node} stopped serving in configuration ${move.number} (#${stop.event}). ${toldEntry(cluster, old, next, move)}${old.name} sends nothing on the latest messages of ${next.name} about that move, such as #${at.event}${withoutKeys}`,
     isWhole: true,
     at,
     advice: `Look whether ${at.node} still has the copy at #${at.event}. If so, find the condition that keeps it back: a group hands out every copy, however old, and also while it waits for a shard. If not, find the event that removed it. A copy stays until ${next.name} confirms this shard and this configuration, and ${next.name} confirms only after the data have come out of its log.`,
   };
 };
 
+/** Whether the latest messages of the old group lack the keys of the shard. False if no message between groups shows any key. */
+function lacksData(cluster: Store, old: Party, next: Party, { shard }: Move): boolean {
+  const [all, own] = [writtenKeys(cluster), writtenKeys(cluster, shard)];
+  const servers = { name: 'the servers', nodes: cluster.nodesOf('server') };
+  return (
+    own.length > 0 &&
+    messages(cluster, servers, servers).some(({ message }) => hasKey(message, all)) &&
+    !messages(cluster, old, next).some((act) => isRecent(cluster, act) && hasKey(act.message, own))
+  );
+}
+
 /** Whether a message has both the shard and the number of the configuration. */
-export function names(message: unknown, { shard, number }: Move): boolean {
+export function names(
+  message: unknown,
+  { shard, number }: Pick<Move, 'shard' | 'number'>,
+): boolean {
   const values = valuesIn(message);
   const place = values.indexOf(shard);
   return place >= 0 && values.some((value, at) => value === number && at !== place);

@@ -1,6 +1,7 @@
 // Tests of part B with the explainers that fit their scenes.
 
 import { explained, explainedTest } from '@netsplit/harness';
+import { firstDouble } from '../causes/first-double.ts';
 import { lostAppend } from '../causes/lost-append.ts';
 import { onlyIn } from '../causes/only-in.ts';
 import { slowClient } from '../causes/slow-client.ts';
@@ -16,6 +17,7 @@ export const firstCommands = explained(
   askedTooEarly,
   servedWithoutLog,
   onlyIn(['B1'], wrongWrite),
+  onlyIn(['B3'], firstDouble),
 ).map((test) => (test.id === 'B6' ? explainedTest(test, slowClient) : test));
 
 export const overtakenCommands = explained([twoLateCopies], doubledAppend, lostAppend);

@@ -2,6 +2,7 @@
 
 import { explained, explainedStops } from '@netsplit/harness';
 import { differingServers } from '../causes/differing-servers.ts';
+import { earlyCopy } from '../causes/early-copy.ts';
 import { earlyServes } from '../causes/early-serves.ts';
 import { endedSending } from '../causes/ended-sending.ts';
 import { firstDouble } from '../causes/first-double.ts';
@@ -36,6 +37,7 @@ import { oldCopy } from './old-copy.ts';
 export const firstMoves = explained(
   explainedStops(partC, hastyConfiguration),
   wrongWrite,
+  earlyCopy,
   earlyServes,
   servedAfterStop,
   stoppedUnserved,

@@ -1,6 +1,7 @@
 // Tests of part D with the explainers that fit their scenes.
 
 import { explained } from '@netsplit/harness';
+import { earlyConfirmation } from '../causes/early-confirmation.ts';
 import { endedSending } from '../causes/ended-sending.ts';
 import { ignoredConfirmation } from '../causes/idle-steps.ts';
 import { lastConfirmation } from '../causes/last-confirmation.ts';
@@ -20,6 +21,7 @@ export const lateConfirmations = explained(
   wrongWrite,
   vanishedValue,
   endedSending,
+  onlyIn(['D5'], earlyConfirmation),
   onlyIn(['D7'], lastConfirmation),
 );
 
