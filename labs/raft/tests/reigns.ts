@@ -8,6 +8,12 @@ import { agreeOn, LEADER_WITHIN_MS } from './cluster-scenes.ts';
 import { put } from './commands.ts';
 import { cutOff, except, type RaftCluster, serversOf } from './raft-cluster.ts';
 
+/**
+ * The voters stand for election, too, and each vote for one of them sets the chosen server's timer anew. Without
+ * PreVote, it then misses `LEADER_WITHIN_MS` in about one of a thousand runs.
+ */
+const CROWNED_WITHIN_MS = 3 * LEADER_WITHIN_MS;
+
 /** Cuts all links except those between `centre` and `others`. */
 export function connect(cluster: RaftCluster, centre: NodeId, others: readonly NodeId[]): void {
   const isOpen = (from: NodeId, to: NodeId): boolean =>
@@ -33,7 +39,7 @@ export async function crown(
       return reign !== undefined && reign.leader === leader && reign.term > before;
     },
     {
-      withinMs: LEADER_WITHIN_MS,
+      withinMs: CROWNED_WITHIN_MS,
       what: `${leader} is elected by ${voters.join(', ')}, none of whose logs is more up-to-date`,
       cause: () => notCrowned(cluster, leader, sinceMs),
     },
