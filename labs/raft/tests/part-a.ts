@@ -164,9 +164,10 @@ const theOldLeaderComesBack = labTest<Raft>({
     cluster.heal();
     cluster.cutOneWay(next, old);
     cluster.resume(old);
+    // If its election timer ran on while it led, it may be elected again before the network heals.
+    const atMs = cluster.nowMs;
     await cluster.runFor(ELECTION_TIMEOUT_MIN_MS / 2);
     cluster.heal();
-    const atMs = cluster.nowMs;
     await cluster.runUntil(() => Chronicle.of(cluster).latestReign?.followers.has(old) === true, {
       withinMs: LEADER_WITHIN_MS,
       what: `${old} hears of the leader of the later term`,

@@ -3,20 +3,24 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
-import { actsOf, gotIn } from '../causes/steps.ts';
+import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
+import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { Chronicle } from '../chronicle.ts';
 import { leaderOf } from '../cluster-scenes.ts';
 import { electionInvariants as invariants } from '../invariants.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
+import { deposeByOneRequest } from './first-of-a-term.ts';
 
 const reading = { work: 'ongaro-ousterhout-2014', section: 'Figure 2, Rules for Servers' };
 
 const KINDS = ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply'] as const;
 
 const MISSED_TERMS = 25;
+
+/** A server that counts ticks, or syncs late, may seem to be early by a little. */
+const TOO_EARLY_MS = ELECTION_TIMEOUT_MIN_MS - HEARTBEAT_MS;
 
 const SET_THE_TIMER =
   'A leader that steps down sets its election timer, whichever message has brought the later term.';
@@ -31,6 +35,8 @@ const aLateRefusal = labTest<Raft>({
   run: async (subject) => {
     await refuseALeader(raftCluster(subject, { invariants }));
     await refuseAFollower(raftCluster(subject, { invariants }));
+    for (const kind of ['RequestVote', 'AppendEntries'] as const)
+      await deposeByOneRequest(raftCluster(subject, { invariants }), kind);
   },
 });
 
@@ -45,11 +51,12 @@ async function refuseALeader(cluster: RaftCluster): Promise<void> {
   if ((await leaderOf(cluster)) !== old) return;
   // With its clock stopped, the old leader does not notice that it has lost its majority.
   stopClock(cluster, old);
+  const ranMs = cluster.nowMs - (sentIn(actsOf(cluster, old), 'RequestVote')[0]?.atMs ?? 0);
   lose(cluster, { from: old });
   lose(cluster, { to: old });
   cluster.resume('s3');
   await leaderOf(cluster, { among: others });
-  await releaseRefusal(cluster, old, 'RequestVoteReply');
+  await releaseRefusal(cluster, old, 'RequestVoteReply', ranMs);
 }
 
 /** A follower gets the reply to a heartbeat that it sent as a leader. */
@@ -65,11 +72,16 @@ async function refuseAFollower(cluster: RaftCluster): Promise<void> {
   await releaseRefusal(cluster, old, 'AppendEntriesReply');
 }
 
-/** The held requests of a server with a stopped clock arrive. It hears only their replies, and then stands for election. */
+/**
+ * The held requests of a server with a stopped clock arrive. It hears only their replies, and then stands for election.
+ *
+ * @param ranMs how long its clock has run since its first candidacy. Its election timer may have run for so long already.
+ */
 async function releaseRefusal(
   cluster: RaftCluster,
   server: NodeId,
   kind: 'RequestVoteReply' | 'AppendEntriesReply',
+  ranMs = Infinity,
 ): Promise<void> {
   const since = cluster.eventCount;
   cluster.heal();
@@ -79,6 +91,7 @@ async function releaseRefusal(
   // From part E1 on, a server that hears its leader may ignore a RequestVote.
   if (at === undefined) return;
   cluster.resume(server);
+  const resumedMs = cluster.nowMs;
   const sentence = `${server} had led, and got ${kind} of term ${at.message.term} (#${at.event})`;
   const what = `${server}, which hears no leader, asks for votes`;
   const asked = await nextSent(cluster, server, 'RequestVote', what, () => ({
@@ -90,6 +103,13 @@ async function releaseRefusal(
     asked.message.term > at.message.term,
     `${sentence}. Now it asks for votes for term ${asked.message.term}`,
     asked,
+  );
+  const waitedMs = Math.round(asked.atMs - resumedMs);
+  cluster.expect(
+    ranMs + waitedMs >= TOO_EARLY_MS,
+    `${sentence}. It stands for election only ${waitedMs} ms later by its own clock`,
+    asked,
+    'A leader that steps down sets its election timer to a time drawn between ELECTION_TIMEOUT_MIN_MS and ELECTION_TIMEOUT_MAX_MS. Its heartbeat timer starts no election.',
   );
 }
 
