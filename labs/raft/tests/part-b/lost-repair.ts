@@ -3,16 +3,18 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
-import { HEARTBEAT_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
 import { contractInvariants } from '../append-rules.ts';
+import { actsOf, sentIn } from '../causes/steps.ts';
 import { Chronicle } from '../chronicle.ts';
 import { agreeOn, latestLeader, propose } from '../cluster-scenes.ts';
 import { put, told } from '../commands.ts';
+import { whoHearsOrVotesWaits } from '../election-timers.ts';
 import { replicate } from '../entries.ts';
 import { lose, nextSent } from '../next-message.ts';
 import { except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock } from '../stopped-clocks.ts';
-import { keepTheLeaderBusy } from './steady-commands.ts';
+import { keepTheLeaderBusy, loseTheHeartbeats } from './steady-commands.ts';
 
 const EVERY_MS = HEARTBEAT_MS / 2;
 
@@ -31,6 +33,8 @@ export const aLostRepair: LabTest = labTest<Raft>({
     await loseARepair(raftCluster(subject, { invariants: contractInvariants }));
     await fillTheWindow(raftCluster(subject, { invariants: contractInvariants }));
     await keepTheLeaderBusy(raftCluster(subject, { invariants: contractInvariants }));
+    const invariants = [...contractInvariants, whoHearsOrVotesWaits];
+    await loseTheHeartbeats(raftCluster(subject, { invariants }));
   },
 });
 
@@ -82,4 +86,21 @@ async function expectCatchingUp(
     `${follower} has not applied ${told(missed)}, though nothing was lost for more than a second. A command came every ${EVERY_MS} ms, and the last AppendEntries for ${follower} was sent ${Math.round(cluster.nowMs - (last?.atMs ?? 0))} ms ago`,
     last,
   );
+  expectNoSilence(cluster, leader, follower);
+}
+
+/** A follower that the leader leaves out stands for election, and may catch up under the next leader. */
+function expectNoSilence(cluster: RaftCluster, leader: NodeId, follower: NodeId): void {
+  const sent = sentIn(actsOf(cluster, leader), 'AppendEntries');
+  let last = sent.find(({ to }) => to === follower);
+  for (const act of sent) {
+    if (act.to === follower) last = act;
+    if (last?.message.term !== act.message.term) continue;
+    const silentMs = Math.floor(act.atMs - last.atMs);
+    cluster.expect(
+      silentMs < ELECTION_TIMEOUT_MIN_MS,
+      `${leader} still sends AppendEntries to ${act.to}, and has sent none to ${follower} for ${silentMs} ms (#${last.event}). A command came every ${EVERY_MS} ms, and the election timer of ${follower} may fire in that time`,
+      act,
+    );
+  }
 }

@@ -10,7 +10,8 @@ import { put, told } from '../commands.ts';
 import { replicate, runUntilSeen } from '../entries.ts';
 import { safetyInvariants as invariants } from '../invariants.ts';
 import { expectLogReaches } from '../log-end.ts';
-import { cutOff, except, raftCluster, scatter } from '../raft-cluster.ts';
+import { nextSent } from '../next-message.ts';
+import { cutOff, except, raftCluster, type RaftCluster, scatter } from '../raft-cluster.ts';
 import { connect, hearOneWay } from '../reigns.ts';
 import { aRefusalCommitsNothing } from './refused-commit.ts';
 
@@ -122,8 +123,23 @@ const aDeposedLeaderDoesNotNameItself = labTest<Raft>({
       `${old} answered that it does not lead, and that the leader is ${old}`,
       asked,
     );
+    await askACandidate(raftCluster(subject, { invariants }));
   },
 });
+
+async function askACandidate(cluster: RaftCluster): Promise<void> {
+  const candidate = 's1';
+  scatter(cluster);
+  const request = await nextSent(cluster, candidate, 'RequestVote', `${candidate} asks for votes`);
+  const asked = propose(cluster, candidate, put('x', 1));
+  await cluster.runFor(HEARTBEAT_MS);
+  cluster.expect(
+    asked.response?.kind === 'not-leader',
+    `${candidate} asked for votes (#${request.event}), and got none. Then it was asked for a command, and ${asked.response === undefined ? 'has not answered' : `answered '${asked.response.kind}'`}`,
+    asked,
+    "Every server that does not lead answers a command at once. A candidate answers { kind: 'not-leader', leader: null }.",
+  );
+}
 
 export const refusals: readonly LabTest[] = [
   aRefusalKeepsEarlierEntries,

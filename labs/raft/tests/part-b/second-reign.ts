@@ -9,6 +9,7 @@ import { put, told } from '../commands.ts';
 import { firstApplication } from '../causes/evidence.ts';
 import { except, raftCluster } from '../raft-cluster.ts';
 import { connect, crown } from '../reigns.ts';
+import { acknowledgeLate, sendAnOldCommit } from './known-commits.ts';
 
 /** More entries than the later terms append, with their no-ops. */
 const LOST_ENTRIES = 8;
@@ -41,5 +42,7 @@ export const matchIndexBeginsAtZero = labTest<Raft>({
       `only ${leader} and ${third} have ${told(command)}, two of five servers, and ${leader} has applied it. ${follower} acknowledged other entries at these indexes when ${leader} led an earlier term`,
       applied,
     );
+    await sendAnOldCommit(raftCluster(subject, { servers: 5, invariants: contractInvariants }));
+    await acknowledgeLate(raftCluster(subject, { invariants: contractInvariants }));
   },
 });

@@ -1,9 +1,10 @@
-// A scene of part B: commands come more often than heartbeats, and nothing goes wrong (§5.2).
+// Scenes of part B: commands come more often than heartbeats (§5.2).
 
 import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
 import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { agreeOn, propose } from '../cluster-scenes.ts';
 import { put } from '../commands.ts';
+import { lose } from '../next-message.ts';
 import type { RaftCluster } from '../raft-cluster.ts';
 
 const EVERY_MS = HEARTBEAT_MS / 2;
@@ -29,4 +30,16 @@ export async function keepTheLeaderBusy(cluster: RaftCluster): Promise<void> {
       ? 'Each follower needs an AppendEntries every HEARTBEAT_MS. If every command sets the sending timer anew, that timer never fires.'
       : 'Every AppendEntries of your leader sets the election timer anew, also one with entries.',
   );
+}
+
+/** Only the messages that a command causes at once get through. The cluster needs the rule `whoHearsOrVotesWaits`. */
+export async function loseTheHeartbeats(cluster: RaftCluster): Promise<void> {
+  const leader = await agreeOn(cluster, put('x', 'first'));
+  for (let ms = 0; ms < ELECTION_TIMEOUT_MAX_MS + HEARTBEAT_MS; ms += EVERY_MS) {
+    cluster.heal();
+    propose(cluster, leader, put('x', ms));
+    await cluster.runFor(1);
+    lose(cluster, { from: leader });
+    await cluster.runFor(EVERY_MS - 1);
+  }
 }
