@@ -7,6 +7,8 @@ import { abandonedFollower } from '../heartbeat-causes.ts';
 import { idleFollower } from '../idle-followers.ts';
 import { misplacedWrite } from '../journal-steps.ts';
 import { unusedMajority } from '../missing-election-steps.ts';
+import { leaderWithoutTimer } from '../silent-leaders.ts';
+import { voteOfAnEarlierTerm } from '../stale-votes.ts';
 import { asAddedCause, inABareStall } from '../step-explainers.ts';
 import { wrongTimeouts } from '../timeout-ranges.ts';
 import { withCauses } from './with-causes.ts';
@@ -15,9 +17,10 @@ export const explainedA = withCauses(
   partA,
   {
     of: 'example',
-    causes: [firstMisstep, outdatedVotes, wrongTimeouts],
+    causes: [firstMisstep, outdatedVotes, wrongTimeouts, voteOfAnEarlierTerm],
     stops: [misplacedWrite, stepBeforeStop],
   },
   { of: ['A3'], causes: [inABareStall(asAddedCause(unusedMajority)), inABareStall(idleFollower)] },
   { of: ['A4'], causes: [abandonedFollower] },
+  { of: ['A9', 'A13', 'A14'], causes: [leaderWithoutTimer] },
 );

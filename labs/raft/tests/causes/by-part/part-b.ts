@@ -7,11 +7,12 @@ import { aCommandDuringOldEntries, commitLimits } from '../../part-b/commit-limi
 import { aLostBurst } from '../../part-b/lost-burst.ts';
 import { refusals } from '../../part-b/refusals.ts';
 import { matchIndexBeginsAtZero } from '../../part-b/second-reign.ts';
-import { droppedEntries } from '../dropped-entries.ts';
+import { droppedEntries, entriesLostAtElection } from '../dropped-entries.ts';
 import { refusedCommit } from '../early-commit.ts';
 import { firstMisstep, stepBeforeStop } from '../explained.ts';
 import { ignoredPreVote } from '../ignored-pre-votes.ts';
 import { misplacedWrite } from '../journal-steps.ts';
+import { voteOfAnEarlierTerm } from '../stale-votes.ts';
 import { starvedCommit } from '../starved-commit.ts';
 import { inABareStall, wrongStep } from '../step-explainers.ts';
 import { wrongTimeouts } from '../timeout-ranges.ts';
@@ -26,7 +27,13 @@ export const explainedB = {
     partB,
     {
       of: 'example',
-      causes: [firstMisstep, wrongTimeouts, inABareStall(abandonedFollower)],
+      causes: [
+        firstMisstep,
+        wrongTimeouts,
+        inABareStall(abandonedFollower),
+        voteOfAnEarlierTerm,
+        inABareStall(entriesLostAtElection),
+      ],
       stops: [misplacedWrite, stepBeforeStop, indexOutsideTheLog],
     },
     { of: ['B10'], causes: [candidateWithACommand] },

@@ -9,11 +9,13 @@ import { assumedCommit } from '../assumed-commit.ts';
 import { outdatedVotes } from '../counted-votes.ts';
 import { unreadableJournal, unsavedCommand } from '../disk-steps.ts';
 import { firstMisstep, stepBeforeStop } from '../explained.ts';
+import { electionAtTheStart } from '../hasty-restarts.ts';
 import { incompleteStore } from '../incomplete-stores.ts';
 import { misplacedRecord, misplacedWrite } from '../journal-steps.ts';
 import { appliedBeforeSync, lifeWithoutSync } from '../missing-syncs.ts';
 import { restartWithoutTimer } from '../missing-timers.ts';
 import { bareStall } from '../random-restarts.ts';
+import { voteOfAnEarlierTerm } from '../stale-votes.ts';
 import { asCause, inABareStall, wrongStepAmongRestarts } from '../step-explainers.ts';
 import { overdueSync } from '../unsaved-logs.ts';
 import { withCauses } from './with-causes.ts';
@@ -23,7 +25,7 @@ export const explainedC = {
     partC,
     {
       of: 'example',
-      causes: [misplacedRecord, firstMisstep, incompleteStore],
+      causes: [misplacedRecord, firstMisstep, incompleteStore, voteOfAnEarlierTerm],
       stops: [misplacedWrite, stepBeforeStop],
     },
     {
@@ -35,7 +37,10 @@ export const explainedC = {
         bareStall,
       ],
     },
-    { of: ['C1', 'C2'], causes: [asCause(unreadableJournal), asCause(unsavedCommand)] },
+    {
+      of: ['C1', 'C2'],
+      causes: [asCause(unreadableJournal), asCause(unsavedCommand), electionAtTheStart],
+    },
     { of: ['C10'], causes: [appliedBeforeSync] },
     { of: ['C10'], causes: [inABareStall(restartWithoutTimer)] },
   ),
