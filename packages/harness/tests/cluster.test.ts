@@ -286,6 +286,22 @@ describe('a failure', () => {
     },
   );
 
+  test('of a run whose messages multiply until its real time is over says so', async () => {
+    class Flooding extends Ticking {
+      override onTimer(): void {
+        for (let copies = 0; copies < 2000; copies++) this.send('s1', 'flood' as never);
+      }
+    }
+    const scene = labTest<Counter>({
+      ...about,
+      run: (subject) => subject.cluster({ nodes, wallMs: 0 }).runFor(10_000),
+    });
+    const flooding = subjectOf({ client: Flooding, server: Ticking });
+    const { violation } = await thrownBy(scene.run(flooding, { seed: 1, runs: 1 }));
+    expect(violation.sentence).toMatch(/had sent \d+ messages by then/);
+    expect(violation.advice).toMatch(/^The messages multiply/);
+  });
+
   test.each([{ maxVirtualMs: -1 }, { wallMs: NaN }])('cannot have the budget %j', (budget) => {
     expect(() => subjectOf(counter).cluster({ nodes, ...budget })).toThrow(/give 0 or more/);
   });

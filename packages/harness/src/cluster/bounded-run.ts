@@ -18,6 +18,9 @@ const MOST_WALL_MS = 120_000;
 /** The wall time between two looks at the size of a run's messages. Most runs end before the first. */
 const BETWEEN_LOOKS_MS = 500;
 
+/** With fewer messages, a run is slow for another reason. */
+const FEWEST_IN_A_STORM = 1000;
+
 /** Why a slice ended: the goal was reached, it had its events, or the virtual time had passed. */
 type SliceEnd = 'goal' | 'slice' | 'time';
 
@@ -216,9 +219,14 @@ export class BoundedRun {
   #expectWallTimeIsLeft(): void {
     const { simulation, bounds } = this.#cluster;
     if (this.#stopwatch.ms <= bounds.wallMs) return;
+    const sentence = `the run reached its limit of ${bounds.wallMs} ms of real time, after event #${simulation.eventCount} at ${simulation.nowMs} ms of virtual time`;
+    const { length: sent } = this.#cluster.sent();
+    if (sent < Math.max(FEWEST_IN_A_STORM, 2 * simulation.eventCount))
+      throw this.#runaway('wall time', sentence);
     throw this.#runaway(
       'wall time',
-      `the run reached its limit of ${bounds.wallMs} ms of real time, after event #${simulation.eventCount} at ${simulation.nowMs} ms of virtual time`,
+      `${sentence}. The nodes had sent ${sent} messages by then, and less than half had arrived`,
+      'The messages multiply. Look for a handler that sends several messages for each one that it gets, also for a repeated one',
     );
   }
 
