@@ -48,6 +48,24 @@ describe('netsplit check', () => {
     });
   });
 
+  const HEAD = 'client,op,key,value,start,end\n';
+  const TIED = 'app,put,x,1,0,1\napp,put,x,2,2,5\napp,get,x,1,5,8\n';
+
+  test('shows a certain violation before one that rests on equal times', async () => {
+    const stale = 'b,put,y,1,10,11\nb,put,y,2,12,13\nc,get,y,1,14,15\n';
+    const { lab, paths } = withFiles({ 'both.csv': HEAD + TIED + stale });
+    const { stdout } = await typed(lab, 'check', ...paths, '--model', 'kv');
+    expect(stdout).toMatch(/operations on "y" has room for .*\(process c, id 6\)/);
+  });
+
+  test('says when a name counts as several clients, so that equal times overlap', async () => {
+    const shared = 'app,put,y,1,10,13\napp,put,y,2,11,14\n';
+    const { lab, paths } = withFiles({ 'shared.csv': HEAD + TIED + shared });
+    const { stdout, exitCode } = await typed(lab, 'check', ...paths, '--model', 'kv');
+    expect(stdout).toContain('Operations of app overlap, so that name counts as several clients');
+    expect(exitCode).toBe(0);
+  });
+
   test('counts one operation in the singular', async () => {
     const { lab, paths } = withFiles({ 'one.csv': 'client,op,value,start,end\na,write,1,0,1\n' });
     const { stdout } = await typed(lab, 'check', ...paths, '--model', 'register');

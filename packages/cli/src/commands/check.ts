@@ -21,7 +21,7 @@ import {
 import { type Command, Option } from 'commander';
 import { documentOf } from './check/document.ts';
 import { exitCodeOf, type Judged, judgeEach } from './check/each-file.ts';
-import { RESTS_ON_EQUAL_TIMES, restsOnEqualTimes } from './check/equal-times.ts';
+import { weighEqualTimes } from './check/equal-times.ts';
 import { historyIn } from './check/history.ts';
 import { checkFrom } from './check/initial-value.ts';
 import { checkIsolationOf } from './check/isolation.ts';
@@ -202,11 +202,12 @@ async function check(
       terminal.status(`${file}: ${history.length} operations`);
       const own = isKeyed ? (keyed(model as Model<unknown, object>) as Model) : model;
       const begun = performance.now();
-      const result = decide(history, own, options);
-      const checked = { file, history, result, ms: performance.now() - begun, model: own };
+      const decided = decide(history, own, options);
+      const first = { file, history, result: decided, ms: performance.now() - begun, model: own };
+      const { result, caveat, ...doubts } = weighEqualTimes(first, options);
+      const checked = { ...first, result };
       sayVerdict(checked, own, terminal);
-      const isTied = restsOnEqualTimes(checked, options);
-      if (isTied) terminal.say(terminal.colours.yellow(`  ${RESTS_ON_EQUAL_TIMES}`));
+      if (caveat !== undefined) terminal.say(terminal.colours.yellow(`  ${caveat}`));
       if (result.verdict === 'holds' && lacksOtherGuarantees(history, own, options))
         terminal.say(
           terminal.colours.yellow(
@@ -220,7 +221,7 @@ async function check(
         ? {
             ...documentOf(checked, own),
             format,
-            ...(isTied && { restsOnEqualTimes: true }),
+            ...doubts,
             ...(notes.length > 0 && { notes }),
           }
         : {};
