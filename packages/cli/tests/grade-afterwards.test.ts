@@ -48,6 +48,15 @@ describe.sequential('after the grading', () => {
     );
   });
 
+  test('a deletion lists the comments to others that name the student', async () => {
+    await grade('comment', 'fay', 'You worked with Ann Quill.');
+    expect(await grade('report', '--anonymous')).toContain('Read the comments and reasons');
+    const said = await grade('forget', 'ann');
+    expect(said).toMatch(/name ann and stay, also in anonymous reports: \d+\. .*grade withdraw/);
+    await grade('withdraw', /reports: (\d+)/.exec(said)?.[1] ?? '');
+    expect(await grade('forget', 'ann')).not.toContain('name ann');
+  });
+
   test('a group keeps the work of a member who is forgotten', async () => {
     expect(await grade('forget', 'cleo', '--yes')).toContain('with their group’s score');
     write('results/roster.csv', ROSTER.replace('cleo,Cleo,g1\n', ''));

@@ -1,7 +1,9 @@
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute, studentsNamed } from './attribution.ts';
+import { platformStudentOf, redactor } from './redaction.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
+import { rulingsOf } from './rulings.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
 export interface ForgetPlan {
@@ -13,6 +15,8 @@ export interface ForgetPlan {
   readonly submissions: readonly string[];
   /** Numbers of decisions about the student. */
   readonly decisions: readonly number[];
+  /** Numbers of the other valid decisions whose comment or reason names the student. They stay. */
+  readonly mentions?: readonly number[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
   /** A partner in the student's group. Shared hand-ins under these names go to that partner, or else they would leave with the student. */
   readonly heir?: { readonly id: string; readonly names: readonly string[] };
@@ -46,14 +50,17 @@ export function forgetPlan(
     (kind === 'regrade' &&
       name !== '' &&
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
+  const decisions = withCurrentIds(kept.decisions, kept.handIns, kept.roster);
   return {
     student: known?.id ?? student,
     names: known === undefined ? [student] : namesOf(known),
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
-    decisions: withCurrentIds(kept.decisions, kept.handIns, kept.roster)
-      .filter(isAbout)
-      .map(({ id }) => id),
+    decisions: decisions.filter(isAbout).map(({ id }) => id),
+    mentions: mentionsIn(
+      decisions.filter((decision) => !isAbout(decision)),
+      [known ?? { id: student, name: student }, ...handIns.flatMap(platformStudentOf)],
+    ),
     ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
     kept: [
       ...(isShared
@@ -67,6 +74,18 @@ export function forgetPlan(
         })),
     ],
   };
+}
+
+function mentionsIn(decisions: readonly Decision[], students: readonly Student[]): number[] {
+  const { voided, overrides, comments } = rulingsOf(decisions);
+  const withoutNames = redactor(students, () => '');
+  return [...voided.values(), ...overrides, ...comments]
+    .filter((ruling) => {
+      const text = 'text' in ruling ? ruling.text : ruling.why;
+      return withoutNames(text) !== text;
+    })
+    .map(({ decision }) => decision)
+    .toSorted((one, other) => one - other);
 }
 
 /** The names of the hand-ins that have no owner on a roster without this student. */

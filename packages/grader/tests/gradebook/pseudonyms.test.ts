@@ -111,6 +111,15 @@ describe('an anonymous gradebook', () => {
     ]);
   });
 
+  it('hides the email address of a student who is on no list', () => {
+    const data = { text: 'Ask alan.t@cs.uni.example. Call save@1 again.' };
+    const decisions = [decision(1, { kind: 'comment', student: 's1', data })];
+    const roster = [{ id: 's1', name: 'Ada Lovelace' }];
+    expect(anonymised(book({ roster, decisions }), SECRET).rulings.comments).toMatchObject([
+      { text: 'Ask [email]. Call save@1 again.' },
+    ]);
+  });
+
   it('does not reveal the order of the roster', () => {
     const roster = ['a', 'b', 'c', 'd'].map((id) => ({ id, name: id }));
     const lines = (order: typeof roster) => jsonLines(anonymised(book({ roster: order }), SECRET));

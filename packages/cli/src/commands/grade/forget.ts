@@ -115,6 +115,11 @@ async function forgetOne(
   const others = await otherRoundsOf(whose, store, round, listed);
   if (others.length > 0)
     warn(`Other rounds have data of ${whose}, too: ${others.join(', ')}. Name each with --round.`);
+  const { mentions = [] } = plan;
+  if (mentions.length > 0)
+    warn(
+      `Decisions about others name ${whose} and stay, also in anonymous reports: ${mentions.join(', ')}. To take one out of the reports: npx netsplit grade withdraw <number>`,
+    );
   if (options.yes !== true) return sayPreview(whose, plan, terminal);
   const { forgetStudent } = await import('@netsplit/grader');
   await storeNamedStudents(store, round, lines, context);

@@ -249,6 +249,14 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
       yellow(`Decision ${decision} has no effect: the class has no student ${student}.`),
     );
   }
+  const { voided, overrides, comments } = book.rulings;
+  if (book.isAnonymous && voided.size + overrides.length + comments.length > 0) {
+    terminal.say(
+      yellow(
+        'Read the comments and reasons before you share these reports: they may keep a nickname, or a name that the roster lacks.',
+      ),
+    );
+  }
   terminal.say(`For you: ${desk.shown(join(folder, 'class.html'))}`);
   terminal.say(dim(`For each student: ${desk.shown(join(folder, 'students'))}`));
   if (!book.isAnonymous) {

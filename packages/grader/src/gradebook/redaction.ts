@@ -1,0 +1,85 @@
+// Finds the names of students in a text, and replaces them.
+
+import type { HandIn } from '../class/records.ts';
+import type { Student } from './roster.ts';
+
+export type Redact = (text: string) => string;
+
+/** The student of a hand-in, as far as the platform names one. */
+export function platformStudentOf({ student, who }: HandIn): Student[] {
+  if (who === undefined) return [];
+  const { name = student, email, github, sid: sisId } = who;
+  return [
+    {
+      id: student,
+      name,
+      ...(email && { email }),
+      ...(github && { github }),
+      ...(sisId && { sisId }),
+    },
+  ];
+}
+
+const BETWEEN_WORDS = /[\s_,]+/g;
+
+/** Replaces names that are whole words with pseudonyms, also in capitals, and as names of files spell them: `li_wu`. */
+export function redactor(
+  students: readonly Student[],
+  pseudonymOf: (id: string) => string,
+): Redact {
+  const names = new Map<string, string>();
+  const spellings = new Set<string>();
+  for (const student of students) {
+    const { id, name, email, login, github, group } = student;
+    const pseudonym = pseudonymOf(id);
+    const words = name.split(BETWEEN_WORDS);
+    const turned = words.toReversed().join(' ');
+    for (const spelling of [id, name, turned, ...words, email, login, github, group]) {
+      // Names of two letters are often ordinary words.
+      if (spelling === undefined || keyOf(spelling).length <= 2) continue;
+      const isOfGroup = spelling === group && spelling !== id;
+      names.set(keyOf(spelling), isOfGroup ? (names.get(keyOf(spelling)) ?? '[group]') : pseudonym);
+      spellings.add(spelling.trim());
+    }
+  }
+  if (names.size === 0) return (text) => text;
+  const longestFirst = [...spellings].toSorted((one, other) => other.length - one.length);
+  const escaped = longestFirst.map((name) =>
+    name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(BETWEEN_WORDS, BETWEEN_WORDS.source),
+  );
+  const any = new RegExp(`(?<![\\p{L}\\p{N}])(?:${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
+  const redactNumbers = numberRedactor(students, pseudonymOf);
+  return (text) =>
+    redactNumbers(
+      text.replace(any, (found, at: number) => {
+        const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + found.length);
+        return isName ? (names.get(keyOf(found)) ?? 'a student') : found;
+      }),
+    );
+}
+
+/** A shorter number is more likely a time or a limit in the code. */
+const STUDENT_NUMBER = /\d{6,}/g;
+
+/** Replaces the numbers in a student's identifiers, with or without letters beside them: `s1234567`, `1234567`. */
+function numberRedactor(students: readonly Student[], pseudonymOf: (id: string) => string): Redact {
+  const pseudonyms = new Map(
+    students.flatMap(({ id, email, login, sisId, canvasId, moodleId }) => {
+      const numbers = [id, email, login, sisId, canvasId, moodleId].join(' ').match(STUDENT_NUMBER);
+      return (numbers ?? []).map((number) => [number, pseudonymOf(id)] as const);
+    }),
+  );
+  return (text) => text.replace(STUDENT_NUMBER, (number) => pseudonyms.get(number) ?? number);
+}
+
+/** One spelling for all ways to write a name. */
+export function keyOf(name: string): string {
+  return name.toLowerCase().replace(BETWEEN_WORDS, ' ').trim();
+}
+
+/** One word in small letters, such as "may" or "long", is no name unless it is part of a file's. */
+function isOrdinaryWord(text: string, from: number, to: number): boolean {
+  const isInFileName =
+    /[_/]/.test(text.charAt(from - 1)) || /^(_|\.\w)/.test(text.slice(to, to + 2));
+  return /^\p{Ll}+$/u.test(text.slice(from, to)) && !isInFileName;
+}
