@@ -7,6 +7,17 @@ type Case = readonly [mistake: string, id: string, edit: Edit, sentence: RegExp,
 
 const CASES: readonly Case[] = [
   [
+    'a participant that syncs its yes and never reads it',
+    'A4',
+    [
+      'two-phase.ts',
+      'for (const name of this.disk.keys()) this.enter(name, this.disk.read(name) as Share);',
+      '',
+    ],
+    /has sent nothing about it since its restart/,
+    /^In onStart, go through all records/,
+  ],
+  [
     'late work that turns a no into a yes',
     'A2',
     ['two-phase.ts', 'if (!this.shares.has(transaction)) this.enter', 'this.enter'],

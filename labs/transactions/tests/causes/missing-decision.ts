@@ -9,6 +9,9 @@ import { allAnswered, type Run, WITHIN_MS } from '../run.ts';
 
 type Cause = StallCause<Transactions>;
 
+const READ_THE_JOURNAL =
+  "In onStart, go through all records of the journal: output 'decided' again for a commit or an abort, and set the timer that asks for each open decision.";
+
 /** Undefined if the coordinator owes an answer, or the participant still talks: the harness explains these from the events. */
 export function whyUndecided(cluster: Run): Cause | undefined {
   const [owed] = owedDecisions(cluster);
@@ -80,9 +83,16 @@ function silentSinceRestart(
   return {
     sentence: `${node} voted yes on ${transaction} in #${since.event}, and has sent nothing about it since its restart in #${restart.event}${lastCrash({ acts: own }, [node])}`,
     at: restart,
-    advice:
-      "Write the yes and sync before you output or send it. In onStart, go through all records of the journal: output 'decided' again for a commit or an abort, and set the timer that asks for each open decision.",
+    advice: hasSyncedAWrite(own, since.event)
+      ? `${READ_THE_JOURNAL} The node synced a write with its yes: check that this record holds the vote.`
+      : `Write the yes and sync before you output or send it. ${READ_THE_JOURNAL}`,
   };
+}
+
+/** Whether the last write of an event was synced in that event. */
+function hasSyncedAWrite(own: readonly Act<Transactions>[], event: number): boolean {
+  const kinds = own.filter((act) => act.event === event).map(({ kind }) => kind);
+  return kinds.includes('wrote') && kinds.lastIndexOf('synced') > kinds.lastIndexOf('wrote');
 }
 
 function inDoubt(
