@@ -38,7 +38,7 @@ test('tests run on a program in another language, and name it in what to type ne
   expect(stdout).toContain('node.mjs, seed 1');
   expect(stdout).toMatch(/Run it again .*echo-B1.*--bin /s);
 
-  expect((await typed(lab)).stdout).toContain('Your code: your program.');
+  expect((await typed(lab)).stdout).toMatch(/Your code: your program\.[^]*next one to run is B1/);
 
   const trace = '.netsplit/failures/echo-B1.trace.ndjson';
   const unnamed = await typed(lab, 'replay', trace);

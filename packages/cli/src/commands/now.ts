@@ -158,6 +158,8 @@ function sayNext({ step, failure, trouble }: Attempt, { desk, terminal }: Contex
   const { code, bin } = wordsFor(lastSource(lab, desk), lab, desk);
   terminal.say(dim(`Your code: ${code}. The handout: ${desk.shown(lab.dir)}/README.md.`));
   if (failure !== undefined) sayFailure(failure, terminal);
+  else if (trouble === undefined)
+    terminal.say(`No test failed just now. The next one to run is ${test}.`);
   if (trouble !== undefined) {
     terminal.say();
     terminal.say(red(trouble.message));
