@@ -39,8 +39,10 @@ export async function deposeByOneRequest(
   const [candidacy] = sentIn(since, 'RequestVote');
   // From part E1 on, a leader may ignore a RequestVote. Then it does not take the term, either.
   if (kind === 'RequestVote' && (candidacy?.message.term ?? 0) <= term) return;
+  // A term's variant renames these kinds, so each stands here as a whole.
+  const reply = kind === 'RequestVote' ? 'RequestVoteReply' : 'AppendEntriesReply';
   cluster.expect(
-    sentIn(since, `${kind}Reply`).length > 0,
+    sentIn(since, reply).length > 0,
     `${old} led term ${led}, got ${kind} of term ${term} from ${request.from} (#${request.event}), and never replied`,
     request,
     'After you have taken a later term and stepped down, handle the same message as a follower. If you return early, its sender gets no vote or no acknowledgement.',
