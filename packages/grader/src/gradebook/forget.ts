@@ -78,7 +78,10 @@ export function forgetPlan(
 
 function mentionsIn(decisions: readonly Decision[], students: readonly Student[]): number[] {
   const { voided, overrides, comments } = rulingsOf(decisions);
-  const withoutNames = redactor(students, () => '');
+  const withoutNames = redactor(
+    students.map(({ group: _, ...student }) => student),
+    () => '',
+  );
   return [...voided.values(), ...overrides, ...comments]
     .filter((ruling) => {
       const text = 'text' in ruling ? ruling.text : ruling.why;

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { forgetPlan } from '../../src/gradebook/forget.ts';
 import { anonymised, pseudonymOf } from '../../src/gradebook/pseudonyms.ts';
 import { jsonLines } from '../../src/report/json-lines.ts';
 import { book, decision, handIn, verdicts } from './a-class.ts';
@@ -135,4 +136,15 @@ describe('an anonymous gradebook', () => {
     });
     expect(first?.comments).toHaveLength(1);
   });
+});
+
+it('a deletion does not take the name of a group for that of its student', () => {
+  const roster = [
+    { id: 's1', name: 'Ada Lovelace', group: 'Alphas' },
+    { id: 's2', name: 'Grace Hopper', group: 'Alphas' },
+  ];
+  const decisions = ['Well done, Alphas.', 'Thank Ada.'].map((text, at) =>
+    decision(at + 1, { kind: 'comment', student: 's2', data: { text } }),
+  );
+  expect(forgetPlan('s1', { handIns: [], decisions, roster }).mentions).toEqual([2]);
 });
