@@ -36,9 +36,11 @@ export function weighEqualTimes({ history, model, result }: Checked, budget: Bud
   const maxSteps = 10 * (result.effort.steps + history.length) + 10_000;
   const second = checkLinearizability(apart, model, { ...budget, maxSteps });
   if (second.verdict === 'unknown') return { result };
-  return second.verdict === 'linearizable'
-    ? { result, restsOnEqualTimes: true, caveat: RESTS_ON_EQUAL_TIMES }
-    : { result: { ...withOperationsOf(history, second), effort: result.effort } };
+  if (second.verdict === 'linearizable')
+    return { result, restsOnEqualTimes: true, caveat: RESTS_ON_EQUAL_TIMES };
+  // The first result is easier to read, because its order keeps that of each client.
+  if (second.culprit.id === result.culprit.id) return { result };
+  return { result: { ...withOperationsOf(history, second), effort: result.effort } };
 }
 
 /** @param violation of a copy of the history, in which the process of each operation is its index */
