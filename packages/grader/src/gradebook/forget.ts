@@ -79,7 +79,7 @@ export function forgetPlan(
 function mentionsIn(decisions: readonly Decision[], students: readonly Student[]): number[] {
   const { voided, overrides, comments } = rulingsOf(decisions);
   const withoutNames = redactor(
-    students.map(({ group: _, ...student }) => student),
+    students.map((student) => ({ ...student, group: undefined })),
     () => '',
   );
   return [...voided.values(), ...overrides, ...comments]
