@@ -24,7 +24,7 @@ const SAME_WAY = 'the same steps lead to the same state again';
 
 /**
  * The most steps of one stage. A node that sends new messages for ever can make a stage one long run, in which each state
- * costs more than the last. Such a stage would not reach its limit on states in an hour.
+ * costs more than the last. One such stage did not reach its limit on states in ten minutes.
  */
 const MOST_STEPS = 100;
 
