@@ -58,6 +58,13 @@ describe('netsplit check', () => {
     expect(stdout).toMatch(/operations on "y" has room for .*\(process c, id 6\)/);
   });
 
+  test('keeps each client’s own order in the story of a certain violation', async () => {
+    const rows = 'a,get,x,1,0,2\na,put,x,2,2,4\nb,put,x,3,1,3\n';
+    const { lab, paths } = withFiles({ 'early.csv': HEAD + rows });
+    const { stdout } = await typed(lab, 'check', ...paths, '--model', 'kv');
+    expect(stdout).toContain('The longest order found has 1 operation');
+  });
+
   test('says when a name counts as several clients, so that equal times overlap', async () => {
     const shared = 'app,put,y,1,10,13\napp,put,y,2,11,14\n';
     const { lab, paths } = withFiles({ 'shared.csv': HEAD + TIED + shared });
