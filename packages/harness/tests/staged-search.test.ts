@@ -137,7 +137,7 @@ test('a property that is added on the way holds only the later stages to its rul
 });
 
 describe('a stage that is one endless run', () => {
-  const endless = (stages: (stages: Stages) => void) =>
+  const endless = (stages: (stages: Stages) => void, states?: number) =>
     runTests({
       tests: [
         stagedSearch({
@@ -156,6 +156,7 @@ describe('a stage that is one endless run', () => {
       ],
       subject: subjectOf({ client: Caller, server: Counter }),
       twice: false,
+      states,
     });
 
   test('looks for its goal for 100 steps', async () => {
@@ -169,5 +170,10 @@ describe('a stage that is one endless run', () => {
   test('says that it has tried only 100 steps', async () => {
     const [result] = await endless((stages) => void stages.explore(1000, noTimer));
     expect(result?.explored).toMatchObject({ complete: false, steps: 100 });
+  });
+
+  test('goes further with more states of the user', async () => {
+    const [result] = await endless((stages) => void stages.explore(1000, noTimer), 300);
+    expect(result?.explored?.steps).toBeGreaterThan(250);
   });
 });

@@ -125,7 +125,7 @@ export class Stages {
     isSuspect?: Goal,
   ): boolean {
     const { states: asked, maxStates = Infinity } = this.#options;
-    const wanted = asked ?? limits;
+    const wanted = asked === undefined ? limits : { states: asked, steps: Infinity };
     const { states, steps } =
       typeof wanted === 'number'
         ? { states: Math.min(wanted, this.#mostStates), steps: MOST_STEPS }
