@@ -85,3 +85,22 @@ test('messages that multiply in no fixed order are named, with the handler that 
     /cause each other without a pause\. At #\d+, one No made n\d send 2 of them/,
   );
 });
+
+test('a handler that sends hundreds of copies is named', async () => {
+  const sender = (indexOf: (at: number) => number) =>
+    class extends asker(0) {
+      override onStart(): void {
+        if (this.id === 'n1') this.setTimer('tick', 10);
+      }
+      override onTimer(): void {
+        for (let at = 0; at < 600; at++) this.send('n2', { kind: 'Ask', index: indexOf(at) });
+      }
+      override onMessage(from: NodeId, { kind, index }: Message): void {
+        if (kind === 'Ask') this.send(from, { kind: 'No', index });
+      }
+    };
+  expect((await reportOf(sender(() => 1)))?.conclusion).toBe(
+    'At #3, n1 sent n2 the same Ask 600 times',
+  );
+  expect((await reportOf(sender((at) => at)))?.conclusion).toBeUndefined();
+});

@@ -17,10 +17,13 @@ const TURNS = 4;
 /** In microseconds. A timer that waits longer is a heartbeat, and no loop. */
 const SHORTEST_PAUSE = 1000;
 
+/** A handler that sends a node one message so often has lost count. */
+const FEWEST_COPIES = 500;
+
 const ONLY_NEWS =
   'Let a node send only if the message has brought news, or leave the next attempt to a timer. If the code is right and needs more events, raise --max-events';
 
-/** Finds messages that cause each other without a pause, or a timer that sets itself at once. Undefined if most of the last events are no such loop. */
+/** Finds messages that cause each other without a pause, a timer that sets itself at once, or a handler that sends hundreds of copies. Undefined if most of the last events have no such cause. */
 export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
   const last = trace.events.slice(-LAST_EVENTS).filter(({ kind }) => kind !== 'drop');
   for (const end of last.slice(-LONGEST_TURN * TURNS).toReversed()) {
@@ -33,7 +36,7 @@ export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
     const events = chain.slice(-2 * length);
     return { events, conclusion: turn.map(stepWords).join('. '), advice: adviceOn(events) };
   }
-  return multiplying(last, trace);
+  return multiplying(last, trace) ?? copying(last, trace);
 
   function stepWords(event: TraceEvent, at: number, turn: readonly TraceEvent[]): string {
     const next = turn[(at + 1) % turn.length] ?? event;
@@ -64,6 +67,30 @@ function multiplying(last: readonly TraceEvent[], trace: Trace): EndlessLoop | u
     events: chain.slice(Math.max(0, at - LONGEST_TURN), at + 1),
     conclusion: `The messages ${listed([...names])} cause each other without a pause. At #${doubling.n}, one ${nameIn(doubling)} made ${doubling.node} send ${countIn(doubling)} of them`,
     advice: ONLY_NEWS,
+  };
+}
+
+/** A handler that sends a node hundreds of copies of a message, which make up most of the last events with their answers. */
+function copying(last: readonly TraceEvent[], trace: Trace): EndlessLoop | undefined {
+  const origins = last.map((end) => {
+    const [first] = chainTo(end, trace);
+    return first && trace.eventAt(first.cause[0]);
+  });
+  const origin = origins.at(-1);
+  if (origin === undefined || origins.filter((one) => one?.n === origin.n).length * 2 < last.length)
+    return undefined;
+  const copies = new Map<string, number>();
+  const sends = origin.effects.filter((effect) => effect.do === 'send');
+  const texts = sends.map(({ to, message }) => JSON.stringify([to, message]));
+  for (const text of texts) copies.set(text, (copies.get(text) ?? 0) + 1);
+  const at = texts.findIndex((text) => (copies.get(text) ?? 0) >= FEWEST_COPIES);
+  const send = sends[at];
+  if (send === undefined) return undefined;
+  return {
+    events: [origin],
+    conclusion: `At #${origin.n}, ${origin.node} sent ${send.to} the same ${nameOf(send.message)} ${copies.get(texts[at] ?? '')} times`,
+    advice:
+      'Look at the loop that sends this message. If it goes through a list, that list has many copies of one entry: add an entry only if the list lacks it',
   };
 }
 
