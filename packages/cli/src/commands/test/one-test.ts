@@ -1,3 +1,4 @@
+import { clusterSearch } from '@netsplit/explorer';
 import { type LabTest, runTests, type Subject, type TestRun } from '@netsplit/harness';
 import { type SentResult, toSent } from '../../threads/sent-result.ts';
 import { comesAfterClearer, type Leads, noteLead, QUICK_EVENTS } from './side-failures.ts';
@@ -51,24 +52,19 @@ function stoppedAt(deadlineMs: number, subject: Subject): Subject {
   };
 }
 
-/** A search looks at the deadline this often. */
-const SEARCHED_AT_ONCE_MS = 300;
-
-/** The subject with searches that throw when they are late. */
+/** The subject with searches that throw when they are late. A subject advances a search in short slices. */
 function withStoppedSearches(isLate: () => boolean, subject: Subject): Subject {
   return {
     ...subject,
-    search: (...given) => {
-      const search = subject.search(...given);
-      const slice = search.advance.bind(search);
-      const advance = (forMs = Infinity): boolean => {
-        for (let leftMs = forMs; leftMs > 0; leftMs -= SEARCHED_AT_ONCE_MS) {
+    search: (cluster, options, start = clusterSearch) =>
+      subject.search(cluster, options, (...given) => {
+        const search = start(...given);
+        const slice = search.advance.bind(search);
+        const advance = (forMs?: number): boolean => {
           if (isLate()) throw new Error('the deadline has passed');
-          if (!slice(Math.min(leftMs, SEARCHED_AT_ONCE_MS))) return false;
-        }
-        return true;
-      };
-      return Object.assign(search, { advance });
-    },
+          return slice(forMs);
+        };
+        return Object.assign(search, { advance });
+      }),
   };
 }
