@@ -1,9 +1,10 @@
 import type { NodeId, Simulation } from '@netsplit/simulator';
-import type { SentAct } from '../contract/act.ts';
 import { codeViolation } from '../contract/code-violation.ts';
-import { NO_LAB } from '../contract/contract.ts';
+import { NO_LAB, type Protocol } from '../contract/contract.ts';
 import { HandlerTimeout, type Hosting } from '../contract/hosting.ts';
+import type { ActLog } from './act-log.ts';
 import { hugeMessageIn } from './huge-messages.ts';
+import { stormIn } from './message-storm.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { Violated, type Violation } from '../contract/violation.ts';
 
@@ -15,11 +16,12 @@ const EVENTS_PER_RECORDED_SLICE = 10;
 const GUARDED_AT_ONCE_MS = 20;
 /** Default limit of wall time. Even on a busy machine, no lab's cluster takes a tenth of it. */
 const MOST_WALL_MS = 120_000;
-/** The wall time between two looks at the size of a run's messages. Most runs end before the first. */
+/** The wall time between two looks at a run's messages. Most runs end before the first. */
 const BETWEEN_LOOKS_MS = 500;
-
-/** With fewer messages, a run is slow for another reason. */
-const FEWEST_IN_A_STORM = 1000;
+/** A storm of copies may last so long. */
+const STORM_MS = 5000;
+/** A storm with more events in a millisecond goes on: it soon reaches the limit of events, and such a run can be recorded. */
+const QUICK_EVENTS_PER_MS = 4;
 
 /** Why a slice ended: the goal was reached, it had its events, or the virtual time had passed. */
 type SliceEnd = 'goal' | 'slice' | 'time';
@@ -48,8 +50,7 @@ export interface RunningCluster {
   readonly isRecorded: boolean;
   /** The role that a node plays. */
   readonly roleOf: (node: NodeId) => string;
-  /** The messages that the nodes have sent so far. */
-  readonly sent: () => readonly SentAct[];
+  readonly acts: Pick<ActLog<Protocol>, 'all' | 'ofKind'>;
 }
 
 /**
@@ -149,7 +150,7 @@ export class BoundedRun {
    * it is guarded a few slices at a time.
    */
   #guardedSlices(goal: () => boolean, untilMs: number): SliceEnd {
-    this.#expectNoHugeMessage();
+    this.#expectNoRunawayMessages();
     const leftMs = this.#cluster.bounds.wallMs - this.#stopwatch.ms;
     const lastMs = performance.now() + Math.min(GUARDED_AT_ONCE_MS, leftMs);
     const slices = (): SliceEnd => {
@@ -201,33 +202,44 @@ export class BoundedRun {
     if (this.#violation !== undefined) throw new Violated(this.#violation, this.#cluster.ordinal);
   }
 
-  #expectNoHugeMessage(): void {
+  #expectNoRunawayMessages(): void {
     if (this.#stopwatch.ms < this.#nextLookMs) return;
     this.#nextLookMs = this.#stopwatch.ms + BETWEEN_LOOKS_MS;
-    const huge = this.#hugeMessage();
-    if (huge !== undefined) throw huge;
+    const runaway = this.#hugeMessage() ?? this.#stormOfCopies();
+    if (runaway !== undefined) throw runaway;
   }
 
-  /** An engineer's protocol may need huge messages, and hosts in other processes have limits of their own. */
+  /** An engineer's protocol may need huge or many messages, and hosts in other processes have limits of their own. */
+  get #areMessagesLimited(): boolean {
+    const { contract, isRemote } = this.#cluster.hosting;
+    return contract.lab !== NO_LAB && isRemote !== true;
+  }
+
   #hugeMessage(): Violated | undefined {
-    const { hosting, sent } = this.#cluster;
-    if (hosting.contract.lab === NO_LAB || hosting.isRemote === true) return undefined;
-    const found = hugeMessageIn(sent());
+    if (!this.#areMessagesLimited) return undefined;
+    const found = hugeMessageIn(this.#cluster.acts.ofKind('sent'));
     return found && this.#runaway('wall time', found.sentence, found.advice);
   }
 
+  #stormOfCopies(): Violated | undefined {
+    const { simulation, acts, isRecorded } = this.#cluster;
+    const { ms } = this.#stopwatch;
+    if (ms < STORM_MS || simulation.eventCount > ms * QUICK_EVENTS_PER_MS) return undefined;
+    // A recorded run is slower, and has to reach the end that the first run had.
+    if (!this.#areMessagesLimited || isRecorded) return undefined;
+    const storm = stormIn(acts.all, simulation);
+    if (storm?.isOfCopies !== true) return undefined;
+    const sentence = `the run was stopped after event #${simulation.eventCount}, at ${simulation.nowMs} ms of virtual time. ${storm.sentence}`;
+    return this.#runaway('wall time', sentence, storm.advice);
+  }
+
   #expectWallTimeIsLeft(): void {
-    const { simulation, bounds } = this.#cluster;
+    const { simulation, bounds, acts } = this.#cluster;
     if (this.#stopwatch.ms <= bounds.wallMs) return;
     const sentence = `the run reached its limit of ${bounds.wallMs} ms of real time, after event #${simulation.eventCount} at ${simulation.nowMs} ms of virtual time`;
-    const { length: sent } = this.#cluster.sent();
-    if (sent < Math.max(FEWEST_IN_A_STORM, 2 * simulation.eventCount))
-      throw this.#runaway('wall time', sentence);
-    throw this.#runaway(
-      'wall time',
-      `${sentence}. The nodes had sent ${sent} messages by then, and less than half had arrived`,
-      'The messages multiply. Look for a handler that sends several messages for each one that it gets, also for a repeated one',
-    );
+    const storm = stormIn(acts.all, simulation);
+    if (storm === undefined) throw this.#runaway('wall time', sentence);
+    throw this.#runaway('wall time', `${sentence}. ${storm.sentence}`, storm.advice);
   }
 
   #expectVirtualTimeIsLeft(untilMs: number, askedMs: number): void {

@@ -126,7 +126,7 @@ export class HostedCluster<P extends Protocol = Protocol> implements Cluster<P> 
       ordinal: place.ordinal,
       isRecorded: this.#recording !== undefined,
       roleOf: (node) => spec.nodes[node] ?? '',
-      sent: () => this.#acts.ofKind('sent'),
+      acts: this.#acts,
     });
     this.#run = run;
     this.#observers = (spec.invariants ?? []).map((invariant) =>
