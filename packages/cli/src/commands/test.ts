@@ -252,11 +252,11 @@ async function runOnce(
     const jobs = options.jobs ?? (options.patience === undefined ? jobsHere() : 1);
     const onEarlyFailure = (result: TestResult): void => lines.sayEarly(result);
     const session = { lab, tests, subject, source, checks, ...how, keep, jobs, onEarlyFailure };
-    const stopsAtHangs = options.all !== true && !terminal.json;
+    const stopsAtEndlessRuns = options.all !== true && !terminal.json;
     // A script may read the trace of any failure.
     const showsOne = options.all !== true && terminal.interactive;
     for await (const result of runSession(
-      { ...session, stopsAtHangs, showsOne, readAt, signal },
+      { ...session, stopsAtEndlessRuns, showsOne, readAt, signal },
       desk,
       terminal,
     )) {
@@ -311,7 +311,7 @@ async function runOnce(
           )
         : undefined;
     if (notRun > 0) {
-      const stopped = `Not run: ${notRun} of ${tests.length} tests, because ${await whyLeftOut(results)}. --all runs them anyway.`;
+      const stopped = `Not run: ${notRun} of ${tests.length} tests, because ${whyLeftOut(results)}. --all runs them anyway.`;
       terminal.say(terminal.colours.yellow(`\n${stopped}`));
     }
     const { codeHash } = subject;

@@ -24,6 +24,7 @@ import type { SentResult } from '../../threads/sent-result.ts';
 import type { SharedWork } from '../../threads/share-out.ts';
 import { failureFile } from '../../runs/latest-failure.ts';
 import { type Effort, effortOf } from './effort.ts';
+import { hasEnoughEndless } from './endless-runs.ts';
 import type { Haste } from './one-test.ts';
 import { emptyLeads } from './side-failures.ts';
 
@@ -51,8 +52,8 @@ export interface TestSession {
   readonly onEarlyFailure?: (result: TestResult) => void;
   /** How many tests may run at once; default: one after another. */
   readonly jobs?: number;
-  /** Leaves out the remaining tests once {@link MOST_HANGS} have met code that never returned: each takes seconds. */
-  readonly stopsAtHangs?: boolean;
+  /** Leaves out the remaining tests once a few have met code that does not end. */
+  readonly stopsAtEndlessRuns?: boolean;
   /** The time at which the code was read, in ISO 8601. */
   readonly readAt?: string;
   /** Ends the session after the next result. */
@@ -60,8 +61,6 @@ export interface TestSession {
   /** Only the clearest failure is printed, so the tests after it get less effort. */
   readonly showsOne?: boolean;
 }
-
-const MOST_HANGS = 3;
 
 /** Wrong code may flood the network in dozens of tests. The report of the first must not wait for them all. */
 const HURRY_AFTER_SECONDS = 30;
@@ -103,7 +102,7 @@ export async function* runSession(
     haste: hasteOf(session),
     catalogue,
   };
-  const { DEFAULT_RUNS, isHang } = await import('@netsplit/harness');
+  const { DEFAULT_RUNS } = await import('@netsplit/harness');
   const { runOneTest } = await import('./one-test.ts');
   const { shareOut } = await import('../../threads/share-out.ts');
   const { fromSent } = await import('../../threads/sent-result.ts');
@@ -125,7 +124,6 @@ export async function* runSession(
   };
   const waiting = new Map<LabTest, TestResult>();
   let yielded = 0;
-  let hangs = 0;
   for await (const [piece, carried] of shareOut(work)) {
     terminal.clearStatus();
     if (session.signal?.aborted === true) return;
@@ -148,18 +146,16 @@ export async function* runSession(
       yield due;
     }
     if (result.status === 'failed' && tests.indexOf(test) >= yielded) onEarlyFailure?.(result);
-    if (isHang(result.failure?.violation)) hangs += 1;
-    if (session.stopsAtHangs === true && hangs === MOST_HANGS) break;
+    if (session.stopsAtEndlessRuns === true && hasEnoughEndless(waiting.values())) break;
   }
   // These results have waited for tests that were left out.
   yield* tests.slice(yielded).flatMap((test) => waiting.get(test) ?? []);
 }
 
 /** Why a session has fewer results than tests. */
-export async function whyLeftOut(results: readonly TestResult[]): Promise<string> {
-  const { isHang } = await import('@netsplit/harness');
-  return results.filter(({ failure }) => isHang(failure?.violation)).length >= MOST_HANGS
-    ? 'each endless loop takes seconds'
+export function whyLeftOut(results: readonly TestResult[]): string {
+  return hasEnoughEndless(results)
+    ? 'each endless run takes seconds'
     : `an earlier test had failed, and ${HURRY_AFTER_SECONDS} seconds had passed`;
 }
 
