@@ -7,12 +7,12 @@ interface Vote {
   readonly round: number;
 }
 
-const LAB = { lab: 'a-lab' };
+const LAB: { readonly lab?: string } = { lab: 'a-lab' };
 
 /** Four nodes answer each vote with a broadcast, for a few rounds. The clock is a mock, on which each handler takes `handlerMs`. */
 async function resultOf(
   roundOf: (votes: number) => number,
-  { handlerMs = 4, about = LAB as object, wallMs = 120_000, lossProbability = 0, rounds = 8 } = {},
+  { handlerMs = 4, about = LAB, wallMs = 120_000, lossProbability = 0, rounds = 8 } = {},
 ) {
   let realMs = 0;
   let votes = 0;
