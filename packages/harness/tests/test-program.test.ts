@@ -98,3 +98,8 @@ test('a failing program fails the test of a test runner that calls it', async ()
   const running = runTestProgram({ tests: [], subject: subjectOf({}) });
   await expect(running).rejects.toThrow('In a test runner, use runTests()');
 });
+
+test('a program prints each warning once, also if only a thread meets it', () => {
+  const { stderr } = run('warns.mjs', '--repeat', '6', '--jobs', '2');
+  expect(stderr.match(/always|seldom/g)?.toSorted()).toEqual(['always', 'seldom']);
+});

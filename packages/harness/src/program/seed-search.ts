@@ -1,4 +1,6 @@
+import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
+import { warnOnce } from '@netsplit/simulator/parts';
 import type { FaultSetName } from '../property/arbitrary/fault-set.ts';
 import type { Subject } from '../subject/subject.ts';
 import { LabFailure } from '../testing/lab-failure.ts';
@@ -38,13 +40,14 @@ export async function searchSeeds(search: SeedSearch, jobs: number): Promise<num
   const shared = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
   shared[FAILED] = search.seeds;
   const workerData = { netsplit: { search, shared } satisfies SeedThread };
+  // Drop the threads' standard output: the main thread has printed the same.
+  const options = { workerData, stdout: true, stderr: true };
   const threads = Array.from(
     { length: Math.min(jobs, search.seeds) },
-    // Drop the threads' output: the main thread has printed the same.
-    () => new Worker(new URL('seed-thread.mjs', import.meta.url), { workerData, stdout: true }),
+    () => new Worker(new URL('seed-thread.mjs', import.meta.url), options),
   );
   try {
-    await Promise.all(threads.map(ended));
+    await Promise.all([...threads.map(ended), ...threads.map(passOnErrors)]);
   } finally {
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
@@ -80,6 +83,15 @@ function recordFailure(shared: Int32Array, at: number): void {
     const found = Atomics.compareExchange(shared, FAILED, known, at);
     if (found === known) return;
     known = found;
+  }
+}
+
+/** Each thread has the same warnings of Netsplit, so they pass through the filter of this thread. */
+async function passOnErrors({ stderr }: Worker): Promise<void> {
+  for await (const line of createInterface({ input: stderr })) {
+    const warning = /^netsplit: (.*)/.exec(line)?.[1];
+    if (warning === undefined) process.stderr.write(`${line}\n`);
+    else warnOnce(warning);
   }
 }
 
