@@ -48,13 +48,9 @@ describe.sequential('after the grading', () => {
     );
   });
 
-  test('a deletion lists the comments to others that name the student', async () => {
-    await grade('comment', 'fay', 'You worked with Ann Quill.');
+  test('anonymous reports ask a person to read the comments', async () => {
+    await grade('comment', 'fay', 'You worked with Annie.');
     expect(await grade('report', '--anonymous')).toContain('Read the comments and reasons');
-    const said = await grade('forget', 'ann');
-    expect(said).toMatch(/name ann and stay, also in anonymous reports: \d+\. .*grade withdraw/);
-    await grade('withdraw', /reports: (\d+)/.exec(said)?.[1] ?? '');
-    expect(await grade('forget', 'ann')).not.toContain('name ann');
   });
 
   test('a group keeps the work of a member who is forgotten', async () => {
@@ -68,7 +64,7 @@ describe.sequential('after the grading', () => {
   test('a new round names the decisions that stay behind', async () => {
     await grade('void', 'A1', '--why', 'unclear');
     expect(await grade('class', ...ROUND, '--round', 'mended')).toContain(
-      'do not hold in this round: 1 void test.',
+      'do not hold in this round: 1 void test, 1 comment.',
     );
   });
 

@@ -79,8 +79,8 @@ export const handInSchema = z.object({
 });
 
 /**
- * A person's decision about a class. Decisions are kept in their order and never change. The rules turn them
- * into points.
+ * A person's decision about a class. Decisions are kept in their order, and change only to lose the name of a forgotten
+ * student. The rules turn them into points.
  */
 export const decisionSchema = z.object({
   /** Counts the decisions of a round, from 1. */

@@ -1,5 +1,7 @@
 import type { ForgetPlan } from '../gradebook/forget.ts';
 import { appendToAudit } from './audit.ts';
+import type { Decision } from './records.ts';
+import { forgetSeen } from './seen-students.ts';
 import type { Sql, SqlRow } from './sql.ts';
 import { type ClassStore, type KeptRound, now } from './store.ts';
 
@@ -13,8 +15,8 @@ export interface Forgotten {
 }
 
 /**
- * Deletes a student's data in a round: hand-ins, decisions, and code and verdicts that no other student shares. The audit
- * log keeps numbers that then stand for nobody.
+ * Deletes a student's data in a round: hand-ins, decisions, and code and verdicts that no other student shares. Other
+ * decisions lose the student's names. The audit log keeps numbers that then stand for nobody.
  *
  * @param plan from `forgetPlan`: the records of this student alone
  */
@@ -22,7 +24,7 @@ export async function forgetStudent(
   store: ClassStore,
   round: KeptRound,
   plan: Pick<ForgetPlan, 'handIns' | 'submissions' | 'decisions'> &
-    Partial<Pick<ForgetPlan, 'names' | 'heir'>>,
+    Partial<Pick<ForgetPlan, 'names' | 'heir' | 'mentions' | 'lines'>>,
   by: string,
 ): Promise<Forgotten> {
   for (const name of plan.heir?.names ?? []) await store.assign(round, name, plan.heir?.id);
@@ -73,6 +75,9 @@ export async function forgetStudent(
          and path in (select json_array_elements_text($2::json))`,
       [round.id, JSON.stringify(ignored)],
     );
+    const reworded = (plan.mentions ?? []).filter(({ texts }) => texts.length > 0);
+    for (const { decision } of reworded) await replaceDecision(sql, round, decision);
+    await forgetSeen(sql, round, plan.lines ?? []);
     const counts = {
       handIns: handIns.length,
       submissions: submissions.length,
@@ -88,12 +93,23 @@ export async function forgetStudent(
         by,
         numbers: handIns.map(({ id }) => Number(id)),
         decisionNumbers: decisions.map(({ id }) => Number(id)),
+        ...(reworded.length > 0 && { reworded: reworded.map(({ decision }) => decision.id) }),
       },
     });
     return counts;
   });
   await sweep(store);
   return forgotten;
+}
+
+/** The database refuses every update of a decision, and allows a deletion only while a student is forgotten. */
+async function replaceDecision(sql: Sql, round: KeptRound, decision: Decision): Promise<void> {
+  const key = [round.id, decision.id];
+  await sql.query('delete from netsplit.decision where round = $1 and id = $2', key);
+  await sql.query(
+    'insert into netsplit.decision (round, id, student, record) values ($1, $2, $3, $4)',
+    [...key, decision.student ?? null, JSON.stringify(decision)],
+  );
 }
 
 /** A shorter name may be part of another student's: `ann` of `joanna`. */

@@ -15,7 +15,7 @@ const MIGRATIONS: readonly string[] = [
     name text not null unique,
     -- Round, as in records.ts.
     record json not null,
-    -- RoundSettings, as in round-settings.ts: the hidden tests and other data for the grader only.
+    -- RoundSettings, as in round-settings.ts: the hidden tests and other data for the grader only. Also the fields of seen-students.ts.
     settings json not null,
     salt text not null,
     commitment text not null

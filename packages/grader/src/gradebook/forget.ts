@@ -1,9 +1,10 @@
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute, studentsNamed } from './attribution.ts';
-import { platformStudentOf, redactor } from './redaction.ts';
+import { linesOf, ownerOf } from './former-students.ts';
+import { type Mention, mentionsOf } from './mentions.ts';
+import { platformStudentOf } from './redaction.ts';
 import { withCurrentIds } from './renamed.ts';
 import type { Student } from './roster.ts';
-import { rulingsOf } from './rulings.ts';
 
 /** The records to delete for a student, and the shared ones that stay. */
 export interface ForgetPlan {
@@ -15,8 +16,10 @@ export interface ForgetPlan {
   readonly submissions: readonly string[];
   /** Numbers of decisions about the student. */
   readonly decisions: readonly number[];
-  /** Numbers of the other valid decisions whose comment or reason names the student. They stay. */
-  readonly mentions?: readonly number[];
+  /** The other decisions whose comment or reason names the student. They stay, without those names. */
+  readonly mentions?: readonly Mention[];
+  /** The student's lines on today's roster and on earlier ones. */
+  readonly lines?: readonly Student[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
   /** A partner in the student's group. Shared hand-ins under these names go to that partner, or else they would leave with the student. */
   readonly heir?: { readonly id: string; readonly names: readonly string[] };
@@ -29,6 +32,8 @@ export function forgetPlan(
     readonly handIns: readonly HandIn[];
     readonly decisions: readonly Decision[];
     readonly roster?: readonly Student[];
+    /** The lines of earlier rosters. */
+    readonly seen?: readonly Student[];
   },
 ): ForgetPlan {
   const { parties } = attribute(kept.handIns, kept.roster);
@@ -50,22 +55,40 @@ export function forgetPlan(
     (kind === 'regrade' &&
       name !== '' &&
       studentsNamed(name, kept.handIns, kept.roster).some(isNamed));
-  const decisions = withCurrentIds(kept.decisions, kept.handIns, kept.roster);
+  const about = withCurrentIds(kept.decisions, kept.handIns, kept.roster)
+    .filter(isAbout)
+    .map(({ id }) => id);
+  const { roster = [], seen = [] } = kept;
+  const self = known ?? { id: student, name: student };
+  const lines = [...linesOf(self, seen, roster), self];
+  const classmates = [...seen, ...parties.flatMap(({ members }) => members)];
+  const givenAway = kept.handIns.filter(
+    (handIn) =>
+      handIn.belongsTo !== undefined &&
+      !theirs.includes(handIn) &&
+      ownerOf(handIn, roster) === self,
+  );
   return {
     student: known?.id ?? student,
-    names: known === undefined ? [student] : namesOf(known),
+    names: [...new Set([self, ...lines].flatMap(namesOf))],
+    lines,
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
-    decisions: decisions.filter(isAbout).map(({ id }) => id),
-    mentions: mentionsIn(
-      decisions.filter((decision) => !isAbout(decision)),
-      [known ?? { id: student, name: student }, ...handIns.flatMap(platformStudentOf)],
+    decisions: about,
+    mentions: mentionsOf(
+      [...lines, ...handIns.flatMap(platformStudentOf)],
+      classmates.filter((one) => !lines.includes(one)),
+      kept.decisions.filter(({ id }) => !about.includes(id)),
     ),
     ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
     kept: [
       ...(isShared
         ? theirs.map((handIn) => ({ handIn, why: 'it also belongs to the others of the group' }))
         : []),
+      ...givenAway.map((handIn) => ({
+        handIn,
+        why: `it stays, because whose.csv gives it to ${handIn.belongsTo}`,
+      })),
       ...handIns
         .filter(({ submission }) => submission !== '' && others.has(submission))
         .map((handIn) => ({
@@ -74,21 +97,6 @@ export function forgetPlan(
         })),
     ],
   };
-}
-
-function mentionsIn(decisions: readonly Decision[], students: readonly Student[]): number[] {
-  const { voided, overrides, comments } = rulingsOf(decisions);
-  const withoutNames = redactor(
-    students.map((student) => ({ ...student, group: undefined })),
-    () => '',
-  );
-  return [...voided.values(), ...overrides, ...comments]
-    .filter((ruling) => {
-      const text = 'text' in ruling ? ruling.text : ruling.why;
-      return withoutNames(text) !== text;
-    })
-    .map(({ decision }) => decision)
-    .toSorted((one, other) => one - other);
 }
 
 /** The names of the hand-ins that have no owner on a roster without this student. */

@@ -29,12 +29,17 @@ export function pseudonymOf(secret: string, id: string): string {
  * Replaces the names of students, groups and files in a gradebook, also in comments. Sections stay.
  *
  * @param secret the same secret gives the same pseudonyms; without it nobody can trace them back
+ * @param seen the students of earlier rosters, whose names are replaced, too
  */
-export function anonymised(book: Gradebook, secret: string): Gradebook {
+export function anonymised(
+  book: Gradebook,
+  secret: string,
+  seen: readonly Student[] = [],
+): Gradebook {
   const known = book.students.map(({ student }) => student);
   const strangers = book.unclaimed.flatMap(({ handIn }) => platformStudentOf(handIn));
   // Of equal spellings the last one counts, and that is the roster's.
-  const redactNames = redactor([...strangers, ...known], (id) => pseudonymOf(secret, id));
+  const redactNames = redactor([...strangers, ...seen, ...known], (id) => pseudonymOf(secret, id));
   const redactAll: Redact = (text) => redactNames(text).replace(EMAIL, '[email]');
   // The name of a student who has left may be unknown, so a text about that student is left out.
   const ids = new Set(book.students.map(({ student }) => keyOf(student.id)));

@@ -22,23 +22,40 @@ export function platformStudentOf({ student, who }: HandIn): Student[] {
 
 const BETWEEN_WORDS = /[\s_,]+/g;
 
-/** Replaces names that are whole words with pseudonyms, also in capitals, and as names of files spell them: `li_wu`. */
+/** Gives the text to put in the place of a name. Without a student, the name is spelt in a way that does not tell whose it is. */
+type Replacement = (found: string, student: Student | undefined) => string;
+
+/** Replaces the names of students with pseudonyms, and those of their groups with a mark. */
 export function redactor(
   students: readonly Student[],
   pseudonymOf: (id: string) => string,
 ): Redact {
-  const names = new Map<string, string>();
+  const replace = replaceNames(students);
+  return (text) =>
+    replace(text, (_found, student) => {
+      if (student === GROUP) return '[group]';
+      return student === undefined ? 'a student' : pseudonymOf(student.id);
+    });
+}
+
+/** Stands for the owner of a group's name. */
+const GROUP: Student = { id: '', name: '' };
+
+/** Finds names that are whole words, also in capitals, and as names of files spell them: `li_wu`. */
+export function replaceNames(
+  students: readonly Student[],
+): (text: string, replacement: Replacement) => string {
+  const names = new Map<string, Student>();
   const spellings = new Set<string>();
   for (const student of students) {
     const { id, name, email, login, github, group } = student;
-    const pseudonym = pseudonymOf(id);
     const words = name.split(BETWEEN_WORDS);
     const turned = words.toReversed().join(' ');
     for (const spelling of [id, name, turned, ...words, email, login, github, group]) {
       // Names of two letters are often ordinary words.
       if (spelling === undefined || keyOf(spelling).length <= 2) continue;
       const isOfGroup = spelling === group && spelling !== id;
-      names.set(keyOf(spelling), isOfGroup ? (names.get(keyOf(spelling)) ?? '[group]') : pseudonym);
+      names.set(keyOf(spelling), isOfGroup ? (names.get(keyOf(spelling)) ?? GROUP) : student);
       spellings.add(spelling.trim());
     }
   }
@@ -48,28 +65,30 @@ export function redactor(
     name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(BETWEEN_WORDS, BETWEEN_WORDS.source),
   );
   const any = new RegExp(`(?<![\\p{L}\\p{N}])(?:${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
-  const redactNumbers = numberRedactor(students, pseudonymOf);
-  return (text) =>
-    redactNumbers(
-      text.replace(any, (found, at: number) => {
+  const numbers = numbersOf(students);
+  return (text, replacement) =>
+    text
+      .replace(any, (found, at: number) => {
         const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + found.length);
-        return isName ? (names.get(keyOf(found)) ?? 'a student') : found;
-      }),
-    );
+        return isName ? replacement(found, names.get(keyOf(found))) : found;
+      })
+      .replace(STUDENT_NUMBER, (number) =>
+        numbers.has(number) ? replacement(number, numbers.get(number)) : number,
+      );
 }
 
 /** A shorter number is more likely a time or a limit in the code. */
 const STUDENT_NUMBER = /\d{6,}/g;
 
-/** Replaces the numbers in a student's identifiers, with or without letters beside them: `s1234567`, `1234567`. */
-function numberRedactor(students: readonly Student[], pseudonymOf: (id: string) => string): Redact {
-  const pseudonyms = new Map(
-    students.flatMap(({ id, email, login, sisId, canvasId, moodleId }) => {
+/** The numbers in the students' identifiers, with or without letters beside them: `s1234567`, `1234567`. */
+function numbersOf(students: readonly Student[]): ReadonlyMap<string, Student> {
+  return new Map(
+    students.flatMap((student) => {
+      const { id, email, login, sisId, canvasId, moodleId } = student;
       const numbers = [id, email, login, sisId, canvasId, moodleId].join(' ').match(STUDENT_NUMBER);
-      return (numbers ?? []).map((number) => [number, pseudonymOf(id)] as const);
+      return (numbers ?? []).map((number) => [number, student] as const);
     }),
   );
-  return (text) => text.replace(STUDENT_NUMBER, (number) => pseudonyms.get(number) ?? number);
 }
 
 /** One spelling for all ways to write a name. */

@@ -54,3 +54,10 @@ describe('forgetting a student', () => {
     });
   });
 });
+
+it('the deletion of a file without a student leaves the ordinary words of its name', () => {
+  const data = { text: 'Your final score is for this version.' };
+  const decisions = [decision(1, { kind: 'comment', student: 'bob', data })];
+  const handIns = [handIn('final version'), handIn('bob')];
+  expect(forgetPlan('final version', { handIns, decisions }).mentions).toEqual([]);
+});

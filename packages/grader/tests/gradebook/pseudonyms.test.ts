@@ -146,5 +146,7 @@ it('a deletion does not take the name of a group for that of its student', () =>
   const decisions = ['Well done, Alphas.', 'Thank Ada.'].map((text, at) =>
     decision(at + 1, { kind: 'comment', student: 's2', data: { text } }),
   );
-  expect(forgetPlan('s1', { handIns: [], decisions, roster }).mentions).toEqual([2]);
+  expect(forgetPlan('s1', { handIns: [], decisions, roster }).mentions).toMatchObject([
+    { decision: { id: 2 }, texts: ['Thank [name deleted].'] },
+  ]);
 });

@@ -81,6 +81,8 @@ export async function decideOn(
     const { id } = await studentNamed(student, round, await store.handIns(round), roster);
     const test = options.test === undefined ? undefined : testNamed(options.test, round);
     const { decided, message } = await make(id, test, round);
+    const { rememberRoster } = await import('@netsplit/grader');
+    if (roster !== undefined) await rememberRoster(store, round, roster);
     return {
       decided: {
         ...decided,

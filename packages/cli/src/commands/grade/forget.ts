@@ -1,13 +1,5 @@
 import { userInfo } from 'node:os';
-import type {
-  ClassStore,
-  ForgetPlan,
-  HandIn,
-  Forgotten,
-  KeptRound,
-  Student,
-  Whose,
-} from '@netsplit/grader';
+import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Mention } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
@@ -17,9 +9,9 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
 import { writeOwnFiles } from './after-forgetting.ts';
-import { namedStudents, storeNamedStudents, withNamedStudents } from './named-students.ts';
+import { otherRoundsOf, planFor } from './forget-plan.ts';
+import { namedStudents, storeNamedStudents } from './named-students.ts';
 import { asInLastReports } from './report.ts';
-import { studentNamed } from './student-named.ts';
 
 interface ForgetOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;
@@ -33,7 +25,7 @@ export function defineForget(command: Command, context: Context, finish: Finish)
   command
     .command('forget')
     .description('Delete the data of a student or of a whole round. The audit log stays.')
-    .argument('[student]', 'any name that the roster has: id, email, login, number')
+    .argument('[student]', 'any name that the roster has or had: id, email, login, number')
     .option('--whole-round', 'delete the whole round')
     .option(
       '--roster <file>',
@@ -104,28 +96,33 @@ async function forgetOne(
   const listed = await rosterFor(options, context);
   const lines = await namedStudents(store, listed, options, context);
   const plan = await planFor(student, store, round, listed, lines);
-  if (isEmpty(plan)) throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
+  if (!plan.hasData && plan.kept.length === 0)
+    throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
   const whose = plan.student;
   const isListed = listed?.some(({ id }) => id === whose) === true;
   for (const { handIn, why } of plan.kept) {
     terminal.say(`Hand-in ${handIn.attempt} of ${handIn.student}: ${why}.`);
   }
-  if (!isListed && listed?.some(({ group }) => group !== undefined) === true)
+  if (!plan.wasListed && listed?.some(({ group }) => group !== undefined) === true)
     warn(`The roster lacks ${whose}. If a group shares this work, put that line back first.`);
   const others = await otherRoundsOf(whose, store, round, listed);
+  const names = others.map((other) => other.round.name).join(', ');
   if (others.length > 0)
-    warn(`Other rounds have data of ${whose}, too: ${others.join(', ')}. Name each with --round.`);
+    warn(`Other rounds have data of ${whose}, too: ${names}. Name each with --round.`);
   const { mentions = [] } = plan;
-  if (mentions.length > 0)
-    warn(
-      `Decisions about others name ${whose} and stay, also in anonymous reports: ${mentions.join(', ')}. To take one out of the reports: npx netsplit grade withdraw <number>`,
-    );
-  if (options.yes !== true) return sayPreview(whose, plan, terminal);
-  const { forgetStudent } = await import('@netsplit/grader');
+  if (options.yes !== true) {
+    sayMentions(mentions, 'would read', terminal);
+    return sayPreview(whose, plan, terminal);
+  }
+  const { forgetStudent, rememberStudents } = await import('@netsplit/grader');
+  // Only this round may know the student's names, and the other rounds need them for their own deletion.
+  if (plan.wasListed)
+    for (const other of others) await rememberStudents(store, other, plan.lines ?? []);
   await storeNamedStudents(store, round, lines, context);
   const forgotten = await forgetStudent(store, round, plan, options.by);
   const hasReports = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
-  sayDeleted(whose, forgotten, options.by, terminal);
+  sayDeleted(whose, forgotten, options.by, terminal, mentions);
+  sayMentions(mentions, 'now reads', terminal);
   terminal.say(
     hasReports
       ? 'The reports in the results are written again without the deleted data. Copies elsewhere, and the files that students handed in, are not changed.'
@@ -139,69 +136,56 @@ async function forgetOne(
   );
 }
 
-/** @throws {InputError} for the name of a group */
-async function planFor(
-  student: string,
-  store: ClassStore,
-  round: KeptRound,
-  listed: readonly Student[] | undefined,
-  lines: readonly Whose[] = [],
-): Promise<ForgetPlan> {
-  const { attribute, forgetPlan, studentsNamed } = await import('@netsplit/grader');
-  const stored = withNamedStudents(await store.handIns(round), round, lines);
-  const decisions = await store.decisions(round);
-  // The roster may have lost a student who left the class, and the partner who got the group's hand-ins.
-  const isListed = listed === undefined || studentsNamed(student, stored, listed).length > 0;
-  const isGiven = ({ belongsTo }: HandIn): boolean =>
-    belongsTo?.toLowerCase() === student.trim().toLowerCase();
-  const alone = stored.some(isGiven) ? [{ id: student.trim(), name: student.trim() }] : undefined;
-  const roster = isListed ? listed : alone;
-  const orphans = new Set(attribute(stored, listed).unclaimed.map(({ handIn }) => handIn));
-  const handIns = stored.map((handIn) =>
-    !isListed && orphans.has(handIn) && !isGiven(handIn)
-      ? { ...handIn, belongsTo: undefined }
-      : handIn,
-  );
-  const isKnown = studentsNamed(student, handIns, roster).length > 0;
-  const id = isKnown ? (await studentNamed(student, round, handIns, roster)).id : student;
-  return forgetPlan(id, { handIns, decisions, ...(roster === undefined ? {} : { roster }) });
-}
-
-function isEmpty({ handIns, decisions, kept }: ForgetPlan): boolean {
-  return handIns.length + decisions.length + kept.length === 0;
-}
-
-/** The names of the other rounds from which something of the student can be deleted. */
-async function otherRoundsOf(
-  id: string,
-  store: ClassStore,
-  own: KeptRound,
-  listed: readonly Student[] | undefined,
-): Promise<readonly string[]> {
-  const names = [];
-  for (const round of await store.rounds()) {
-    if (round.id === own.id) continue;
-    const { handIns, decisions } = await planFor(id, store, round, listed);
-    if (handIns.length + decisions.length > 0) names.push(round.round.name);
+/** Shows the instructor's texts that lose a name, and the names that stay in them. */
+function sayMentions(mentions: readonly Mention[], verb: string, terminal: Terminal): void {
+  for (const { decision, texts, shared } of mentions) {
+    for (const text of texts)
+      terminal.say(`Without the student’s name, decision ${decision.id} ${verb}: ${text}`);
+    if (shared.length === 0) continue;
+    const names = shared.map((name) => `“${name}”`).join(', ');
+    terminal.say(
+      terminal.colours.yellow(
+        `Decision ${decision.id} keeps ${names}, which may mean another student. Anonymous reports hide it.`,
+      ),
+    );
   }
-  return names;
 }
 
 function sayPreview(
   whose: string,
-  { handIns, decisions }: Record<'handIns' | 'decisions', readonly unknown[]>,
+  {
+    handIns,
+    decisions,
+    mentions,
+  }: Record<'handIns' | 'decisions', readonly unknown[]> & Pick<ForgetPlan, 'mentions'>,
   terminal: Terminal,
 ): void {
   terminal.say(
     `Would delete ${count(handIns.length, 'hand-in')} of ${whose}, with code and verdicts, and ${count(decisions.length, 'decision')}.`,
   );
   terminal.say('To do it, add --yes. It cannot be undone.');
-  terminal.answer({ wouldDelete: handIns.length });
+  terminal.answer({ wouldDelete: handIns.length, ...rewordedIn(mentions) });
 }
 
-function sayDeleted(whose: string, forgotten: Forgotten, by: string, terminal: Terminal): void {
+function sayDeleted(
+  whose: string,
+  forgotten: Forgotten,
+  by: string,
+  terminal: Terminal,
+  mentions?: readonly Mention[],
+): void {
   terminal.say(
     `Deleted of ${whose}: ${count(forgotten.handIns, 'hand-in')}, ${count(forgotten.submissions, 'solution')} that no other student handed in, ${count(forgotten.verdicts, 'verdict')}, ${count(forgotten.decisions, 'decision')}.`,
   );
-  terminal.answer({ ...forgotten, by });
+  terminal.answer({ ...forgotten, by, ...rewordedIn(mentions) });
+}
+
+/** For `--json`: the decisions that name the student. */
+function rewordedIn(mentions: readonly Mention[] = []): object {
+  const all = mentions.map(({ decision, texts, shared }) => ({
+    decision: decision.id,
+    texts,
+    shared,
+  }));
+  return all.length === 0 ? {} : { mentions: all };
 }

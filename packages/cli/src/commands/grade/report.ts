@@ -133,6 +133,8 @@ export async function writeRoundReports(
     capWarnings,
     changesSinceReports,
     intakeWarning,
+    rememberRoster,
+    seenInClass,
     takeOverAnswers,
     writeReports,
   } = await import('@netsplit/grader');
@@ -144,6 +146,7 @@ export async function writeRoundReports(
     context.terminal.aside(
       'Without --out, only the files of --roster, --rubric and --times are read.',
     );
+  if (rules.roster !== undefined) await rememberRoster(store, round, rules.roster);
   const whose = await namedStudents(store, rules.roster, options, context);
   if (options.forgotten === undefined && rules.roster !== undefined) {
     await storeNamedStudents(store, round, whose, context);
@@ -160,7 +163,9 @@ export async function writeRoundReports(
   }
   const received = await writeHandInTables(store, round, named, whose, options, context);
   const isAnonymous = options.anonymous === true;
-  const book = isAnonymous ? anonymised(named, secretOf(options, desk.cwd)) : named;
+  const book = isAnonymous
+    ? anonymised(named, secretOf(options, desk.cwd), await seenInClass(store, round))
+    : named;
   const folder =
     options.to === undefined
       ? join(resolve(desk.cwd, options.out ?? ''), isAnonymous ? 'anonymous' : 'reports')
@@ -253,7 +258,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   if (book.isAnonymous && voided.size + overrides.length + comments.length > 0) {
     terminal.say(
       yellow(
-        'Read the comments and reasons before you share these reports: they may keep a nickname, or a name that the roster lacks.',
+        'Read the comments and reasons before you share these reports: they may keep a nickname, or a name that no roster has had.',
       ),
     );
   }

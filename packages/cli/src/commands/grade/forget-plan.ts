@@ -1,0 +1,52 @@
+// Finds what a class has of one student, who may have left the roster.
+
+import type { ClassStore, ForgetPlan, KeptRound, Student, Whose } from '@netsplit/grader';
+import { withNamedStudents } from './named-students.ts';
+import { studentNamed } from './student-named.ts';
+
+interface Plan extends ForgetPlan {
+  /** Whether a roster has or had the student. */
+  readonly wasListed: boolean;
+  /** Whether the deletion would change the round. */
+  readonly hasData: boolean;
+}
+
+/** @throws {InputError} for the name of a group */
+export async function planFor(
+  student: string,
+  store: ClassStore,
+  round: KeptRound,
+  listed: readonly Student[] | undefined,
+  answers: readonly Whose[] = [],
+): Promise<Plan> {
+  const { classWithStudent, forgetPlan, seenInClass, seenStudents, studentsNamed } =
+    await import('@netsplit/grader');
+  const stored = withNamedStudents(await store.handIns(round), round, answers);
+  const seen = await seenInClass(store, round);
+  const { name, handIns, roster, wasListed } = classWithStudent(student, stored, listed, seen);
+  const isKnown = studentsNamed(name, handIns, roster).length > 0;
+  const id = isKnown ? (await studentNamed(name, round, handIns, roster)).id : name;
+  const decisions = await store.decisions(round);
+  const plan = forgetPlan(id, { handIns, decisions, seen, ...(roster && { roster }) });
+  const ids = new Set(plan.lines?.map((line) => line.id));
+  const isRemembered = (await seenStudents(store, round)).some((line) => ids.has(line.id));
+  // A misspelt name must not delete words from comments.
+  const isMentioned = isKnown && plan.mentions?.some(({ texts }) => texts.length > 0) === true;
+  const hasRecords = plan.handIns.length + plan.decisions.length > 0;
+  return { ...plan, wasListed, hasData: hasRecords || isRemembered || isMentioned };
+}
+
+/** The other rounds from which something of the student can be deleted. */
+export async function otherRoundsOf(
+  id: string,
+  store: ClassStore,
+  own: KeptRound,
+  listed: readonly Student[] | undefined,
+): Promise<readonly KeptRound[]> {
+  const rounds = [];
+  for (const round of await store.rounds()) {
+    if (round.id !== own.id && (await planFor(id, store, round, listed)).hasData)
+      rounds.push(round);
+  }
+  return rounds;
+}

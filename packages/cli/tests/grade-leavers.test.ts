@@ -1,0 +1,125 @@
+// A student leaves the class. Anonymous reports must hide that student, and `forget` must leave no name.
+
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { writeGradedRound } from './graded-class.ts';
+import { typed } from './in-process.ts';
+
+let dir: string;
+
+beforeAll(async () => {
+  dir = mkdtempSync(join(tmpdir(), 'netsplit-leavers-'));
+  await writeGradedRound(join(dir, 'graded'), 'autumn');
+  await writeGradedRound(join(dir, 'graded'), 'mended');
+}, 120_000);
+afterAll(() => rmSync(dir, { recursive: true, force: true }));
+
+const HEAD = 'student,name,login,github,group';
+const ALICE = 's1002,Alice Liddell,aliddell,alice';
+const BOB = 's1003,Bob Marsh,bmarsh,bob';
+const CEM = 's1004,Cem Yildiz,cyildiz,';
+
+/** A copy of the graded class, reported once with these lines in its roster. */
+async function classOf(out: string, ...lines: string[]) {
+  cpSync(join(dir, 'graded'), join(dir, out), { recursive: true });
+  const write = (name: string, text: string) => writeFileSync(join(dir, out, name), text);
+  const roster = (...kept: string[]) => write('roster.csv', [HEAD, ...kept, ''].join('\n'));
+  const gradeIn = async (round: string, ...words: string[]) => {
+    const said = await typed({ dir }, 'grade', ...words, '--out', out, '--round', round);
+    return said.stdout + said.stderr + (said.trouble?.message ?? '');
+  };
+  const grade = (...words: string[]) => gradeIn('autumn', ...words);
+  roster(...lines);
+  await grade('report', '--no-similar');
+  return {
+    write,
+    roster,
+    grade,
+    gradeIn,
+    read: (name: string) => readFileSync(join(dir, out, name), 'utf8'),
+    /** The files that have a text, those of the database among them. */
+    holding: (words: string) =>
+      readdirSync(join(dir, out), { recursive: true, withFileTypes: true })
+        .filter((entry) => entry.isFile())
+        .map((entry) => join(entry.parentPath, entry.name))
+        .filter((file) => readFileSync(file).includes(words)),
+  };
+}
+
+test('anonymous reports hide the id and login of students who have left, in each round', async () => {
+  const { roster, gradeIn, read } = await classOf('hidden', ALICE, BOB, CEM);
+  roster(BOB);
+  for (const round of ['autumn', 'mended']) {
+    await gradeIn(round, 'comment', 'bob', 'Ask s1002 (aliddell), or Cem Yildiz (s1004, cyildiz).');
+    await gradeIn(round, 'report', '--anonymous');
+    expect(read('anonymous/grades.jsonl')).toContain('Ask Student ');
+    expect(read('anonymous/grades.jsonl')).not.toMatch(/s100\d|liddell|yildiz/i);
+  }
+});
+
+test.each(['s1002', 'aliddell', 'Alice Liddell', 'alice'])(
+  'forget finds a student who has left as %s',
+  async (name) => {
+    const { roster, write, grade } = await classOf(`found-${name}`, ALICE, BOB);
+    await grade('comment', 's1002', 'Well done.');
+    roster(BOB);
+    write('whose.csv', 'name,student\nalice,nobody\n');
+    expect(await grade('forget', name)).toMatch(/1 hand-in of s1002.* 1 decision/);
+  },
+);
+
+test('forget deletes the name from the comments to others, and shows their new text', async () => {
+  const { roster, grade, gradeIn, read, holding } = await classOf('comments', ALICE, BOB);
+  await gradeIn('mended', 'forget', '--whole-round', '--yes');
+  await grade('comment', 'bob', 'You worked with Alice Liddell (aliddell) on A2.');
+  await grade('override', 'bob', '1', '--why', 'Liddell wrote it');
+  await grade('withdraw', '2', '--why', 'Liddell did not');
+  await grade('report', '--anonymous');
+  const after = 'You worked with [name deleted] ([name deleted]) on A2.';
+  expect(await grade('forget', 's1002')).toContain(after);
+  await grade('report');
+  expect(read('reports/students/s1003/report.html')).toContain('with Alice Liddell');
+  expect(await grade('forget', 's1002', '--yes')).toContain(after);
+  expect(read('anonymous/grades.jsonl')).toContain(after);
+  // The roster still has the student, and the class must not learn the name from it again.
+  await grade('report');
+  roster(BOB);
+  await grade('report');
+  expect(read('reports/students/s1003/report.html')).toContain(after);
+  expect(read('reports/students/s1003/report.html')).not.toContain('wrote it');
+  expect([...holding('iddell'), ...holding('s1002')]).toEqual([]);
+  expect(await grade('audit')).toContain('none changed');
+});
+
+test('forget leaves the name of a namesake, and says so', async () => {
+  const { grade, read } = await classOf('namesake', ALICE, 's1003,Alice Marsh,,bob');
+  await grade('comment', 's1003', 'Dear Alice, Alice Liddell helped Alice Marsh.');
+  expect(await grade('forget', 's1002', '--yes')).toMatch(/Decision 1 keeps “Alice”/);
+  expect(read('reports/grades.jsonl')).toContain('Dear Alice, [name deleted] helped Alice Marsh.');
+});
+
+test('forget deletes the line that the class kept of a student without a hand-in', async () => {
+  const { roster, grade, holding } = await classOf('idle', ALICE, BOB, CEM);
+  roster(ALICE, BOB);
+  expect(await grade('forget', 's1004', '--yes')).toContain('Deleted of s1004');
+  expect(holding('ildiz')).toEqual([]);
+  expect(await grade('forget', 's1004')).toContain('has nothing of s1004');
+});
+
+test('a group keeps the work of a member who has left before being forgotten', async () => {
+  const { roster, grade } = await classOf('group', `${ALICE},g`, BOB, `${CEM},g`);
+  roster(BOB, `${CEM},g`);
+  expect(await grade('forget', 's1002', '--yes')).toContain('Deleted of s1002: 0 hand-ins');
+  expect(await grade('report')).toContain('2 of 2 students have a hand-in');
+});
+
+test('forget finds the student in a round that never had them on its roster', async () => {
+  const { roster, grade, gradeIn, holding } = await classOf('later', ALICE, BOB);
+  roster(BOB);
+  await gradeIn('mended', 'report');
+  expect(await grade('forget', 's1002', '--yes')).toContain('data of s1002, too: mended');
+  expect(await gradeIn('mended', 'forget', 's1002', '--yes')).toContain('s1002: 1 hand-in');
+  expect(holding('iddell')).toEqual([]);
+});

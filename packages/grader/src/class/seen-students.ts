@@ -1,0 +1,122 @@
+// A class remembers who was on its rosters. After a student's line is removed, anonymous reports can still hide that student, and
+// a deletion can still find them.
+
+import { createHmac } from 'node:crypto';
+import * as z from 'zod';
+import type { Student } from '../gradebook/roster.ts';
+import type { Sql } from './sql.ts';
+import type { ClassStore, KeptRound } from './store.ts';
+
+/** The names of a student, without what decides points. */
+const seenSchema = z.object({
+  id: z.string(),
+  name: z.string(),
+  email: z.string().optional(),
+  group: z.string().optional(),
+  canvasId: z.string().optional(),
+  sisId: z.string().optional(),
+  login: z.string().optional(),
+  moodleId: z.string().optional(),
+  moodleParticipant: z.string().optional(),
+  gradescopeId: z.string().optional(),
+  github: z.string().optional(),
+});
+
+/** Two optional fields in the column of a round's settings. Earlier versions ignore them. */
+const memorySchema = z.looseObject({
+  /** Each different line that a roster had, the newest last. */
+  seen: z.array(seenSchema).default([]),
+  /** Hashes of the ids of forgotten students, for as long as the roster has them. Their lines are not kept again. */
+  barred: z.array(z.string()).default([]),
+});
+
+type Memory = z.infer<typeof memorySchema>;
+
+/** The students of all rosters that a round was used with, the newest lines last. A student whose line has changed appears twice. */
+export async function seenStudents(
+  { database }: ClassStore,
+  { id }: KeptRound,
+): Promise<readonly Student[]> {
+  const [row] = await database.query('select settings from netsplit.round where id = $1', [id]);
+  return memorySchema.parse(row?.['settings'] ?? {}).seen;
+}
+
+/** The same for all rounds of the class, with this round last: a student may have left before it began. */
+export async function seenInClass(store: ClassStore, own: KeptRound): Promise<readonly Student[]> {
+  const others = (await store.rounds()).filter(({ id }) => id !== own.id);
+  const all: Student[] = [];
+  for (const round of [...others, own]) all.push(...(await seenStudents(store, round)));
+  return newestOnce(all);
+}
+
+/** Keeps the names of a roster's students in a round, except those of forgotten students. */
+export async function rememberRoster(
+  store: ClassStore,
+  round: KeptRound,
+  roster: readonly Student[],
+): Promise<void> {
+  const hashes = roster.map(({ id }) => hashOf(id, round));
+  await store.database.transaction((sql) =>
+    change(sql, round, ({ seen, barred }) => ({
+      seen: newestOnce([...seen, ...roster.filter((_, at) => !barred.includes(hashes[at] ?? ''))]),
+      barred: barred.filter((hash) => hashes.includes(hash)),
+    })),
+  );
+}
+
+/** Keeps some lines of another round's roster in this round, too. */
+export async function rememberStudents(
+  store: ClassStore,
+  round: KeptRound,
+  students: readonly Student[],
+): Promise<void> {
+  await store.database.transaction((sql) =>
+    change(sql, round, ({ seen, barred }) => ({
+      seen: newestOnce([...students, ...seen]),
+      barred,
+    })),
+  );
+}
+
+/** Deletes these lines from a round. A roster that still has them does not bring them back. */
+export async function forgetSeen(
+  sql: Sql,
+  round: KeptRound,
+  lines: readonly Student[],
+): Promise<void> {
+  const gone = new Set(lines.map(textOf));
+  await change(sql, round, ({ seen, barred }) => ({
+    seen: seen.filter((student) => !gone.has(textOf(student))),
+    barred: [...new Set([...barred, ...lines.map(({ id }) => hashOf(id, round))])],
+  }));
+}
+
+async function change(
+  sql: Sql,
+  { id }: KeptRound,
+  changed: (memory: Memory) => Memory,
+): Promise<void> {
+  const [row] = await sql.query('select settings from netsplit.round where id = $1 for update', [
+    id,
+  ]);
+  const before = memorySchema.parse(row?.['settings'] ?? {});
+  const after = JSON.stringify({ ...before, ...changed(before) });
+  if (after === JSON.stringify(before)) return;
+  await sql.query('update netsplit.round set settings = $2 where id = $1', [id, after]);
+}
+
+function newestOnce(students: readonly Student[]): Student[] {
+  const byText = new Map<string, Student>();
+  for (const student of students) {
+    const text = textOf(student);
+    byText.delete(text);
+    byText.set(text, seenSchema.parse(student));
+  }
+  return [...byText.values()];
+}
+
+const textOf = (student: Student): string => JSON.stringify(seenSchema.parse(student));
+
+function hashOf(id: string, { salt }: KeptRound): string {
+  return createHmac('sha256', salt).update(id.trim().toLowerCase()).digest('hex');
+}

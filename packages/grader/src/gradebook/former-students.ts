@@ -1,0 +1,133 @@
+// Finds a student who has left the roster, among the lines that the class remembers.
+
+import type { HandIn } from '../class/records.ts';
+import { attribute, NOBODY, studentsNamed } from './attribution.ts';
+import type { Student } from './roster.ts';
+import { keyOf } from './student-index.ts';
+
+/** The hand-ins of a round and a roster, as they must be to find all work of one student. */
+export interface ClassWithStudent {
+  /** A name that identifies the student on this roster. */
+  readonly name: string;
+  readonly handIns: readonly HandIn[];
+  readonly roster: readonly Student[] | undefined;
+  /** Whether a roster has or had the student, so that their group is known. */
+  readonly wasListed: boolean;
+}
+
+/**
+ * Puts a student who has left back into the class, for `forgetPlan`. A student whom no roster had is found by the name of a hand-in.
+ *
+ * @param seen the lines of earlier rosters, the newest last
+ */
+export function classWithStudent(
+  name: string,
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+  seen: readonly Student[],
+): ClassWithStudent {
+  const listed = roster ?? [];
+  if (studentsNamed(name, handIns, listed).length > 0)
+    return { name, handIns, roster, wasListed: true };
+  const former = formerStudents(seen, listed);
+  const left = formerNamed(name, handIns, listed, former);
+  if (left === undefined) return { name, ...withStranger(name, handIns, roster), wasListed: false };
+  // The file of a student who has left waits, so a person often gives it to nobody.
+  const givenUp = new Set(
+    handIns.filter((one) => isNobodys(one) && ownerOf(one, [...listed, left]) === left),
+  );
+  const group = givenUp.size > 0 ? undefined : left.group;
+  const partners = former.filter(
+    (one) => one !== left && group !== undefined && keyOf(one.group ?? '') === keyOf(group),
+  );
+  return {
+    name: left.id,
+    handIns: handIns.map((one) => (givenUp.has(one) ? { ...one, belongsTo: undefined } : one)),
+    roster: [...listed, ...partners, { ...left, group }],
+    wasListed: true,
+  };
+}
+
+/** The lines of earlier rosters that are about this student. Another export may share only the name with today's line. */
+export function linesOf(
+  student: Student,
+  seen: readonly Student[],
+  roster: readonly Student[],
+): readonly Student[] {
+  return seen.filter(
+    (line) =>
+      isSamePerson(line, student) ||
+      (hasSameName(line, student) && !roster.some((one) => isSamePerson(one, line))),
+  );
+}
+
+/** The student whom the name of a hand-in means, whatever a person has decided about it. */
+export function ownerOf(handIn: HandIn, students: readonly Student[]): Student | undefined {
+  const { parties } = attribute([{ ...handIn, belongsTo: undefined }], students.map(alone));
+  return students[parties.findIndex(({ handIns }) => handIns.length > 0)];
+}
+
+/** The newest line of each student whom the roster lacks. */
+function formerStudents(seen: readonly Student[], roster: readonly Student[]): readonly Student[] {
+  const ids = new Set(roster.map(({ id }) => keyOf(id)));
+  const former: Student[] = [];
+  for (const line of seen.filter(({ id }) => !ids.has(keyOf(id))).toReversed()) {
+    if (![...former, ...roster].some((one) => isSamePerson(one, line))) former.push(line);
+  }
+  return former;
+}
+
+function formerNamed(
+  name: string,
+  handIns: readonly HandIn[],
+  roster: readonly Student[],
+  former: readonly Student[],
+): Student | undefined {
+  const [named] = studentsNamed(name, handIns, former.map(alone));
+  const handIn = handIns.find(({ student }) => keyOf(student) === keyOf(name));
+  const { id } = named ?? (handIn && ownerOf(handIn, [...roster, ...former])) ?? {};
+  return former.find((one) => one.id === id);
+}
+
+/** No roster knows this name, so only a hand-in has it: as its own name, or as that of the student whom a person gave it to. */
+function withStranger(
+  name: string,
+  handIns: readonly HandIn[],
+  roster: readonly Student[] | undefined,
+): Pick<ClassWithStudent, 'handIns' | 'roster'> {
+  if (roster === undefined) return { handIns, roster };
+  const isGiven = ({ belongsTo }: HandIn): boolean => keyOf(belongsTo ?? '') === keyOf(name);
+  const orphans = new Set(attribute(handIns, roster).unclaimed.map(({ handIn }) => handIn));
+  return {
+    handIns: handIns.map((handIn) =>
+      orphans.has(handIn) && !isGiven(handIn) ? { ...handIn, belongsTo: undefined } : handIn,
+    ),
+    roster: handIns.some(isGiven) ? [{ id: name.trim(), name: name.trim() }] : undefined,
+  };
+}
+
+const isNobodys = ({ belongsTo = '' }: HandIn): boolean => keyOf(belongsTo) === NOBODY;
+
+const alone = ({ group: _group, ...student }: Student): Student => student;
+
+/** Numbers of different columns may be equal by chance, so they count only with the same name. */
+function isSamePerson(one: Student, other: Student): boolean {
+  if (keyOf(one.id) === keyOf(other.id)) return true;
+  if (one.email !== undefined && keyOf(one.email) === keyOf(other.email ?? '')) return true;
+  const own = identifiersOf(one);
+  return identifiersOf(other).some((name) => own.includes(name)) && hasSameName(one, other);
+}
+
+function identifiersOf({ id, email, login, sisId, canvasId, moodleId, github }: Student): string[] {
+  const all = [id, email, login, sisId, canvasId, moodleId, github];
+  return all.filter((name) => name !== undefined).map(keyOf);
+}
+
+function hasSameName(one: Student, other: Student): boolean {
+  const words = ({ name }: Student): string =>
+    keyOf(name)
+      .split(/[\s,]+/)
+      .toSorted()
+      .join();
+  return words(one) === words(other);
+}
