@@ -58,14 +58,6 @@ test('a report names each score that has fallen since the last one, with the lik
   expect(said).toMatch(/Bob: \d+ → [\d.]+ .*"late days used" was 0, and is 3/);
 });
 
-test('a report of another round warns that both share the times', async () => {
-  const { report } = resultsWith('shared', {
-    'times.csv': 'student,time\nbob,2026-10-07T12:00Z\n',
-  });
-  expect(await report('spring')).not.toContain('all rounds');
-  expect(await report('autumn')).toMatch(/times\.csv .* for all rounds in this folder/);
-});
-
 const ROSTER = 'student,name\nbob,Bob\ncem,Cem\ndan,Dan\n';
 
 test('an answer in whose.csv holds for its own hand-in, and is written again', async () => {

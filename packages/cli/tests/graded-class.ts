@@ -32,9 +32,14 @@ export async function writeGradedRound(
   out: string,
   name = round.name,
   ofAlice = 'starter',
+  startedAt = round.startedAt,
 ): Promise<void> {
   const store = await openClass({ out: out });
-  const kept = await store.beginRound({ ...round, name }, { host: 'jail' }, commitTo(round.seeds));
+  const kept = await store.beginRound(
+    { ...round, name, startedAt },
+    { host: 'jail' },
+    commitTo(round.seeds),
+  );
   const queue = await GradingQueue.open(store);
   for (const [student, from] of [
     ['alice', ofAlice],

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join, normalize, sep } from 'node:path';
 import { writeWhole } from '@netsplit/course/durable';
@@ -7,6 +6,7 @@ import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { canvasCsv } from './canvas.ts';
 import { classPage } from './class-page.ts';
 import { classroomResult } from './classroom.ts';
+import { folderName } from './folder-name.ts';
 import { type FollowUp, followUpCsv, followUps } from './follow-up.ts';
 import { gradescopeResults } from './gradescope.ts';
 import { whyNoScore } from './imported-score.ts';
@@ -94,17 +94,7 @@ export async function writeReports(
 
 /** The folder of a student’s reports, unique and valid on every system. */
 export function studentFolder({ student: { id } }: Pick<StudentGrade, 'student'>): string {
-  const plain = id
-    .toLowerCase()
-    .normalize('NFKD')
-    .replace(/[^a-z0-9._-]+/g, '-')
-    .replace(/^[-.]+|[-.]+$/g, '')
-    .slice(0, 60);
-  // A changed name may equal another one. Windows reserves some names, and ignores letter case.
-  const isUnchanged =
-    plain !== '' && plain === id && !/^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/.test(plain);
-  const tail = createHash('sha256').update(id).digest('hex').slice(0, 8);
-  return `students/${isUnchanged ? plain : `${plain === '' ? 'student' : plain}~${tail}`}`;
+  return `students/${folderName(id, 'student')}`;
 }
 
 async function reportFiles(

@@ -5,6 +5,7 @@ import { shellWord } from '@netsplit/harness/shell-word';
 import type { Context } from '../../command.ts';
 import { InputError, UsageError } from '../../errors.ts';
 import { expectNoServer } from './results-folder.ts';
+import { withRoundRules } from './round-rules.ts';
 
 /** Options that say which class and round a command is about. */
 export interface PlaceOptions {
@@ -20,15 +21,16 @@ export function optionsOf<Options>(command: Command): Options {
   return command.optsWithGlobals<Options & Record<string, unknown>>();
 }
 
-/** Opens a round of an existing class for `work`, and closes the class afterwards. */
-export async function withRound<Result>(
-  options: PlaceOptions,
+/** Opens a round of an existing class for `work`, and closes the class afterwards. `work` gets options that lead to the round's own rules. */
+export async function withRound<Given extends PlaceOptions, Result>(
+  options: Given,
   context: Context,
-  work: (store: ClassStore, round: KeptRound) => Promise<Result>,
+  work: (store: ClassStore, round: KeptRound, options: Given) => Promise<Result>,
 ): Promise<Result> {
-  return withClass(options, context, async (store) =>
-    work(store, roundNamed(options.round, await store.rounds())),
-  );
+  return withClass(options, context, async (store) => {
+    const round = roundNamed(options.round, await store.rounds());
+    return work(store, round, await withRoundRules(options, store, round, context));
+  });
 }
 
 /** The round of this name, or the only one. @throws {InputError | UsageError} */

@@ -27,8 +27,9 @@ import { placeOf, type PlaceOptions, roundNamed, untilStopped } from './chosen-c
 import { sayFollowUps } from './follow-ups.ts';
 import { ClassProgress } from './progress.ts';
 import { asInLastReports, sayOldAnonymous, saySummary, writeRoundReports } from './report.ts';
-import { expectSameRound, lastRoundIn, noteRound } from './results-folder.ts';
+import { expectSameRound, lastRoundIn, noteLatestRound, noteRound } from './results-folder.ts';
 import { isOfCourse } from './round-lab.ts';
+import { withRoundRules } from './round-rules.ts';
 import { sayWaitingFiles } from './hand-in-tables.ts';
 
 export interface ClassOptions extends PlaceOptions, RulesOptions {
@@ -110,11 +111,12 @@ export async function gradeTheClass(
         terminal.status(`trying seeds on the lab’s own solution: ${trials.length}`);
       },
     });
-    const given = { ...options, out };
+    const given = await withRoundRules({ ...options, out }, store, round, context);
     const rules = options.resume === true ? await asInLastReports(given, round, context) : given;
     const handIns = await store.handIns(round);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
     await warnOfLeftDecisions(store, round, lastRoundIn(out), context);
+    await noteLatestRound(out, store, round);
     noteRound(out, round, server);
     announce(round, earlier !== undefined && (await areSeedsTold(store, round)), context);
     const failed = failedBySolution(round, trials);

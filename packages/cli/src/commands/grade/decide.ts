@@ -40,18 +40,22 @@ type NewDecision = Pick<Decision, 'kind'> &
 export async function decide(
   options: DecideOptions,
   context: Context,
-  make: (store: ClassStore, round: KeptRound) => Promise<{ decided: NewDecision; message: string }>,
+  make: (
+    store: ClassStore,
+    round: KeptRound,
+    rules: RulesOptions,
+  ) => Promise<{ decided: NewDecision; message: string }>,
 ): Promise<ExitCode> {
-  return withRound(options, context, async (store, round) => {
+  return withRound(options, context, async (store, round, own) => {
     const { terminal } = context;
-    const { decided, message } = await make(store, round);
+    const asBefore = { ...own, ...lastFiles(own, round.round.name, context) };
+    const { decided, message } = await make(store, round, asBefore);
     const decision = await store.decide(round, {
       why: options.why ?? '',
       ...decided,
       by: options.by ?? userInfo().username,
     });
     terminal.say(`${message} (decision ${decision.id} of round ${round.round.name})`);
-    const asBefore = { ...options, ...lastFiles(options, round.round.name, context) };
     terminal.say(
       terminal.colours.dim(`To make the reports again: ${reportCommand(asBefore, context)}`),
     );
@@ -61,8 +65,8 @@ export async function decide(
 }
 
 /**
- * Stores a decision about a student. `make` gets the student's id, the test's id if one is named, and the
- * round.
+ * Stores a decision about a student. `make` gets the student's id, the test's id if one is named, the
+ * round, and the files of its last reports.
  */
 export async function decideOn(
   student: string,
@@ -72,15 +76,16 @@ export async function decideOn(
     id: string,
     test: string | undefined,
     round: KeptRound,
+    rules: RulesOptions,
   ) =>
     | { decided: NewDecision; message: string }
     | Promise<{ decided: NewDecision; message: string }>,
 ): Promise<ExitCode> {
-  return decide(options, context, async (store, round) => {
-    const roster = await rosterFor(options, context);
+  return decide(options, context, async (store, round, rules) => {
+    const roster = await rosterFor(rules, context);
     const { id } = await studentNamed(student, round, await store.handIns(round), roster);
     const test = options.test === undefined ? undefined : testNamed(options.test, round);
-    const { decided, message } = await make(id, test, round);
+    const { decided, message } = await make(id, test, round, rules);
     const { rememberRoster } = await import('@netsplit/grader');
     if (roster !== undefined) await rememberRoster(store, round, roster);
     return {

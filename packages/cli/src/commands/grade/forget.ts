@@ -1,4 +1,6 @@
+import { rmSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { resolve } from 'node:path';
 import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Mention } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -8,10 +10,11 @@ import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import { writeOwnFiles } from './after-forgetting.ts';
+import { timesNaming, writeOwnFiles } from './after-forgetting.ts';
 import { otherRoundsOf, planFor } from './forget-plan.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
 import { asInLastReports } from './report.ts';
+import { copiesOf } from './round-rules.ts';
 
 interface ForgetOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;
@@ -57,8 +60,8 @@ async function forget(
   if ((student === undefined) === (given.wholeRound !== true)) {
     throw new UsageError('Name a student, or say --whole-round.');
   }
-  const options = { ...given, by: given.by ?? userInfo().username };
-  await withRound(given, context, async (store, round) =>
+  const signed = { ...given, by: given.by ?? userInfo().username };
+  await withRound(signed, context, async (store, round, options) =>
     student === undefined
       ? forgetEverybody(store, round, options, context)
       : forgetOne(student, store, round, await asInLastReports(options, round, context), context),
@@ -71,14 +74,16 @@ type SignedOptions = ForgetOptions & { readonly by: string };
 async function forgetEverybody(
   store: ClassStore,
   round: KeptRound,
-  { yes, by }: SignedOptions,
-  { terminal }: Context,
+  { yes, by, out }: SignedOptions,
+  { terminal, desk }: Context,
 ): Promise<void> {
   const whose = `everybody in round ${round.round.name}`;
   const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
   if (yes !== true) return sayPreview(whose, { handIns, decisions }, terminal);
   const { forgetRound } = await import('@netsplit/grader');
   sayDeleted(whose, await forgetRound(store, round, by), by, terminal);
+  if (out !== undefined)
+    rmSync(await copiesOf(round, resolve(desk.cwd, out)), { recursive: true, force: true });
   terminal.say(
     'The files that students handed in are not changed. Neither are reports, verdicts.jsonl and the tables in the results, which name students.',
   );
@@ -129,6 +134,8 @@ async function forgetOne(
       : 'The files that students handed in, and existing reports, are not changed.',
   );
   terminal.say('Take their files out of the download, or the next grading stores them again.');
+  for (const file of await timesNaming(plan, options, context))
+    warn(`${context.desk.shown(file)} still has ${whose}. Remove that line, and run grade report.`);
   if (!isListed) return;
   const how = plan.heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
   warn(

@@ -22,6 +22,10 @@ export interface RulesOptions {
   readonly rubric?: string;
   readonly roster?: string;
   readonly times?: string;
+  /** The folder's latest round, if it began after this one. No flag sets it: see `round-rules.ts`. */
+  readonly laterRound?: string;
+  /** The folder with the rubric and the times of such an earlier round. */
+  readonly rulesIn?: string;
 }
 
 /** A rubric and a roster, and what they were read from. */
@@ -45,9 +49,7 @@ export async function readRules(
 ): Promise<Rules> {
   const { PLAIN_RUBRIC, readHandInFacts, readRoster, readRubric, withDates } =
     await import('@netsplit/grader');
-  const rubricFile = fileFor(options.rubric, options.out, 'rubric.json', desk.cwd);
-  const rosterFile = fileFor(options.roster, options.out, 'roster.csv', desk.cwd);
-  const timesFile = fileFor(options.times, options.out, 'times.csv', desk.cwd);
+  const { rubric: rubricFile, roster: rosterFile, times: timesFile } = ruleFiles(options, desk.cwd);
   const rubric =
     rubricFile === undefined ? withDates(PLAIN_RUBRIC, dates) : readRubric(rubricFile, dates);
   const tables = {
@@ -74,8 +76,22 @@ export async function rosterFor(
   { desk }: Context,
 ): Promise<readonly Student[] | undefined> {
   const { readRoster } = await import('@netsplit/grader');
-  const file = fileFor(options.roster, options.out, 'roster.csv', desk.cwd);
+  const file = ruleFiles(options, desk.cwd).roster;
   return file === undefined ? undefined : readRoster(file);
+}
+
+/** Only a round's copy of Gradescope's list has the second name. */
+export const TIMES_FILES = ['times.csv', 'times.yml'] as const;
+
+/** The files that the options name, or else the usual ones that exist. */
+export function ruleFiles({ out, rulesIn, rubric, roster, times }: RulesOptions, cwd: string) {
+  return {
+    rubric: fileFor(rubric, rulesIn ?? out, 'rubric.json', cwd),
+    roster: fileFor(roster, out, 'roster.csv', cwd),
+    times:
+      fileFor(times, rulesIn ?? out, TIMES_FILES[0], cwd) ??
+      fileFor(undefined, rulesIn, TIMES_FILES[1], cwd),
+  };
 }
 
 function fileFor(

@@ -5,12 +5,13 @@ import type { Context } from '../../command.ts';
 import { InputError } from '../../errors.ts';
 import { textIfThere } from '../../workspace/text-if-there.ts';
 import { writeResult } from '../../workspace/write-result.ts';
+import type { RulesOptions } from './gradebook.ts';
 
 /** Keeps the options of each round's last reports in the results. Its paths begin there. */
 const FILE = 'last-report.json';
 
 /** An option, and the file in the results that is read without it. */
-export const FILES = [
+const FILES = [
   ['rubric', 'rubric.json'],
   ['roster', 'roster.csv'],
   ['times', 'times.csv'],
@@ -18,7 +19,7 @@ export const FILES = [
 
 type Settings = { readonly [Name in (typeof FILES)[number][0] | 'assignment']?: string };
 type Kept = Settings & { readonly writtenAt?: string };
-type Options = Settings & { readonly out?: string };
+type Options = Settings & Pick<RulesOptions, 'out' | 'rulesIn' | 'laterRound'>;
 
 /**
  * Adds the files of the round's last reports to the options, for a command that writes the reports again by the way.
@@ -49,9 +50,11 @@ export function withLastFiles<Given extends Options>(
   return { ...options, ...Object.fromEntries(files.map(({ name, path }) => [name, path])) };
 }
 
-/** The files of the round's last reports that these options lack, as options. */
+/** The files of the round's last reports that these options lack and that still exist, as options. */
 export function lastFiles(options: Options, round: string, context: Context): Settings {
-  const files = omittedFiles(options, round, context).filter(({ isReplaced }) => !isReplaced);
+  const files = omittedFiles(options, round, context).filter(
+    ({ isReplaced, path }) => !isReplaced && existsSync(path),
+  );
   return Object.fromEntries(files.map(({ name, path }) => [name, path]));
 }
 
@@ -97,8 +100,12 @@ function omittedFiles(options: Options, round: string, { desk }: Context) {
     const kept = last[name];
     // Copying or moving a file may keep its time of modification.
     const changedMs = statSync(join(out, usual), { throwIfNoEntry: false })?.ctimeMs ?? 0;
-    const isReplaced = changedMs > Date.parse(last.writtenAt ?? '');
+    const isReplaced =
+      changedMs > Date.parse(last.writtenAt ?? '') &&
+      (name === 'roster' || options.laterRound === undefined);
     if (kept === undefined || options[name] !== undefined) return [];
+    // An earlier round has copies of these two.
+    if (name !== 'roster' && options.rulesIn !== undefined) return [];
     const path = resolve(out, kept);
     return [{ name, usual, path, isReplaced, words: `--${name} ${shellWord(desk.shown(path))}` }];
   });

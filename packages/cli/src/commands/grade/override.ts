@@ -4,7 +4,7 @@ import { type Context, examples, type Finish } from '../../command.ts';
 import { UsageError } from '../../errors.ts';
 import { decideOn, type DecideOnOptions, aboutStudent, expectWhy } from './decide.ts';
 import { optionsOf } from './chosen-class.ts';
-import { pointsOf, readRules } from './gradebook.ts';
+import { pointsOf, readRules, type RulesOptions } from './gradebook.ts';
 import { labOnThisMachine } from './round-lab.ts';
 
 interface OverrideOptions extends DecideOnOptions {
@@ -32,9 +32,9 @@ export function defineOverride(command: Command, context: Context, finish: Finis
         throw new UsageError(`Points are a number with at most two decimals, not "${typed}".`);
       }
       finish(
-        await decideOn(student, options, context, async (id, test, round) => {
+        await decideOn(student, options, context, async (id, test, round, rules) => {
           if (options.overMaximum !== true) {
-            await expectWithin(Number(points), test, round, options, context);
+            await expectWithin(Number(points), test, round, rules, context);
           }
           return {
             decided: { kind: 'override', data: { points: Number(points) }, why },
@@ -53,7 +53,7 @@ async function expectWithin(
   points: number,
   test: string | undefined,
   kept: KeptRound,
-  options: OverrideOptions,
+  options: RulesOptions,
   context: Context,
 ): Promise<void> {
   const { mostPoints } = await import('@netsplit/grader');

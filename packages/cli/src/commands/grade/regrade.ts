@@ -54,16 +54,16 @@ export function defineRegrade(command: Command, context: Context, finish: Finish
 
 async function regrade(
   student: string | undefined,
-  options: RegradeOptions,
+  given: RegradeOptions,
   context: Context,
 ): Promise<ExitCode> {
   warnOfUnused(
-    options,
+    given,
     ['hidden', 'seeds', 'runs'],
     'regrade repeats the round with its own tests and seeds. For others, grade the class with a new --round.',
     context.terminal,
   );
-  return withRound(options, context, async (store, round) => {
+  return withRound(given, context, async (store, round, options) => {
     const { desk, terminal } = context;
     const { gradeClass, GradingQueue, expectSameLab, writeResults } =
       await import('@netsplit/grader');

@@ -14,6 +14,7 @@ import { sayFollowUps } from './follow-ups.ts';
 import { assignmentOf, rememberOptions, withLastFiles } from './last-report.ts';
 import { sayReportChanges } from './report-changes.ts';
 import { labOfRound } from './round-lab.ts';
+import { keepRoundRules, sayChangedRules, sayRoundRules } from './round-rules.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
 import { timeWarnings } from './time-warnings.ts';
@@ -63,12 +64,12 @@ export function defineReport(command: Command, context: Context, finish: Finish)
     );
 }
 
-async function report(options: ReportOptions, context: Context): Promise<ExitCode> {
-  if (options.out === undefined && options.to === undefined) {
+async function report(given: ReportOptions, context: Context): Promise<ExitCode> {
+  if (given.out === undefined && given.to === undefined) {
     throw new UsageError('Say where the reports go.', 'In a folder: --to reports/');
   }
   const { expectWholeIntake } = await import('@netsplit/grader');
-  return withRound(options, context, async (store, round) => {
+  return withRound(given, context, async (store, round, options) => {
     await expectWholeIntake(store, round);
     const { book, folder, received, files, removed, followUps } = await writeRoundReports(
       store,
@@ -108,11 +109,12 @@ async function report(options: ReportOptions, context: Context): Promise<ExitCod
 /** Adds the files of the round's last reports to the options. Finds mistakes in them before a command changes the class. */
 export async function asInLastReports<Given extends RulesOptions>(
   given: Given,
-  { round }: KeptRound,
+  kept: KeptRound,
   context: Context,
 ): Promise<Given> {
+  const { round } = kept;
   const options = withLastFiles(given, round.name, context);
-  if (options === given) return given;
+  await sayChangedRules(options, kept, context);
   const { fitRubric } = await import('@netsplit/grader');
   const { rubricFile, rubric } = await readRules(options, context);
   if (rubricFile !== undefined) fitRubric(rubricFile, rubric, round);
@@ -142,6 +144,7 @@ export async function writeRoundReports(
   if (incomplete !== undefined)
     context.terminal.aside(context.terminal.asideColours.yellow(incomplete));
   const rules = await readRules(options, context);
+  await sayRoundRules(options, rules, store, round, context);
   if (options.out === undefined && (rules.roster === undefined || rules.rubricFile === undefined))
     context.terminal.aside(
       'Without --out, only the files of --roster, --rubric and --times are read.',
@@ -182,11 +185,18 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
-  if (changes !== undefined) {
+  // A later round says nothing about the scores that an earlier one had.
+  if (
+    changes !== undefined &&
+    (changes.otherRound === undefined || options.laterRound === undefined)
+  ) {
     const fallen = changes.fallen.filter(({ student }) => student.id !== options.forgotten);
-    sayReportChanges({ ...changes, fallen }, options, context);
+    sayReportChanges({ ...changes, fallen }, context);
   }
-  if (!isAnonymous && options.to === undefined) rememberOptions(options, round.round.name, context);
+  if (!isAnonymous && options.to === undefined) {
+    rememberOptions(options, round.round.name, context);
+    await keepRoundRules(options, store, round, context);
+  }
   return { book, folder, received, ...written };
 }
 

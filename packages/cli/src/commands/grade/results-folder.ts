@@ -1,6 +1,6 @@
 // Keeps a folder of results and the database of its class together. Reports from another database would give every student 0.
 import { join } from 'node:path';
-import type { KeptRound } from '@netsplit/grader';
+import type { ClassStore, KeptRound, Round } from '@netsplit/grader';
 import { writeWhole } from '@netsplit/course/durable';
 import { shellWord } from '@netsplit/harness/shell-word';
 import { InputError } from '../../errors.ts';
@@ -10,7 +10,10 @@ const COMMITMENT = 'seeds-commitment.txt';
 /** Present if a round of the folder is on a server. */
 const SERVER = 'database.txt';
 
-/** Both files have one line: the name of a round, and a word. */
+/** The round that began last, with its time. It stays if that round is deleted. */
+const LATEST = 'latest-round.txt';
+
+/** These files have one line: the name of a round, and a word. */
 function readLine(file: string): { readonly round: string; readonly word: string } | undefined {
   const [, round, word] = /^(.*) (\S+)\r?\n$/.exec(textIfThere(file) ?? '') ?? [];
   return round === undefined || word === undefined ? undefined : { round, word };
@@ -21,6 +24,31 @@ const asWord = (address: string): string => address.replaceAll(' ', '%20');
 /** The name of the round that was last graded into a folder. */
 export function lastRoundIn(out: string): string | undefined {
   return readLine(join(out, COMMITMENT))?.round;
+}
+
+/** The round of a folder that began last; `own` if none began later. A server also has the rounds of other folders. */
+export async function latestRoundIn(
+  out: string,
+  store: ClassStore,
+  own: KeptRound,
+): Promise<Pick<Round, 'name' | 'startedAt'>> {
+  const [noted, last] = [readLine(join(out, LATEST)), lastRoundIn(out)];
+  const rounds = (await store.rounds())
+    .map(({ round }) => round)
+    .filter(({ name }) => store.database.kind !== 'server' || name === last);
+  return [...rounds, ...(noted ? [{ name: noted.round, startedAt: noted.word }] : [])].reduce(
+    (latest, one) => (one.startedAt > latest.startedAt ? one : latest),
+    own.round,
+  );
+}
+
+export async function noteLatestRound(
+  out: string,
+  store: ClassStore,
+  own: KeptRound,
+): Promise<void> {
+  const { name, startedAt } = await latestRoundIn(out, store, own);
+  writeWhole(join(out, LATEST), `${name} ${startedAt}\n`);
 }
 
 /** Writes the commitment to a round's seeds, and the address of its server, which must have no password. */

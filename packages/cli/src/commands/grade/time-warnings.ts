@@ -21,7 +21,7 @@ export function timeWarnings({ students, rubric }: Gradebook): readonly string[]
   );
   if (unknown.size > 0) {
     warnings.push(
-      `Hand-ins that count as in time, because their time is unknown: ${unknown.size}. Write their times into times.csv in the results.`,
+      `Hand-ins that count as in time, because their time is unknown: ${unknown.size}. Write their times into times.csv.`,
     );
   }
   return warnings;
