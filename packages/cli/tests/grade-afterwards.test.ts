@@ -43,9 +43,9 @@ describe.sequential('after the grading', () => {
   });
 
   test('an appeal grades the hand-in that counts, too', async () => {
-    expect(await grade('regrade', 'Ann Quill', '--why', 'ill', '--jobs', '1')).toMatch(
-      /Hand-in 1 counts, and hand-in 2 is the latest[^]*Graded again: 2/,
-    );
+    expect(
+      await grade('regrade', 'Ann Quill', '--why', 'ill', '--tests', 'a1', '--jobs', '1'),
+    ).toMatch(/Hand-in 1 counts, and hand-in 2 is the latest[^]*Graded again: 2/);
   });
 
   test('anonymous reports ask a person to read the comments', async () => {

@@ -123,3 +123,40 @@ test('forget finds the student in a round that never had them on its roster', as
   expect(await gradeIn('mended', 'forget', 's1002', '--yes')).toContain('s1002: 1 hand-in');
   expect(holding('iddell')).toEqual([]);
 });
+
+test('a decision about a student who has left says so, and offers nobody else', async () => {
+  const { roster, grade } = await classOf('decided', ALICE, BOB);
+  roster(BOB);
+  expect(await grade('comment', 'aliddell', 'Bye.')).toBe(
+    's1002 (Alice Liddell) is no longer on the roster.',
+  );
+});
+
+test('a report says whose waiting file is of a student who has left', async () => {
+  const { roster, grade } = await classOf('waiting', `${ALICE},g`, BOB, `${CEM},g`);
+  roster(BOB, `${CEM},g`);
+  expect(await grade('report')).toContain(
+    'alice is of s1002 (Alice Liddell), who has left the roster. To keep it for the group g, write s1004',
+  );
+  roster(BOB);
+  expect(await grade('report')).toMatch(/who has left the roster\. Write nobody/);
+});
+
+test('forget says what a group keeps, and gives no advice that loses its work or time', async () => {
+  const { write, grade } = await classOf('advice', `${ALICE},g`, BOB, `${CEM},g`);
+  write('times.csv', 'student,time\naliddell,2026-10-07T12:00Z\n');
+  const said = await grade('forget', 's1002', '--yes');
+  expect(said).toContain('it stays under that name, because it also belongs to the others');
+  expect(said).toContain('times.csv still has s1002. Unless s1004 has a line, write s1004 there');
+  expect(said).not.toContain('Take their files out');
+  expect(said).toContain('The round no longer has their line of the roster.');
+});
+
+test('forget names the reports that it writes again, and those of another round', async () => {
+  const { grade, gradeIn } = await classOf('folders', ALICE, BOB);
+  await grade('report', '--anonymous');
+  expect(await gradeIn('mended', 'report')).toContain('replace those of round autumn');
+  const said = await grade('forget', 's1002', '--yes');
+  expect(said).toMatch(/folders.anonymous are written again/);
+  expect(said).toMatch(/folders.reports are of round mended, and are not changed/);
+});

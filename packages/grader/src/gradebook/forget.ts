@@ -66,6 +66,8 @@ export function forgetPlan(
     (handIn) =>
       handIn.belongsTo !== undefined &&
       !theirs.includes(handIn) &&
+      // The first search is the cheaper one.
+      ownerOf(handIn, [self]) === self &&
       ownerOf(handIn, roster) === self,
   );
   return {
@@ -83,7 +85,10 @@ export function forgetPlan(
     ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
     kept: [
       ...(isShared
-        ? theirs.map((handIn) => ({ handIn, why: 'it also belongs to the others of the group' }))
+        ? theirs.map((handIn) => ({
+            handIn,
+            why: 'it stays under that name, because it also belongs to the others of the group',
+          }))
         : []),
       ...givenAway.map((handIn) => ({
         handIn,

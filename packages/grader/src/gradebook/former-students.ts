@@ -48,6 +48,20 @@ export function classWithStudent(
   };
 }
 
+/**
+ * Returns a search for students who have left the roster: by any name that a roster had, or by that of a hand-in.
+ *
+ * @param seen the lines of earlier rosters, the newest last
+ */
+export function formerStudentSearch(
+  handIns: readonly HandIn[],
+  roster: readonly Student[],
+  seen: readonly Student[],
+): (name: string) => Student | undefined {
+  const former = formerStudents(seen, roster);
+  return (name) => (former.length === 0 ? undefined : formerNamed(name, handIns, roster, former));
+}
+
 /** The lines of earlier rosters that are about this student. Another export may share only the name with today's line. */
 export function linesOf(
   student: Student,

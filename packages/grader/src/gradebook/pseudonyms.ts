@@ -80,7 +80,10 @@ export function anonymised(
 
 function anonymousGrade(grade: StudentGrade, secret: string, redactAll: Redact): StudentGrade {
   // Replace only the student's own names: another student's name may be an ordinary word in a message.
-  const redact = redactor([grade.student, ...grade.partners], (id) => pseudonymOf(secret, id));
+  const uploaders = grade.attempts.flatMap(({ handIn }) => platformStudentOf(handIn));
+  const redact = redactor([...uploaders, grade.student, ...grade.partners], (id) =>
+    pseudonymOf(secret, id),
+  );
   const anonymousStudent = ({ id, section }: Student): Student => {
     const name = pseudonymOf(secret, id);
     return { id: name, name, ...(section === undefined ? {} : { section }) };

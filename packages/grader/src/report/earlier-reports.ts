@@ -21,6 +21,7 @@ const earlierGrade = z.object({
   handedInAt: z.string().nullable(),
   lateDays: z.number(),
   attempts: z.array(z.unknown()),
+  lines: z.array(z.object({ kind: z.string() })).default([]),
 });
 
 type EarlierGrade = z.infer<typeof earlierGrade>;
@@ -42,7 +43,7 @@ export function changesSinceReports(folder: string, book: Gradebook): ReportChan
     if (before?.lab !== book.round.lab || before.waiting > 0 || grade.waiting > 0) return [];
     if (grade.points >= before.points) return [];
     const change = `${pointsText(before.points)} → ${pointsText(grade.points)}`;
-    const cause = causeOf(before, grade);
+    const cause = causeOf(before, grade, book.rulings.voided.size);
     return { student: grade.student, why: cause === undefined ? change : `${change} (${cause})` };
   });
   const round = all[0]?.round ?? book.round.name;
@@ -54,7 +55,7 @@ export function reportedRound(folder: string): string | undefined {
   return readGrades(folder, earlierGrade.pick({ round: true }), 1)[0]?.round;
 }
 
-function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined {
+function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): string | undefined {
   const { student, attempt, attempts, worth } = grade;
   if (attempts.length < before.attempts.length)
     return `there were ${before.attempts.length} hand-ins, and now there are ${attempts.length}`;
@@ -73,9 +74,15 @@ function causeOf(before: EarlierGrade, grade: StudentGrade): string | undefined 
   const { lateDaysUsed = 0 } = student;
   if (lateDaysUsed > before.student.lateDaysUsed && before.lateDays > 0)
     return `the roster's "late days used" was ${before.student.lateDaysUsed}, and is ${lateDaysUsed}: it must count only earlier assignments`;
-  return worth === before.worth
-    ? undefined
-    : `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`;
+  const hasFewer = (kind: string): boolean =>
+    grade.lines.filter((line) => line.kind === kind).length <
+    before.lines.filter((line) => line.kind === kind).length;
+  if (hasFewer('override')) return 'an override no longer holds';
+  // A void test also loses its line if the student passes it now, or if an override sets its points.
+  if (hasFewer('voided') && voidTests === 0) return 'a test is no longer void';
+  return worth < before.worth
+    ? `the round was worth ${pointsText(before.worth)}, and is worth ${pointsText(worth)}`
+    : undefined;
 }
 
 function readGrades<Grade>(folder: string, schema: z.ZodType<Grade>, most?: number): Grade[] {

@@ -61,3 +61,12 @@ it('the deletion of a file without a student leaves the ordinary words of its na
   const handIns = [handIn('final version'), handIn('bob')];
   expect(forgetPlan('final version', { handIns, decisions }).mentions).toEqual([]);
 });
+
+it('a deletion says that a hand-in stays which a person gave to another student', () => {
+  const roster = ['ada', 'bob'].map((id) => ({ id, name: id }));
+  const handIns = [handIn('ada', { belongsTo: 'bob' })];
+  expect(forgetPlan('ada', { handIns, decisions: [], roster })).toMatchObject({
+    handIns: [],
+    kept: [{ why: 'it stays, because whose.csv gives it to bob' }],
+  });
+});

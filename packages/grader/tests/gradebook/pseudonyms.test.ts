@@ -112,6 +112,16 @@ describe('an anonymous gradebook', () => {
     ]);
   });
 
+  it('hides a former partner in the hand-in that a student has taken over', () => {
+    const more = { submission: 'h', who: { name: 'Alan Turing' }, belongsTo: 's1' };
+    const left = book({
+      roster: [{ id: 's1', name: 'Ada Lovelace' }],
+      handIns: [handIn('turingalan', more)],
+      verdicts: verdicts('h', ['B1'], { message: '// by Alan Turing' }),
+    });
+    expect(jsonLines(anonymised(left, SECRET))).not.toContain('Turing');
+  });
+
   it('hides the email address of a student who is on no list', () => {
     const data = { text: 'Ask alan.t@cs.uni.example. Call save@1 again.' };
     const decisions = [decision(1, { kind: 'comment', student: 's1', data })];

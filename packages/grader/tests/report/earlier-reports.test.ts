@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { changesSinceReports, writeReports } from '../../src/index.ts';
-import { book, handIn, verdicts } from '../gradebook/a-class.ts';
+import { book, decision, handIn, verdicts } from '../gradebook/a-class.ts';
 
 type Rubric = NonNullable<Parameters<typeof book>[0]>['rubric'];
 
@@ -32,4 +32,16 @@ test('a late copy of the same code is not taken for a changed time', async () =>
   expect(await whyFallen(times, { counts: 'best' }, { counts: 'best', outOf: 3 })).toEqual([
     '6 → 3 (the round was worth 6, and is worth 3)',
   ]);
+});
+
+test.each([
+  [{ kind: 'void', test: 'B1' }, 'a test is no longer void'],
+  [{ kind: 'override', student: 'ada', data: { points: 6 } }, 'an override no longer holds'],
+] as const)('a lost decision is the cause, and not a higher total: %j', async (decided, why) => {
+  const folder = mkdtempSync(join(tmpdir(), 'netsplit-earlier-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const graded = { handIns: [handIn('ada')], verdicts: verdicts('hash-of-ada', ['B1']) };
+  await writeReports(folder, book({ ...graded, decisions: [decision(1, decided)] }));
+  const { fallen } = changesSinceReports(folder, book({ ...graded, rubric: { outOf: 6.5 } }));
+  expect(fallen.map((one) => one.why)).toEqual([expect.stringContaining(why)]);
 });

@@ -2,33 +2,67 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { ClassStore, ForgetPlan, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
+import type { PlaceOptions } from './chosen-class.ts';
+import { reportCommand } from './class-command.ts';
 import { ruleFiles, type RulesOptions } from './gradebook.ts';
 import { writeRoundReports } from './report.ts';
 import { replacedTimes } from './round-rules.ts';
 
-/** Writes a round's files in the results again after a deletion. The reports of another round stay. @returns whether it wrote reports */
+/** Writes a round's files in the results again after a deletion. The reports of another round stay. @returns a sentence for each folder of reports */
 export async function writeOwnFiles(
   store: ClassStore,
   round: KeptRound,
   options: RulesOptions & { readonly forgotten: string },
   context: Context,
-): Promise<boolean> {
-  if (options.out === undefined) return false;
+): Promise<readonly string[]> {
+  if (options.out === undefined) return ['Without --out, no reports are changed.'];
   const out = resolve(context.desk.cwd, options.out);
-  const isOwn = (name: string | undefined): boolean =>
-    (name ?? round.round.name) === round.round.name;
   const { reportedRound, writeResults } = await import('@netsplit/grader');
   await writeResults(store, round, out);
-  const hasReports = isOwn(reportedRound(join(out, 'reports')));
-  if (hasReports) await writeRoundReports(store, round, options, context);
-  const anonymous = join(out, 'anonymous');
-  if (existsSync(anonymous) && isOwn(reportedRound(anonymous)))
-    await writeRoundReports(store, round, { ...options, anonymous: true }, context);
-  return hasReports;
+  const sentences = [];
+  for (const anonymous of [false, true]) {
+    const folder = join(out, anonymous ? 'anonymous' : 'reports');
+    if (anonymous && !existsSync(folder)) continue;
+    const reported = reportedRound(folder) ?? round.round.name;
+    const isOwn = reported === round.round.name;
+    if (isOwn) await writeRoundReports(store, round, { ...options, anonymous }, context);
+    const state = isOwn
+      ? 'are written again without the deleted data'
+      : `are of round ${reported}, and are not changed`;
+    sentences.push(`The reports in ${context.desk.shown(folder)} ${state}.`);
+  }
+  return sentences;
+}
+
+/** Says what the instructor's own files still have of a forgotten student, and what to do about it. */
+export async function sayWhatIsLeft(
+  plan: ForgetPlan,
+  isListed: boolean,
+  options: PlaceOptions & RulesOptions,
+  context: Context,
+): Promise<void> {
+  const { terminal, desk } = context;
+  const { student, heir } = plan;
+  const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
+  terminal.say('Copies elsewhere, and the files that students handed in, are not changed.');
+  if (plan.handIns.length > 0)
+    terminal.say('Take their files out of the download, or the next grading stores them again.');
+  const times = await timesNaming(plan, options, context);
+  const remedy =
+    heir === undefined
+      ? 'Remove that line.'
+      : `Unless ${heir.id} has a line, write ${heir.id} there, or the group’s hand-in loses its time.`;
+  for (const file of times) warn(`${desk.shown(file)} still has ${student}. ${remedy}`);
+  const how = heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
+  if (isListed)
+    warn(
+      `The roster still has ${student}, so reports and import files name them, ${how}. Remove that line.`,
+    );
+  if (isListed || times.length > 0) terminal.say(`Then: ${reportCommand(options, context)}`);
 }
 
 /** The round's tables of times that have a line of the forgotten student. They are the instructor's, so they are not changed. */
-export async function timesNaming(
+async function timesNaming(
   { lines = [], handIns }: ForgetPlan,
   options: RulesOptions,
   context: Context,

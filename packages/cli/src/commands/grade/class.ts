@@ -25,6 +25,7 @@ import { chosen } from './one-submission.ts';
 import { classCommand } from './class-command.ts';
 import { placeOf, type PlaceOptions, roundNamed, untilStopped } from './chosen-class.ts';
 import { sayFollowUps } from './follow-ups.ts';
+import { sayFilesOfLeft } from './left-students.ts';
 import { ClassProgress } from './progress.ts';
 import { asInLastReports, sayOldAnonymous, saySummary, writeRoundReports } from './report.ts';
 import { expectSameRound, lastRoundIn, noteLatestRound, noteRound } from './results-folder.ts';
@@ -151,6 +152,7 @@ export async function gradeTheClass(
       );
       saySummary(book, folder, context);
       sayFollowUps(followUps, book, folder, context);
+      await sayFilesOfLeft(book, store, round, context);
       sayWaitingFiles(received, rules, context);
       sayOldAnonymous(rules, context);
     }

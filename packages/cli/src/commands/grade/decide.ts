@@ -8,6 +8,7 @@ import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { reportCommand } from './class-command.ts';
 import { type PlaceOptions, withRound } from './chosen-class.ts';
 import { lastFiles } from './last-report.ts';
+import { expectNotLeft } from './left-students.ts';
 import { studentNamed } from './student-named.ts';
 
 /** Options of every decision. */
@@ -83,6 +84,7 @@ export async function decideOn(
 ): Promise<ExitCode> {
   return decide(options, context, async (store, round, rules) => {
     const roster = await rosterFor(rules, context);
+    await expectNotLeft(student, store, round, roster);
     const { id } = await studentNamed(student, round, await store.handIns(round), roster);
     const test = options.test === undefined ? undefined : testNamed(options.test, round);
     const { decided, message } = await make(id, test, round, rules);

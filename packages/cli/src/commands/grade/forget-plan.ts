@@ -7,6 +7,8 @@ import { studentNamed } from './student-named.ts';
 interface Plan extends ForgetPlan {
   /** Whether a roster has or had the student. */
   readonly wasListed: boolean;
+  /** Whether the round has kept the student's line of a roster. */
+  readonly isRemembered: boolean;
   /** Whether the deletion would change the round. */
   readonly hasData: boolean;
 }
@@ -33,7 +35,7 @@ export async function planFor(
   // A misspelt name must not delete words from comments.
   const isMentioned = isKnown && plan.mentions?.some(({ texts }) => texts.length > 0) === true;
   const hasRecords = plan.handIns.length + plan.decisions.length > 0;
-  return { ...plan, wasListed, hasData: hasRecords || isRemembered || isMentioned };
+  return { ...plan, wasListed, isRemembered, hasData: hasRecords || isRemembered || isMentioned };
 }
 
 /** The other rounds from which something of the student can be deleted. */

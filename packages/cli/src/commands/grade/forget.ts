@@ -10,7 +10,7 @@ import { rosterFor, type RulesOptions } from './gradebook.ts';
 import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { count } from '../../terminal/count.ts';
 import type { Terminal } from '../../terminal/terminal.ts';
-import { timesNaming, writeOwnFiles } from './after-forgetting.ts';
+import { sayWhatIsLeft, writeOwnFiles } from './after-forgetting.ts';
 import { otherRoundsOf, planFor } from './forget-plan.ts';
 import { namedStudents, storeNamedStudents } from './named-students.ts';
 import { asInLastReports } from './report.ts';
@@ -117,6 +117,7 @@ async function forgetOne(
   const { mentions = [] } = plan;
   if (options.yes !== true) {
     sayMentions(mentions, 'would read', terminal);
+    if (plan.isRemembered) terminal.say('Would delete their line of the roster from the round.');
     return sayPreview(whose, plan, terminal);
   }
   const { forgetStudent, rememberStudents } = await import('@netsplit/grader');
@@ -125,22 +126,12 @@ async function forgetOne(
     for (const other of others) await rememberStudents(store, other, plan.lines ?? []);
   await storeNamedStudents(store, round, lines, context);
   const forgotten = await forgetStudent(store, round, plan, options.by);
-  const hasReports = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
+  const folders = await writeOwnFiles(store, round, { ...options, forgotten: whose }, context);
   sayDeleted(whose, forgotten, options.by, terminal, mentions);
   sayMentions(mentions, 'now reads', terminal);
-  terminal.say(
-    hasReports
-      ? 'The reports in the results are written again without the deleted data. Copies elsewhere, and the files that students handed in, are not changed.'
-      : 'The files that students handed in, and existing reports, are not changed.',
-  );
-  terminal.say('Take their files out of the download, or the next grading stores them again.');
-  for (const file of await timesNaming(plan, options, context))
-    warn(`${context.desk.shown(file)} still has ${whose}. Remove that line, and run grade report.`);
-  if (!isListed) return;
-  const how = plan.heir === undefined ? 'as having handed in nothing' : 'with their group’s score';
-  warn(
-    `The roster still has ${whose}, so reports and import files name them, ${how}. Remove that line, and run grade report.`,
-  );
+  if (plan.isRemembered) terminal.say('The round no longer has their line of the roster.');
+  for (const sentence of folders) terminal.say(sentence);
+  await sayWhatIsLeft(plan, isListed, options, context);
 }
 
 /** Shows the instructor's texts that lose a name, and the names that stay in them. */

@@ -11,6 +11,7 @@ import { gradebookFor, readRules, type RulesOptions } from './gradebook.ts';
 import { expectJail } from './jail.ts';
 import { classCommand } from './class-command.ts';
 import { optionsOf, type PlaceOptions, untilStopped, withRound } from './chosen-class.ts';
+import { expectNotLeft } from './left-students.ts';
 import { ClassProgress } from './progress.ts';
 import { labOfRound } from './round-lab.ts';
 import { asInLastReports, sayOldAnonymous, writeRoundReports } from './report.ts';
@@ -74,9 +75,10 @@ async function regrade(
     const before = await store.verdicts(round);
     const rules = await readRules(asBefore, context);
     const handIns = await store.handIns(round);
+    if (student !== undefined) await expectNotLeft(student, store, round, rules.roster);
     const named =
       student === undefined ? undefined : await studentNamed(student, round, handIns, rules.roster);
-    expectTests(round, options.tests);
+    const tests = options.tests?.map((id) => idOfTest(id, round));
     const candidates = await candidatesOf(named, handIns, rules.roster, options.errors === true);
     const { students } = await gradebookFor(store, round, rules, lab, context);
     const counted = students.flatMap(({ student: { id }, attempt }) =>
@@ -96,14 +98,14 @@ async function regrade(
       );
     }
     const queue = await GradingQueue.open(store);
-    for (const submission of chosen) await queue.askAgain(round, submission, options.tests);
+    for (const submission of chosen) await queue.askAgain(round, submission, tests);
     await queue.close();
     await store.decide(round, {
       kind: 'regrade',
       by: options.by ?? userInfo().username,
       why: options.why ?? (options.errors === true ? 'the grader had failed' : 'asked for'),
       ...(named === undefined ? {} : { student: named.id }),
-      ...(options.tests === undefined ? {} : { data: { tests: [...options.tests] } }),
+      ...(tests === undefined ? {} : { data: { tests } }),
     });
     const { signal, release } = untilStopped();
     const progress = new ClassProgress(terminal);
@@ -135,7 +137,7 @@ async function regrade(
       terminal.say(`Stopped. To finish it: ${resumed}`);
       return ExitCode.interrupted;
     }
-    const differences = compare(before, await store.verdicts(round), chosen, options.tests);
+    const differences = compare(before, await store.verdicts(round), chosen, tests);
     for (const { was, is } of differences) {
       terminal.say(`${is.submission.slice(0, 12)} ${is.test}: was ${was.status}, is ${is.status}`);
     }
@@ -181,12 +183,13 @@ async function faultOfMachine(
 }
 
 /** @throws {UsageError} for a test that the round lacks */
-function expectTests({ round }: KeptRound, tests: readonly string[] = []): void {
-  for (const id of tests) {
-    if (!round.tests.some((test) => test.id === id)) {
-      throw new UsageError(`Round ${round.name} has no test ${id}.`);
-    }
-  }
+function idOfTest(typed: string, { round }: KeptRound): string {
+  const ids = round.tests.map(({ id }) => id);
+  const id = ids.includes(typed)
+    ? typed
+    : ids.find((one) => one.toLowerCase() === typed.toLowerCase());
+  if (id === undefined) throw new UsageError(`Round ${round.name} has no test ${typed}.`);
+  return id;
 }
 
 /** The latest hand-in of a student, or of each student. After errors of the grader, an earlier one may count once it is graded. */

@@ -12,6 +12,7 @@ import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 import { reportCommand } from './class-command.ts';
 import { sayFollowUps } from './follow-ups.ts';
 import { assignmentOf, rememberOptions, withLastFiles } from './last-report.ts';
+import { sayFilesOfLeft } from './left-students.ts';
 import { sayReportChanges } from './report-changes.ts';
 import { labOfRound } from './round-lab.ts';
 import { keepRoundRules, sayChangedRules, sayRoundRules } from './round-rules.ts';
@@ -80,7 +81,10 @@ async function report(given: ReportOptions, context: Context): Promise<ExitCode>
     saySummary(book, folder, context);
     sayFollowUps(followUps, book, folder, context);
     // File names may contain names of students.
-    if (!book.isAnonymous) sayWaitingFiles(received, options, context);
+    if (!book.isAnonymous) {
+      await sayFilesOfLeft(book, store, round, context);
+      sayWaitingFiles(received, options, context);
+    }
     if (!book.isAnonymous && options.to === undefined) sayOldAnonymous(options, context);
     const { students, handedIn, waiting, scores } = book.statistics;
     context.terminal.answer({
@@ -185,6 +189,10 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
+  if (changes?.otherRound !== undefined)
+    context.terminal.aside(
+      `The reports of round ${round.round.name} replace those of round ${changes.otherRound} in ${desk.shown(folder)}`,
+    );
   // A later round says nothing about the scores that an earlier one had.
   if (
     changes !== undefined &&
