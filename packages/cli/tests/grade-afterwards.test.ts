@@ -68,6 +68,13 @@ describe.sequential('after the grading', () => {
     );
   });
 
+  test('a mistake in the files of a later round does not stop an earlier round', async () => {
+    write('results/times.csv', 'student,handed in\nann,yesterday\n');
+    const said = await grade('class', ...ROUND, '--dry-run');
+    rmSync(join(dir, 'results/times.csv'));
+    expect(said).toContain('Nothing was run or written.');
+  });
+
   test('a deletion names other rounds, and leaves their reports', async () => {
     const said = await grade('forget', 'ann', '--round', LAB, '--yes');
     expect(said).toMatch(/data of ann, too: mended[^]*2 hand-ins.* 1 decision/);

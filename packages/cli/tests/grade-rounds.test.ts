@@ -87,6 +87,14 @@ test('an override and a deletion use the rules of their round', async () => {
   expect(pointsOfBob()).toBe(5);
 });
 
+test('a deletion that writes both kinds of reports names the round’s files once', async () => {
+  const { report, grade } = twoRounds('once');
+  await report('first');
+  await report('first', '--anonymous');
+  const said = await grade('first', 'forget', 'alice', '--yes');
+  expect(said.match(/Round first reads/g)).toHaveLength(1);
+});
+
 test('the rubric of an earlier round can be edited or replaced', async () => {
   const { write, path, report, pointsOfBob } = twoRounds('edited');
   write('rounds/first/rubric.json', rubric(20));

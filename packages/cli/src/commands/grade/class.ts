@@ -30,7 +30,7 @@ import { ClassProgress } from './progress.ts';
 import { asInLastReports, sayOldAnonymous, saySummary, writeRoundReports } from './report.ts';
 import { expectSameRound, lastRoundIn, noteLatestRound, noteRound } from './results-folder.ts';
 import { isOfCourse } from './round-lab.ts';
-import { withRoundRules } from './round-rules.ts';
+import { withNotedRules, withRoundRules } from './round-rules.ts';
 import { sayWaitingFiles } from './hand-in-tables.ts';
 
 export interface ClassOptions extends PlaceOptions, RulesOptions {
@@ -75,7 +75,8 @@ export async function gradeTheClass(
     );
   }
   const wanted = await roundOptions(lab, options, seeds, context);
-  if (options.dryRun === true) return dryRun(paths, wanted, options, context);
+  if (options.dryRun === true)
+    return dryRun(paths, wanted, await withNotedRules(options, wanted.name, context), context);
 
   const place = placeOf(options, desk.cwd);
   if ('url' in place && options.round === undefined) {
@@ -89,7 +90,7 @@ export async function gradeTheClass(
   }
   const out = resolve(desk.cwd, options.out ?? 'results');
   // Finds mistakes in these files before hours of grading, not after.
-  await readRules({ ...options, out }, context);
+  await readRules(await withNotedRules({ ...options, out }, wanted.name, context), context);
   if (options.unsafeNoJail !== true && options.jobs !== 0) await expectJail(options.languages);
   const grader = await import('@netsplit/grader');
   terminal.status('opening the class');

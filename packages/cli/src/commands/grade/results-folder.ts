@@ -42,6 +42,11 @@ export async function latestRoundIn(
   );
 }
 
+/** The name that `noteLatestRound` has written. */
+export function notedLatestRound(out: string): string | undefined {
+  return readLine(join(out, LATEST))?.round;
+}
+
 export async function noteLatestRound(
   out: string,
   store: ClassStore,

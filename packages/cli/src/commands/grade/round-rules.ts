@@ -7,14 +7,17 @@ import { writeWhole } from '@netsplit/course/durable';
 import type { ClassStore, KeptRound } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { type Rules, ruleFiles, type RulesOptions, TIMES_FILES } from './gradebook.ts';
-import { latestRoundIn, noteLatestRound } from './results-folder.ts';
+import { latestRoundIn, notedLatestRound, noteLatestRound } from './results-folder.ts';
 
 const RUBRIC = 'rubric.json';
 /** The copy of a round without a rubric. So each round that has copies has this file. */
 const NO_RUBRIC = Buffer.from('{ "netsplitRubric": 1 }\n');
 
 /** The folder of a round's copies. */
-export async function copiesOf({ round }: KeptRound, out: string): Promise<string> {
+export async function copiesOf(
+  { round }: { readonly round: { readonly name: string } },
+  out: string,
+): Promise<string> {
   const { folderName } = await import('@netsplit/grader');
   return join(out, 'rounds', folderName(round.name, 'round'));
 }
@@ -35,6 +38,19 @@ export async function withRoundRules<Given extends RulesOptions>(
   return { ...options, laterRound: latest.name, ...(hasCopies && { rulesIn: copies }) };
 }
 
+/** The same by the folder alone, for the checks before the class is opened. */
+export async function withNotedRules<Given extends RulesOptions>(
+  options: Given,
+  name: string,
+  { desk }: Context,
+): Promise<Given> {
+  if (options.out === undefined) return options;
+  const out = resolve(desk.cwd, options.out);
+  const copies = await copiesOf({ round: { name } }, out);
+  const isEarlier = (notedLatestRound(out) ?? name) !== name && existsSync(join(copies, RUBRIC));
+  return isEarlier ? { ...options, rulesIn: copies } : options;
+}
+
 /** Says which files an earlier round reads, and warns if a new round reads those of the round before it. */
 export async function sayRoundRules(
   options: RulesOptions,
@@ -45,7 +61,7 @@ export async function sayRoundRules(
 ): Promise<void> {
   const { desk, terminal } = context;
   if (options.out === undefined) return;
-  const warn = (text: string): void => terminal.aside(terminal.asideColours.yellow(text));
+  const warn = (text: string): void => terminal.noticeOnce(terminal.asideColours.yellow(text));
   const out = resolve(desk.cwd, options.out);
   const copies = await copiesOf(round, out);
   const { laterRound, rulesIn } = options;

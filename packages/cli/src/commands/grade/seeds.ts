@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
 import { ExitCode } from '../../exit-code.ts';
-import { optionsOf, withRound } from './chosen-class.ts';
+import { optionsOf, type PlaceOptions, withRound } from './chosen-class.ts';
 
 export function defineSeeds(command: Command, context: Context, finish: Finish): void {
   command
@@ -10,22 +10,26 @@ export function defineSeeds(command: Command, context: Context, finish: Finish):
     .addHelpText('after', examples(['npx netsplit grade seeds --out results/', '']))
     .action(async (_options: unknown, own: Command) => {
       const { terminal } = context;
-      await withRound(optionsOf(own), context, async (store, { round, salt, commitment }) => {
-        await store.log({ round: round.name, what: 'seeds-told', details: {} });
-        terminal.say(`Round ${round.name}`);
-        terminal.say(`Seeds       ${round.seeds.join(',')}`);
-        terminal.say(`Salt        ${salt}`);
-        terminal.say(`Commitment  ${commitment}`);
-        terminal.say();
-        terminal.say('The commitment is their SHA-256. To check it:');
-        terminal.say(`  printf '%s' '${salt} ${round.seeds.join(',')}' | sha256sum`);
-        terminal.say();
-        terminal.say('A student repeats the graded runs with this command, once for each seed:');
-        terminal.say(
-          `  npx netsplit test ${round.lab} --runs ${round.runs} --seed ${round.seeds[0]}`,
-        );
-        terminal.answer({ round: round.name, seeds: round.seeds, salt, commitment });
-      });
+      await withRound(
+        optionsOf<PlaceOptions>(own),
+        context,
+        async (store, { round, salt, commitment }) => {
+          await store.log({ round: round.name, what: 'seeds-told', details: {} });
+          terminal.say(`Round ${round.name}`);
+          terminal.say(`Seeds       ${round.seeds.join(',')}`);
+          terminal.say(`Salt        ${salt}`);
+          terminal.say(`Commitment  ${commitment}`);
+          terminal.say();
+          terminal.say('The commitment is their SHA-256. To check it:');
+          terminal.say(`  printf '%s' '${salt} ${round.seeds.join(',')}' | sha256sum`);
+          terminal.say();
+          terminal.say('A student repeats the graded runs with this command, once for each seed:');
+          terminal.say(
+            `  npx netsplit test ${round.lab} --runs ${round.runs} --seed ${round.seeds[0]}`,
+          );
+          terminal.answer({ round: round.name, seeds: round.seeds, salt, commitment });
+        },
+      );
       finish(ExitCode.ok);
     });
 }
