@@ -111,6 +111,9 @@ test('the rubric of an earlier round can be edited or replaced', async () => {
 
 test('an earlier round keeps its rules after the later one is deleted', async () => {
   const { grade, report, path, pointsOfBob } = twoRounds('deleted');
+  expect(await grade('second', 'forget', '--whole-round')).toMatch(
+    /rubric and times in\s+\S*rounds.second/,
+  );
   await grade('second', 'forget', '--whole-round', '--yes');
   expect(existsSync(path('rounds/second'))).toBe(false);
   await report('first');

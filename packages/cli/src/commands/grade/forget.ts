@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import type { ClassStore, ForgetPlan, Forgotten, KeptRound, Mention } from '@netsplit/grader';
@@ -79,11 +79,13 @@ async function forgetEverybody(
 ): Promise<void> {
   const whose = `everybody in round ${round.round.name}`;
   const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
+  const copies = out === undefined ? undefined : await copiesOf(round, resolve(desk.cwd, out));
+  if (copies !== undefined && existsSync(copies))
+    terminal.say(`The round’s rubric and times in ${desk.shown(copies)} go with it.`);
   if (yes !== true) return sayPreview(whose, { handIns, decisions }, terminal);
   const { forgetRound } = await import('@netsplit/grader');
   sayDeleted(whose, await forgetRound(store, round, by), by, terminal);
-  if (out !== undefined)
-    rmSync(await copiesOf(round, resolve(desk.cwd, out)), { recursive: true, force: true });
+  if (copies !== undefined) rmSync(copies, { recursive: true, force: true });
   terminal.say(
     'The files that students handed in are not changed. Neither are reports, verdicts.jsonl and the tables in the results, which name students.',
   );
