@@ -55,6 +55,12 @@ function keptEarly(use: string): Edit[] {
 }
 
 const MISTAKES = {
+  'the deletion of the answers of a live shard': [
+    before(
+      'this.leaving = this.leaving.filter',
+      'if (this.leaving.some((one) => isSame(one, entry))) this.shards.get(entry.shard)?.answered.clear();',
+    ),
+  ],
   'an early shard that is served without the log': keptEarly(
     'this.append(given); this.early.delete(given.shard); this.onEntry(given);',
   ),
@@ -331,6 +337,12 @@ test.each<[string, Mistake, RegExp, RegExp]>([
     /first message that has 'b' twice/,
     /every server/,
   ],
+  [
+    'D14',
+    'the deletion of the answers of a live shard',
+    /'122'.* At #\d+, an entry/,
+    /answers alone/,
+  ],
 ])('%s names %s', async (id, mistake, sentence, advice) => {
   const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
   expect(failure?.violation.sentence).toMatch(sentence);
@@ -389,6 +401,12 @@ test.each([
 test('a server may keep a shard that comes before its configuration', async () => {
   const edits = keptEarly('this.append(given); this.early.delete(given.shard);');
   expect(await failuresWith('sharded-store', edits, 'C45 D23')).toEqual([]);
+});
+
+test('a shard that has come back may wait for the confirmation of its old copy', async () => {
+  const isKept = 'this.leaving.some((one) => one.shard === shardOf(command.key))';
+  const edits = [inServer('!this.shards.has(shardOf(command.key))', `$& || ${isKept}`)];
+  expect(await failuresWith('sharded-store', edits, 'D14')).toEqual([]);
 });
 
 test('B4 tells a wrong answer after a restart from a lost value', async () => {

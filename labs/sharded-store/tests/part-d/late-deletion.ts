@@ -5,6 +5,7 @@ import { arrival } from '../arrival.ts';
 import { possibleDeletion } from '../causes/move-steps.ts';
 import { moveTo, SHARD, storeWithShard } from '../one-shard.ts';
 import { ask, move, start, stop, type Store } from '../store.ts';
+import { expectServedShardKept } from './returned-shard.ts';
 
 /** Moves the shard to g2 while g2 is down, and delivers all that was held up. */
 async function expectKept(cluster: Store, story: string): Promise<void> {
@@ -60,6 +61,7 @@ export const lateDeletion = explained(
         for (const slow of ['s1', 's2']) await moveTwice(subject, slow);
         await moveOften(subject, 's1', 's3');
         await moveOften(subject, 's2', 's4');
+        await expectServedShardKept(subject);
       },
     }),
   ],
