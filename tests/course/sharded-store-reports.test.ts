@@ -54,7 +54,64 @@ function keptEarly(use: string): Edit[] {
   ];
 }
 
+/** The new group repeats each confirmation unasked, until the old one replies that it has no copy. */
+function confirmsUnasked({
+  sent = 'this.owed',
+  keptOnArrival = 'true',
+  keptOnReply = '!isSame(one, message)',
+}): Edit[] {
+  return [
+    before('ticks = 0;', 'owed = [];'),
+    inServer('of this.leaving) {', `of ${sent}) {`),
+    inServer("kind: 'have-you', number: left", "kind: 'has-it', number: left"),
+    before(
+      'this.awaited.delete(entry.shard);',
+      `const to = this.awaited.get(entry.shard);
+      this.owed = [...this.owed.filter((one) => ${keptOnArrival}), { number: entry.number, shard: entry.shard, to }];`,
+    ),
+    inServer(
+      "case 'has-it':",
+      `case 'no-copy': this.owed = this.owed.filter((one) => ${keptOnReply}); return;
+      $& if (message.number <= this.configuration.number && !this.leaving.some((one) => isSame(one, message)))
+        this.send(from, { ...message, kind: 'no-copy' });`,
+    ),
+  ];
+}
+
 const MISTAKES = {
+  'an extra shard for the first groups': [['assign.ts', 'otherSize - size || ', '']],
+  'a refusal that is repeated for every try': [
+    before('ticks = 0;', 'refused = new Map();'),
+    inServer('!this.shards.has(shardOf(command.key))', 'false'),
+    inServer(
+      'const shard = this.shards.get(',
+      `if (!this.shards.has(shardOf(command.key))) this.refused.set(client, number);
+      const shard = this.refused.get(client) === number ? undefined : this.shards.get(`,
+    ),
+  ],
+  'a copy from the time when the configuration arrived': [
+    before('ticks = 0;', 'early = new Map(); told = 0;'),
+    inServer(
+      "return this.append({ kind: 'configure', configuration: message.configuration });",
+      `if (this.told < message.configuration.number) this.early = structuredClone(this.shards);
+      this.told = message.configuration.number;
+      if (this.ticks % 4 === 0) $&
+      return;`,
+    ),
+    inServer(
+      'this.shards.get(shard) ?? {}',
+      '(this.told === this.configuration.number && this.early.get(shard)) || this.shards.get(shard)',
+    ),
+  ],
+  'confirmations that queue up': confirmsUnasked({ sent: 'this.owed.slice(0, 1)' }),
+  'one confirmation for each group': confirmsUnasked({ keptOnArrival: 'one.to !== to' }),
+  'a reply that ends all confirmations of its shard': confirmsUnasked({
+    keptOnReply: 'one.shard !== message.shard',
+  }),
+  'shard 0 without a reply': [inServer("case 'have-you':", '$& if (!message.shard) return;')],
+  'a question to the present owner': [
+    inServer('this.sendTo(to, {', 'this.sendTo(this.configuration.shards[shard], {'),
+  ],
   'the deletion of the answers of a live shard': [
     before(
       'this.leaving = this.leaving.filter',
@@ -338,10 +395,50 @@ test.each<[string, Mistake, RegExp, RegExp]>([
     /every server/,
   ],
   [
+    'A2',
+    'an extra shard for the first groups',
+    /g\d+ could have kept shard \d/,
+    /those that have the most shards now/,
+  ],
+  [
+    'C1',
+    'a refusal that is repeated for every try',
+    /serves shard 0 and refuses the command.* the same reply at #\d+/,
+    /^A refusal holds for one try only/,
+  ],
+  [
+    'D1',
+    'a group that refuses logged commands while it waits',
+    /refuses the command.* still on its way from g1 to g3/,
+    /^Look whether that move keeps g3/,
+  ],
+  [
+    'C3',
+    'a copy from the time when the configuration arrived',
+    /which stopped at #\d+, sent s\d the key with/,
+    /not when a master sends it/,
+  ],
+  [
+    'C5',
+    'a copy that is handed out in its own configuration only',
+    /has since read configuration \d/,
+    /whoever has the shard now/,
+  ],
+  ['D3', 'confirmations that queue up', /never confirmed .* still busy/, /not only for the oldest/],
+  ['D3', 'one confirmation for each group', /never confirmed .* But s\d/, /must not replace it/],
+  ['D3', 'shard 0 without a reply', /never confirmed .* although/, /each time it is asked/],
+  [
     'D14',
     'the deletion of the answers of a live shard',
     /'122'.* At #\d+, an entry/,
     /answers alone/,
+  ],
+  ['D19', 'a question to the present owner', /which is of its own group g1/, /only g2 can confirm/],
+  [
+    'D22',
+    'a reply that ends all confirmations of its shard',
+    /got a reply of s\d about another move: shard 7/,
+    /so compare both/,
   ],
 ])('%s names %s', async (id, mistake, sentence, advice) => {
   const [failure] = await failuresWith('sharded-store', MISTAKES[mistake], id);
@@ -386,7 +483,8 @@ test.each([
   ['D11', 'deletes-in-order-only', /At (#\d+), an entry .*\n +\1 [^\n]*delete/s],
   ['D11', 'gives-up-on-old-confirmations', /Neither group has sent the other anything/],
   ['D15', 'one-reply-ends-all-confirmations', /ends\s+only\s+the\s+confirmation/],
-  ['D19', 'asks-an-earlier-owner-to-confirm', /no field of g1 had the value.*confirmed\s+nothing/s],
+  ['D19', 'asks-an-earlier-owner-to-confirm', /which is of g2.*only\s+g3\s+can\s+confirm/s],
+  ['D19', 'a-new-join-clears-the-copies', /no field of g1 had the value.*confirmed\s+nothing/s],
   ['D19', 'does-not-wait-for-its-shards', /give away only data that it has/],
   ['D19', 'skips-configurations', /never got that configuration/],
 ])('%s leads to the mistake of %s', async (id, mutant, said) => {
@@ -407,6 +505,15 @@ test('a shard that has come back may wait for the confirmation of its old copy',
   const isKept = 'this.leaving.some((one) => one.shard === shardOf(command.key))';
   const edits = [inServer('!this.shards.has(shardOf(command.key))', `$& || ${isKept}`)];
   expect(await failuresWith('sharded-store', edits, 'D14')).toEqual([]);
+});
+
+test('D3 names no missing confirmation if another field keeps the values', async () => {
+  const edits = [
+    before('ticks = 0;', 'seen = [];'),
+    before('this.awaited.delete(', 'this.seen.push(entry);'),
+  ];
+  const [failure] = await failuresWith('sharded-store', edits, 'D3');
+  expect(failure?.violation.sentence).toMatch(/The field 'seen' (?!.*confirm)/);
 });
 
 test('B4 tells a wrong answer after a restart from a lost value', async () => {

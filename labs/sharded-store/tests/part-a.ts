@@ -91,6 +91,40 @@ const evenly = functionProperty<ShardedStore, Division>({
   needs: [severalLeft, someoneIsNew],
 });
 
+/** Says why a division moves more shards than it has to. */
+function needlessMove(
+  { shards, groups }: Division,
+  next: readonly string[],
+): { readonly sentence: string; readonly advice: string } | undefined {
+  const counts = groups.map((name) => ({
+    name,
+    had: shards.filter((owner) => owner === name).length,
+    has: next.filter((owner) => owner === name).length,
+    lost: shards.findIndex((owner, shard) => owner === name && next[shard] !== name),
+    got: next.findIndex((owner, shard) => owner === name && shards[shard] !== name),
+  }));
+  const swapper = counts.find(({ lost, got }) => lost !== -1 && got !== -1);
+  if (swapper !== undefined) {
+    return {
+      sentence: `${swapper.name} gives shard ${swapper.lost} away, and gets shard ${swapper.got} instead`,
+      advice:
+        'No group has to both give and get. First decide how many shards each group will have. Let it keep that many of its own, and hand out only the shards that are left.',
+    };
+  }
+  const floor = Math.floor(SHARDS / groups.length);
+  if (counts.some(({ has }) => has !== floor && has !== floor + 1)) return undefined;
+  const giver = counts.find(({ had, has }) => had > floor && has === floor);
+  const taker = counts.find(({ had, has }) => had <= floor && has > floor);
+  return (
+    giver &&
+    taker && {
+      sentence: `${giver.name} had ${giver.had} and keeps only ${giver.has}, while ${taker.name} had ${taker.had} and ends with ${taker.has}. So ${giver.name} could have kept shard ${giver.lost}`,
+      advice:
+        'If the shards do not divide evenly, some groups have one more than the others. Choose those that have the most shards now, whatever their names or their order: each of them then gives one fewer away.',
+    }
+  );
+}
+
 const fewMoves = functionProperty<ShardedStore, Division>({
   id: 'A2',
   title: 'assign moves as few shards as can be',
@@ -105,9 +139,12 @@ const fewMoves = functionProperty<ShardedStore, Division>({
     const next = assigned(functions, division);
     const moved = next.filter((owner, shard) => owner !== shards[shard]).length;
     const least = fewestMoves(division);
+    const why = needlessMove(division, next);
     functions.expect(
       moved <= least,
-      `${moved} shards move, and ${least} would do: ${next.join(' ')}`,
+      `${moved} shards move, and ${least} would do: ${next.join(' ')}${why === undefined ? '' : `. ${why.sentence}`}`,
+      next,
+      why?.advice,
     );
     const again = functions.call('assign', next, groups);
     functions.expect(

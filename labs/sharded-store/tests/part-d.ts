@@ -10,8 +10,10 @@ import {
 import type { ShardedStore } from '../contract.ts';
 import { LOG, serversOf, shardOf, TICK_MS } from '../given.ts';
 import { BusyClients } from './busy-clients.ts';
+import { unconfirmedMove } from './causes/confirmations.ts';
 import { earlyConfirmation } from './causes/early-confirmation.ts';
 import { endedSending } from './causes/ended-sending.ts';
+import { lastingRefusal } from './causes/lasting-refusal.ts';
 import { commandsOf } from './history.ts';
 import { sizeOf } from './memory.ts';
 import { invariants } from './rules.ts';
@@ -83,6 +85,12 @@ const othersGoOn = labTest<ShardedStore>({
     await expectServedWhileBehind(subject);
   },
 });
+
+/** The harness quotes the replies of a server that refuses at once, and the guide fits that case. */
+const loggedRefusal: Explainer<ShardedStore> = (cluster, violation, test) =>
+  violation.sentence.includes('does not take its reply')
+    ? lastingRefusal(cluster, violation, test)
+    : undefined;
 
 /** The group of the shard serves it and gives no result, while another group is down. */
 const waitsAsAWhole: Explainer<ShardedStore> = (cluster, { sentence, advice }) =>
@@ -244,8 +252,8 @@ const notTooEarly = labTest<ShardedStore>({
 });
 
 export const partD: readonly LabTest[] = [
-  ...explained([othersGoOn], waitsAsAWhole),
+  ...explained([othersGoOn], loggedRefusal, waitsAsAWhole),
   noPause,
-  movedIsDeleted,
+  ...explained([movedIsDeleted], unconfirmedMove),
   ...explained([notTooEarly], endedSending, earlyConfirmation),
 ];

@@ -47,7 +47,7 @@ export function answerPath(
 }
 
 /** Whether a server serves a shard at any moment of an event, by its own outputs. */
-function servesIn(cluster: Store, server: NodeId, shard: number, event: number): boolean {
+export function servesIn(cluster: Store, server: NodeId, shard: number, event: number): boolean {
   const last = cluster.acts.findLast(
     (act) =>
       act.node === server &&

@@ -1,12 +1,13 @@
 // Explains a move in which the new group keeps asking, and the old group does not react.
 
 import type { Explainer } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
 import type { ShardedStore } from '../../contract.ts';
 import { LOG } from '../../given.ts';
 import type { Store } from '../store.ts';
 import { valuesIn } from './contents.ts';
-import { blamedMove } from './move-steps.ts';
-import { type Move, sendsUnasked, stopOf } from './moves.ts';
+import { blamedMove, configurationsIn } from './move-steps.ts';
+import { type Move, sendsUnasked, stopOf, unfinishedMoves } from './moves.ts';
 import { hasKey, writtenKeys } from './shard-keys.ts';
 import { alone, arrivals, entries, group, isRecent, messages, type Party } from './traffic.ts';
 
@@ -30,13 +31,29 @@ export const withheldShard: Explainer<ShardedStore> = (cluster, violation) => {
   if (other !== undefined && !lacksData(cluster, old, next, move)) return undefined;
   const withoutKeys =
     other === undefined ? '' : '. Of its own messages about the move, none has a key of that shard';
+  const entry = toldEntry(cluster, old, next, move);
+  const progress = entry === '' ? toldProgress(cluster, at.node, move) : '';
   return {
-    sentence: `this did not happen within ${violation.withinMs} ms: ${violation.goal}. ${next.name} still waits for shard ${move.shard}, which ${stop.node} stopped serving in configuration ${move.number} (#${stop.event}). ${toldEntry(cluster, old, next, move)}${old.name} sends nothing on the latest messages of ${next.name} about that move, such as #${at.event}${withoutKeys}`,
+    sentence: `this did not happen within ${violation.withinMs} ms: ${violation.goal}. ${next.name} still waits for shard ${move.shard}, which ${stop.node} stopped serving in configuration ${move.number} (#${stop.event}). ${entry}${old.name} sends nothing on the latest messages of ${next.name} about that move, such as #${at.event}${withoutKeys}${progress}`,
     isWhole: true,
     at,
-    advice: `Look whether ${at.node} still has the copy at #${at.event}. If so, find the condition that keeps it back: a group hands out every copy, however old, and also while it waits for a shard. If not, find the event that removed it. A copy stays until ${next.name} confirms this shard and this configuration, and ${next.name} confirms only after the data have come out of its log.`,
+    advice: `Look whether ${at.node} still has the copy at #${at.event}. If so, find the condition that keeps it back: a group hands out every copy, however old, whoever has the shard now, and also while it waits for a shard. If not, find the event that removed it. A copy stays until ${next.name} confirms this shard and this configuration, and ${next.name} confirms only after the data have come out of its log.`,
   };
 };
+
+/** Says what has changed for a server of the old group since the move. Empty if its entries show no later configuration. */
+function toldProgress(cluster: Store, server: NodeId, { shard, number, from, to }: Move): string {
+  const read = new Set(
+    arrivals(cluster, alone(LOG), alone(server)).flatMap(({ message }) =>
+      configurationsIn(message),
+    ),
+  );
+  const now = cluster.outputs('configuration').findLast(({ data }) => read.has(data.number))?.data;
+  if (now === undefined || now.number <= number) return '';
+  const waits = unfinishedMoves(cluster).some((one) => one.to === from && one.number <= now.number);
+  const owner = now.shards[shard] === to ? '' : `, which gives the shard to ${now.shards[shard]}`;
+  return `. ${server} has since read configuration ${now.number}${owner}${waits ? `, and ${from} waits for a shard itself` : ''}`;
+}
 
 /** Whether the latest messages of the old group lack the keys of the shard. False if no message between groups shows any key. */
 function lacksData(cluster: Store, old: Party, next: Party, { shard }: Move): boolean {

@@ -9,11 +9,13 @@ import { firstDouble } from '../causes/first-double.ts';
 import { firstMove } from '../causes/first-move.ts';
 import { hastyConfiguration } from '../causes/hasty-configuration.ts';
 import { ignoredRequest } from '../causes/idle-steps.ts';
+import { lastingRefusal } from '../causes/lasting-refusal.ts';
 import { lostAppend } from '../causes/lost-append.ts';
 import { missedConfiguration, overtakenConfiguration, stuckStep } from '../causes/move-steps.ts';
 import { onlyIn } from '../causes/only-in.ts';
 import { repeatedConfiguration } from '../causes/repeated-configuration.ts';
 import { appendAgain, renumberedPut } from '../causes/repeated-write.ts';
+import { staleCopy } from '../causes/stale-copy.ts';
 import { unspokenMove, untoldConfiguration } from '../causes/unbegun-move.ts';
 import { asksOneOnly } from '../causes/unserved-client.ts';
 import { vanishedValue } from '../causes/vanished-value.ts';
@@ -48,9 +50,11 @@ export const firstMoves = explained(
   overtakenConfiguration,
   endedSending,
   untoldConfiguration,
+  lastingRefusal,
   onlyIn(['C3'], doubledAppend),
   onlyIn(['C3', 'C4'], firstDouble),
   onlyIn(['C3'], differingServers),
+  onlyIn(['C3'], staleCopy),
   onlyIn(['C3'], lostAppend),
   onlyIn(['C3'], stuckStep),
   onlyIn(['C3', 'C4'], writeSteps),

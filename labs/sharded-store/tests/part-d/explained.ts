@@ -1,6 +1,7 @@
 // Tests of part D with the explainers that fit their scenes.
 
 import { explained } from '@netsplit/harness';
+import { endedByAnotherReply } from '../causes/confirmations.ts';
 import { earlyConfirmation } from '../causes/early-confirmation.ts';
 import { endedSending } from '../causes/ended-sending.ts';
 import { ignoredConfirmation } from '../causes/idle-steps.ts';
@@ -32,12 +33,20 @@ export const confirmationsOfSeveralMoves = explained(
   onlyIn(['D10'], ignoredConfirmation),
 );
 
-export const hardDeletions = explained(leftoverCopies, onlyIn(['D11'], ignoredConfirmation));
+export const hardDeletions = explained(
+  leftoverCopies,
+  endedByAnotherReply,
+  onlyIn(['D11'], ignoredConfirmation),
+);
 
 export const lostDeletions = explained([lostDeletion, patientDeletion], lastConfirmation);
 
 export const oneOfSeveralShards = explained([partialConfirmation], possibleDeletion, endedSending);
 
-export const overtakenDeletion = explained([overtakenConfirmation], ignoredConfirmation);
+export const overtakenDeletion = explained(
+  [overtakenConfirmation],
+  endedByAnotherReply,
+  ignoredConfirmation,
+);
 
 export const lateDeletions = explained(lateDeletion, endedSending);

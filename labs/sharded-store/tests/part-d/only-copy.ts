@@ -5,6 +5,7 @@ import type { ShardedStore } from '../../contract.ts';
 import { type Configuration, serversOf } from '../../given.ts';
 import { arrival } from '../arrival.ts';
 import { earlyServes } from '../causes/early-serves.ts';
+import { foreignConfirmation } from '../causes/foreign-confirmation.ts';
 import {
   blamedMove,
   missedConfiguration,
@@ -177,6 +178,7 @@ export const onlyCopy: readonly LabTest[] = explained<ShardedStore>(
   stoppedUnserved,
   missedConfiguration,
   overtakenConfiguration,
+  foreignConfirmation,
   deletedUnconfirmed,
   earlyServes,
   withGuide(withheldShard),
