@@ -1,6 +1,7 @@
 // Finds the names of students in a text, and replaces them.
 
 import type { HandIn } from '../class/records.ts';
+import { RESPELLINGS } from './plain-letters.ts';
 import type { Student } from './roster.ts';
 
 export type Redact = (text: string) => string;
@@ -22,8 +23,15 @@ export function platformStudentOf({ student, who }: HandIn): Student[] {
 
 const BETWEEN_WORDS = /[\s_,]+/g;
 
-/** Gives the text to put in the place of a name. Without a student, the name is spelt in a way that does not tell whose it is. */
-type Replacement = (found: string, student: Student | undefined) => string;
+/** The accents of Latin, Greek and Cyrillic letters. The marks of other scripts tell names apart. */
+const ACCENTS = /[\u0300-\u036F]*/g;
+
+/**
+ * Gives the text to put in the place of a name. Without a student, the name is spelt in a way that does not tell whose it is.
+ *
+ * @param isPart it is one word of a longer name
+ */
+type Replacement = (found: string, student: Student | undefined, isPart: boolean) => string;
 
 /** Replaces the names of students with pseudonyms, and those of their groups with a mark. */
 export function redactor(
@@ -32,21 +40,23 @@ export function redactor(
 ): Redact {
   const replace = replaceNames(students);
   return (text) =>
-    replace(text, (_found, student) => {
+    replace(text, (_found, student, isPart) => {
       if (student === GROUP) return '[group]';
-      return student === undefined ? 'a student' : pseudonymOf(student.id);
+      // One word may be of several students. If it is an ordinary word, as in "May I ask", the sentence gives its pseudonym away.
+      return student === undefined || isPart ? '[name]' : pseudonymOf(student.id);
     });
 }
 
 /** Stands for the owner of a group's name. */
 const GROUP: Student = { id: '', name: '' };
 
-/** Finds names that are whole words, also in capitals, and as names of files spell them: `li_wu`. */
+/** Finds names that are whole words, also in capitals, with other accents, and as names of files spell them: `li_wu`. */
 export function replaceNames(
   students: readonly Student[],
 ): (text: string, replacement: Replacement) => string {
   const names = new Map<string, Student>();
   const spellings = new Set<string>();
+  const parts = new Set<string>();
   for (const student of students) {
     const { id, name, email, login, github, group } = student;
     const words = name.split(BETWEEN_WORDS);
@@ -55,26 +65,54 @@ export function replaceNames(
       // Names of two letters are often ordinary words.
       if (spelling === undefined || keyOf(spelling).length <= 2) continue;
       const isOfGroup = spelling === group && spelling !== id;
-      names.set(keyOf(spelling), isOfGroup ? (names.get(keyOf(spelling)) ?? GROUP) : student);
-      spellings.add(spelling.trim());
+      for (const key of keysOf(spelling)) {
+        names.set(key, isOfGroup ? (names.get(key) ?? GROUP) : student);
+        if (words.length > 1 && words.includes(spelling)) parts.add(key);
+      }
+      spellings.add(spelling.trim().normalize('NFC'));
     }
   }
   if (names.size === 0) return (text) => text;
-  const longestFirst = [...spellings].toSorted((one, other) => other.length - one.length);
-  const escaped = longestFirst.map((name) =>
-    name.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(BETWEEN_WORDS, BETWEEN_WORDS.source),
+  const longestFirst = [...names.keys()].toSorted((one, other) => other.length - one.length);
+  const inWord = '[\\p{L}\\p{N}\\u0300-\\u036F]';
+  const any = new RegExp(
+    `(?<!${inWord})(?:${longestFirst.map(patternOf).join('|')})(?!${inWord})`,
+    'giu',
   );
-  const any = new RegExp(`(?<![\\p{L}\\p{N}])(?:${escaped.join('|')})(?![\\p{L}\\p{N}])`, 'giu');
   const numbers = numbersOf(students);
-  return (text, replacement) =>
-    text
-      .replace(any, (found, at: number) => {
-        const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + found.length);
-        return isName ? replacement(found, names.get(keyOf(found))) : found;
+  return (whole, replacement) => {
+    // In this form, each accent follows its letter.
+    const text = whole.normalize('NFD');
+    const replaced = text
+      .replace(any, (letters, at: number) => {
+        const [found, key] = [letters.normalize('NFC'), plainKeyOf(letters)];
+        const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + letters.length);
+        return isName
+          ? replacement(found, names.get(key), parts.has(key)).normalize('NFD')
+          : letters;
       })
       .replace(STUDENT_NUMBER, (number) =>
-        numbers.has(number) ? replacement(number, numbers.get(number)) : number,
+        numbers.has(number) ? replacement(number, numbers.get(number), false) : number,
       );
+    return replaced === text ? whole : replaced.normalize('NFC');
+  };
+}
+
+function plainKeyOf(name: string): string {
+  return keyOf(name).normalize('NFD').replace(ACCENTS, '');
+}
+
+/** The keys of all ways to type a name. */
+function keysOf(name: string): readonly string[] {
+  const small = name.normalize('NFC').toLowerCase();
+  return [small, ...RESPELLINGS.map((respell) => respell(small))].map(plainKeyOf);
+}
+
+function patternOf(key: string): string {
+  return key
+    .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+    .replace(/\p{L}/gu, `$&${ACCENTS.source}`)
+    .replaceAll(' ', BETWEEN_WORDS.source);
 }
 
 /** A shorter number is more likely a time or a limit in the code. */
@@ -100,5 +138,5 @@ export function keyOf(name: string): string {
 function isOrdinaryWord(text: string, from: number, to: number): boolean {
   const isInFileName =
     /[_/]/.test(text.charAt(from - 1)) || /^(_|\.\w)/.test(text.slice(to, to + 2));
-  return /^\p{Ll}+$/u.test(text.slice(from, to)) && !isInFileName;
+  return /^[\p{Ll}\p{M}]+$/u.test(text.slice(from, to)) && !isInFileName;
 }

@@ -1,6 +1,7 @@
 import type { PlatformStudent, HandIn } from '../class/records.ts';
 import { canvasStudent } from '../intake/platforms/canvas.ts';
 import { isDefaultGroup, moodleStudent } from '../intake/platforms/moodle.ts';
+import { RESPELLINGS } from './plain-letters.ts';
 import type { Student } from './roster.ts';
 
 /** Students who share verdicts. */
@@ -176,25 +177,6 @@ function inOrder(name: string): string {
   return first === undefined ? name : `${first} ${last}`;
 }
 
-/** Letters that some keyboards write as two. */
-const TWO_LETTERS: Readonly<Record<string, string>> = {
-  ä: 'ae',
-  ö: 'oe',
-  ü: 'ue',
-  ß: 'ss',
-  æ: 'ae',
-  ø: 'oe',
-  å: 'aa',
-};
-const ONE_LETTER: Readonly<Record<string, string>> = {
-  ß: 'ss',
-  æ: 'ae',
-  ø: 'o',
-  ł: 'l',
-  đ: 'd',
-  ı: 'i',
-};
-
 /**
  * Spellings of a name in names of files: words rotated (`Ada Lovelace` is
  * `lovelaceada` on Canvas), without accents, or with two letters for one. The plain spelling comes first.
@@ -205,16 +187,6 @@ function spellingsOf(name: string): readonly string[] {
     .split(/[^\p{L}\p{N}]+/u)
     .filter((word) => word !== '');
   const rotations = words.map((_, at) => [...words.slice(at), ...words.slice(0, at)].join(''));
-  const plain = (text: string, letters: Readonly<Record<string, string>>): string =>
-    Array.from(text)
-      .map((letter) => letters[letter] ?? letter)
-      .join('')
-      .normalize('NFKD')
-      .replaceAll(/\p{M}/gu, '');
-  return [
-    ...new Set([
-      ...rotations.map((spelling) => plain(spelling, ONE_LETTER)),
-      ...rotations.map((spelling) => plain(spelling, TWO_LETTERS)),
-    ]),
-  ];
+  const respelt = RESPELLINGS.flatMap((respell) => rotations.map(respell));
+  return [...new Set(respelt.map((text) => text.normalize('NFKD').replaceAll(/\p{M}/gu, '')))];
 }

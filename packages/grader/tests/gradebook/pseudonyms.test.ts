@@ -66,8 +66,8 @@ describe('an anonymous gradebook', () => {
     const all = JSON.stringify([jsonLines(book), book]);
     const names = /ada|lovelace|grace\b|hopper|uni\.example|Alphas|nobody-known|"s1"|"s2"/i;
     expect(all.match(names)).toBeNull();
-    expect(all).toContain(`Talk to ${pseudonymOf(SECRET, 's2')}, please.`);
-    expect(all).toContain(`src/${pseudonymOf(SECRET, 's1')}.ts:3:1`);
+    expect(all).toContain('Talk to [name], please.');
+    expect(all).toContain('src/[name].ts:3:1');
   });
 
   it('has no name in other letters, or in the name of a file', () => {
@@ -95,7 +95,29 @@ describe('an anonymous gradebook', () => {
       decision(1, { kind: 'comment', student: 's1', data: { text: `${said}, İnan.` } }),
     ];
     const [comment] = anonymised(book({ roster, decisions }), SECRET).rulings.comments;
-    expect(comment?.text).toBe(`${said}, ${pseudonymOf(SECRET, 's2')}.`);
+    expect(comment?.text).toBe(`${said}, [name].`);
+  });
+
+  function anonymous(text: string, ...names: string[]) {
+    const roster = names.map((name, at) => ({ id: `s${at}`, name, login: name.split(' ')[0] }));
+    const decisions = [decision(1, { kind: 'comment', student: 's0', data: { text } })];
+    return anonymised(book({ roster, decisions }), SECRET).rulings.comments[0]?.text;
+  }
+
+  it('gives no pseudonym for one word of a name, which may be an ordinary word or of two students', () => {
+    expect(anonymous('May I ask Anna?', 'May Okafor', 'Anna Berg', 'Anna Kowalski')).toBe(
+      '[name] I ask [name]?',
+    );
+  });
+
+  it.each([
+    ['José Núñez', 'Jose Nunez'],
+    ['Jose Nunez', 'José Núñez'],
+    ['José Núñez', 'José Núñez'.normalize('NFD')],
+    ['Jörg Müller', 'Joerg Mueller'],
+    ['Søren Łukasz', 'Soren Lukasz'],
+  ])('hides %s also as %s', (name, typed) => {
+    expect(anonymous(`Voilà: ${typed}.`, name)).toBe(`Voilà: ${pseudonymOf(SECRET, 's0')}.`);
   });
 
   it('hides a student who has left the roster, as the platform named them', () => {
@@ -108,7 +130,7 @@ describe('an anonymous gradebook', () => {
     });
     const name = pseudonymOf(SECRET, 'turingalan');
     expect(anonymised(left, SECRET).rulings.comments).toMatchObject([
-      { text: `You worked with ${name} (${name}). Ask ${name}.` },
+      { text: `You worked with ${name} (${name}). Ask [name].` },
     ]);
   });
 
