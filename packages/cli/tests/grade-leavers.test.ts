@@ -160,3 +160,26 @@ test('forget names the reports that it writes again, and those of another round'
   expect(said).toMatch(/folders.anonymous are written again/);
   expect(said).toMatch(/folders.reports are of round mended, and are not changed/);
 });
+
+test('a round still hides a student after the only round that knew them is deleted', async () => {
+  const { roster, grade, gradeIn, read, holding } = await classOf('orphan', ALICE, BOB, CEM);
+  roster(BOB);
+  await gradeIn('mended', 'comment', 'bob', 'Ask Cem Yildiz (cyildiz).');
+  expect(await grade('forget', '--whole-round', '--yes')).toContain(
+    'Round mended keeps the names of 1 student, because its comments or reasons have them',
+  );
+  await gradeIn('mended', 'report', '--anonymous');
+  expect(read('anonymous/grades.jsonl')).not.toMatch(/yildiz/i);
+  await gradeIn('mended', 'report');
+  await gradeIn('mended', 'forget', 'cyildiz', '--yes');
+  expect([...holding('ildiz'), ...holding('iddell')]).toEqual([]);
+});
+
+test('forget says how to delete the work of a group whose members have all left', async () => {
+  const { roster, grade } = await classOf('all-left', `${ALICE},g`, BOB, `${CEM},g`);
+  roster(BOB);
+  expect(await grade('forget', 's1002', '--yes')).toContain(
+    'The rest of the group has left the roster, too. To delete its work, forget the name of the hand-in: alice',
+  );
+  expect(await grade('forget', 'alice', '--yes')).toMatch(/Deleted of \S+: 1 hand-in/);
+});

@@ -157,3 +157,19 @@ test('a deletion says that the rubric has changed since the last reports', async
     'rubric.json has changed since the last reports of round second',
   );
 });
+
+test('the reports of an earlier round say that no scores were compared', async () => {
+  const { report } = twoRounds('uncompared');
+  await report('second');
+  expect(await report('first')).toContain('So no score is compared with the last one');
+  expect(await report('first')).not.toContain('is compared');
+});
+
+test('a round that is worth less has no fallen scores for that reason', async () => {
+  const { report, write } = twoRounds('smaller');
+  await report('first');
+  write('rubric.json', rubric(1));
+  const said = await report('second');
+  expect(said).toContain('So no score is compared');
+  expect(said).not.toContain('lower than');
+});

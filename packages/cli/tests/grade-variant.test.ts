@@ -100,7 +100,7 @@ test('a class is reported in a variant, which lacks some mutants', async () => {
   expect(graded.stdout).toContain('1 of 1 students have a hand-in');
   expect((await typed(lab, 'hunt', '.')).trouble?.message ?? '').not.toContain('no such mutant');
   const again = await typed(lab, 'grade', join(folder, 'class'), ...options, '--round', 'second');
-  expect(again.stderr).toContain('replaces the verdicts and reports of round echo');
+  expect(again.stderr).toContain('replaces the verdicts and any reports of round echo');
 });
 
 test('--one runs the hidden tests beside those of --tests, as a class does', async () => {

@@ -54,3 +54,11 @@ export function mentionsOf(
       : { decision: changed, texts, shared: [...shared] };
   });
 }
+
+/** The lines of those students whom a comment or a reason names. */
+export function studentsMentioned(
+  lines: readonly Student[],
+  decisions: readonly Decision[],
+): readonly Student[] {
+  return lines.filter((line) => mentionsOf([line], [], decisions).length > 0);
+}

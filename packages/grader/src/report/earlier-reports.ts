@@ -30,6 +30,8 @@ type EarlierGrade = z.infer<typeof earlierGrade>;
 export interface ReportChanges {
   /** The round of those reports, if it is another one. */
   readonly otherRound?: string;
+  /** Whether that round is worth other points, so that its scores say nothing about this one's. */
+  readonly hasOtherScale?: true;
   /** Final scores of the same lab that are lower now. */
   readonly fallen: readonly FollowUp[];
 }
@@ -37,6 +39,10 @@ export interface ReportChanges {
 /** Call it before `writeReports`. Missing or damaged reports give no changes. */
 export function changesSinceReports(folder: string, book: Gradebook): ReportChanges {
   const all = readGrades(folder, earlierGrade);
+  const { round = book.round.name, worth } = all[0] ?? {};
+  const isOfOther = round !== book.round.name;
+  if (isOfOther && worth !== book.students[0]?.worth)
+    return { fallen: [], otherRound: round, hasOtherScale: true };
   const earlier = new Map(all.map((grade) => [keyOf(grade.student.id), grade]));
   const fallen = book.students.flatMap((grade) => {
     const before = earlier.get(keyOf(grade.student.id));
@@ -46,8 +52,7 @@ export function changesSinceReports(folder: string, book: Gradebook): ReportChan
     const cause = causeOf(before, grade, book.rulings.voided.size);
     return { student: grade.student, why: cause === undefined ? change : `${change} (${cause})` };
   });
-  const round = all[0]?.round ?? book.round.name;
-  return { fallen, ...(round !== book.round.name && { otherRound: round }) };
+  return { fallen, ...(isOfOther && { otherRound: round }) };
 }
 
 /** The name of the round whose reports a folder has. Missing or damaged reports have none. */

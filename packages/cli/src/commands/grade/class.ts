@@ -117,7 +117,7 @@ export async function gradeTheClass(
     const rules = options.resume === true ? await asInLastReports(given, round, context) : given;
     const handIns = await store.handIns(round);
     warnOfOtherRound(round, rounds, paths.length > 0 ? handIns.length : 0, out, context);
-    await warnOfLeftDecisions(store, round, lastRoundIn(out), context);
+    if (earlier === undefined) await warnOfLeftDecisions(store, round, lastRoundIn(out), context);
     await noteLatestRound(out, store, round);
     noteRound(out, round, server);
     announce(round, earlier !== undefined && (await areSeedsTold(store, round)), context);
@@ -227,7 +227,7 @@ function warnOfOtherRound(
   if (before === undefined || before === name) return;
   const isKept = rounds.some(({ round }) => round.name === before);
   warn(
-    `This round replaces the verdicts and reports of round ${before} in this folder. ${isKept ? 'The class keeps both: grade report --round writes the reports of either.' : 'This database does not have that round.'}`,
+    `This round replaces the verdicts and any reports of round ${before} in this folder. ${isKept ? 'The class keeps both: grade report --round writes the reports of either.' : 'This database does not have that round.'}`,
   );
 }
 

@@ -84,11 +84,33 @@ async function forgetEverybody(
     terminal.say(`The round’s rubric and times in ${desk.shown(copies)} go with it.`);
   if (yes !== true) return sayPreview(whose, { handIns, decisions }, terminal);
   const { forgetRound } = await import('@netsplit/grader');
+  await passOnMentioned(store, round, terminal);
   sayDeleted(whose, await forgetRound(store, round, by), by, terminal);
   if (copies !== undefined) rmSync(copies, { recursive: true, force: true });
   terminal.say(
     'The files that students handed in are not changed. Neither are reports, verdicts.jsonl and the tables in the results, which name students.',
   );
+}
+
+/** Another round needs the lines of the students whom it names, to hide them in anonymous reports and to forget them. */
+async function passOnMentioned(
+  store: ClassStore,
+  deleted: KeptRound,
+  terminal: Terminal,
+): Promise<void> {
+  const { rememberStudents, seenStudents, studentsMentioned } = await import('@netsplit/grader');
+  const seen = await seenStudents(store, deleted);
+  for (const other of (await store.rounds()).filter(({ id }) => id !== deleted.id)) {
+    const known = new Set((await seenStudents(store, other)).map(({ id }) => id));
+    const unknown = seen.filter(({ id }) => !known.has(id));
+    const lines = studentsMentioned(unknown, await store.decisions(other));
+    if (lines.length === 0) continue;
+    await rememberStudents(store, other, lines);
+    const ids = [...new Set(lines.map(({ id }) => id))];
+    terminal.say(
+      `Round ${other.round.name} keeps the names of ${count(ids.length, 'student')}, because its comments or reasons have them: ${ids.join(', ')}. Forget each in that round.`,
+    );
+  }
 }
 
 async function forgetOne(
@@ -110,6 +132,11 @@ async function forgetOne(
   for (const { handIn, why } of plan.kept) {
     terminal.say(`Hand-in ${handIn.attempt} of ${handIn.student}: ${why}.`);
   }
+  const { heir } = plan;
+  if (heir !== undefined && heir.names.length > 0 && listed?.every(({ id }) => id !== heir.id))
+    warn(
+      `The rest of the group has left the roster, too. To delete its work, forget the name of the hand-in: ${heir.names.join(', ')}`,
+    );
   if (!plan.wasListed && listed?.some(({ group }) => group !== undefined) === true)
     warn(`The roster lacks ${whose}. If a group shares this work, put that line back first.`);
   const others = await otherRoundsOf(whose, store, round, listed);

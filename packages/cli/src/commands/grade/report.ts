@@ -189,15 +189,15 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
+  // A later round says nothing about the scores that an earlier one had.
+  const isComparable =
+    changes?.otherRound === undefined ||
+    (options.laterRound === undefined && changes.hasOtherScale !== true);
   if (changes?.otherRound !== undefined)
     context.terminal.aside(
-      `The reports of round ${round.round.name} replace those of round ${changes.otherRound} in ${desk.shown(folder)}`,
+      `The reports of round ${round.round.name} replace those of round ${changes.otherRound} in ${desk.shown(folder)}${isComparable ? '' : '. So no score is compared with the last one.'}`,
     );
-  // A later round says nothing about the scores that an earlier one had.
-  if (
-    changes !== undefined &&
-    (changes.otherRound === undefined || options.laterRound === undefined)
-  ) {
+  if (changes !== undefined && isComparable) {
     const fallen = changes.fallen.filter(({ student }) => student.id !== options.forgotten);
     sayReportChanges({ ...changes, fallen }, context);
   }
@@ -276,7 +276,7 @@ export function saySummary(book: Gradebook, folder: string, { terminal, desk }: 
   if (book.isAnonymous && voided.size + overrides.length + comments.length > 0) {
     terminal.say(
       yellow(
-        'Read the comments and reasons before you share these reports: they may keep a nickname, or a name that no roster has had.',
+        'Read the comments and reasons before you share these reports: they may keep a nickname, or a name that the class does not know.',
       ),
     );
   }

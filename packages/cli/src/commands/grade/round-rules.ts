@@ -82,7 +82,7 @@ export async function sayRoundRules(
   }
   if (rulesIn !== undefined && usual.length > 0) {
     warn(
-      `Round ${name} reads ${listOf(usual)} from ${desk.shown(rulesIn)}: change ${usual.length === 1 ? 'it' : 'them'} there. The files in ${desk.shown(out)} are for round ${laterRound}.`,
+      `Round ${name} reads ${listOf(usual)} from ${desk.shown(rulesIn)}: change ${usual.length === 1 ? 'it' : 'them'} there. The files in ${desk.shown(out)} are those of the later round ${laterRound}.`,
     );
   } else if (read.length > 0) {
     warn(
@@ -113,7 +113,7 @@ export async function sayChangedRules(
     if (file === undefined || isCopy(file, join(copies, copyName(option, file)))) continue;
     terminal.aside(
       terminal.asideColours.yellow(
-        `${desk.shown(file)} has changed since the last reports of round ${round.round.name}, and the next ones follow it.`,
+        `${desk.shown(file)} has changed since the last reports of round ${round.round.name}, and the next ones follow it. They also replace its copy in ${desk.shown(copies)}`,
       ),
     );
   }
