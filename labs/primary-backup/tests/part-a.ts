@@ -30,7 +30,7 @@ import {
   toldView,
   type ViewAct,
 } from './service.ts';
-import { expectNoLongerPatience } from './part-a/patience.ts';
+import { expectNoHaste, expectNoLongerPatience, expectOwnClock } from './part-a/patience.ts';
 import { viewRules } from './view-rules.ts';
 
 const invariants = viewRules;
@@ -111,6 +111,8 @@ const aDeadBackupIsReplaced = labTest<PrimaryBackup>({
     cluster.restart('s3');
     await reachView(cluster, 's1', 's3', 's3 is back');
     await expectNoLongerPatience(subject);
+    await expectNoHaste(subject);
+    await expectOwnClock(subject);
   },
 });
 

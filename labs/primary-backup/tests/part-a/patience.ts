@@ -1,15 +1,60 @@
-// Part A: a view service may look for silent servers only now and then, but it must not ask for a longer silence.
+// Part A: a view service may look for silent servers only now and then, but it measures DEAD_AFTER_MS, and on its own clock.
 
 import type { Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { DEAD_AFTER_MS, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { withReadyBackup } from '../copy.ts';
-import { latestView, reachView, toldView } from '../service.ts';
+import { latestView, NEXT_VIEW_WITHIN_MS, reachView, toldView } from '../service.ts';
 import { viewRules as invariants } from '../view-rules.ts';
 
 /** A view service that looks once in DEAD_AFTER_MS notices one of these crashes at once, and the others later. */
 const CRASHES = DEAD_AFTER_MS / PING_EVERY_MS;
 const LONGEST_SILENCE_MS = DEAD_AFTER_MS + 3 * PING_EVERY_MS;
+
+/** A view service that counts the ticks of its timer may be up to one interval early. */
+const SHORTEST_SILENCE_MS = DEAD_AFTER_MS - PING_EVERY_MS;
+
+const CLOCK_AHEAD_MS = 60_000;
+
+/** The primary or the backup crashes. It must keep its part while only a few of its pings are missing. */
+export async function expectNoHaste(subject: Subject<PrimaryBackup>): Promise<void> {
+  for (const [gone, other] of [
+    ['s1', 's2'],
+    ['s2', 's1'],
+  ] as const) {
+    const cluster = await withReadyBackup(subject, { invariants });
+    cluster.crash(gone);
+    await reachView(cluster, other, null, `${gone} has crashed`);
+    const view = latestView(cluster);
+    const last = cluster
+      .delivered(({ node, from }) => node === VIEW_SERVICE && from === gone)
+      .at(-1);
+    const silentMs = Math.round((view?.atMs ?? 0) - (last?.atMs ?? 0));
+    cluster.expect(
+      silentMs >= SHORTEST_SILENCE_MS,
+      `${VIEW_SERVICE} heard ${gone} last at #${last?.event}, and began ${toldView(view)} after only ${silentMs} ms of silence`,
+      view,
+      `A server is dead after a silence of DEAD_AFTER_MS, which is ${DEAD_AFTER_MS} ms. Until then it keeps its part: a few pings in a row may be lost.`,
+    );
+  }
+}
+
+/** The backup crashes, and its clock was a minute ahead. */
+export async function expectOwnClock(subject: Subject<PrimaryBackup>): Promise<void> {
+  const faults = [{ kind: 'clock', atMs: 0, node: 's2', jumpMs: CLOCK_AHEAD_MS }] as const;
+  const cluster = await withReadyBackup(subject, { faults, invariants });
+  cluster.crash('s2');
+  await cluster.runUntil(() => latestView(cluster)?.data.backup === null, {
+    withinMs: NEXT_VIEW_WITHIN_MS,
+    what: `${VIEW_SERVICE} begins a view without a backup: s2 has crashed`,
+    cause: () => ({
+      sentence: `The clock of s2 was a minute ahead. ${VIEW_SERVICE} noticed such a crash when the clocks were equal`,
+      at: cluster.delivered(({ node, from }) => node === VIEW_SERVICE && from === 's2').at(-1),
+      advice:
+        'The view service notes its own this.now() when a ping arrives, and compares its clock only with that. A time in a ping is from another clock.',
+    }),
+  });
+}
 
 /** The backup crashes a little later in each cluster. At least one crash must be noticed in time. */
 export async function expectNoLongerPatience(subject: Subject<PrimaryBackup>): Promise<void> {
