@@ -62,6 +62,31 @@ async function pauseTheTail(subject: Subject<PrimaryBackup>, forMs: number): Pro
   );
 }
 
+/** The last ping of the tail s2 comes just before a timer of the master. So the master replaces s2 as early as it may. */
+async function pingJustBeforeATick(subject: Subject<PrimaryBackup>): Promise<void> {
+  const network = { delayMs: MESSAGE_MS };
+  const cluster = await chainOf(subject, { servers: 2, clients: 2, network, invariants });
+  await done(cluster, 'c1', put('x', 'old'));
+  const atMs = (Math.ceil(cluster.nowMs / PING_EVERY_MS) + 1) * PING_EVERY_MS - SHIFT_MS;
+  cluster.inject({ kind: 'pause', node: 's2', atMs, forMs: PING_EVERY_MS });
+  await cluster.runFor(atMs + PING_EVERY_MS + SHIFT_MS / 2 - cluster.nowMs);
+  cutOff(cluster, 's2', 'c1');
+  await reachChain(cluster, ['s1'], `${MASTER} hears nothing from s2`);
+  const ping = cluster.delivered(({ from, node }) => from === 's2' && node === MASTER).at(-1);
+  const silentMs = Math.round(cluster.nowMs - (ping?.atMs ?? 0));
+  await done(cluster, 'c2', put('x', 'new'));
+  const read = cluster.request('c1', get('x'));
+  await cluster.runFor(PING_EVERY_MS);
+  cluster.expect(
+    read.response?.result !== 'old',
+    `${MASTER} replaced s2 ${silentMs} ms after its last ping arrived (#${ping?.event}), and x holds 'new'. But s2 still counts on its lease, and c1 reads 'old' there`,
+    read,
+    silentMs < DEAD_AFTER_MS
+      ? undefined
+      : 'The master has waited long enough, so the lease is too long. It ends DEAD_AFTER_MS after the tail sent the ping. Add nothing for the way of a message or for the timer of the master: both may take almost no time.',
+  );
+}
+
 export const wholeLease = labTest<PrimaryBackup>({
   id: 'C34',
   title: 'a lease is over when the master replaces the tail, also if the tail has paused',
@@ -94,5 +119,6 @@ export const wholeLease = labTest<PrimaryBackup>({
     // After the short pause, a tick comes just before the lease ends. The long one outlasts the lease.
     for (const forMs of [2 * (PING_EVERY_MS - SHIFT_MS), 2 * DEAD_AFTER_MS])
       await pauseTheTail(subject, forMs);
+    await pingJustBeforeATick(subject);
   },
 });
