@@ -4,9 +4,41 @@ import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { PING_EVERY_MS } from '../../given.ts';
 import { answerTo, append, done, expectValue, get, put } from '../clients.ts';
+import { leaveTimeToCopy } from '../copy.ts';
 import { both, join, type Pair, pairOfB, pairOfC } from '../pair.ts';
-import { cutOff } from '../service.ts';
+import { cutOff, NEXT_VIEW_WITHIN_MS } from '../service.ts';
 import { repeatAnEmptyWrite } from './lost-answers.ts';
+
+/** s2 takes the state, and its confirmation is lost. Then a write comes, so the next copy may be newer than the one that s2 has. */
+async function writeBetweenTwoCopies(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await pairOfB.begin(subject, 1);
+  await done(cluster, 'c1', put('x', 'a'));
+  cluster.heal();
+  await cluster.runUntil(() => cluster.outputs('copied').length > 0, {
+    withinMs: 2 * NEXT_VIEW_WITHIN_MS,
+    what: "s2 becomes backup and outputs 'copied'",
+  });
+  const [copy] = cluster.outputs('copied');
+  cluster.cutOneWay('s2', 's1');
+  const write = cluster.request('c1', put('x', 'b'));
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.heal();
+  await answerTo(cluster, write, ' once the network has healed');
+  await leaveTimeToCopy(cluster);
+  await cluster.runFor(2 * PING_EVERY_MS);
+  cluster.crash('s1');
+  await expectValue(
+    cluster,
+    'c1',
+    'x',
+    'b',
+    `s2 took the state at #${copy?.event}, and its confirmation was lost. Then c1 wrote b, and s1 answered before it crashed`,
+    (result) =>
+      result === 'a'
+        ? 'A second copy of the state may have writes that the first one lacks. If the backup ignores that copy, its confirmation covers only what it really has. The primary has to forward the later writes, and to answer them only when the backup has confirmed them, too.'
+        : undefined,
+  );
+}
 
 export const lostState = labTest<PrimaryBackup>({
   id: 'B48',
@@ -30,6 +62,7 @@ export const lostState = labTest<PrimaryBackup>({
       cluster.heal();
       await answerTo(cluster, write, ' once the network has healed');
     }
+    await writeBetweenTwoCopies(subject);
   },
 });
 

@@ -4,6 +4,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, ROUND_TRIP_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
+import { unusedReport } from '../causes/unused-report.ts';
 import { unaskedState } from '../causes/unsent-state.ts';
 import { chainRules } from '../chain-rules.ts';
 import { chainOf, reachChain } from '../chain.ts';
@@ -107,6 +108,37 @@ async function writeAfterALongWait(subject: Subject<PrimaryBackup>): Promise<voi
   );
 }
 
+const AS_MANY = `${REPLACE_ALL} Two servers that have applied equally many writes may have different ones.`;
+
+/** One server leaves with a write that only it has, and the other performs another one alone. So both may have performed equally many. */
+async function returnWithAsManyCommands(
+  subject: Subject<PrimaryBackup>,
+  away: 's1' | 's2',
+): Promise<void> {
+  const other = away === 's1' ? 's2' : 's1';
+  const cluster = await both(pairOfB, subject, 2);
+  await done(cluster, 'c1', get('x'));
+  cluster.cutOneWay(away, other);
+  cluster.request('c1', append('x', 'a'));
+  await cluster.runFor(ROUND_TRIP_MS);
+  for (const node of ['c1', away]) cutOff(cluster, node);
+  await reachView(cluster, other, null, `${VIEW_SERVICE} hears nothing from ${away}`);
+  await cluster.runFor(2 * PING_EVERY_MS);
+  await done(cluster, 'c2', append('y', 'b'));
+  cluster.heal();
+  cutOff(cluster, 'c1');
+  await join(pairOfB, cluster, other, away);
+  cluster.crash(other);
+  await expectValue(
+    cluster,
+    'c2',
+    'y',
+    'b',
+    `${other} performed that write while ${away} was away with another one. Then ${away} returned as backup, and took over`,
+    (result) => (result === '' ? AS_MANY : undefined),
+  );
+}
+
 /** s2 applies one write while s1 is away with another one. So both have applied equally many. */
 async function returnWithAsManyWrites(subject: Subject<PrimaryBackup>): Promise<void> {
   const cluster = await both(pairOfC, subject, 2);
@@ -123,8 +155,7 @@ async function returnWithAsManyWrites(subject: Subject<PrimaryBackup>): Promise<
     'y',
     'b',
     's2 applied that write while s1 was away with another one, and s1 has returned as tail',
-    () =>
-      `${REPLACE_ALL} Two servers that have applied equally many writes may have different ones.`,
+    () => AS_MANY,
   );
 }
 
@@ -180,6 +211,7 @@ const formerPrimary = labTest<PrimaryBackup>({
       await withReadyBackup(subject, { servers: 3, clients: 2, invariants }),
       's3',
     );
+    for (const away of ['s1', 's2'] as const) await returnWithAsManyCommands(subject, away);
   },
 });
 
@@ -262,5 +294,5 @@ const writeBehindAGap = labTest<PrimaryBackup>({
 
 export const unconfirmedWrites = {
   B: [writeAfterTheCopy, formerPrimary],
-  C: explained([formerHead, writeBehindAGap], unaskedState),
+  C: explained([formerHead, writeBehindAGap], unaskedState, unusedReport),
 };
