@@ -104,6 +104,27 @@ const aMajorityIsEnough = labTest<PrimaryBackup>({
   },
 });
 
+/** The server with the latest value answers at once, and is out of reach then. The rest of the majority answers only a retry. */
+async function readAcrossRetries(subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = registers(subject);
+  await done(cluster, 'c1', put('x', 'old'));
+  reachOnly(cluster, 's1', 's2');
+  await done(cluster, 'c1', put('x', 'new'));
+  reachOnly(cluster, 's1');
+  const read = cluster.request('c2', get('x'));
+  await cluster.runFor(A_WHILE_MS);
+  reachOnly(cluster, 's3');
+  await cluster.runFor(A_WHILE_MS);
+  cluster.heal();
+  const result = await answerTo(cluster, read, ' once the network has healed');
+  cluster.expect(
+    result === 'new',
+    `c2 reads '${result}' from x. It holds 'new': s1 and s2 have it. c2 reached only s1 at first, and only s3 some retries later`,
+    read,
+    'A retry may keep the answers so far, or begin anew. But a server counts for the majority only together with its answer: keep both, or forget both.',
+  );
+}
+
 const majoritiesMeet = labTest<PrimaryBackup>({
   id: 'D3',
   title: 'a reader finds the latest value, whichever majority it asks',
@@ -133,6 +154,7 @@ const majoritiesMeet = labTest<PrimaryBackup>({
     await done(five, 'c1', put('x', 'b'), ' with three of five servers');
     reachOnly(five, 's3', 's4', 's5');
     await expectValue(five, 'c2', 'x', 'b', 's3 has it, and s4 and s5 missed it');
+    await readAcrossRetries(subject);
   },
 });
 
@@ -148,6 +170,18 @@ const everyWriterAsksFirst = labTest<PrimaryBackup>({
     await done(cluster, 'c2', put('x', 'e'));
     await expectValue(cluster, 'c1', 'x', 'e', 'c2 wrote it last');
     await expectValue(cluster, 'c2', 'x', 'e', 'c2 wrote it last');
+    await done(cluster, 'c2', put('y', 'f'));
+    await expectValue(
+      cluster,
+      'c1',
+      'y',
+      'f',
+      'c2 wrote it, after five writes of another key',
+      (result) =>
+        result === ''
+          ? 'Each key has numbers of its own. A server compares a new value with the one that it has for that very key, and tells a writer the number of that key.'
+          : undefined,
+    );
   },
 });
 

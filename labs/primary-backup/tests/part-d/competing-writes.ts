@@ -65,7 +65,14 @@ const equalNumbers = labTest<PrimaryBackup>({
         await cluster.runFor(20);
         for (const away of absences) {
           reachOnly(cluster, ...SERVERS.filter((server) => server !== away));
-          await done(cluster, 'c3', get('x'));
+          const read = cluster.request('c3', get('x'));
+          const result = await answerTo(cluster, read);
+          cluster.expect(
+            result !== 'old',
+            "c3 reads 'old' from x. It wrote that value before c1 and c2 began, and both have answered their writes since",
+            read,
+            "Both writes need a higher number than that of 'old'. If they have one, check the comparison at servers and at readers: a higher number wins, whatever the names are. The name of the writer counts only between equal numbers.",
+          );
         }
         expectLinearizable(cluster);
       }

@@ -34,6 +34,20 @@ async function answerLate(
   );
 }
 
+/** A read of another key waits in the queue behind a write. */
+async function readAnotherKey(store: AnyStore, subject: Subject<PrimaryBackup>): Promise<void> {
+  const cluster = await store.begin(subject, 1);
+  cluster.request('c1', put('x', 'a'));
+  const read = cluster.request('c1', get('y'));
+  const result = await answerTo(cluster, read);
+  cluster.expect(
+    result !== 'a',
+    "c1 reads 'a' from y, which nobody has written. That read came while c1 was writing 'a' to x",
+    read,
+    'A client keeps nothing of one command for the next: neither its answers nor the latest value among them. It responds with the id of the very request whose command it has sent.',
+  );
+}
+
 const queuedRead = (id: string, store: AnyStore): LabTest =>
   labTest<PrimaryBackup>({
     id,
@@ -44,6 +58,7 @@ const queuedRead = (id: string, store: AnyStore): LabTest =>
     run: async (subject) => {
       // A client that takes any answer fails the scenes below, too. Only this one shows why.
       for (const writes of [1, 2]) await answerLate(store, subject, writes);
+      await readAnotherKey(store, subject);
       for (const earlier of [get('x'), put('x', 'a')]) {
         const cluster = await store.begin(subject, 2);
         await done(cluster, 'c1', put('x', 'old'));
