@@ -65,7 +65,7 @@ const theHeadHasTheState = invariant<PrimaryBackup>(
   },
   {
     advice:
-      "The tests see a copy of the state only by output('joined', { chain }). A server that has not said so must not become head: if the next head would lack the state, the chain stays as it is. A new server gets its place behind the tail, and so does one that has come back with nothing.",
+      "A new server gets its place behind the tail, and so does one that has come back. The servers that stay keep their order. If the next head would lack the state, the chain stays as it is. The tests see a copy of the state only by output('joined', { chain }).",
   },
 );
 

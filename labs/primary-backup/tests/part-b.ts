@@ -110,6 +110,7 @@ const nobodyServesWithoutTheData = labTest<PrimaryBackup>({
       !asked.answered,
       `x held 'a' at s1 and s2, which have both crashed, and c1 now reads '${asked.response?.result ?? ''}' from it: nobody can know`,
       asked,
+      'A server that starts has nothing, and may serve only after it has copied the state of a primary. The present view may still have its name. So let the view also say which life of the server it means, and let a server take a part only if that life is its own.',
     );
 
     // s2 becomes the backup, but s1 cannot reach it. So s2 has no data when s1 crashes.

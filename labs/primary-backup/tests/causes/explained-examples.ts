@@ -6,6 +6,7 @@ import { quickRestarts } from '../part-c/quick-restarts.ts';
 import { missingFields } from './fields-of-a-view.ts';
 import { clientWithoutAChain, slowNewHead } from './late-commands.ts';
 import { answerOfAnotherClient } from './mixed-clients.ts';
+import { misplacedNewcomer } from './order-of-a-chain.ts';
 import { copyOfTheTail } from './new-tail.ts';
 import { lostWithTheMiddle, repeatedAppend } from './chain-writes.ts';
 import { overlookedValue } from './overlooked-value.ts';
@@ -85,6 +86,7 @@ export const explainedC = explained(
     ...secondServers.C,
   ],
   noFirstLineUp,
+  misplacedNewcomer,
   inTests(['C3'], lostBetweenServers),
   inTests(['C5'], lostWithTheMiddle),
   inTests(['C3', 'C4', 'C5', 'C6', 'C7'], repeatedAppend),

@@ -143,7 +143,15 @@ export function stuckLineUp(
   const [primary, backup] = servers;
   const copy = gone === primary ? `, and (from part B on) that ${backup} has the state` : '';
   const rule = `The next view also waits until a ping of ${primary} has said that it knows view ${latest.number}${copy}. If its last ping says so, look at ViewService. If not, look at Server.`;
-  return { advice: gone === primary && !backup ? withGuide(notice, test) : `${notice} ${rule}` };
+  if (gone === primary && !backup) return { advice: withGuide(notice, test) };
+  if (gone === primary && isHeard(gone)) {
+    const undone = `The pings of the new life must not undo what the earlier one has told ${act.node}.`;
+    return { advice: `${notice} ${undone} ${rule}` };
+  }
+  const hasIdle = cluster.nodesOf('server').some((one) => !servers.includes(one) && isHeard(one));
+  if (isHeard(gone) || hasIdle) return { advice: `${notice} ${rule}` };
+  const alone = `No idle server is alive, and ${gone} loses its part all the same: the next view has no backup.`;
+  return { advice: `${notice} ${alone} ${rule}` };
 }
 
 /** Finds a primary whose messages to the view service have not changed since its view began. So none of them names that view. */

@@ -4,6 +4,7 @@ import { answeredUnderLoad, labTest, type LabTest, type Subject } from '@netspli
 import type { PrimaryBackup } from '../../contract.ts';
 import { MASTER, PING_EVERY_MS, VIEW_SERVICE } from '../../given.ts';
 import { explained } from '../causes/explained.ts';
+import { noRetryWithoutServer } from '../causes/unknown-server.ts';
 import { overtakenRequest } from '../causes/stall-advice.ts';
 import { chainOf, reachChain } from '../chain.ts';
 import { ANSWER_WITHIN_MS, answerTo, done, put, Workers } from '../clients.ts';
@@ -161,7 +162,7 @@ const ofRegister = labTest<PrimaryBackup>({
 
 /** The tests of this file, by part. */
 export const progress: Readonly<Record<'B' | 'C' | 'D', readonly LabTest[]>> = {
-  B: [...explained([ofPrimary], overtakenRequest), manyClients],
-  C: explained([ofChain], overtakenRequest),
+  B: [...explained([ofPrimary], overtakenRequest, noRetryWithoutServer), manyClients],
+  C: explained([ofChain], overtakenRequest, noRetryWithoutServer),
   D: explained([ofRegister], overtakenRequest),
 };
