@@ -31,6 +31,7 @@ const ticker = (delayMs: number) =>
 
 async function reportOf(
   node: ReturnType<typeof asker | typeof ticker>,
+  spec: object = {},
 ): Promise<FailureReport | undefined> {
   const rests = labTest({
     id: 'A1',
@@ -38,7 +39,9 @@ async function reportOf(
     reading: { work: 'ongaro-2014', section: '5' },
     guide: '',
     run: (subject) =>
-      subject.cluster({ nodes: { n1: 'node', n2: 'node' }, maxEvents: 200 }).runFor(100_000),
+      subject
+        .cluster({ nodes: { n1: 'node', n2: 'node' }, maxEvents: 200, ...spec })
+        .runFor(100_000),
   });
   const [result] = await runTests({ tests: [rests], subject: subjectOf({ node }) });
   return result?.failure;
@@ -103,4 +106,29 @@ test('a handler that sends hundreds of copies is named', async () => {
     'At #3, n1 sent n2 the same Ask 600 times',
   );
   expect((await reportOf(sender((at) => at)))?.conclusion).toBeUndefined();
+});
+
+test('a handler whose copies are all lost is named, too', async () => {
+  class Sender extends ticker(10) {
+    override onTimer(): void {
+      for (let at = 0; at < 600; at++) this.send('n2', { kind: 'Ask' } as never);
+    }
+  }
+  const report = await reportOf(Sender, { faults: [{ kind: 'crash', atMs: 1, node: 'n2' }] });
+  expect(report?.conclusion).toMatch(/^At #\d, n1 sent n2 the same Ask 600 times$/);
+});
+
+test('a wide flood names the first node that passed a copy on', async () => {
+  const flooder = (step: number) =>
+    class extends asker(0) {
+      override onMessage(_: NodeId, { index }: Message): void {
+        this.broadcast({ kind: 'Ask', index: index + step * this.random.integer(1, 1e9) });
+      }
+    };
+  const nodes = Object.fromEntries([1, 2, 3, 4, 5].map((number) => [`n${number}`, 'node']));
+  const spec = { nodes, network: { delayMs: 1 } };
+  expect((await reportOf(flooder(0), spec))?.conclusion).toMatch(
+    /^At #\d+, n\d got the Ask of #\d again, and still sent 4 of them$/,
+  );
+  expect((await reportOf(flooder(1), spec))?.conclusion).toBeUndefined();
 });

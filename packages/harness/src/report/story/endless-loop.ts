@@ -19,11 +19,13 @@ const SHORTEST_PAUSE = 1000;
 
 /** A handler that sends a node one message so often has lost count. */
 const FEWEST_COPIES = 500;
+/** The story shows so many of the first events with copies: their changes of fields show the growth. */
+const FIRST_COPYINGS = 2;
 
 const ONLY_NEWS =
   'Let a node send only if the message has brought news, or leave the next attempt to a timer. If the code is right and needs more events, raise --max-events';
 
-/** Finds messages that cause each other without a pause, a timer that sets itself at once, or a handler that sends hundreds of copies. Undefined if most of the last events have no such cause. */
+/** Finds messages that cause each other without a pause, a timer that sets itself at once, or a flood of copies. Undefined if most of the last events have no such cause. */
 export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
   const last = trace.events.slice(-LAST_EVENTS).filter(({ kind }) => kind !== 'drop');
   for (const end of last.slice(-LONGEST_TURN * TURNS).toReversed()) {
@@ -36,7 +38,7 @@ export function endlessLoopIn(trace: Trace): EndlessLoop | undefined {
     const events = chain.slice(-2 * length);
     return { events, conclusion: turn.map(stepWords).join('. '), advice: adviceOn(events) };
   }
-  return multiplying(last, trace) ?? copying(last, trace);
+  return multiplying(last, trace) ?? passingOn(last, trace) ?? copying(trace);
 
   function stepWords(event: TraceEvent, at: number, turn: readonly TraceEvent[]): string {
     const next = turn[(at + 1) % turn.length] ?? event;
@@ -70,28 +72,73 @@ function multiplying(last: readonly TraceEvent[], trace: Trace): EndlessLoop | u
   };
 }
 
-/** A handler that sends a node hundreds of copies of a message, which make up most of the last events with their answers. */
-function copying(last: readonly TraceEvent[], trace: Trace): EndlessLoop | undefined {
-  const origins = last.map((end) => {
-    const [first] = chainTo(end, trace);
-    return first && trace.eventAt(first.cause[0]);
-  });
+/** A flood that is too wide to have long chains: most of the last events pass on a message that their node has had. */
+function passingOn(last: readonly TraceEvent[], trace: Trace): EndlessLoop | undefined {
+  const late = [...passedCopiesIn(last)];
+  const name = late[0] && nameIn(late[0].copy);
+  if (late.filter(({ copy }) => nameIn(copy) === name).length * 2 < last.length) return undefined;
+  for (const { original, copy, sends } of passedCopiesIn(trace.events)) {
+    if (nameIn(copy) !== name) continue;
+    return {
+      events: [original, copy],
+      conclusion: `At #${copy.n}, ${copy.node} got the ${name} of #${original.n} again, and still sent ${sends} of them`,
+      advice: ONLY_NEWS,
+    };
+  }
+  return undefined;
+}
+
+/** The events in which a node gets a message again, and sends several of that kind. */
+function* passedCopiesIn(events: readonly TraceEvent[]) {
+  const originals = new Map<string, TraceEvent>();
+  for (const copy of events) {
+    if (copy.kind !== 'message') continue;
+    const text = JSON.stringify([copy.node, copy.message]);
+    const original = originals.get(text);
+    if (original === undefined) originals.set(text, copy);
+    const { length: sends } = copy.effects.filter(
+      (effect) => effect.do === 'send' && nameOf(effect.message) === nameIn(copy),
+    );
+    if (original !== undefined && sends > 1) yield { original, copy, sends };
+  }
+}
+
+/** A handler that sends a node hundreds of copies of a message. With their losses or answers, they make up most of the last events. */
+function copying(trace: Trace): EndlessLoop | undefined {
+  const last = trace.events.slice(-LAST_EVENTS);
+  const origins = last.map((end) => trace.eventAt((chainTo(end, trace)[0] ?? end).cause[0]));
   const origin = origins.at(-1);
   if (origin === undefined || origins.filter((one) => one?.n === origin.n).length * 2 < last.length)
     return undefined;
-  const copies = new Map<string, number>();
-  const sends = origin.effects.filter((effect) => effect.do === 'send');
-  const texts = sends.map(({ to, message }) => JSON.stringify([to, message]));
-  for (const text of texts) copies.set(text, (copies.get(text) ?? 0) + 1);
-  const at = texts.findIndex((text) => (copies.get(text) ?? 0) >= FEWEST_COPIES);
-  const send = sends[at];
-  if (send === undefined) return undefined;
+  const most = mostCopiesIn(origin);
+  if (most === undefined || most.copies < FEWEST_COPIES) return undefined;
+  const early: TraceEvent[] = [];
+  for (const event of trace.events) {
+    if (event.n >= origin.n || early.length === FIRST_COPYINGS) break;
+    const own = event.node === origin.node ? mostCopiesIn(event) : undefined;
+    if (own?.name === most.name && own.copies > 1) early.push(event);
+  }
   return {
-    events: [origin],
-    conclusion: `At #${origin.n}, ${origin.node} sent ${send.to} the same ${nameOf(send.message)} ${copies.get(texts[at] ?? '')} times`,
+    events: [...early, origin],
+    conclusion: `At #${origin.n}, ${origin.node} sent ${most.to} the same ${most.name} ${most.copies} times`,
     advice:
       'Look at the loop that sends this message. If it goes through a list, that list has many copies of one entry: add an entry only if the list lacks it',
   };
+}
+
+/** The message that an event sends most often to one node. */
+function mostCopiesIn({ effects }: TraceEvent) {
+  const counts = new Map<string, number>();
+  let most: { to: string; name: string; copies: number } | undefined;
+  for (const effect of effects) {
+    if (effect.do !== 'send') continue;
+    const text = JSON.stringify([effect.to, effect.message]);
+    const copies = (counts.get(text) ?? 0) + 1;
+    counts.set(text, copies);
+    if (copies > (most?.copies ?? 0))
+      most = { to: effect.to, name: nameOf(effect.message), copies };
+  }
+  return most;
 }
 
 /** An event with its causes, oldest first, as far back as they follow each other without a pause. */
