@@ -2,7 +2,8 @@ import { createHmac } from 'node:crypto';
 import type { HandIn } from '../class/records.ts';
 import type { Gradebook } from './gradebook.ts';
 import type { StudentGrade } from './student-grade.ts';
-import { keyOf, platformStudentOf, type Redact, redactor } from './redaction.ts';
+import { keyOf } from './name-search.ts';
+import { platformStudentOf, type Redact, redactor } from './redaction.ts';
 import type { Student } from './roster.ts';
 import type { Comment, Rulings } from './rulings.ts';
 

@@ -1,7 +1,7 @@
 // Finds the names of students in a text, and replaces them.
 
 import type { HandIn } from '../class/records.ts';
-import { RESPELLINGS } from './plain-letters.ts';
+import { BETWEEN_WORDS, keyOf, keyReplacer, keysOf } from './name-search.ts';
 import type { Student } from './roster.ts';
 
 export type Redact = (text: string) => string;
@@ -21,17 +21,12 @@ export function platformStudentOf({ student, who }: HandIn): Student[] {
   ];
 }
 
-const BETWEEN_WORDS = /[\s_,]+/g;
-
-/** The accents of Latin, Greek and Cyrillic letters. The marks of other scripts tell names apart. */
-const ACCENTS = /[\u0300-\u036F]*/g;
-
 /**
- * Gives the text to put in the place of a name. Without a student, the name is spelt in a way that does not tell whose it is.
+ * Gives the text to put in the place of a name.
  *
- * @param isPart it is one word of a longer name
+ * @param isVague it is one word of a longer name, or several students have it
  */
-type Replacement = (found: string, student: Student | undefined, isPart: boolean) => string;
+type Replacement = (found: string, student: Student | undefined, isVague: boolean) => string;
 
 /** Replaces the names of students with pseudonyms, and those of their groups with a mark. */
 export function redactor(
@@ -40,10 +35,10 @@ export function redactor(
 ): Redact {
   const replace = replaceNames(students);
   return (text) =>
-    replace(text, (_found, student, isPart) => {
+    replace(text, (_found, student, isVague) => {
       if (student === GROUP) return '[group]';
-      // One word may be of several students. If it is an ordinary word, as in "May I ask", the sentence gives its pseudonym away.
-      return student === undefined || isPart ? '[name]' : pseudonymOf(student.id);
+      // An ordinary word, as in "May I ask", would give its pseudonym away.
+      return student === undefined || isVague ? '[name]' : pseudonymOf(student.id);
     });
 }
 
@@ -56,7 +51,7 @@ export function replaceNames(
 ): (text: string, replacement: Replacement) => string {
   const names = new Map<string, Student>();
   const spellings = new Set<string>();
-  const parts = new Set<string>();
+  const vague = new Set<string>();
   for (const student of students) {
     const { id, name, email, login, github, group } = student;
     const words = name.split(BETWEEN_WORDS);
@@ -66,53 +61,29 @@ export function replaceNames(
       if (spelling === undefined || keyOf(spelling).length <= 2) continue;
       const isOfGroup = spelling === group && spelling !== id;
       for (const key of keysOf(spelling)) {
-        names.set(key, isOfGroup ? (names.get(key) ?? GROUP) : student);
-        if (words.length > 1 && words.includes(spelling)) parts.add(key);
+        const other = names.get(key);
+        const isShared = !isOfGroup && other !== undefined && other !== GROUP && other.id !== id;
+        if (isShared || (words.length > 1 && words.includes(spelling))) vague.add(key);
+        names.set(key, isOfGroup ? (other ?? GROUP) : student);
       }
       spellings.add(spelling.trim().normalize('NFC'));
     }
   }
   if (names.size === 0) return (text) => text;
-  const longestFirst = [...names.keys()].toSorted((one, other) => other.length - one.length);
-  const inWord = '[\\p{L}\\p{N}\\u0300-\\u036F]';
-  const any = new RegExp(
-    `(?<!${inWord})(?:${longestFirst.map(patternOf).join('|')})(?!${inWord})`,
-    'giu',
-  );
+  const replaceKeys = keyReplacer([...names.keys()]);
   const numbers = numbersOf(students);
   return (whole, replacement) => {
     // In this form, each accent follows its letter.
     const text = whole.normalize('NFD');
-    const replaced = text
-      .replace(any, (letters, at: number) => {
-        const [found, key] = [letters.normalize('NFC'), plainKeyOf(letters)];
-        const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + letters.length);
-        return isName
-          ? replacement(found, names.get(key), parts.has(key)).normalize('NFD')
-          : letters;
-      })
-      .replace(STUDENT_NUMBER, (number) =>
-        numbers.has(number) ? replacement(number, numbers.get(number), false) : number,
-      );
+    const replaced = replaceKeys(text, (letters, key, at) => {
+      const found = letters.normalize('NFC');
+      const isName = spellings.has(found) || !isOrdinaryWord(text, at, at + letters.length);
+      return isName ? replacement(found, names.get(key), vague.has(key)).normalize('NFD') : letters;
+    }).replace(STUDENT_NUMBER, (number) =>
+      numbers.has(number) ? replacement(number, numbers.get(number), false) : number,
+    );
     return replaced === text ? whole : replaced.normalize('NFC');
   };
-}
-
-function plainKeyOf(name: string): string {
-  return keyOf(name).normalize('NFD').replace(ACCENTS, '');
-}
-
-/** The keys of all ways to type a name. */
-function keysOf(name: string): readonly string[] {
-  const small = name.normalize('NFC').toLowerCase();
-  return [small, ...RESPELLINGS.map((respell) => respell(small))].map(plainKeyOf);
-}
-
-function patternOf(key: string): string {
-  return key
-    .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    .replace(/\p{L}/gu, `$&${ACCENTS.source}`)
-    .replaceAll(' ', BETWEEN_WORDS.source);
 }
 
 /** A shorter number is more likely a time or a limit in the code. */
@@ -127,11 +98,6 @@ function numbersOf(students: readonly Student[]): ReadonlyMap<string, Student> {
       return (numbers ?? []).map((number) => [number, student] as const);
     }),
   );
-}
-
-/** One spelling for all ways to write a name. */
-export function keyOf(name: string): string {
-  return name.toLowerCase().replace(BETWEEN_WORDS, ' ').trim();
 }
 
 /** One word in small letters, such as "may" or "long", is no name unless it is part of a file's. */

@@ -110,6 +110,10 @@ describe('an anonymous gradebook', () => {
     );
   });
 
+  it('gives no pseudonym for the name of two students', () => {
+    expect(anonymous('Ask Wei Wang.', 'Wei Wang', 'Wei Wang')).toBe('Ask [name].');
+  });
+
   it.each([
     ['José Núñez', 'Jose Nunez'],
     ['Jose Nunez', 'José Núñez'],
