@@ -7,6 +7,7 @@ import { majority } from '../../given.ts';
 import type { LogCluster } from '../log-cluster.ts';
 import { valueText } from '../vote-count.ts';
 import { partsAround } from './contents.ts';
+import { failedSlot } from './failed-slot.ts';
 import { mayLackEffects } from './restarts.ts';
 
 const COUNT =
@@ -41,12 +42,10 @@ function answerWithoutVote(
     .at(-1);
 }
 
-export const earlyClaim: Explainer<ReplicatedLog> = (cluster, { kind, event = 0 }) => {
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  if (kind !== 'invariant' || mayLackEffects(cluster)) return undefined;
+export const earlyClaim: Explainer<ReplicatedLog> = (cluster, violation) => {
+  if (mayLackEffects(cluster)) return undefined;
   const replicas = cluster.nodesOf('replica').length;
-  const votes = cluster.outputs('accepted').filter(({ data }) => data.slot === slot);
-  const claims = cluster.outputs('chosen').filter(({ data }) => data.slot === slot);
+  const { votes, claims } = failedSlot(cluster, violation);
   for (const at of claims) {
     const value = valueText(at.data.command);
     // A replica that knows the chosen value may confirm another one without the output `accepted`.

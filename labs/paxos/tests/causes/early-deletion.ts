@@ -3,14 +3,13 @@
 import type { Explainer } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { valueText } from '../vote-count.ts';
+import { failedSlot } from './failed-slot.ts';
 import { removalOf } from './lost-slots.ts';
 import { mayLackEffects } from './restarts.ts';
 
-export const deletedBeforeApplied: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  if (kind !== 'invariant' || mayLackEffects(cluster)) return undefined;
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const inSlot = cluster.outputs().filter(({ data }) => data.slot === slot);
-  const claims = inSlot.filter(({ output }) => output !== 'accepted');
+export const deletedBeforeApplied: Explainer<ReplicatedLog> = (cluster, violation) => {
+  if (mayLackEffects(cluster)) return undefined;
+  const claims = failedSlot(cluster, violation).said.filter(({ output }) => output !== 'accepted');
   const [claim] = claims;
   if (claim === undefined) return undefined;
   const value = valueText(claim.data.command);
@@ -22,7 +21,7 @@ export const deletedBeforeApplied: Explainer<ReplicatedLog> = (cluster, { kind, 
     const at = output === 'applied' ? removalOf(cluster, node, data) : undefined;
     if (at === undefined || at.event < appliedAt || at.event > rival.event) continue;
     return {
-      sentence: `${node} took ${value} off its disk at #${at.event}, and ${rival.node} had not applied slot ${slot} by then`,
+      sentence: `${node} took ${value} off its disk at #${at.event}, and ${rival.node} had not applied slot ${data.slot} by then`,
       at,
       advice: `A promise cannot name a deleted slot. Delete a slot only when every replica has said that it has applied it. Check the number that stands for ${rival.node}: it is its last slot before a gap, not the highest that it has accepted or knows to be chosen. If you delete sooner, ${rival.node} needs your whole store before it proposes.`,
     };

@@ -4,16 +4,15 @@ import type { Explainer } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { majority } from '../../given.ts';
 import { valueText } from '../vote-count.ts';
+import { failedSlot } from './failed-slot.ts';
 import { mayLackEffects } from './restarts.ts';
 
-export const oldAnswerCounted: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const at = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
-  if (kind !== 'invariant' || at === undefined || mayLackEffects(cluster)) return undefined;
+export const oldAnswerCounted: Explainer<ReplicatedLog> = (cluster, violation) => {
+  const slot = failedSlot(cluster, violation);
+  const [at] = slot.claims;
+  if (at === undefined || mayLackEffects(cluster)) return undefined;
   const value = valueText(at.data.command);
-  const votes = cluster
-    .outputs('accepted')
-    .filter((act) => act.data.slot === slot && act.event <= at.event);
+  const votes = slot.votes.filter((act) => act.event <= at.event);
   const rival = votes.find(({ data }) => valueText(data.command) !== value);
   if (rival === undefined) return undefined;
   const same = votes.filter(({ data }) => valueText(data.command) === value);

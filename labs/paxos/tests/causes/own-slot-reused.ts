@@ -3,12 +3,11 @@
 import type { Explainer } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { valueText } from '../vote-count.ts';
+import { failedSlot } from './failed-slot.ts';
 import { crashBetween } from './restarts.ts';
 
-export const ownSlotReused: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  if (kind !== 'invariant') return undefined;
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const votes = cluster.outputs('accepted').filter(({ data }) => data.slot === slot);
+export const ownSlotReused: Explainer<ReplicatedLog> = (cluster, violation) => {
+  const { votes } = failedSlot(cluster, violation);
   for (const at of votes) {
     const [request] = cluster.delivered((act) => act.event === at.event);
     if (request === undefined || !cluster.nodesOf('client').includes(request.from)) continue;

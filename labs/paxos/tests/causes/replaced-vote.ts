@@ -3,6 +3,7 @@
 import type { Explainer } from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
 import { valueText } from '../vote-count.ts';
+import { failedSlot } from './failed-slot.ts';
 import { crashBetween } from './restarts.ts';
 
 const STEP_DOWN =
@@ -10,12 +11,11 @@ const STEP_DOWN =
 const OWN_VOTES =
   'A candidate that counts its own promise also counts its own votes: it proposes them again, and puts new commands behind them.';
 
-export const foreignVoteReplaced: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const claim = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
-  if (kind !== 'invariant' || claim === undefined) return undefined;
+export const foreignVoteReplaced: Explainer<ReplicatedLog> = (cluster, violation) => {
+  const { votes, claims } = failedSlot(cluster, violation);
+  const [claim] = claims;
+  if (claim === undefined) return undefined;
   const value = valueText(claim.data.command);
-  const votes = cluster.outputs('accepted').filter(({ data }) => data.slot === slot);
   const [first] = votes.filter(({ data }) => valueText(data.command) === value);
   for (const at of votes.filter(({ data }) => valueText(data.command) !== value)) {
     const own = votes.findLast((act) => act.node === at.node && act.event < at.event);

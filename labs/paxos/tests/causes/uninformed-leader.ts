@@ -6,17 +6,17 @@ import { majority } from '../../given.ts';
 import type { LogCluster } from '../log-cluster.ts';
 import { valueText } from '../vote-count.ts';
 import { partsAround } from './contents.ts';
+import { failedSlot } from './failed-slot.ts';
 import { removalOf } from './lost-slots.ts';
 import { crashBetween } from './restarts.ts';
 
 type Said = OutputAct<ReplicatedLog>;
 
-export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const claim = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
-  if (kind !== 'invariant' || claim === undefined) return undefined;
+export const uninformedLeader: Explainer<ReplicatedLog> = (cluster, violation) => {
+  const { votes, claims } = failedSlot(cluster, violation);
+  const [claim] = claims;
+  if (claim === undefined) return undefined;
   const value = valueText(claim.data.command);
-  const votes = cluster.outputs('accepted').filter(({ data }) => data.slot === slot);
   const held = votes.filter(
     (act) => act.event <= claim.event && valueText(act.data.command) === value,
   );

@@ -5,15 +5,14 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { majority } from '../../given.ts';
 import { valueText } from '../vote-count.ts';
 import { partsAround } from './contents.ts';
+import { failedSlot } from './failed-slot.ts';
 
-export const unrenewedVote: Explainer<ReplicatedLog> = (cluster, { kind, event }) => {
-  const slot = cluster.outputs().findLast((act) => act.event === event)?.data.slot;
-  const at = cluster.outputs('chosen').find(({ data }) => data.slot === slot);
-  if (kind !== 'invariant' || at === undefined) return undefined;
+export const unrenewedVote: Explainer<ReplicatedLog> = (cluster, violation) => {
+  const slot = failedSlot(cluster, violation);
+  const [at] = slot.claims;
+  if (at === undefined) return undefined;
   const value = valueText(at.data.command);
-  const votes = cluster
-    .outputs('accepted')
-    .filter((act) => act.data.slot === slot && act.event <= at.event);
+  const votes = slot.votes.filter((act) => act.event <= at.event);
   const own = votes.findLast(({ node }) => node === at.node);
   if (own === undefined || valueText(own.data.command) !== value) return undefined;
   const later = votes.filter((act) => act.event > own.event);
