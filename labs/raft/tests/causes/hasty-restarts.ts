@@ -2,11 +2,8 @@
 
 import type { Explainer } from '@netsplit/harness';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
+import { TOO_EARLY_MS } from '../too-early.ts';
 import { actsOf, sentIn } from './steps.ts';
-
-/** A server that counts ticks may be early by one of them. */
-const TOO_EARLY_MS = ELECTION_TIMEOUT_MIN_MS - HEARTBEAT_MS;
 
 export const electionAtTheStart: Explainer<Raft> = (cluster, { kind, sentence }) => {
   if (kind !== 'expectation') return undefined;

@@ -3,7 +3,7 @@
 import { labTest, type LabTest } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Raft } from '../../contract.ts';
-import { ELECTION_TIMEOUT_MAX_MS, ELECTION_TIMEOUT_MIN_MS, HEARTBEAT_MS } from '../../given.ts';
+import { ELECTION_TIMEOUT_MAX_MS, HEARTBEAT_MS } from '../../given.ts';
 import { actsOf, gotIn, sentIn } from '../causes/steps.ts';
 import { Chronicle } from '../chronicle.ts';
 import { leaderOf } from '../cluster-scenes.ts';
@@ -11,6 +11,7 @@ import { electionInvariants as invariants } from '../invariants.ts';
 import { holdLink, lose, nextSent } from '../next-message.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
 import { stopClock, untilItStands } from '../stopped-clocks.ts';
+import { TOO_EARLY_MS } from '../too-early.ts';
 import { deposeByOneRequest } from './first-of-a-term.ts';
 
 const reading = { work: 'ongaro-ousterhout-2014', section: 'Figure 2, Rules for Servers' };
@@ -18,9 +19,6 @@ const reading = { work: 'ongaro-ousterhout-2014', section: 'Figure 2, Rules for 
 const KINDS = ['RequestVote', 'RequestVoteReply', 'AppendEntries', 'AppendEntriesReply'] as const;
 
 const MISSED_TERMS = 25;
-
-/** A server that counts ticks, or syncs late, may seem to be early by a little. */
-const TOO_EARLY_MS = ELECTION_TIMEOUT_MIN_MS - HEARTBEAT_MS;
 
 const SET_THE_TIMER =
   'A leader that steps down sets its election timer, whichever message has brought the later term.';
