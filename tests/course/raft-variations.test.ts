@@ -307,6 +307,14 @@ describe('without PreVote', () => {
     expect(await verdictsWith(NO_PRE_VOTE, 'D12', [231])).toEqual(['passed']);
   });
 
+  // With this seed, the chosen server needs longer than the time limit of an ordinary election.
+  test('B27 waits for a server whose voters keep standing for election', async () => {
+    const later: Edit = ['server.ts', "setTimer('sync', 2)", "setTimer('sync', 9)"];
+    expect(await verdictsWith([...NO_PRE_VOTE, ...SYNC_ON_A_TIMER, later], 'B27', [228])).toEqual([
+      'passed',
+    ]);
+  });
+
   test('A9 accepts a candidate that hears a leader while its request waits for a sync', async () => {
     const later: Edit = ['server.ts', "setTimer('sync', 2)", "setTimer('sync', 9)"];
     expect(await verdictsWith([...NO_PRE_VOTE, ...SYNC_ON_A_TIMER, later], 'A9', [1])).toEqual([
