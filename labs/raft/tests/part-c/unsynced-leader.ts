@@ -10,6 +10,7 @@ import { runUntilSeen } from '../entries.ts';
 import { restart } from '../leaderless.ts';
 import { expectLogReaches } from '../log-end.ts';
 import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.ts';
+import { acknowledgeALostEntry } from './lost-own-entry.ts';
 
 /** A round trip is shorter than the wait for a sync. */
 const network = { delayMs: 0.1 };
@@ -23,6 +24,7 @@ export const anUnsyncedLeader = labTest<Raft>({
   run: async (subject) => {
     await replyBeforeTheSync(raftCluster(subject, { servers: 2, network, invariants }));
     await laterTermBeforeTheSync(raftCluster(subject, { network, invariants }));
+    await acknowledgeALostEntry(() => raftCluster(subject, { network, invariants }));
   },
 });
 

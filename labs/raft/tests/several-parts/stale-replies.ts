@@ -13,6 +13,7 @@ import { cutOff, except, raftCluster, type RaftCluster } from '../raft-cluster.t
 import { connect, crown, hearOneWay } from '../reigns.ts';
 import { stopClock } from '../stopped-clocks.ts';
 import { firstApplication } from '../causes/evidence.ts';
+import { deliverARecentReply } from '../part-b/close-reigns.ts';
 import { deliverAnOldRequest } from '../part-b/old-requests.ts';
 
 /** Long enough for two elections and some split votes. */
@@ -33,6 +34,7 @@ export const aReplyOfAnEarlierTerm = labTest<Raft>({
     'The follower had those entries, and another leader may have replaced them since. Compare the term of each AppendEntriesReply with ' +
     'currentTerm, and drop the reply if they differ.',
   run: async (subject) => {
+    await deliverARecentReply(raftCluster(subject, { servers: 5, invariants: safetyInvariants }));
     await deliverAnOldRequest(raftCluster(subject, { servers: 5, invariants: safetyInvariants }));
     const cluster = raftCluster(subject, { servers: 5, invariants: safetyInvariants });
     const leader = await agreeOn(cluster, put('x', 'first'));
