@@ -79,6 +79,19 @@ test.each<Case>([
     /^A new leader keeps its whole log/,
   ],
   [
+    'a new leader that puts its no-op in the place of an uncommitted entry',
+    'B9',
+    [
+      [
+        'leader.ts',
+        'const next = lastIndex(state.log) + 1;',
+        "remember(step, { kind: 'append', after: state.commitIndex, entries: [] }); $&",
+      ],
+    ],
+    /was elected with a log that ends at index \d+/,
+    /^A new leader keeps its whole log/,
+  ],
+  [
     'a candidate that ignores a command',
     'B32',
     [

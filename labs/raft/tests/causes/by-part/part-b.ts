@@ -7,6 +7,7 @@ import { aCommandDuringOldEntries, commitLimits } from '../../part-b/commit-limi
 import { aLostBurst } from '../../part-b/lost-burst.ts';
 import { refusals } from '../../part-b/refusals.ts';
 import { matchIndexBeginsAtZero } from '../../part-b/second-reign.ts';
+import { everyRun } from '../../several-parts/every-run.ts';
 import { droppedEntries, entriesLostAtElection } from '../dropped-entries.ts';
 import { refusedCommit } from '../early-commit.ts';
 import { firstMisstep, stepBeforeStop } from '../explained.ts';
@@ -15,6 +16,7 @@ import { misplacedWrite } from '../journal-steps.ts';
 import { voteOfAnEarlierTerm } from '../stale-votes.ts';
 import { starvedCommit } from '../starved-commit.ts';
 import { inABareStall, wrongStep } from '../step-explainers.ts';
+import { wronglyStoredEntry } from '../stored-entries.ts';
 import { wrongTimeouts } from '../timeout-ranges.ts';
 import { candidateWithACommand } from '../unelected-senders.ts';
 import { unsentEntry } from '../unsent-entries.ts';
@@ -42,6 +44,13 @@ export const explainedB = {
       causes: [(cluster, { kind }) => (kind === 'stalled' ? ignoredPreVote(cluster) : undefined)],
     },
     { of: ['B13'], causes: [wrongStep] },
+    { of: 'example', causes: [wronglyStoredEntry] },
+    { of: ['B13'], causes: [wronglyStoredEntry] },
+  ),
+  everyRun: withCauses(
+    everyRun.B,
+    { of: ['B14'], causes: [wrongStep] },
+    { of: ['B14'], causes: [wronglyStoredEntry] },
   ),
   catchingUp: withCauses(
     catchingUp,
