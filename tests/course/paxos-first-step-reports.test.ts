@@ -3,7 +3,17 @@
 import { expect, test } from 'vitest';
 import { type Edit, findingWith } from './edited-reference.ts';
 
-test.each<[string, string, Edit[], RegExp, RegExp]>([
+type Case = [id: string, mistake: string, edits: Edit[], sentence: RegExp, advice: RegExp];
+
+/** The reference without steps 6 and 7. */
+const NOTHING_SAVED: Edit[] = [
+  ['replica.ts', 'const CATCH_UP = 50', 'const CATCH_UP = 0'],
+  ['log-acceptor.ts', 'save(this.disk, `slot/${slot}`, accepted);', ''],
+  ['log-acceptor.ts', "save(this.disk, 'promised', ballot);", ''],
+  ['log-learner.ts', "save(this.disk, 'state', this.state());", ''],
+];
+
+test.each<Case>([
   [
     'A2',
     'an acceptor that keeps its first vote',
@@ -87,6 +97,68 @@ test.each<[string, string, Edit[], RegExp, RegExp]>([
     /r7 has applied neither that slot nor a later one/,
     /^Every replica has to learn/,
   ],
+  [
+    'B12',
+    'a leader that takes the majority of the others',
+    [
+      [
+        'replica.ts',
+        '!this.isMajority(proposal.by)',
+        'proposal.by.size < majority(this.replicas().length - 1)',
+      ],
+    ],
+    /That needs \d of \d votes, and it can have known only of/,
+    /majority\(…\) of all replicas, the leader included/,
+  ],
+  [
+    'B50',
+    'a promise that leaves out no-ops',
+    [
+      [
+        'log-acceptor.ts',
+        '([slot]) => slot >= first',
+        "([slot, { entry }]) => slot >= first && entry.kind !== 'no-op'",
+      ],
+    ],
+    /As the new leader, it passed over that vote/,
+    /^A new leader’s own promise names its votes/,
+  ],
+  [
+    'B50',
+    'a promise to another replica that leaves out no-ops',
+    [
+      [
+        'log-acceptor.ts',
+        '([slot]) => slot >= first',
+        "([slot, { entry }]) => slot >= first && (from === this.id || entry.kind !== 'no-op')",
+      ],
+    ],
+    /Its promise of #\d+ names another slot, but not slot \d/,
+    /^A promise names each vote .* also a vote for a command that does nothing/,
+  ],
+  [
+    'B76',
+    'a replaced leader that goes on',
+    [
+      ['replica.ts', 'this.giveUp(message.promised)', 'void 0'],
+      ['replica.ts', 'if (from === this.id ||', '$& this.ballot > 0 ||'],
+      // Two replicas stand at nearly the same time, and each client asks the loser first.
+      [
+        'replica.ts',
+        'this.random.integer(LEADER_TIMEOUT_MIN_MS, LEADER_TIMEOUT_MAX_MS)',
+        'LEADER_TIMEOUT_MIN_MS + ({ r1: 0, r2: 4 }[this.id] ?? 100)',
+      ],
+    ],
+    /r\d leads instead, and has applied that command \(#\d+\)\. r\d still repeats its proposal/,
+    /^A leader that learns of a higher ballot/,
+  ],
+  ...['B76', 'B83'].map((id): Case => [
+    id,
+    'replicas that save nothing yet',
+    NOTHING_SAVED,
+    /no replica has saved anything/,
+    /Do step 6/,
+  ]),
 ])('%s names %s', async (id, _, edits, sentence, advice) => {
   const finding = await findingWith('paxos', edits, id);
   expect(finding.sentence).toMatch(sentence);

@@ -5,6 +5,7 @@ import type { ReplicatedLog } from '../../contract.ts';
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from '../../given.ts';
 import { withGuide } from '../causes/guides.ts';
 import { whereItStops } from '../causes/log-stalls.ts';
+import { nothingSaved } from '../causes/missing-steps.ts';
 import { append, except, getDone, lastHeardBy, logCluster, put } from '../log-cluster.ts';
 import { logLaws } from '../log-laws.ts';
 import { connectOnly, favour, finish } from '../steering.ts';
@@ -36,4 +37,8 @@ const displaced = labTest<ReplicatedLog>({
   },
 });
 
-export const displacedCommand: LabTest = explainedTest(displaced, withGuide(whereItStops));
+export const displacedCommand: LabTest = explainedTest(
+  displaced,
+  nothingSaved,
+  withGuide(whereItStops),
+);

@@ -6,6 +6,7 @@ import { deletedBeforeApplied } from '../causes/early-deletion.ts';
 import { impatientFollower, neverLeads } from '../causes/needless-ballots.ts';
 import { oldAnswerCounted } from '../causes/old-answer.ts';
 import { foreignVoteReplaced } from '../causes/replaced-vote.ts';
+import { unnamedNoOp } from '../causes/unnamed-no-op.ts';
 import { withRareCauses } from './rare-causes.ts';
 
 const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
@@ -16,6 +17,7 @@ const CAUSES: Readonly<Record<string, readonly Explainer<ReplicatedLog>[]>> = {
   B26: [oldAnswerCounted],
   B30: [foreignVoteReplaced],
   B36: [neverLeads],
+  B50: [unnamedNoOp],
 };
 
 export const withFirstSteps: readonly LabTest[] = withRareCauses.map((test) => {

@@ -1,7 +1,17 @@
 // Part B: the scene of B63, with far more clients and time, or with an empty result.
 
-import { labTest, type LabTest, LONG_PAUSE, pauseAll, type Subject } from '@netsplit/harness';
+import {
+  explainedStops,
+  explainedTest,
+  labTest,
+  type LabTest,
+  LONG_PAUSE,
+  pauseAll,
+  type Subject,
+} from '@netsplit/harness';
 import type { ReplicatedLog } from '../../contract.ts';
+import { nothingSaved } from '../causes/missing-steps.ts';
+import { replacedLeaderGoesOn } from '../causes/replaced-leader.ts';
 import {
   ANSWER_WITHIN_MS,
   append,
@@ -22,7 +32,7 @@ import { ALONE_MS, lawsWith, runAtMost } from '../steering.ts';
 const OTHERS = 104;
 const guide = `First make B63 pass. Here c1 is away for six minutes, and ${OTHERS} other clients come. Keep the last number and result of every client, without a limit on their age or their count.`;
 
-export const oldClient: LabTest = labTest<ReplicatedLog>({
+const longAbsence = labTest<ReplicatedLog>({
   id: 'B76',
   title: `replicas remember a client after six minutes and ${OTHERS} other clients, and after a restart`,
   reading: { work: 'vanrenesse-2015', section: '4, Paxos Made Pragmatic' },
@@ -50,6 +60,11 @@ export const oldClient: LabTest = labTest<ReplicatedLog>({
     await similarNames(subject);
   },
 });
+
+export const oldClient: readonly LabTest[] = explainedStops(
+  [explainedTest(longAbsence, nothingSaved)],
+  replacedLeaderGoesOn,
+);
 
 /** The replicas have deleted the slot by then, so only their saved state knows the client. */
 const COLLECTED_MS = 2500;
