@@ -74,7 +74,7 @@ test.each<[string, string, Edit[], RegExp]>([
     'B2',
     'promises without the slots that their sender has applied',
     [[ACCEPTOR, 'slot >= first', '$& && this.isOpen(slot)']],
-    /no replica had brought it .* has answered r\d since, first at #\d+$/,
+    /no replica had brought it .* has answered r\d since, at #\d+$/,
   ],
   [
     'B4',

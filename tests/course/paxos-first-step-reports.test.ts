@@ -98,6 +98,19 @@ test.each<Case>([
     /^Every replica has to learn/,
   ],
   [
+    'B3',
+    'a slot that is deleted while a replica has a gap there',
+    [
+      [
+        'replica.ts',
+        'applied: this.applied,\n          asked',
+        'applied: Math.max(this.applied, ...this.log.keys()), asked',
+      ],
+    ],
+    /It had taken the command off its disk at #\d+/,
+    /^A promise cannot name a deleted slot/,
+  ],
+  [
     'B12',
     'a leader that takes the majority of the others',
     [

@@ -61,19 +61,26 @@ function untoldProposal(
   // The code may send commands in another form.
   if (!carriers.some(({ node, from }) => holders.has(node) && holders.has(from))) return undefined;
   if (carriers.some(({ node }) => node === at.node)) return undefined;
-  const reply = arrivals.find(
+  const replies = arrivals.filter(
     ({ node, from, sentBy }) =>
       node === at.node &&
       causes.get(sentBy)?.from === node &&
       sentBy > (holders.get(from)?.event ?? Infinity),
   );
+  // A voter that has deleted the slot cannot name it, whatever its promise does.
+  const removals = new Map(
+    [...holders].map(([node, { data }]) => [node, removalOf(cluster, node, data)]),
+  );
+  const reply =
+    replies.find(({ from, sentBy }) => sentBy >= (removals.get(from)?.event ?? Infinity)) ??
+    replies[0];
   const vote = reply && holders.get(reply.from);
   if (reply === undefined || vote === undefined) return undefined;
   if (crashBetween(cluster, vote.node, vote.event - 1, at.event) !== undefined) return undefined;
-  const sentence = `${at.node} proposed its value at #${at.event}, and no replica had brought it ${value}. ${vote.node} had accepted that command at #${vote.event}, and has answered ${at.node} since, first at #${reply.sentBy}`;
+  const sentence = `${at.node} proposed its value at #${at.event}, and no replica had brought it ${value}. ${vote.node} had accepted that command at #${vote.event}, and has answered ${at.node} since, at #${reply.sentBy}`;
   const name = `A promise names each vote and each chosen value from the first slot that the candidate has not applied, also if ${vote.node} itself has applied that slot. Check that bound on both sides.`;
   const count = `If ${vote.node} has not promised, check that ${at.node} counts only the promises for its present ballot.`;
-  const removal = removalOf(cluster, vote.node, vote.data);
+  const removal = removals.get(vote.node);
   if (removal === undefined || removal.event > reply.sentBy)
     return { sentence, advice: `${name} ${count}` };
   return {

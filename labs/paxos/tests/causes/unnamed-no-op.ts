@@ -64,7 +64,7 @@ function ownVote(noOps: readonly Said[], at: Said): Omission | undefined {
       vote,
       words: `As the new leader, it passed over that vote, and proposed a command there (#${at.event})`,
       advice:
-        'A new leader’s own promise names its votes, too, and the vote with the highest ballot wins, also one for a command that does nothing.',
+        'A new leader’s own promise names its votes, too. Check first that it compares the ballots of all promises. The highest wins, also if that vote is for a command that does nothing.',
     }
   );
 }
