@@ -68,6 +68,14 @@ describe.sequential('after the grading', () => {
     );
   });
 
+  test('a round that is continued does not ask for the decisions of another', async () => {
+    await grade('comment', 'fay', 'Mended.', '--round', 'mended');
+    const said = await grade('class', ...ROUND);
+    await grade('class', ...ROUND, '--round', 'mended');
+    expect(said).toContain(`Round ${LAB}: 1 test`);
+    expect(said).not.toContain('do not hold in this round');
+  });
+
   test('a mistake in the files of a later round does not stop an earlier round', async () => {
     write('results/times.csv', 'student,handed in\nann,yesterday\n');
     const said = await grade('class', ...ROUND, '--dry-run');

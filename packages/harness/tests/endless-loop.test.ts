@@ -132,3 +132,21 @@ test('a wide flood names the first node that passed a copy on', async () => {
   );
   expect((await reportOf(flooder(1), spec))?.conclusion).toBeUndefined();
 });
+
+test('a copy that is passed on among many other events is no flood', async () => {
+  class Passer extends asker(0) {
+    override onStart(): void {
+      if (this.id === 'n1') for (const to of ['n2', 'n2']) this.send(to, { kind: 'Ask', index: 1 });
+      this.setTimer('tick', 10);
+    }
+    override onMessage(from: NodeId, message: Message): void {
+      if (this.id === 'n2') for (const to of [from, from]) this.send(to, message);
+    }
+    override onTimer(): void {
+      this.setTimer('tick', 10);
+    }
+  }
+  const report = await reportOf(Passer);
+  expect(report?.violation.kind).toBe('runaway');
+  expect(report?.conclusion).toBeUndefined();
+});

@@ -12,10 +12,19 @@ const LAB: { readonly lab?: string } = { lab: 'a-lab' };
 /** Four nodes answer each vote with a broadcast, for a few rounds. The clock is a mock, on which each handler takes `handlerMs`. */
 async function resultOf(
   roundOf: (votes: number) => number,
-  { handlerMs = 4, about = LAB, wallMs = 120_000, lossProbability = 0, rounds = 8 } = {},
+  {
+    handlerMs = 4,
+    about = LAB,
+    wallMs = 120_000,
+    lossProbability = 0,
+    rounds = 8,
+    requests = 0,
+    recordedMs = 0,
+  } = {},
 ) {
   let realMs = 0;
   let votes = 0;
+  let runs = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => realMs);
   onTestFinished(() => clock.mockRestore());
   class Voter extends Node<Vote> {
@@ -29,7 +38,7 @@ async function resultOf(
       this.setTimer('again', 0.001);
     }
     override onMessage(_: NodeId): void {
-      realMs += handlerMs;
+      realMs += runs > 1 ? recordedMs : handlerMs;
       this.broadcast({ kind: 'vote', round: roundOf(++votes) });
     }
   }
@@ -38,8 +47,13 @@ async function resultOf(
     id: 'A1',
     title: 'the nodes vote',
     reading: { work: 'waldo-1994', section: '4.3' },
-    run: (subject) =>
-      subject.cluster({ nodes, wallMs, network: { delayMs: 1, lossProbability } }).runFor(rounds),
+    run: async (subject) => {
+      runs += 1;
+      const cluster = subject.cluster({ nodes, wallMs, network: { delayMs: 1, lossProbability } });
+      for (let count = 0; count < requests; count++) cluster.request('n1', count, { atMs: 1000 });
+      await cluster.runFor(rounds);
+      cluster.expect(recordedMs === 0, 'the votes decide nothing');
+    },
   });
   const subject = subjectOf({ voter: Voter }, about);
   const [result] = await runTests({ tests: [voting], subject, twice: false });
@@ -76,4 +90,19 @@ test('outside a lab, a storm is not stopped', async () => {
 test('a run that is out of time does not take lost messages for a storm', async () => {
   const { failure } = (await resultOf(same, { wallMs: 8000, lossProbability: 1 })) ?? {};
   expect(failure?.violation.sentence).toMatch(/limit of 8000 ms of real time.* virtual time$/);
+});
+
+test('a run that is out of time does not take waiting requests for a storm', async () => {
+  const { failure } = (await resultOf(same, { wallMs: 100, requests: 2000 })) ?? {};
+  expect(failure?.violation.sentence).toMatch(/limit of 100 ms of real time.* virtual time$/);
+});
+
+test('a slow burst with a few copies of each message is not stopped', async () => {
+  expect(await resultOf((votes) => Math.floor(votes / 8))).toMatchObject({ status: 'passed' });
+});
+
+test('the slower run that records a failure is not stopped', async () => {
+  const { failure } = (await resultOf(same, { handlerMs: 0.1, recordedMs: 4 })) ?? {};
+  expect(failure?.violation.sentence).toBe('the votes decide nothing');
+  expect(JSON.stringify(failure)).not.toContain('did not reproduce');
 });
