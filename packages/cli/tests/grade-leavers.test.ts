@@ -100,6 +100,19 @@ test('forget leaves the name of a namesake, and says so', async () => {
   expect(read('reports/grades.jsonl')).toContain('Dear Alice, [name deleted] helped Alice Marsh.');
 });
 
+test('forget leaves the ordinary words that --keep names', async () => {
+  const { grade, read } = await classOf('words', 's1002,May Liddell,may,alice', BOB);
+  await grade('comment', 'bob', 'May I ask? You may have seen what May Ito and May wrote in May.');
+  expect(await grade('forget', 's1002')).toContain('--keep');
+  expect(await grade('forget', 's1002', '--yes', '--keep', 'you may')).toContain(
+    'No comment or reason would lose a name in “you may”',
+  );
+  await grade('forget', 's1002', '--yes', '--keep', 'May I', '--keep', 'You may', '--keep=in May');
+  expect(read('reports/grades.jsonl')).toContain(
+    'May I ask? You may have seen what [name deleted] Ito and [name deleted] wrote in May.',
+  );
+});
+
 test('forget deletes the line that the class kept of a student without a hand-in', async () => {
   const { roster, grade, holding } = await classOf('idle', ALICE, BOB, CEM);
   roster(ALICE, BOB);

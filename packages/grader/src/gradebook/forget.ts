@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Decision, HandIn } from '../class/records.ts';
 import { attribute, studentsNamed } from './attribution.ts';
 import { linesOf, ownerOf } from './former-students.ts';
@@ -18,6 +19,8 @@ export interface ForgetPlan {
   readonly decisions: readonly number[];
   /** The other decisions whose comment or reason names the student. They stay, without those names. */
   readonly mentions?: readonly Mention[];
+  /** The passages to keep that save no word. */
+  readonly unusedKeep?: readonly string[];
   /** The student's lines on today's roster and on earlier ones. */
   readonly lines?: readonly Student[];
   readonly kept: readonly { readonly handIn: HandIn; readonly why: string }[];
@@ -25,7 +28,11 @@ export interface ForgetPlan {
   readonly heir?: { readonly id: string; readonly names: readonly string[] };
 }
 
-/** Plans the deletion of one student's data. */
+/**
+ * Plans the deletion of one student's data.
+ *
+ * @param keep passages of comments and reasons that stay as they are
+ */
 export function forgetPlan(
   student: string,
   kept: {
@@ -35,6 +42,7 @@ export function forgetPlan(
     /** The lines of earlier rosters. */
     readonly seen?: readonly Student[];
   },
+  keep: readonly string[] = [],
 ): ForgetPlan {
   const { parties } = attribute(kept.handIns, kept.roster);
   const isNamed = ({ id }: Student): boolean => id.toLowerCase() === student.trim().toLowerCase();
@@ -70,6 +78,16 @@ export function forgetPlan(
       ownerOf(handIn, [self]) === self &&
       ownerOf(handIn, roster) === self,
   );
+  const mentionsKeeping = (passages: readonly string[]): readonly Mention[] =>
+    mentionsOf(
+      [...lines, ...handIns.flatMap(platformStudentOf)],
+      classmates.filter((one) => !lines.includes(one)),
+      kept.decisions.filter(({ id }) => !about.includes(id)),
+      passages,
+    );
+  const unusedKeep = keep.filter((passage) =>
+    isDeepStrictEqual(mentionsKeeping([passage]), mentionsKeeping([])),
+  );
   return {
     student: known?.id ?? student,
     names: [...new Set([self, ...lines].flatMap(namesOf))],
@@ -77,11 +95,8 @@ export function forgetPlan(
     handIns,
     submissions: [...hashes].filter((hash) => hash !== '' && !others.has(hash)),
     decisions: about,
-    mentions: mentionsOf(
-      [...lines, ...handIns.flatMap(platformStudentOf)],
-      classmates.filter((one) => !lines.includes(one)),
-      kept.decisions.filter(({ id }) => !about.includes(id)),
-    ),
+    mentions: mentionsKeeping(keep),
+    ...(unusedKeep.length > 0 && { unusedKeep }),
     ...(heir && { heir: { id: heir.id, names: orphanNames(theirs, kept.roster, known) } }),
     kept: [
       ...(isShared

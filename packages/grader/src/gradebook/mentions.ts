@@ -1,6 +1,7 @@
 // Takes the names of a forgotten student out of the decisions about others.
 
 import type { Decision } from '../class/records.ts';
+import { changeOutside } from './name-search.ts';
 import { replaceNames } from './redaction.ts';
 import type { Student } from './roster.ts';
 import { commentDataSchema } from './rulings.ts';
@@ -17,11 +18,15 @@ export interface Mention {
   readonly shared: readonly string[];
 }
 
-/** @param lines all that is known of one student */
+/**
+ * @param lines all that is known of one student
+ * @param keep passages that stay as they are
+ */
 export function mentionsOf(
   lines: readonly Student[],
   others: readonly Student[],
   decisions: readonly Decision[],
+  keep: readonly string[] = [],
 ): readonly Mention[] {
   const alone = ({ group: _group, ...student }: Student): Student => student;
   // The name of a file, such as "final version", may have ordinary words. In capitals, they do not match those in small letters.
@@ -34,12 +39,14 @@ export function mentionsOf(
   return decisions.flatMap((decision) => {
     const texts: string[] = [];
     const shared = new Set<string>();
-    const without = (text: string): string => {
-      const after = allNames(text, (found, student) => {
+    const withoutNames = (part: string): string =>
+      allNames(part, (found, student) => {
         if (student !== undefined && own.includes(student)) return DELETED;
         if (ownNames(found, () => '') === '') shared.add(found);
         return found;
       });
+    const without = (text: string): string => {
+      const after = changeOutside(keep, text, withoutNames);
       if (after !== text) texts.push(after);
       return after;
     };

@@ -58,13 +58,35 @@ export function keyReplacer(
   };
 }
 
+/** Changes a text everywhere but in some passages, which match as whole words and in exactly their letters. */
+export function changeOutside(
+  passages: readonly string[],
+  text: string,
+  change: (part: string) => string,
+): string {
+  const spellings = passages
+    .flatMap((passage) => [passage.normalize('NFC'), passage.normalize('NFD')])
+    .map((passage) => escaped(passage.trim()).replace(/\s+/g, String.raw`\s+`))
+    .filter((spelling) => spelling !== '')
+    .toSorted((one, other) => other.length - one.length);
+  if (spellings.length === 0) return change(text);
+  // The passages get the odd places.
+  return text
+    .split(new RegExp(`(?<!${IN_WORD})(${spellings.join('|')})(?!${IN_WORD})`, 'u'))
+    .map((part, place) => (place % 2 === 1 ? part : change(part)))
+    .join('');
+}
+
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+}
+
 function plainKeyOf(name: string): string {
   return keyOf(name).normalize('NFD').replace(ACCENTS, '');
 }
 
 function patternOf(key: string): RegExp {
-  const letters = key
-    .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+  const letters = escaped(key)
     .replace(/\p{L}/gu, `$&${ACCENTS.source}`)
     .replaceAll(' ', BETWEEN_WORDS.source);
   return new RegExp(`${letters}(?!${IN_WORD})`, 'iuy');

@@ -20,6 +20,7 @@ export async function planFor(
   round: KeptRound,
   listed: readonly Student[] | undefined,
   answers: readonly Whose[] = [],
+  keep: readonly string[] = [],
 ): Promise<Plan> {
   const { classWithStudent, forgetPlan, seenInClass, seenStudents, studentsNamed } =
     await import('@netsplit/grader');
@@ -29,7 +30,7 @@ export async function planFor(
   const isKnown = studentsNamed(name, handIns, roster).length > 0;
   const id = isKnown ? (await studentNamed(name, round, handIns, roster)).id : name;
   const decisions = await store.decisions(round);
-  const plan = forgetPlan(id, { handIns, decisions, seen, ...(roster && { roster }) });
+  const plan = forgetPlan(id, { handIns, decisions, seen, ...(roster && { roster }) }, keep);
   const ids = new Set(plan.lines?.map((line) => line.id));
   const isRemembered = (await seenStudents(store, round)).some((line) => ids.has(line.id));
   // A misspelt name must not delete words from comments.

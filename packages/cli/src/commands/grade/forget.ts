@@ -20,6 +20,7 @@ interface ForgetOptions extends PlaceOptions, RulesOptions {
   readonly out?: string;
   readonly wholeRound?: boolean;
   readonly yes?: boolean;
+  readonly keep?: readonly string[];
   readonly by?: string;
   readonly secret?: string;
 }
@@ -33,6 +34,11 @@ export function defineForget(command: Command, context: Context, finish: Finish)
     .option(
       '--roster <file>',
       'the class and its groups: shared work stays (default: as in the last reports)',
+    )
+    .option(
+      '--keep <words>',
+      'words of a comment that look like the name and stay, such as "in May"; can be repeated',
+      (words: string, earlier: readonly string[] = []) => [...earlier, words],
     )
     .option('--by <name>', 'your name for the log (default: your user name)')
     .option(
@@ -81,7 +87,7 @@ async function forgetEverybody(
   const [handIns, decisions] = [await store.handIns(round), await store.decisions(round)];
   const copies = out === undefined ? undefined : await copiesOf(round, resolve(desk.cwd, out));
   if (copies !== undefined && existsSync(copies))
-    terminal.say(`The round’s rubric and times in ${desk.shown(copies)} go with it.`);
+    terminal.say(`The round’s scores, rubric and times in ${desk.shown(copies)} go with it.`);
   if (yes !== true) return sayPreview(whose, { handIns, decisions }, terminal);
   const { forgetRound } = await import('@netsplit/grader');
   await passOnMentioned(store, round, terminal);
@@ -124,9 +130,16 @@ async function forgetOne(
   const warn = (text: string): void => terminal.say(terminal.colours.yellow(text));
   const listed = await rosterFor(options, context);
   const lines = await namedStudents(store, listed, options, context);
-  const plan = await planFor(student, store, round, listed, lines);
+  const plan = await planFor(student, store, round, listed, lines, options.keep);
   if (!plan.hasData && plan.kept.length === 0)
     throw new InputError(`Round ${round.round.name} has nothing of ${student}.`);
+  // The deletion cannot be undone, so a typing error must stop it.
+  const [unused] = plan.unusedKeep ?? [];
+  if (unused !== undefined)
+    throw new InputError(
+      `No comment or reason would lose a name in “${unused}”.`,
+      'Give --keep whole words, in the letter case of the comment.',
+    );
   const whose = plan.student;
   const isListed = listed?.some(({ id }) => id === whose) === true;
   for (const { handIn, why } of plan.kept) {
@@ -146,6 +159,10 @@ async function forgetOne(
   const { mentions = [] } = plan;
   if (options.yes !== true) {
     sayMentions(mentions, 'would read', terminal);
+    if (mentions.some(({ texts }) => texts.length > 0))
+      terminal.say(
+        'If a deleted word is no name there, keep it with its neighbour: --keep "in May"',
+      );
     if (plan.isRemembered) terminal.say('Would delete their line of the roster from the round.');
     return sayPreview(whose, plan, terminal);
   }
