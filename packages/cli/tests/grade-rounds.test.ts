@@ -1,6 +1,14 @@
 // Two rounds share a folder. The rubric and the times of the later one must not change the grades of the earlier one.
 
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -116,7 +124,7 @@ test('an earlier round keeps its rules after the later one is deleted', async ()
   );
   await grade('second', 'forget', '--whole-round', '--yes');
   expect(existsSync(path('rounds/second'))).toBe(false);
-  await report('first');
+  expect(await report('first')).toContain('the later round second, which is deleted');
   expect(pointsOfBob()).toBe(5);
 });
 
@@ -158,16 +166,42 @@ test('a deletion says that the rubric has changed since the last reports', async
   );
 });
 
-test('the reports of an earlier round say that no scores were compared', async () => {
-  const { report } = twoRounds('uncompared');
+test('a score that falls is named although a later round was reported in between', async () => {
+  const { report, write } = twoRounds('between');
+  write('roster.csv', 'student,extension\nalice,\nbob,2026-10-09T00:00:00Z\n');
+  await report('first');
+  write('roster.csv', 'student\nalice\nbob\n');
   await report('second');
+  const said = await report('first');
+  expect(said).toContain('1 score is lower than in the last reports of this round');
+  expect(said).toMatch(/bob: 10 → 5 \(the late days were 0/);
+  expect(said).not.toContain('is compared');
+  expect(await report('first')).not.toContain('lower');
+});
+
+test('a deletion leaves no score of the student beside the rules of the round', async () => {
+  const { grade, path } = twoRounds('scores');
+  const copies = () =>
+    readdirSync(path('rounds/first'))
+      .filter((name) => name !== 'times.csv')
+      .map((name) => readFileSync(path(`rounds/first/${name}`), 'utf8'))
+      .join();
+  expect(copies()).toContain('alice');
+  await grade('first', 'forget', 'alice', '--yes');
+  expect(copies()).not.toContain('alice');
+});
+
+test('an earlier round without kept scores says that none were compared', async () => {
+  const { report, path } = twoRounds('uncompared');
+  rmSync(path('rounds/first/scores.jsonl'));
   expect(await report('first')).toContain('So no score is compared with the last one');
   expect(await report('first')).not.toContain('is compared');
 });
 
 test('a round that is worth less has no fallen scores for that reason', async () => {
-  const { report, write } = twoRounds('smaller');
+  const { report, write, path } = twoRounds('smaller');
   await report('first');
+  rmSync(path('rounds/second'), { recursive: true });
   write('rubric.json', rubric(1));
   const said = await report('second');
   expect(said).toContain('So no score is compared');

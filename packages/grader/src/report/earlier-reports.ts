@@ -8,6 +8,9 @@ import { pointsText } from '../gradebook/points.ts';
 import type { StudentGrade } from '../gradebook/student-grade.ts';
 import { keyOf } from '../gradebook/student-index.ts';
 import type { FollowUp } from './follow-up.ts';
+import { gradeRecord } from './json-lines.ts';
+
+const GRADES = 'grades.jsonl';
 
 /** The fields of a line of `grades.jsonl` that the comparison needs. */
 const earlierGrade = z.object({
@@ -32,19 +35,44 @@ export interface ReportChanges {
   readonly otherRound?: string;
   /** Whether that round is worth other points, so that its scores say nothing about this one's. */
   readonly hasOtherScale?: true;
+  /** Whether the scores were compared with the round's own kept scores, because the folder has none of that round. */
+  readonly isByKeptScores?: true;
   /** Final scores of the same lab that are lower now. */
   readonly fallen: readonly FollowUp[];
 }
 
-/** Call it before `writeReports`. Missing or damaged reports give no changes. */
-export function changesSinceReports(folder: string, book: Gradebook): ReportChanges {
-  const all = readGrades(folder, earlierGrade);
-  const { round = book.round.name, worth } = all[0] ?? {};
-  const isOfOther = round !== book.round.name;
-  if (isOfOther && worth !== book.students[0]?.worth)
-    return { fallen: [], otherRound: round, hasOtherScale: true };
+/** The lines of a gradebook that a later comparison needs. They have the students' ids, and no other name or text. */
+export function scoresToKeep(book: Gradebook): string {
+  return book.students
+    .map((grade) => `${JSON.stringify(earlierGrade.parse(gradeRecord(grade, book)))}\n`)
+    .join('');
+}
+
+/**
+ * Call it before `writeReports`. Missing or damaged reports give no changes.
+ *
+ * @param keptScores a file with the round's last `scoresToKeep`, for a folder without reports of that round
+ */
+export function changesSinceReports(
+  folder: string,
+  book: Gradebook,
+  keptScores?: string,
+): ReportChanges {
+  const all = readGrades(join(folder, GRADES), earlierGrade);
+  const { round, worth } = all[0] ?? {};
+  if (round === book.round.name) return { fallen: fallenSince(all, book) };
+  const other = round === undefined ? {} : { otherRound: round };
+  const kept = keptScores === undefined ? [] : readGrades(keptScores, earlierGrade);
+  if (kept[0]?.round === book.round.name)
+    return { ...other, fallen: fallenSince(kept, book), isByKeptScores: true };
+  return round !== undefined && worth !== book.students[0]?.worth
+    ? { ...other, fallen: [], hasOtherScale: true }
+    : { ...other, fallen: fallenSince(all, book) };
+}
+
+function fallenSince(all: readonly EarlierGrade[], book: Gradebook): readonly FollowUp[] {
   const earlier = new Map(all.map((grade) => [keyOf(grade.student.id), grade]));
-  const fallen = book.students.flatMap((grade) => {
+  return book.students.flatMap((grade) => {
     const before = earlier.get(keyOf(grade.student.id));
     if (before?.lab !== book.round.lab || before.waiting > 0 || grade.waiting > 0) return [];
     if (grade.points >= before.points) return [];
@@ -52,12 +80,11 @@ export function changesSinceReports(folder: string, book: Gradebook): ReportChan
     const cause = causeOf(before, grade, book.rulings.voided.size);
     return { student: grade.student, why: cause === undefined ? change : `${change} (${cause})` };
   });
-  return { fallen, ...(isOfOther && { otherRound: round }) };
 }
 
 /** The name of the round whose reports a folder has. Missing or damaged reports have none. */
 export function reportedRound(folder: string): string | undefined {
-  return readGrades(folder, earlierGrade.pick({ round: true }), 1)[0]?.round;
+  return readGrades(join(folder, GRADES), earlierGrade.pick({ round: true }), 1)[0]?.round;
 }
 
 function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): string | undefined {
@@ -90,9 +117,9 @@ function causeOf(before: EarlierGrade, grade: StudentGrade, voidTests: number): 
     : undefined;
 }
 
-function readGrades<Grade>(folder: string, schema: z.ZodType<Grade>, most?: number): Grade[] {
+function readGrades<Grade>(file: string, schema: z.ZodType<Grade>, most?: number): Grade[] {
   try {
-    const lines = readFileSync(join(folder, 'grades.jsonl'), 'utf8').split('\n', most);
+    const lines = readFileSync(file, 'utf8').split('\n', most);
     return lines.filter((line) => line !== '').map((line) => schema.parse(JSON.parse(line)));
   } catch {
     return [];

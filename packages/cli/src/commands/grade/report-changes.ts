@@ -1,18 +1,32 @@
-import type { ReportChanges } from '@netsplit/grader';
+import type { KeptRound, ReportChanges } from '@netsplit/grader';
 import type { Context } from '../../command.ts';
 import { count } from '../../terminal/count.ts';
 
 const MOST_TOLD = 8;
 
-/** Warns of scores that have fallen since the last reports. */
+/** Says that new reports replace those of another round, and warns of scores that have fallen. */
 export function sayReportChanges(
-  { fallen, otherRound }: ReportChanges,
-  { terminal }: Context,
+  changes: ReportChanges,
+  { round }: KeptRound,
+  folder: string,
+  { laterRound, forgotten }: { readonly laterRound?: string; readonly forgotten?: string },
+  { terminal, desk }: Context,
 ): void {
-  if (fallen.length === 0) return;
+  const { otherRound, isByKeptScores = false, hasOtherScale = false } = changes;
+  // A later round says nothing about the scores that an earlier one had.
+  const isComparable =
+    otherRound === undefined || isByKeptScores || (laterRound === undefined && !hasOtherScale);
+  if (otherRound !== undefined)
+    terminal.aside(
+      `The reports of round ${round.name} replace those of round ${otherRound} in ${desk.shown(folder)}${isComparable ? '' : '. So no score is compared with the last one.'}`,
+    );
+  const fallen = changes.fallen.filter(({ student }) => student.id !== forgotten);
+  if (!isComparable || fallen.length === 0) return;
   const warn = (text: string): void => terminal.aside(terminal.asideColours.yellow(text));
-  const reports =
-    otherRound === undefined ? 'the last reports' : `the reports of round ${otherRound}`;
+  const others = isByKeptScores
+    ? 'the last reports of this round'
+    : `the reports of round ${otherRound}`;
+  const reports = otherRound === undefined ? 'the last reports' : others;
   warn(
     `${count(fallen.length, 'score')} ${fallen.length === 1 ? 'is' : 'are'} lower than in ${reports}:`,
   );

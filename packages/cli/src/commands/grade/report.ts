@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { workTitles } from '@netsplit/course';
+import { writeWhole } from '@netsplit/course/durable';
 import type { ClassStore, Gradebook, KeptRound } from '@netsplit/grader';
 import type { Command } from 'commander';
 import { type Context, examples, type Finish } from '../../command.ts';
@@ -16,6 +17,7 @@ import { sayFilesOfLeft } from './left-students.ts';
 import { sayReportChanges } from './report-changes.ts';
 import { labOfRound } from './round-lab.ts';
 import { keepRoundRules, sayChangedRules, sayRoundRules } from './round-rules.ts';
+import { scoresFileOf } from './round-scores.ts';
 import { similarPairs } from './similar-pairs.ts';
 import { failureStories } from './stories.ts';
 import { timeWarnings } from './time-warnings.ts';
@@ -140,6 +142,7 @@ export async function writeRoundReports(
     changesSinceReports,
     intakeWarning,
     rememberRoster,
+    scoresToKeep,
     seenInClass,
     takeOverAnswers,
     writeReports,
@@ -181,7 +184,9 @@ export async function writeRoundReports(
   const isCompared = options.similar !== false && !isAnonymous;
   const similar = isCompared ? await similarPairs(store, round, named, lab) : undefined;
   const assignment = assignmentOf(options, round.round.name, context);
-  const changes = isAnonymous ? undefined : changesSinceReports(folder, book);
+  const isUsualFolder = !isAnonymous && options.to === undefined;
+  const scores = isUsualFolder ? await scoresFileOf(round, options, context) : undefined;
+  const changes = isAnonymous ? undefined : changesSinceReports(folder, book, scores);
   const written = await writeReports(folder, book, {
     titles: titlesOf(lab),
     ...similar,
@@ -189,19 +194,9 @@ export async function writeRoundReports(
     stories: isAnonymous ? [] : await failureStories(store, round, workTitles(desk.catalogue())),
     ...(assignment === undefined ? {} : { assignment }),
   });
-  // A later round says nothing about the scores that an earlier one had.
-  const isComparable =
-    changes?.otherRound === undefined ||
-    (options.laterRound === undefined && changes.hasOtherScale !== true);
-  if (changes?.otherRound !== undefined)
-    context.terminal.aside(
-      `The reports of round ${round.round.name} replace those of round ${changes.otherRound} in ${desk.shown(folder)}${isComparable ? '' : '. So no score is compared with the last one.'}`,
-    );
-  if (changes !== undefined && isComparable) {
-    const fallen = changes.fallen.filter(({ student }) => student.id !== options.forgotten);
-    sayReportChanges({ ...changes, fallen }, context);
-  }
-  if (!isAnonymous && options.to === undefined) {
+  if (changes !== undefined) sayReportChanges(changes, round, folder, options, context);
+  if (scores !== undefined) writeWhole(scores, scoresToKeep(book));
+  if (isUsualFolder) {
     rememberOptions(options, round.round.name, context);
     await keepRoundRules(options, store, round, context);
   }

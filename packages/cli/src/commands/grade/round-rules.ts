@@ -81,8 +81,9 @@ export async function sayRoundRules(
     );
   }
   if (rulesIn !== undefined && usual.length > 0) {
+    const isKept = (await store.rounds()).some((one) => one.round.name === laterRound);
     warn(
-      `Round ${name} reads ${listOf(usual)} from ${desk.shown(rulesIn)}: change ${usual.length === 1 ? 'it' : 'them'} there. The files in ${desk.shown(out)} are those of the later round ${laterRound}.`,
+      `Round ${name} reads ${listOf(usual)} from ${desk.shown(rulesIn)}: change ${usual.length === 1 ? 'it' : 'them'} there. The files in ${desk.shown(out)} are those of the later round ${laterRound}${isKept ? '' : ', which is deleted'}.`,
     );
   } else if (read.length > 0) {
     warn(
