@@ -90,7 +90,10 @@ export function byProcess(history: History): Operation[][] {
     lines.set(operation.process, line);
     const before = line.at(-1);
     if (before?.returnedAt !== undefined && before.returnedAt > operation.invokedAt) {
-      throw new HistoryError(operation, `is invoked while its operation ${before.id} is under way`);
+      throw new HistoryError(
+        operation,
+        `is invoked while its operation ${before.id} is under way. This check needs the order of each process, so give each client its own name`,
+      );
     }
     line.push(operation);
   }

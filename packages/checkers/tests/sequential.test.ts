@@ -108,7 +108,7 @@ describe('sequential consistency', () => {
   test('refuses a process that does two things at once', () => {
     const history = [put('a', 'x', '1', 0), put('a', 'x', '2', 0.2)];
     expect(() => checkSequentialConsistency(history, kv() as Model)).toThrow(
-      'is invoked while its operation a0',
+      /is invoked while its operation a0.*give each client its own name/,
     );
   });
 });
