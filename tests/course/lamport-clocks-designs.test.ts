@@ -94,6 +94,11 @@ type Row = readonly [id: string, text: string, edits: readonly Edit[]];
 test.each<Row>([
   ['B16', 'pauses that double', [DOUBLING]],
   ['B16', 'a pause that stays long for one more text', [LONG_UNTIL_A_CLEAN_TEXT]],
+  [
+    'B5',
+    'acknowledgements that quote their text',
+    [['endpoint.ts', "{ kind: 'ack', below: (", "{ kind: 'ack', text, below: ("]],
+  ],
   ['B7', 'an endpoint without a link to itself', [LINKS_TO_PEERS_ONLY]],
   ['C12', 'acknowledgements in place of releases', RICART_AGRAWALA],
   ['C11', 'acknowledgements in place of releases', RICART_AGRAWALA],

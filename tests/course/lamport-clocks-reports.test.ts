@@ -479,6 +479,11 @@ test.each([
   ['G4', 'channel-open-to-the-end', /after the marker of that channel/],
   ['D10', 'sender-by-part-of-a-name', /one process is p1 and another p11/],
   ['E10', 'needs-no-word-of-a-similar-name', /one process is p1 and another p11/],
+  ['A9', 'stamp-key-runs-together', /needs a separator/],
+  ['B5', 'one-text-for-each-acknowledgement', /sent that text again.*may confirm several texts/],
+  ['B5', 'a-text-of-the-peer-causes-retries', /when a message of p2 came.*retries to the timer/],
+  ['B5', 'acknowledges-the-latest-sender', /both sent texts to p2.*not only the latest/],
+  ['B16', 'pause-doubles-for-each-text', /of 21 waiting texts.*not for each text/],
 ])('%s leads to the cause of the mutant %s', async (id, mutant, said) => {
   const labDir = join(import.meta.dirname, '../../labs/lamport-clocks');
   const subject = await loadSubject({ labDir, source: { mutant } });

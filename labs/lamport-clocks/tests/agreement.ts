@@ -42,7 +42,7 @@ export async function agreedOrder(
       sortedText(orderIn(answer)) === asked,
       `${node} was asked for the order of ${stamps.length} events, and answered with other ones: ${order}`,
       answer,
-      'Respond with exactly the stamps of this request, each once. Several may have the same time, so do not key them by time. Keep none for the next request.',
+      'Respond with exactly the stamps of this request, each once. Several may have the same time, so do not key them by time. A key of name and time needs a separator. Keep none for the next request.',
     );
     const firstOrder = orderIn(answers.find((one) => one.node === node));
     const ownFirst = listed(firstOrder);

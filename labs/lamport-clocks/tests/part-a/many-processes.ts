@@ -14,6 +14,12 @@ const LARGE_TIMES = Array.from({ length: 9 }, (_, at) => [
   10 ** (at + 1),
 ]).flat();
 
+/** Without a separator, the name and the time of both make the text p111. */
+const ALIKE_AS_TEXTS: readonly Stamp[] = [
+  { time: 1, process: 'p11' },
+  { time: 11, process: 'p1' },
+];
+
 export const twelveProcessesAgree = labTest<LamportClocks>({
   id: 'A9',
   title: 'twelve processes reach each other and agree on one order, and a time may have any size',
@@ -35,6 +41,10 @@ export const twelveProcessesAgree = labTest<LamportClocks>({
       cluster.operations[0],
     );
     await expectLargeTimesInOrder(subject);
+    await agreedOrder(
+      subject.cluster({ nodes: { p1: 'process', p11: 'process' } }),
+      ALIKE_AS_TEXTS,
+    );
     await talkWithEveryPeer(subject.cluster({ nodes, invariants: [clockCondition] }));
     await expectAnyNamesInOrder(subject);
     await expectShortListsAnswered(subject);

@@ -1,13 +1,15 @@
-// A scene of B5: a retry for a new text must not carry the texts that were confirmed long before.
+// Scenes of B5: a retry must not carry the texts that are confirmed.
 
 import type { Cluster } from '@netsplit/harness';
 import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { undelivered } from '../fifo.ts';
+import { attemptsFor } from './attempts.ts';
 
 /** Longer than two of the longest first pauses. */
 const REST_MS = 1000;
 
+/** A retry for a new text must not carry the texts that were confirmed long before. */
 export async function expectConfirmedTextsForgotten(cluster: Cluster<FifoLinks>): Promise<void> {
   const transmit = (text: string) => cluster.request('p1', { kind: 'transmit', to: 'p2', text });
   const old = Array.from({ length: 12 }, (_, index) => `old text ${index + 1}.`);
@@ -22,9 +24,8 @@ export async function expectConfirmedTextsForgotten(cluster: Cluster<FifoLinks>)
   await cluster.runFor(1);
   transmit('new text');
   await cluster.runFor(REST_MS);
-  const later = cluster.sent(({ node, event }) => node === 'p1' && event > since);
   const carrierOf = (text: string) =>
-    later.find(({ message }) => JSON.stringify(message).includes(text));
+    attemptsFor(cluster, 'p1', 'p2', text).find(({ event }) => event > since);
   const again = old.filter((text) => carrierOf(text) !== undefined);
   const [first = ''] = again;
   cluster.expect(
@@ -32,5 +33,28 @@ export async function expectConfirmedTextsForgotten(cluster: Cluster<FifoLinks>)
     `p2 had delivered ${old.length} texts a second ago, and no message had been lost. When one new text was lost, p1 sent ${again.length} of the old ones again, such as '${first}'`,
     carrierOf(first),
     'Forget each text when it is confirmed: otherwise every retry repeats all texts of the link. filter() makes a new list, so store that list.',
+  );
+}
+
+/** Only the reply to the first of two texts is lost. A sender may have to repeat that text, but not the second. */
+export async function expectNoRetryAfterALostReply(cluster: Cluster<FifoLinks>): Promise<void> {
+  cluster.inject({ kind: 'rule', atMs: 0, from: 'p2', to: 'p1', nth: 1, verdict: 'drop' });
+  for (const text of ['first text', 'second text']) {
+    cluster.request('p1', { kind: 'transmit', to: 'p2', text });
+    await cluster.runFor(1);
+  }
+  await cluster.runFor(REST_MS);
+  const delivery = cluster.outputs('delivered')[1];
+  // What a timer of the receiver sends need not be about this text, so only a reply of the same event counts.
+  const reply = cluster.delivered(({ sentBy }) => sentBy === delivery?.event).at(-1);
+  if (reply === undefined) return;
+  const retry = attemptsFor(cluster, 'p1', 'p2', 'second text').find(
+    ({ event }) => event > reply.event,
+  );
+  cluster.expect(
+    retry === undefined,
+    `p2 delivered 'second text' at #${delivery?.event}, and its reply reached p1 at #${reply.event}. p1 sent that text again at #${retry?.event}. Only the reply to 'first text' was lost`,
+    retry,
+    'Take out the texts that an acknowledgement confirms, by their numbers. One acknowledgement may confirm several texts, or another text than the oldest: shift() alone is not enough.',
   );
 }

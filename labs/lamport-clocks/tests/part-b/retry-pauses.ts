@@ -5,6 +5,7 @@ import type { FifoLinks } from '../../contract.ts';
 import { ROUND_TRIP_MS } from '../../given.ts';
 import { undelivered, whyUndelivered } from '../fifo.ts';
 import { ACKNOWLEDGEMENTS, CALM, endpoints, transmit } from '../part-b.ts';
+import { attemptsFor } from './attempts.ts';
 import { expectAllDelivered } from './link-bookkeeping.ts';
 
 /** So late that a timer which is set for this.now() plus a pause fires long after the test has given up. */
@@ -16,6 +17,8 @@ const LEEWAY = 2;
 const SHORT_MS = 20 * ROUND_TRIP_MS;
 /** A sender may keep a long pause until it has seen texts confirmed without a retry. */
 const TEXTS_BETWEEN_CUTS = 20;
+/** So many that a pause which grows with each of them is soon longer than SHORT_MS. */
+const LATER_TEXTS = 20;
 const BEGIN_SHORT =
   'The pause begins at a few round trips again once a link has worked. Keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
 const FIRST_PAUSE =
@@ -24,6 +27,8 @@ const ALSO_IF_TEXTS_WAIT =
   'Set the pause back, and begin the timer again, whenever an acknowledgement confirms the oldest text that waits. Do so also if other texts still wait: on a busy link, some always do. A fixed pause is simplest.';
 const AT_MOST_DOUBLE =
   'A pause may at most double from one attempt for a text to the next. If your pauses grow, keep one for each receiver, and set it back when an acknowledgement confirms the oldest text that waits. A fixed pause is simplest.';
+const ONCE_FOR_EACH_TIMER =
+  'With one waiting text, your pauses are right. Let a pause grow only once each time the timer fires: not for each text that waits or is sent, and not for each repeated acknowledgement. A fixed pause is simplest.';
 
 export const pausesStayShort = labTest<FifoLinks>({
   id: 'B16',
@@ -36,6 +41,7 @@ export const pausesStayShort = labTest<FifoLinks>({
     await expectRetriesLateInARun(subject);
     await expectPausesAtMostDouble(subject);
     await expectAShortPauseOnABusyLink(subject);
+    await expectPausesWhileManyTextsWait(subject);
   },
 });
 
@@ -81,6 +87,30 @@ async function expectAShortPauseOnABusyLink(subject: Subject<FifoLinks>): Promis
     await runUntilDelivered(cluster);
   }
   await expectASecondCut(cluster, first, 'p1 always had a text that waited', ALSO_IF_TEXTS_WAIT);
+}
+
+/** The first text is lost. Later texts arrive and are answered, and then the link is cut. */
+async function expectPausesWhileManyTextsWait(subject: Subject<FifoLinks>): Promise<void> {
+  const cluster = endpoints(subject, {
+    network: CALM,
+    faults: [{ kind: 'link', atMs: 0, from: 'p1', to: 'p2', lossProbability: 1, forMs: 1 }],
+  });
+  const text = 'the oldest';
+  transmit(cluster, 'p1', 'p2', text);
+  await cluster.runFor(2);
+  for (let count = 1; count <= LATER_TEXTS; count++) transmit(cluster, 'p1', 'p2', `text ${count}`);
+  await cluster.runFor(CALM.delayMs + 1);
+  cluster.cutOneWay('p1', 'p2');
+  await cluster.runFor(CUT_MS);
+  // A sender that makes its first attempt on a timer has got the text through.
+  if (cluster.outputs('delivered').length > 0) return;
+  // A sender may repeat the text with a new one, or at a reply. That attempt ends no pause.
+  const timers = new Set(cluster.acts.flatMap((act) => (act.kind === 'timer' ? [act.event] : [])));
+  const attempts = attemptsFor(cluster, 'p1', 'p2', text).filter(
+    ({ event, atMs }, at) => at === 0 || (timers.has(event) && atMs > ROUND_TRIP_MS),
+  );
+  const waiting = `'${text}' of ${LATER_TEXTS + 1} waiting texts`;
+  expectNoLongPause(cluster, attempts, waiting, ONCE_FOR_EACH_TIMER);
 }
 
 /** Expects a short first pause, and runs until p2 delivers the text. */
@@ -141,6 +171,18 @@ async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Pr
   transmit(cluster, 'p1', 'p2', text);
   await cluster.runFor(CUT_MS);
   const attempts = cluster.sent(({ to, atMs }) => to === 'p2' && atMs >= beganMs);
+  const pausesMs = expectNoLongPause(cluster, attempts, `'${text}'`, AT_MOST_DOUBLE);
+  cluster.heal();
+  return { attempt: attempts[0], pausesMs };
+}
+
+/** Expects that the pauses between these attempts at most double, and returns them. The last pause lasts until now. */
+function expectNoLongPause(
+  cluster: Cluster<FifoLinks>,
+  attempts: readonly Act<FifoLinks>[],
+  what: string,
+  advice: string,
+): readonly number[] {
   const timesMs = [...new Set(attempts.map(({ atMs }) => atMs)), cluster.nowMs];
   const pausesMs = timesMs.slice(1).map((atMs, at) => Math.round(atMs - (timesMs[at] ?? 0)));
   const firstMs = Math.max(pausesMs[0] ?? 0, 2 * ROUND_TRIP_MS);
@@ -153,13 +195,10 @@ async function expectPausesInACut(cluster: Cluster<FifoLinks>, text: string): Pr
   const isLast = long === pausesMs.length - 1;
   cluster.expect(
     long === -1,
-    `p1 could not reach p2, and between its attempts for '${text}' it paused for ${pausesMs.slice(0, long).join(', ')} ` +
+    `p1 could not reach p2, and between its attempts for ${what} it paused for ${pausesMs.slice(0, long).join(', ')} ` +
       `and then ${isLast ? 'at least ' : ''}${pausesMs[long]} ms: its pauses more than double`,
     attempts.find(({ atMs }) => atMs === timesMs[long]),
-    isLast
-      ? `${AT_MOST_DOUBLE} If yours is fixed, set the timer again each time it fires.`
-      : AT_MOST_DOUBLE,
+    isLast ? `${advice} If yours is fixed, set the timer again each time it fires.` : advice,
   );
-  cluster.heal();
-  return { attempt: attempts[0], pausesMs };
+  return pausesMs;
 }
