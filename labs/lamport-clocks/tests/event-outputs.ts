@@ -7,7 +7,7 @@ export type Clocks = LamportClocks | VectorClocks | HybridClocks;
 type EventKind = Clocks['outputs']['stamped']['event'];
 
 const ONE_STAMP_EACH =
-  "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time, and a message that was overtaken is received too: drop neither.";
+  "Each act, each sending and each receipt is one event, with one output('stamped', …). A second copy of a message is received a second time, and a message that was overtaken is received too: drop neither. Nor drop a message of the process itself.";
 const A_MESSAGE_TO_ITSELF =
   "A process may be asked to tell itself something. Treat that like any other 'tell': move the clock, send the message to request.to, and say output('stamped', …) once.";
 const KINDS_OF_EVENT =

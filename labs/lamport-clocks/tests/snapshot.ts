@@ -5,6 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../contract.ts';
 import { OPENING_BALANCE } from '../given.ts';
 import { whyCountedTwice } from './causes/counted-twice.ts';
+import { refusedAndSubtracted } from './causes/transfers.ts';
 import { whyWrongChannel } from './causes/wrong-channel.ts';
 
 type Recorded = OutputAct<Bank, 'recorded'>;
@@ -213,12 +214,16 @@ export function expectConsistentCut(cluster: Cluster<Bank>, snapshot: string): v
       total += told.reduce((sum, amount) => sum + amount, 0);
     }
     const balance = balanceAt(cluster, to);
-    cluster.expect(
-      to.data.balance === balance,
-      `${to.node} recorded a balance of ${to.data.balance}, and had ${balance}`,
-      to,
-      'Record the balance of that moment. Add all money to the balance when it comes in, also money that you record for a channel.',
-    );
+    if (to.data.balance !== balance) {
+      const refused = refusedAndSubtracted(cluster, to, balance - to.data.balance);
+      cluster.expect(
+        false,
+        `${to.node} recorded a balance of ${to.data.balance}, and had ${balance}${refused === undefined ? '' : `. ${refused.sentence}`}`,
+        to,
+        refused?.advice ??
+          'Record the balance of that moment. Add all money to the balance when it comes in, also money that you record for a channel.',
+      );
+    }
   }
   const all = OPENING_BALANCE * cluster.nodes.length;
   cluster.expect(

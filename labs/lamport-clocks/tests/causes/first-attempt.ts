@@ -5,7 +5,7 @@ import type { NodeId } from '@netsplit/simulator';
 import type { FifoLinks } from '../../contract.ts';
 
 const DUE_AND_IGNORED =
-  "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself.";
+  "In onMessage, a text that is due gets output('delivered', { from, text }). If your code has that call, compare the number in that message with the one that the receiver waits for. Both ends begin with the same number. The sender counts for each receiver, and never uses a number twice. The receiver counts for each sender, apart from the texts that it sends itself. It keeps that count for good, also when its own texts are confirmed.";
 const SAME_NUMBER =
   'The receiver cannot tell this message from a copy. A link never uses a number twice: keep a count for each receiver, add 1, and store it. Keep it also when all texts are confirmed. The number of waiting texts will not do, because it shrinks. And `count ?? 0 + 1` needs brackets: `(count ?? 0) + 1`.';
 const PASSED_OVER =

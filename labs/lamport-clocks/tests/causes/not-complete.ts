@@ -1,6 +1,6 @@
 // Explains why a snapshot is not complete.
 
-import type { Cluster, StallCause } from '@netsplit/harness';
+import type { Act, Cluster, OutputAct, StallCause } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Bank } from '../../contract.ts';
 import { linksBypassed } from './link-misuse.ts';
@@ -8,6 +8,9 @@ import { handedOver, type Carried } from './payloads.ts';
 import { snapshotsOf } from '../snapshot.ts';
 
 type Cause = StallCause<Bank> | undefined;
+
+const EACH_MARKER =
+  "Each marker ends the recording of its channel, the first marker too: say output('channel', { snapshot, from, amounts }), also if the list is empty. Keep a snapshot until its last channel is closed.";
 
 /** Finds the first step that is missing: the record of a branch, a marker, or the record of a channel. */
 export function whyNotComplete(cluster: Cluster<Bank>): Cause {
@@ -81,10 +84,29 @@ function channelNotRecorded(cluster: Cluster<Bank>, snapshot: string): Cause {
         'A branch that records itself transmits a marker to every other branch, also to the one whose marker it has just got. Only that marker ends the recording of the channel.',
     };
   }
-  return {
-    sentence: `${to} got the marker of ${record.node} for the snapshot '${snapshot}' at #${marker.act.event}, and has not recorded that channel`,
-    at: marker.act,
-    advice:
-      "Each marker ends the recording of its channel, the first marker too: say output('channel', { snapshot, from, amounts }), also if the list is empty.",
-  };
+  const sentence = `${to} got the marker of ${record.node} for the snapshot '${snapshot}' at #${marker.act.event}, and has not recorded that channel`;
+  const other = closedMeanwhile(cluster, snapshot, marker.act);
+  if (other !== undefined) {
+    return {
+      sentence: `${sentence}. While that channel was open, ${to} got the marker of another snapshot, '${other.data.snapshot}', at #${other.event}`,
+      at: marker.act,
+      advice: `A marker closes one channel of its own snapshot, and a snapshot that is complete takes only its own lists away. See what that other marker removed. ${EACH_MARKER}`,
+    };
+  }
+  return { sentence, at: marker.act, advice: EACH_MARKER };
+}
+
+/** The last channel of another snapshot that a branch closed between its record for this snapshot and this marker. */
+function closedMeanwhile(
+  cluster: Cluster<Bank>,
+  snapshot: string,
+  { node, event }: Act<Bank>,
+): OutputAct<Bank, 'channel'> | undefined {
+  const record = cluster
+    .outputs('recorded')
+    .find((act) => act.node === node && act.data.snapshot === snapshot);
+  return cluster
+    .outputs('channel')
+    .filter((act) => act.node === node && act.data.snapshot !== snapshot)
+    .findLast((act) => act.event > (record?.event ?? event) && act.event < event);
 }

@@ -9,6 +9,8 @@ import { linksBypassed } from './link-misuse.ts';
 import { type Carried, handedOver, transmitted } from './payloads.ts';
 import { timeWentBack } from './went-back.ts';
 
+/** The longest time that the handout allows between two heartbeats. */
+const LONGEST_BEAT_MS = 100;
 const COUNT_DELIVERIES =
   'The vector of a broadcast counts the broadcasts that its sender has delivered, and itself. So raise the entry of a process at each delivery of one of its broadcasts, and keep the other entries. Count no receipts, and nothing that the sender still holds back.';
 const COPY_THE_VECTOR =
@@ -220,7 +222,7 @@ export function whyNotSettled(
     sentence: settled,
     at,
     advice:
-      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.",
+      "Keep each broadcast in the queue, your own too, under the time of its sending and the sender's name. After every message, deliver from the front of the queue until its first is not settled. Keep what you have heard, also when the queue is empty. Wait for a word of each of this.peers, and not for one of yourself. Compare times as numbers: as texts, 10 is smaller than 9.",
   };
 }
 
@@ -300,7 +302,15 @@ function whyNoWord(
     transmitted(acts, from, peer).findLast(({ act }) => act.event >= since);
   const word = sentTo(to);
   if (word !== undefined && word.payload.time > time) {
-    return { sentence: `its word of #${word.act.event} has not reached ${to} yet` };
+    const sentence = `its word of #${word.act.event} has not reached ${to} yet`;
+    const gotMs = acts.find(({ event }) => event === since)?.atMs ?? Infinity;
+    const first = transmitted(acts, from, to).find(({ act }) => act.event >= since) ?? word;
+    const waitedMs = Math.round(first.act.atMs - gotMs);
+    if (waitedMs <= LONGEST_BEAT_MS) return { sentence };
+    return {
+      sentence: `${sentence}. ${from} sent ${to} nothing for ${waitedMs} ms after that broadcast`,
+      advice: `Acknowledge a broadcast at once. If you send heartbeats in place of acknowledgements, leave 50 to ${LONGEST_BEAT_MS} ms between them.`,
+    };
   }
   if (word !== undefined) {
     return {

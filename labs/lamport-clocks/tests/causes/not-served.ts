@@ -12,6 +12,9 @@ import { timeWentBack } from './went-back.ts';
 
 type Cause = StallCause<Mutex> | undefined;
 
+const LEAVE =
+  "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.";
+
 /** Finds the first step that is missing: a leaving, an answer, a word of another process, or an entry. */
 export function whyNotServed(cluster: Cluster<Mutex>): Cause {
   return linksBypassed(cluster) ?? notLeft(cluster) ?? notAnswered(cluster) ?? notEntered(cluster);
@@ -38,11 +41,17 @@ function notLeft(cluster: Cluster<Mutex>): Cause {
         'Keep forMs with each request. Set the timer for the forMs of the request that is granted, not that of the latest user. setTimer takes the length of the stay, so do not add this.now() to it.',
     };
   }
+  if (forMs === 0) {
+    return {
+      sentence: `${node} entered at #${event} for a user that asked for 0 ms, and has not left`,
+      at: entry,
+      advice: `A stay of 0 ms ends like any other: set the timer for it too. ${LEAVE}`,
+    };
+  }
   return {
     sentence: `${entry.node} entered at #${entry.event}, and has not left`,
     at: entry,
-    advice:
-      "Rule 3: set a timer when you enter. It fires in onAlarm: there say output('left', { time }), tell the others, and answer the user.",
+    advice: LEAVE,
   };
 }
 
@@ -125,7 +134,7 @@ function notEntered(cluster: Cluster<Mutex>): Cause {
     sentence: `${mayEnter}. ${left.node} was the last to leave${release === undefined ? '' : `, and ${node} got its release at #${release.act.event}`}`,
     at,
     advice:
-      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside, and whether rule 5 (ii) compares times as numbers.',
+      'Look at what is first in its queue. Rule 4: a release takes out the earliest request of its sender, and no other. Find that by the name: a release carries the time of its own sending, not that of the request. Then look at rule 5, after a release too. If the first request is its own, see whether the process still takes itself to be inside, and whether rule 5 (ii) compares times as numbers. And a release takes nothing out of what you have heard.',
   };
 }
 

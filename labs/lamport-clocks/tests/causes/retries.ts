@@ -12,6 +12,8 @@ export const PAUSE_TOO_LONG =
   'The pause is too long: the network may be whole again long before the next attempt. A pause begins at a few round trips, and may at most double from one attempt for a text to the next. A fixed pause is simplest. setTimer takes the length of the pause, so do not add this.now() to it.';
 const LEFT_OUT =
   'Look for this text in the fields of the sender. If it is there, onTimer leaves it out: the oldest text that waits has to be sent again. If it is gone, a new text has replaced it, or an acknowledgement has taken it out. Both ends have to mean the same by the number in an acknowledgement: the last text delivered, or the next one due.';
+const NEVER_CONFIRMED =
+  'The sender does not learn that this text has arrived, so it never comes to the next one. The receiver has to acknowledge every copy, however old it is. The sender then takes out all texts that the acknowledgement confirms.';
 const IGNORED =
   'Compare the number in that retry with the one that the receiver waits for. A retry carries the number that its text had the first time, and each link has its own row of numbers. If the two are equal, look at the receiver: it has to deliver the text that is due, also if it has seen that number before. As texts, 10 sorts before 2.';
 
@@ -61,9 +63,17 @@ export function whatRetriesCarry(
   const retries = sent.filter(
     ({ event, message }) => event > since && timers.has(event) && later.has(textOf(message)),
   );
-  if (new Set(retries.map(({ event }) => event)).size < MANY_RETRIES) return undefined;
-  const sentence = `${from} sends later texts again, and has not sent this one since #${last?.event}`;
-  return { sentence, at: retries[0], advice: LEFT_OUT };
+  if (new Set(retries.map(({ event }) => event)).size >= MANY_RETRIES) {
+    const sentence = `${from} sends later texts again, and has not sent this one since #${last?.event}`;
+    return { sentence, at: retries[0], advice: LEFT_OUT };
+  }
+  const latest = sent.filter(({ event }) => event > since).slice(-MANY_RETRIES);
+  const old = texts
+    .slice(0, texts.indexOf(text))
+    .find((one) => latest.every(({ message }) => textOf(message) === one));
+  if (latest.length < MANY_RETRIES || old === undefined) return undefined;
+  const sentence = `${from} sends only '${old}' again, which ${to} has delivered`;
+  return { sentence, at: latest[0], advice: NEVER_CONFIRMED };
 }
 
 /** Finds that no attempt with a text has arrived, and that the sender has set only long timers since its last one. */

@@ -35,6 +35,31 @@ export function wrongTransfer(cluster: Cluster<Bank>): Cause {
   return undefined;
 }
 
+/** Finds a transfer that a branch refused before its record, for just the amount that the recorded balance lacks. */
+export function refusedAndSubtracted(
+  cluster: Cluster<Bank>,
+  record: Act<Bank>,
+  missing: number,
+): Cause {
+  const paidIn = new Set(cluster.outputs('paid').map(({ event }) => event));
+  const at = cluster.acts.find(
+    (act) =>
+      act.kind === 'requested' &&
+      act.node === record.node &&
+      act.event < record.event &&
+      act.request.kind === 'transfer' &&
+      act.request.amount === missing &&
+      !paidIn.has(act.event),
+  );
+  if (at === undefined) return undefined;
+  return {
+    sentence: `At #${at.event} it refused a transfer of the ${missing} that it lacks`,
+    at,
+    advice:
+      'A refused transfer leaves the balance as it is, also one to the branch itself. Check first, and subtract afterwards. If your code does that, see whether it adds all money that comes in, also money that it records for a channel.',
+  };
+}
+
 function wrongPayment(cluster: Cluster<Bank>, at: Act<Bank>, balance: number): Cause {
   if (at.kind !== 'requested' || at.request.kind !== 'transfer') return undefined;
   const { to, amount } = at.request;

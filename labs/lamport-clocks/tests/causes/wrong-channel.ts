@@ -38,7 +38,8 @@ export function whyWrongChannel(
       neverReceived(cluster, channel, was) ??
       outsideItsTime(cluster, channel, was) ??
       inAnotherSnapshot(cluster, channel, was) ??
-      afterAnotherMarker(cluster, channel, was));
+      afterAnotherMarker(cluster, channel, was) ??
+      besideAnotherSnapshot(cluster, channel, was));
   return why ?? { sentence: '', advice: IN_GENERAL };
 }
 
@@ -185,6 +186,25 @@ function afterAnotherMarker(
   return {
     sentence: `. ${node} got a marker of ${marker.from}${other} at #${marker.event}, which leaves this channel open`,
     advice: `${THE_STATE} Add each amount to its sender's list in every snapshot for which that channel is still open. If your code does that, see which list that marker closed, and which one you output: ${BY_BOTH}`,
+  };
+}
+
+/** Finds that an amount is missing at a branch that knows of several snapshots. */
+function besideAnotherSnapshot(
+  cluster: Cluster<Bank>,
+  { node, event, data }: Channel,
+  was: readonly number[],
+): Why | undefined {
+  const other = cluster
+    .outputs('recorded')
+    .findLast(
+      (act) => act.node === node && act.data.snapshot !== data.snapshot && act.event < event,
+    );
+  if (other === undefined || data.amounts.length >= was.length) return undefined;
+  return {
+    sentence: `. ${node} had also recorded itself for the snapshot '${other.data.snapshot}', at #${other.event}`,
+    advice:
+      'Go through all snapshots when money comes in, and add it to each in which that channel is still open: do not stop at one in which it is closed. A new snapshot gets new lists, and leaves those of the others alone.',
   };
 }
 

@@ -36,7 +36,7 @@ export const aCopyDiesOut = labTest<FifoLinks>({
         `the network repeated one message and lost none, and p1 has sent ${sent.length} messages for ${count} texts. It sent ${prompted.length} of them when a message of p2 arrived`,
         prompted[0] ?? sent.at(-1),
         prompted.length === 0
-          ? undefined
+          ? `A retry has to wait for longer than ${ROUND_TRIP_MS} ms. Check each call of setTimer, also the one that begins the timer again after an acknowledgement.`
           : 'A repeated acknowledgement does not prove a loss. If it makes you send a text again, that copy is acknowledged too, which causes the next copy. Leave the retries to the timer.',
       );
     }

@@ -57,6 +57,8 @@ const OTHER_LINKS: readonly Traffic[] = [
 ];
 const REPLIES_PUT_IT_OFF =
   'Each reply of p2 puts the retry off, though none confirms the first text. Set the timer anew only when an acknowledgement confirms the oldest text that waits.';
+const TEXTS_CONFIRM_NOTHING =
+  'A text that arrives confirms none of your own, whatever its number is. Keep the numbers, the waiting texts and the timer for what you send apart from what you receive.';
 const TEXT_FORGOTTEN =
   'If p1 dropped the first text at this reply, the reply confirmed too much, or p1 read too much into it: p2 may confirm only texts that it has. If p1 kept the text, its timer has to run for as long as the text waits.';
 
@@ -127,6 +129,10 @@ async function whyNoRetry(
     if (traffic !== SAME_LINK && !hasFired) {
       const cancelled = `${sentence}. No timer of p1 has fired, and without these texts p1 does send it again`;
       return { sentence: cancelled, at: heard, advice: traffic.advice };
+    }
+    if (traffic.to === 'p1') {
+      const dropped = `${sentence}. Without these texts p2 does deliver it`;
+      return { sentence: dropped, at: heard, advice: TEXTS_CONFIRM_NOTHING };
     }
     return whyUndelivered(cluster) ?? { sentence, at: lost };
   }
