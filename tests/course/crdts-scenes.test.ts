@@ -5,6 +5,42 @@ import { type Edit, findingWith } from './edited-reference.ts';
 
 const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...edits: Edit[]])[] = [
   [
+    'a remove that leaves one of three dots',
+    'C13',
+    /instead of \[\].*a remove must cancel every dot/,
+    ['dot-store.ts', 'const loose = observed', '$&.slice(0, 2)'],
+  ],
+  [
+    'a count that computes the value without the tokens',
+    'D2',
+    /may also contain counts that are in tokens/,
+    [
+      'handoff-counter.ts',
+      'this.state.value += request.by;',
+      'this.state.value = Math.max(this.state.value, this.state.below + this.state.held);',
+    ],
+  ],
+  [
+    'a gateway that replies only with news',
+    'D3',
+    /g1 has got \d+ messages from p1, and has sent it none.*Reply to every state/,
+    [
+      'handoff-counter.ts',
+      'if (tierOf(from) > tierOf(this.id))',
+      '$& if (JSON.stringify(this.state) !== before || state.value < this.state.value)',
+    ],
+  ],
+  [
+    'a slot that goes when its source holds 0',
+    'D2',
+    /even if the sender holds 0/,
+    [
+      'handoff.ts',
+      'discardSlot(own, other);',
+      '$& if (other.held === 0) own.slots = own.slots.filter(({ source }) => source !== other.id);',
+    ],
+  ],
+  [
     'a merge that skips a state with the same sum',
     'A7',
     /has the value.*entry by entry/,

@@ -1,6 +1,7 @@
 // The test of parts C, D and F that crashes a node between the effects of one handler.
 
 import {
+  explainedTest,
   type Invariant,
   labTest,
   type LabTest,
@@ -10,6 +11,7 @@ import {
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
 import { GOSSIP_MS } from '../given.ts';
+import { halfSaved } from './causes/half-saved.ts';
 import { changesOfDisks } from './disk-changes.ts';
 import {
   ask,
@@ -33,8 +35,8 @@ interface HandlerCrashes extends TestDescription {
   readonly reader: NodeId;
   /** An update before the crash, and one after it. */
   readonly updates: readonly [Request, Request];
-  /** A scene that only one part needs. */
-  readonly lastScene?: (subject: Subject<Crdts>) => Promise<void>;
+  /** Scenes that only one part needs. */
+  readonly lastScenes?: readonly ((subject: Subject<Crdts>) => Promise<void>)[];
 }
 
 const UPDATE_AT_MS = 30;
@@ -61,10 +63,10 @@ export function handlerCrashes({
   writer,
   reader,
   updates: [first, second],
-  lastScene,
+  lastScenes = [],
   ...description
 }: HandlerCrashes): LabTest {
-  return labTest<Crdts>({
+  const test = labTest<Crdts>({
     ...description,
     run: async (subject) => {
       const begin = (): Replicas => {
@@ -103,7 +105,8 @@ export function handlerCrashes({
           await settle(cluster, judge);
         }
       }
-      await lastScene?.(subject);
+      for (const scene of lastScenes) await scene(subject);
     },
   });
+  return explainedTest(test, halfSaved);
 }

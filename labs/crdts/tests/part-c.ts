@@ -4,6 +4,7 @@ import type { Crdts } from '../contract.ts';
 import { SETTLE_MS } from '../given.ts';
 import { causeOfLargeMessage } from './causes/large-message.ts';
 import { at, histories, History, severalWriters, type Step, toldSteps } from './history.ts';
+import { expectIntervalsToBeCarried } from './part-c/carried-intervals.ts';
 import { DELTAS, INTERVALS } from './readings.ts';
 import { ask, cut, expectSettled, reboot, replicas, settle } from './replicas.ts';
 import { elementsOf, wrongSet } from './rules.ts';
@@ -192,6 +193,7 @@ export const partC: readonly LabTest[] = [
       cluster.cutOneWay('d3', 'd1');
       await ask(cluster, 'd1', add('thanks'));
       await expectSettled(cluster, ['question', 'answer', 'thanks'], 'd1 and d3 can both reach d2');
+      await expectIntervalsToBeCarried(replicas(subject, { delta: 3 }, setRules));
     },
   }),
   labTest<Crdts>({

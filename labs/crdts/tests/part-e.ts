@@ -89,7 +89,7 @@ export const partE: readonly LabTest[] = [
       title: 'changes may arrive in every order, and twice',
       reading: FUGUE,
       guide:
-        'Keep an insert or a remove that names an unknown character, and apply it when that character arrives. That may free further changes. Ignore an insert whose id you have.',
+        'Keep an insert or a remove that names an unknown character, and apply it when that character arrives. That may free further changes. Ignore an insert only if you have its id: a later change of its writer may have overtaken it.',
     },
     [edits('e1', 2, 'c'), edits('e1', 0, '', 1)].flatMap((third) =>
       ORDERS.map((order) => [

@@ -56,7 +56,7 @@ async function expectOwnWriteInLabel(cluster: Replicas, writer: string): Promise
     !read.answered,
     `t3 answered without the write that plans shop, although the request has the label with which ${writer} answered that write`,
     read,
-    'Make the label after the write, from committed and tentative writes. If it still equals the label before the write, the write has an old timestamp: take the next one from committed writes, too. A request waits for every write of its label.',
+    `Compare the label of the read with the earlier label of ${writer}. If they differ, mend the wait: a request waits for every write of its label, also for one of the primary. If not, make the label after the write, from committed and tentative writes. If it still stays the same, the write has an old timestamp: take the next one from committed writes, too.`,
   );
   cluster.heal();
   await cluster.runUntil(() => read.answered, {

@@ -3,7 +3,7 @@
 import { type Act, invariant } from '@netsplit/harness';
 import type { NodeId, RequestId } from '@netsplit/simulator';
 import type { Crdts } from '../contract.ts';
-import { fitted } from '../given.ts';
+import { fitted, tierOf } from '../given.ts';
 import { divergence, type Objection, type Replicas, type Request, shownBy } from './replicas.ts';
 import { told } from './specifications.ts';
 import { edited } from './text-rules.ts';
@@ -31,15 +31,29 @@ function updated(value: unknown, request: Request): unknown {
 const WRONG_UPDATE =
   'The replica showed a new value in time, but not the one that this update gives. Check how the update changes the state, and that the replica showed its present value before: a merge may have changed it without an output. If the part has tests without nodes, make them pass first.';
 
+const WRONG_COUNT =
+  'A count raises both the held count and the value by its amount. Do not compute the value from `below` and the held count here: it may also contain counts that are in tokens. Check, too, that the phone showed its present value before: a merge may have changed it without an output.';
+
+const SAME_OUTPUT =
+  'The replica made an output, but with its old value. If it made that output before the update, swap the two. If not, the update has not changed the value: an add needs a dot that no context has, and a remove must cancel every dot of its element. If the part has tests without nodes, make them pass first.';
+
+/** For a replica that has made an output in onRequest, with a wrong value. */
+function adviceOnOutput(node: NodeId, request: Request, isAsBefore: boolean): string | undefined {
+  if (isAsBefore) return 'element' in request ? SAME_OUTPUT : undefined;
+  return tierOf(node) === 2 ? WRONG_COUNT : WRONG_UPDATE;
+}
+
 export const updatesAreLocal = invariant<Crdts>(
   'a replica performs an update at once, and shows the result before it answers',
   (report) => {
     const shown = new Map<NodeId, unknown>();
+    let lastOutput = 0;
     const asked = new Map<RequestId, { before: unknown; request: Request; event: number }>();
     return (act) => {
       const value = shown.get(act.node);
       if (act.kind === 'crashed') shown.delete(act.node);
       if (act.kind === 'output' && act.output === 'shows') shown.set(act.node, act.data?.value);
+      if (act.kind === 'output') lastOutput = act.event;
       if (act.kind === 'requested')
         asked.set(act.id, { before: value, request: act.request, event: act.event });
       const open = act.kind === 'responded' ? asked.get(act.id) : undefined;
@@ -61,7 +75,9 @@ export const updatesAreLocal = invariant<Crdts>(
         report(
           `${act.node} showed ${told(open.before)}, and answered ${told(open.request)} while it showed ${told(value)} instead of ${told(expected)}`,
           act,
-          told(value) === told(open.before) ? undefined : WRONG_UPDATE,
+          lastOutput === act.event
+            ? adviceOnOutput(act.node, open.request, told(value) === told(open.before))
+            : undefined,
         );
       }
     };

@@ -5,6 +5,7 @@ import type { Crdts } from '../../contract.ts';
 import { PRIMARY } from '../../given.ts';
 import { changesOfDisks } from '../disk-changes.ts';
 import { isListing, type Listing, logsOnlyGrow } from '../todo-rules.ts';
+import { halfSaved } from './half-saved.ts';
 
 const HANDLERS: Readonly<Record<string, string>> = {
   requested: 'onRequest',
@@ -18,10 +19,12 @@ const logOf = ({ committed, tentative }: Listing): readonly string[] => [
   ...tentative,
 ];
 
-export const forgottenAtRestart: Explainer<Crdts> = (cluster, violation) => {
+export const forgottenAtRestart: Explainer<Crdts> = (cluster, violation, test) => {
   if (violation.kind !== 'invariant' || violation.rule !== logsOnlyGrow.rule) return undefined;
   const start = cluster.acts.find(({ event }) => event === violation.event);
   if (start?.kind !== 'started') return undefined;
+  // F8 names such a crash itself, and the handler that saved the write is then not to blame.
+  if (test.id === 'F8' && halfSaved(cluster, violation, test) !== undefined) return undefined;
   const { node } = start;
   const own = cluster.outputs('lists').filter((act) => act.node === node && isListing(act.data));
   const before = own.findLast(({ event }) => event < start.event)?.data;

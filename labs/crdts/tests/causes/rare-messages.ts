@@ -4,6 +4,7 @@ import { explainedTest, type Explainer, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS, tierOf } from '../../given.ts';
 import { explainedTests } from '../explained-tests.ts';
+import { missingReply } from './missing-reply.ts';
 
 const OUT_OF_TIME = /^after \d+ ms of gossip/;
 /** In F3, a write and its commit cross four links. Longer rounds than this may not leave the time for that. */
@@ -55,6 +56,7 @@ const untriedLink: Explainer<Crdts> = (cluster, { sentence }) => {
 
 const EXPLAINERS = new Map([
   ['D1', untriedLink],
+  ['D3', missingReply],
   ['D5', untriedLink],
   ['D10', untriedLink],
   ['F3', slowRounds],

@@ -4,11 +4,12 @@ import { type CalledFunctions, labTest, type LabTest } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { handlerCrashes } from '../handler-crashes.ts';
-import { at, History } from '../history.ts';
+import { at, History, merges } from '../history.ts';
 import { DELTAS, INTERVALS } from '../readings.ts';
 import { ask, expectShown, replicas, type Replicas } from '../replicas.ts';
 import { wrongSet } from '../rules.ts';
 import { setRules } from '../set-replicas.ts';
+import { expectSetToBeSavedWhole } from '../several-parts/half-saved-sets.ts';
 import { jsonLength } from '../sizes.ts';
 import { add, DELTA_SET, remove } from '../specifications.ts';
 
@@ -89,6 +90,30 @@ function expectOneDotToCloseTheGap(functions: CalledFunctions<Crdts>): void {
   );
 }
 
+/** The delta of each remove has a dot from the middle of the version vector. */
+function expectOldDotsToLeave(functions: CalledFunctions<Crdts>): void {
+  const emptied = (length: number): History => {
+    const itemsOf = (replica: string): string[] =>
+      Array.from({ length }, (_, index) => `${replica}${index}`);
+    return new History(functions, DELTA_SET, [
+      ...itemsOf('b').map((item) => at('b', add(item))),
+      merges('a'),
+      ...itemsOf('a').map((item) => at('a', add(item))),
+      ...['a', 'b'].flatMap(itemsOf).map((item) => at('a', remove(item))),
+    ]);
+  };
+  const [few, many] = [emptied(2), emptied(40)];
+  const story = 'replicas a and b each add 40 elements, and a removes all from the oldest on';
+  many.expectRight(many.after(-1), `${story}. The last state`);
+  const excess = jsonLength(many.after(-1).state) - jsonLength(few.after(-1).state);
+  functions.expect(
+    excess <= 100,
+    `${story}. The last state has no gap, but is ${excess} characters larger than with 2 elements each; 100 are allowed`,
+    many.after(-1).result,
+    'The delta of a remove has a dot that the version vector covers already. Merge must drop every such dot from the dots after a gap, whichever replica made it. Keep nothing for an element that has no dot.',
+  );
+}
+
 export const limitsOfDeltas: readonly LabTest[] = [
   labTest<Crdts>({
     id: 'C9',
@@ -126,6 +151,7 @@ export const limitsOfDeltas: readonly LabTest[] = [
         `${story}. The merge of 40 copies of its last four deltas is ${growth} characters larger than one copy; 100 are allowed`,
       );
       expectOneDotToCloseTheGap(functions);
+      expectOldDotsToLeave(functions);
     },
   }),
   labTest<Crdts>({
@@ -178,5 +204,6 @@ export const limitsOfDeltas: readonly LabTest[] = [
     writer: 'd1',
     reader: 'd2',
     updates: [add('milk'), add('tea')],
+    lastScenes: [(subject) => expectSetToBeSavedWhole(subject, 'delta')],
   }),
 ];

@@ -68,6 +68,25 @@ async function meetAnOldCopy(cluster: Replicas): Promise<void> {
   );
 }
 
+/** The replies to late states of p1 bring a value that has risen by the count of p2, while the token of p1 is under way. */
+async function seeAnotherCount(cluster: Replicas): Promise<void> {
+  cluster.inject({ kind: 'link', atMs: 0, from: 'p1', to: 'g1', delayMs: LATE_MS });
+  await ask(cluster, 'p1', count(1));
+  await cluster.runFor(LATE_MS + 300);
+  const retirement = cluster.request('p1', { kind: 'retire' });
+  await ask(cluster, 'p2', count(10));
+  await cluster.runFor(LATE_MS / 2);
+  if (retirement.answered) cluster.crash('p1');
+  // The cut takes every message of p1 that is under way.
+  cluster.cutOneWay('p1', 'g1');
+  await cluster.runFor(LATE_MS);
+  await expectSafeAfterOutage(
+    cluster,
+    retirement,
+    'p1 answered before its token had arrived. The value of a gateway also rises by the counts of other phones, so it proves nothing about a token. Answer when the phone holds no count and no token.',
+  );
+}
+
 async function retireWithoutACount(cluster: Replicas): Promise<void> {
   const retirement = cluster.request('p1', { kind: 'retire' });
   await cluster.runFor(SETTLE_MS);
@@ -90,6 +109,7 @@ export const openTokens: readonly LabTest[] = [
       await stayOffline(replicas(subject, CHAIN, invariants));
       await endOneOfTwoTokens(replicas(subject, { ...CHAIN, gateway: 2 }, invariants));
       await meetAnOldCopy(replicas(subject, { ...CHAIN, gateway: 2 }, invariants));
+      await seeAnotherCount(replicas(subject, { ...CHAIN, phone: 2 }, invariants));
       await retireWithoutACount(replicas(subject, CHAIN, invariants));
     },
   }),
@@ -98,7 +118,7 @@ export const openTokens: readonly LabTest[] = [
     title: 'a gateway carries several tokens of one phone',
     reading: HANDOFF,
     guide:
-      'First make D10 pass. Cache a token for each source and destination. A newer token of a phone does not replace its token for another gateway.',
+      'First make D10 pass. Cache a token for each source and destination. A newer token of a phone does not replace its token for another gateway. The state that brings a token may have a far greater source clock, so fill slots before you discard any.',
     run: async (subject) => {
       const cluster = replicas(subject, { ...CHAIN, gateway: 3 }, invariants);
       const gateways = cluster.nodesOf('gateway');

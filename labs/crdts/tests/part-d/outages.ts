@@ -1,8 +1,9 @@
 // Part D: handoffs that a crash or a cut link leaves half done.
 
-import { labTest, type LabTest } from '@netsplit/harness';
+import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { GOSSIP_MS, SETTLE_MS } from '../../given.ts';
+import { crashBetweenSyncs } from '../between-syncs.ts';
 import { handlerCrashes } from '../handler-crashes.ts';
 import { CHAIN, expectHandedOff, invariants, runToMessage } from '../handoff-rules.ts';
 import { HANDOFF } from '../readings.ts';
@@ -92,6 +93,22 @@ async function expectSteadyTraffic(cluster: Replicas): Promise<void> {
   );
 }
 
+/** Each step of a handoff changes several parts of the state, such as the held count and the tokens. */
+function expectHandoffToBeSavedWhole(subject: Subject<Crdts>): Promise<void> {
+  return crashBetweenSyncs({
+    begin: () => {
+      const cluster = replicas(subject, CHAIN, invariants);
+      cluster.request('p1', count(1), { atMs: 30 });
+      return cluster;
+    },
+    untilMs: SETTLE_MS,
+    judge: async (cluster) => {
+      await ask(cluster, 'p1', count(10));
+      await settle(cluster, wrongCount);
+    },
+  });
+}
+
 export const outagesOfHandoffs: readonly LabTest[] = [
   handlerCrashes({
     id: 'D9',
@@ -104,7 +121,7 @@ export const outagesOfHandoffs: readonly LabTest[] = [
     writer: 'p1',
     reader: 'g1',
     updates: [count(1), count(10)],
-    lastScene: expectReplacedSlotToBeSaved,
+    lastScenes: [expectReplacedSlotToBeSaved, expectHandoffToBeSavedWhole],
   }),
   labTest<Crdts>({
     id: 'D10',

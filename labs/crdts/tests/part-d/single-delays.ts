@@ -114,7 +114,7 @@ const SCENES: readonly Scene[] = [
   {
     story: 'Messages of p1 from the handoff of 1 reached g1 in the middle of the handoff of 10',
     advice:
-      'A late token must not use up a newer slot. Fill a slot only with a token that has both of its clocks (step 1). Leave the slot as it is if the token does not fit.',
+      'A late token must not use up a newer slot. Fill a slot only with a token that has both of its clocks (step 1). Leave the slot as it is if the token does not fit, even if the sender holds 0: discard a slot only for a greater source clock (step 2).',
     play: (cluster) => holdSecondToken(cluster, STATES, 'token'),
   },
 ];

@@ -14,22 +14,30 @@ const TWELVE = LINE.slice(0, 12);
 
 export const longWait = labTest<Crdts>({
   id: 'E12',
-  title: 'a hundred changes arrive from the last to the first',
+  title: 'a hundred changes arrive from the last to the first, or shuffled',
   reading: FUGUE,
   guide:
     'First make E3 pass. Keep every early change. Each change that you apply may free another one, so go on until none is free.',
   run: async (subject) => {
     const functions = subject.functions();
-    const steps: readonly TestStep[] = [
-      { kind: 'type', replica: 'e1', at: 0, keys: LINE },
-      ...gets('e2', ...Array.from({ length: LINE.length }, (_, index) => index).toReversed()),
-      { kind: 'read', replica: 'e2' },
-    ];
-    const [text = ''] = play(functions, steps).texts;
-    functions.expect(
-      text === LINE,
-      `e1 types ${LINE.length} letters, and e2 gets the changes from the last to the first. e2 has ${told(text)} instead of ${told(LINE)}`,
-    );
+    const backwards = Array.from({ length: LINE.length }, (_, index) => index).toReversed();
+    // These need dozens of passes over the waiting changes, in either direction.
+    const shuffled = backwards.map((index) => (37 * index) % LINE.length);
+    for (const [order, how] of [
+      [backwards, 'from the last to the first'],
+      [shuffled, 'shuffled, with the first one last'],
+    ] as const) {
+      const steps: readonly TestStep[] = [
+        { kind: 'type', replica: 'e1', at: 0, keys: LINE },
+        ...gets('e2', ...order),
+        { kind: 'read', replica: 'e2' },
+      ];
+      const [text = ''] = play(functions, steps).texts;
+      functions.expect(
+        text === LINE,
+        `e1 types ${LINE.length} letters, and e2 gets the changes ${how}. e2 has ${told(text)} instead of ${told(LINE)}`,
+      );
+    }
   },
 });
 

@@ -3,6 +3,7 @@
 import { labTest, type LabTest, type Subject } from '@netsplit/harness';
 import type { Crdts } from '../../contract.ts';
 import { PRIMARY, SETTLE_MS } from '../../given.ts';
+import { crashBetweenSyncs } from '../between-syncs.ts';
 import { uncommittedAfterCrashes } from '../causes/missing-write.ts';
 import { handlerCrashes, MOST_EFFECTS } from '../handler-crashes.ts';
 import { COMMITMENT } from '../readings.ts';
@@ -23,6 +24,26 @@ async function expectCommitAfterCrash(subject: Subject<Crdts>): Promise<void> {
   }
 }
 
+/** t3 carries the write of t2 to the primary. Then t2 gets the commit of its own write, behind a write that is new to it. */
+function expectLogToBeSavedWhole(subject: Subject<Crdts>): Promise<void> {
+  const forMs = SETTLE_MS / 6;
+  return crashBetweenSyncs({
+    begin: () => {
+      const cluster = replicas(subject, { todo: 3 }, todoRules);
+      cluster.inject({ kind: 'partition', atMs: 0, groups: [['t1'], ['t2', 't3']], forMs });
+      cluster.inject({ kind: 'partition', atMs: forMs, groups: [['t1', 't3'], ['t2']], forMs });
+      cluster.request('t1', plan('shop', 9), { atMs: 30 });
+      cluster.request('t2', plan('cook', 9, 10), { atMs: 30 });
+      return cluster;
+    },
+    untilMs: 3 * forMs,
+    judge: async (cluster) => {
+      await cluster.runFor(2 * forMs);
+      await settle(cluster, uncommittedAfterCrashes);
+    },
+  });
+}
+
 export const outagesOfDevices: readonly LabTest[] = [
   handlerCrashes({
     id: 'F8',
@@ -36,7 +57,7 @@ export const outagesOfDevices: readonly LabTest[] = [
     writer: 't2',
     reader: 't1',
     updates: [plan('shop', 9), plan('cook', 9, 10)],
-    lastScene: expectCommitAfterCrash,
+    lastScenes: [expectCommitAfterCrash, expectLogToBeSavedWhole],
   }),
   labTest<Crdts>({
     id: 'F9',

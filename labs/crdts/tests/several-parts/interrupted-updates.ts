@@ -1,6 +1,7 @@
 // Parts B, C and F: a node crashes inside onRequest. Each kind of update may have its own path to the disk.
 
 import {
+  explainedTest,
   labTest,
   type LabTest,
   type OutputAct,
@@ -9,11 +10,13 @@ import {
 } from '@netsplit/harness';
 import type { NodeId } from '@netsplit/simulator';
 import type { Crdts } from '../../contract.ts';
+import { halfSaved } from '../causes/half-saved.ts';
 import { MOST_EFFECTS } from '../handler-crashes.ts';
 import { COMMITMENT, INTERVALS, SETS } from '../readings.ts';
 import { ask, reboot, replicas, type Replicas, type Request } from '../replicas.ts';
 import { add, remove, told } from '../specifications.ts';
 import { plan } from '../todo-rules.ts';
+import { expectSetToBeSavedWhole } from './half-saved-sets.ts';
 
 interface Scene {
   readonly role: string;
@@ -70,20 +73,22 @@ async function expectToSurvive(
 }
 
 function interruptedUpdates(description: TestDescription, scene: Scene): LabTest {
-  return labTest<Crdts>({
+  const test = labTest<Crdts>({
     ...description,
     guide:
       'For every kind of update, write and sync first. Only then show the value and answer. In onStart, read all that you have saved.',
     run: async (subject) => {
       for (const update of scene.updates) await expectToSurvive(subject, scene, update);
+      if (scene.role === 'set') await expectSetToBeSavedWhole(subject, scene.role);
     },
   });
+  return explainedTest(test, halfSaved);
 }
 
 export const interruptedSetUpdates = interruptedUpdates(
   {
     id: 'B19',
-    title: 'a crash inside onRequest loses no add or remove that was shown',
+    title: 'a crash inside a handler loses no add or remove that was shown, and no dot',
     reading: SETS,
   },
   { role: 'set', node: 's1', first: add('milk'), updates: [add('tea'), remove('milk')] },

@@ -5,6 +5,7 @@ import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { deltaTrail } from '../causes/delta-trail.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
+import { expectSecondGatewayToServe } from '../part-d/second-gateway.ts';
 import { HANDOFF, INTERVALS } from '../readings.ts';
 import { ask, cut, expectSettled, expectShown, replicas, settle } from '../replicas.ts';
 import { wrongCount } from '../rules.ts';
@@ -56,7 +57,8 @@ export const lateDelta = explainedTest(lateDeltaTest, deltaTrail);
 
 export const lateBound = labTest<Crdts>({
   id: 'D13',
-  title: 'a late state does not hide the next count of a phone while the hub is away',
+  title:
+    'a state with a smaller value does not hide the next count of a phone while the hub is away',
   reading: HANDOFF,
   guide:
     'First make D11 pass. Only raise `below`: a late state of a hub or of another gateway has a smaller number.',
@@ -75,5 +77,6 @@ export const lateBound = labTest<Crdts>({
     await cluster.runFor(SETTLE_MS / 2 + 50);
     await ask(cluster, 'p1', count(1));
     await settle(cluster, wrongCount);
+    await expectSecondGatewayToServe(subject);
   },
 });

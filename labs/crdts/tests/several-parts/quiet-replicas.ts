@@ -6,7 +6,15 @@ import type { Crdts } from '../../contract.ts';
 import { SETTLE_MS } from '../../given.ts';
 import { CHAIN, invariants } from '../handoff-rules.ts';
 import { CONVERGENCE, HANDOFF } from '../readings.ts';
-import { ask, cut, expectSettled, reboot, type Replicas, replicas } from '../replicas.ts';
+import {
+  ask,
+  cut,
+  expectSettled,
+  expectShown,
+  reboot,
+  type Replicas,
+  replicas,
+} from '../replicas.ts';
 import { updatesAreLocal } from '../rules.ts';
 import { count } from '../specifications.ts';
 
@@ -27,7 +35,7 @@ export const quietCounters = labTest<Crdts>({
   id: 'A24',
   title: 'a replica passes on a state that has not changed its value, to a peer that was away',
   reading: CONVERGENCE,
-  guide: `First make A8 pass. A merge may change the state and leave the value as it was: that state is news, too. If the state is right, only the output is missing: show each new value, also 0. ${FOR_EACH_PEER}`,
+  guide: `First make A8 pass. A merge may change the state and leave the value as it was: that state is news, too, so keep it and pass it on. If the state is right, only the output is missing: show each new value, also 0. ${FOR_EACH_PEER}`,
   run: async (subject) => {
     const cluster = replicas(subject, { counter: 3 }, [updatesAreLocal]);
     await cluster.runFor(SETTLE_MS);
@@ -38,12 +46,12 @@ export const quietCounters = labTest<Crdts>({
     await ask(cluster, 'c1', count(-5));
     await cluster.runFor(50);
     await connectOnly(cluster, 'c1', 'c2');
-    cluster.heal();
-    cut(cluster, ['c1', 'c3']);
-    await expectSettled(
+    await connectOnly(cluster, 'c2', 'c3');
+    expectShown(
       cluster,
+      cluster.nodes,
       0,
-      'c1 counted 5, which reached c3, and then -5. Both counts reached c2 together, and c3 can reach c2 again',
+      'c1 counted 5, which reached c3, and then -5. Then c2 was connected only with c1, and after that only with c3',
     );
   },
 });
