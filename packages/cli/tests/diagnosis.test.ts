@@ -90,15 +90,43 @@ describe('netsplit test', () => {
     });
   });
 
-  test('names a repair with which the shown test passes, unless diagnoses are off', async () => {
+  function labThatRetriesOnce(): LoneLab {
     const lab = new LoneLab();
     const once = lab
       .read('solution/index.ts')
       .replace('this.setTimer(word, 30);', '')
       .replace('this.onTimer(word);', 'this.onTimer(word); this.setTimer(word, 30);');
     lab.write('src/index.ts', once);
+    return lab;
+  }
+
+  test('names the example of the part that a repair does not mend', async () => {
+    const lab = labThatRetriesOnce();
+    const manifest = JSON.parse(lab.read('lab.json'));
+    manifest.tests.push({ ...manifest.tests.at(-1), id: 'B2' });
+    lab.write('lab.json', JSON.stringify(manifest));
+    lab.write(
+      'tests/index.ts',
+      `${lab.read('tests/index.ts')}
+      tests.push(labTest({
+        id: 'B2', part: 'B', title: 'a word comes back in no time', reading,
+        run: async (subject) => {
+          const cluster = subject.cluster({ nodes, network: { delayMs: 1000 } });
+          const asked = cluster.request('c1', 'hello');
+          await cluster.runUntil(() => asked.answered, { withinMs: 1500, what: 'the word comes back' });
+        },
+      }));`,
+    );
+    const { stdout } = await typed(lab, 'test');
+    expect(stdout).toContain('B1 passes if');
+    expect(stdout).toContain('But this change does not mend B2.');
+  });
+
+  test('names a repair with which the shown test passes, unless diagnoses are off', async () => {
+    const lab = labThatRetriesOnce();
     const { stdout, exitCode } = await typed(lab, 'test');
     expect(stdout).toContain("B1 passes if Client sets its timer 'hello' again whenever it fires");
+    expect(stdout).not.toContain('does not mend');
     expect(exitCode).toBe(1);
     expect(await asked(lab, 'test')).toMatchObject({ failed: 1, repair: { test: 'B1' } });
     vi.stubEnv('NETSPLIT_DIAGNOSIS', 'off');

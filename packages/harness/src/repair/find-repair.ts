@@ -19,6 +19,8 @@ export interface FoundRepair {
   /** `Server syncs its disk after each write` */
   readonly change: string;
   readonly advice: string;
+  /** The ids of the part's examples that fail with and without the change. Absent if there are none. */
+  readonly stillFailing?: readonly string[];
 }
 
 /** A failure, and the way in which its test ran. */
@@ -87,9 +89,16 @@ export async function findRepair(search: RepairSearch): Promise<FoundRepair | un
       own === role ? repair.apply(life) : {},
     );
     if (!(await budget.passesAll(test, subjectFor(repaired), [failing, ...further]))) continue;
-    if (await breaksAny(others, { code, repaired, seed }, budget)) continue;
+    const unmended = await unmendedAmong(others, { code, repaired, seed }, budget);
+    if (unmended === undefined) continue;
+    const stillFailing = unmended.filter(({ part }) => part === test.part).map(({ id }) => id);
     const change = `${code.contract.roles[role] ?? role} ${repair.change}`;
-    return { test: test.id, change, advice: repair.advice };
+    return {
+      test: test.id,
+      change,
+      advice: repair.advice,
+      ...(stillFailing.length > 0 && { stillFailing }),
+    };
   }
   return undefined;
 }
@@ -139,18 +148,20 @@ async function proposals(
   return outcome === 'failed' ? found.flatMap((own) => [...own.values()]) : [];
 }
 
-/** Whether an example fails only with the repair. Also true if the budget ends before that is known. */
-async function breaksAny(
+/** The examples that fail with and without the repair. Undefined if one fails only with it, or if the budget ends before that is known. */
+async function unmendedAmong(
   examples: readonly LabTest[],
   { code, repaired, seed }: { code: Hosting; repaired: Hosting; seed: number },
   budget: RunBudget,
-): Promise<boolean> {
+): Promise<readonly LabTest[] | undefined> {
+  const unmended = [];
   const options = { seed, runs: 1, maxEvents: MOST_COMPARED_EVENTS };
   for (const example of examples) {
     const outcome = await budget.run(example, subjectFor(repaired), options);
-    if (outcome === 'not run') return true;
+    if (outcome === 'not run') return undefined;
     if (outcome !== 'failed') continue;
-    if ((await budget.run(example, subjectFor(code), options)) !== 'failed') return true;
+    if ((await budget.run(example, subjectFor(code), options)) !== 'failed') return undefined;
+    unmended.push(example);
   }
-  return false;
+  return unmended;
 }

@@ -1,5 +1,6 @@
 import type { FoundRepair, RepairSearch, TestResult } from '@netsplit/harness';
 import type { Context } from '../../command.ts';
+import { count } from '../../terminal/count.ts';
 import { wrap } from '../../terminal/wrap.ts';
 import type { CodeUnderTest } from '../../workspace/code-under-test.ts';
 
@@ -21,5 +22,14 @@ export async function sayRepair(
   terminal.say();
   terminal.say(yellow(bold(wrap(result, terminal.columns, ''))));
   terminal.say(wrap(advice, terminal.columns, '  '));
+  if (found.stillFailing !== undefined)
+    terminal.say(wrap(doubtOf(found.stillFailing), terminal.columns, '  '));
   return { ...found, advice };
+}
+
+/** A change that mends the real mistake usually mends all tests of that mistake. */
+function doubtOf([first, ...others]: readonly string[]): string {
+  const more =
+    others.length === 0 ? '' : `, nor ${count(others.length, 'other example')} of the part`;
+  return `But this change does not mend ${first}${more}. If you have written the code for ${first}, begin there: the change may only hide another mistake.`;
 }
