@@ -5,6 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { groupOf, MASTER, serversOf } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { MOVE_MS, store, SWAP } from './groups.ts';
+import { loneServers } from './lone-servers.ts';
 import { isolation } from '../history.ts';
 import { answered, isolate } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
@@ -85,6 +86,7 @@ export const groupCorners: readonly LabTest[] = [
             'Clients and servers try every server of a group. A client keeps the state and the timer of each transaction apart.',
           );
       }
+      await loneServers(subject);
     },
   }),
   labTest<Transactions>({

@@ -5,6 +5,7 @@ import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { answeredIn } from '../stalls.ts';
 import { commits } from '../workloads.ts';
 import { MOVE_MS, store } from './groups.ts';
+import { UNLIKE_PAIRS, withOnly } from './lone-servers.ts';
 
 /** Both groups take the configuration. Then the shard arrives while the new group cannot append. */
 async function lostAppend(subject: Subject<Transactions>): Promise<void> {
@@ -23,6 +24,23 @@ async function lostAppend(subject: Subject<Transactions>): Promise<void> {
     'The shard of x went from g1 to g2, and the appends of s2 were lost for a second of that move',
     'An append may be lost. Acknowledge a shard only when it has come out of the log. Until then, repeat the messages of the move, and append the shard again.',
   );
+}
+
+async function unlikeMovers(subject: Subject<Transactions>): Promise<void> {
+  for (const pair of UNLIKE_PAIRS) {
+    const cluster = await withOnly(subject, pair);
+    // The second move shows whether the old group has finished the first.
+    for (const group of ['g2', 'g1']) {
+      cluster.request(MASTER, assign(group));
+      await cluster.runFor(MOVE_MS);
+      await answeredIn(
+        cluster,
+        cluster.request('c1', transact('read x, append x')),
+        `Of g1 and g2, only ${pair.join(' and ')} run. The shard of x went to ${group}`,
+        'Any server of one group must reach any server of another, also with the messages of a move. Send them to all servers of that group, or to another one at each retry.',
+      );
+    }
+  }
 }
 
 export const loneMovers = labTest<Transactions>({
@@ -54,5 +72,6 @@ export const loneMovers = labTest<Transactions>({
       }
     }
     await lostAppend(subject);
+    await unlikeMovers(subject);
   },
 });
