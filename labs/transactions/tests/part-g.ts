@@ -12,8 +12,10 @@ import { groupOf, MASTER, serversOf } from '../given.ts';
 import { assign, groups, transact } from '../scenarios/clusters.ts';
 import { anomalyUnder, everyRun } from './every-run.ts';
 import { isolation } from './history.ts';
+import { laggingServer } from './part-g/lagging-server.ts';
 import { losesADecision } from './part-g/lost-decision.ts';
 import { type Interruption, movesMidway } from './part-g/moves-midway.ts';
+import { withoutTheMaster } from './part-g/silent-master.ts';
 import { answered, isolate } from './run.ts';
 import { aMessageWasCut, networkFaults, transactions, unreliable } from './weather.ts';
 import { audit, commits, everyAnswer, KEY_OF_SHARD, oneByOne } from './workloads.ts';
@@ -84,6 +86,7 @@ export const partG: readonly LabTest[] = [
       await answered(cluster, across);
       await audit(cluster);
       await losesADecision(subject);
+      await withoutTheMaster(subject);
     },
   }),
   labTest<Transactions>({
@@ -192,6 +195,7 @@ export const partG: readonly LabTest[] = [
       await audit(cluster);
       await lateMove(subject, 's1', 's2');
       await lateMove(subject, 's2', 's1');
+      await laggingServer(subject);
     },
   }),
   labTest<Transactions>({

@@ -5,12 +5,13 @@ import type { Transactions } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
 import { isolation } from '../history.ts';
-import { isolate, type Run } from '../run.ts';
+import { afterEachSend, isolate, type Run, spread } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 import { commits } from '../workloads.ts';
 import { invariants, MOVE_MS, rule, store, SWAP } from './groups.ts';
 
 const SETTLE_MS = 1000;
+const LOSS_MS = 200;
 
 function scene(subject: Subject<Transactions>, advice: string): Run {
   return store(subject, {
@@ -60,6 +61,47 @@ async function afterAMove(subject: Subject<Transactions>, server: 's1' | 's2'): 
   await answeredIn(cluster, reader, situation, advice);
 }
 
+/** The appends of a server are lost from each step of a transaction or a move on. Then it restarts, and has only its log. */
+async function afterLostAppends(subject: Subject<Transactions>, isMove: boolean): Promise<void> {
+  const advice =
+    'If G4 and G6 pass, look for state that changes outside onEntry. An append may be lost, so onMessageFrom only appends. Take a lock, count a vote, apply a decision or take a shard when its entry comes out of the log, and tell others only then.';
+  const begin = async () => {
+    const cluster = scene(subject, advice);
+    await commits(cluster, 'c1', 'append x');
+    await cluster.runFor(100);
+    if (isMove) cluster.request(MASTER, assign('g2'));
+    else cluster.request('c1', transact(SWAP));
+    return cluster;
+  };
+  const calm = await begin();
+  const beganAtMs = calm.nowMs;
+  await calm.runFor(SETTLE_MS);
+  const steps = afterEachSend(calm, ['l1'], Infinity).filter((atMs) => atMs > beganAtMs);
+  for (const server of ['s1', 's2']) {
+    for (const atMs of spread(steps, 8)) {
+      const cluster = await begin();
+      await cluster.runFor(atMs - beganAtMs);
+      cluster.cutOneWay(server, 'l1');
+      await cluster.runFor(LOSS_MS);
+      cluster.inject({
+        kind: 'crash',
+        atMs: cluster.nowMs,
+        node: server,
+        forMs: 30,
+        disk: 'wiped',
+      });
+      await cluster.runFor(20);
+      cluster.heal();
+      await answeredIn(
+        cluster,
+        cluster.request('c2', transact(SWAP)),
+        `The appends of ${server} were lost for ${LOSS_MS} ms of ${isMove ? 'the move of x to g2' : 'r2'}. Then ${server} restarted without its disk`,
+        advice,
+      );
+    }
+  }
+}
+
 export const logAlone = labTest<Transactions>({
   id: 'G44',
   title: 'a restarted server finds decisions, configurations and shards in its log',
@@ -69,5 +111,6 @@ export const logAlone = labTest<Transactions>({
     // Either group may coordinate.
     for (const server of ['s1', 's2']) await afterACommit(subject, server);
     for (const server of ['s1', 's2'] as const) await afterAMove(subject, server);
+    for (const isMove of [false, true]) await afterLostAppends(subject, isMove);
   },
 });

@@ -19,6 +19,8 @@ interface Loss {
 const LOSSES: readonly Loss[] = [
   { steps: 'append x, read y', from: 's1', to: 's2' },
   { steps: 'read x, append y', from: 's2', to: 's1' },
+  { steps: 'read x, read y', from: 's1', to: 's2' },
+  { steps: 'read x, read y', from: 's2', to: 's1' },
   { steps: 'append x, append y', from: 's1', to: 'l1' },
   { steps: 'append x, append y', from: 's2', to: 'l1' },
 ];
