@@ -13,7 +13,7 @@ import {
   work,
 } from '../commit-rules.ts';
 import { answered, type Run, WITHIN_MS } from '../run.ts';
-import { doubtsAgain, doubtsTwice } from './two-doubts.ts';
+import { doubtsAgain, doubtsMeanwhile, doubtsTwice } from './two-doubts.ts';
 
 const spec = { nodes: TWO_PHASE, invariants: twoPhaseRules, network: { delayMs: 5 } };
 
@@ -88,6 +88,9 @@ export const lateHelp = labTest<Transactions>({
     await doubtsTwice(subject.cluster(spec), 'p1', 'p3');
     await doubtsTwice(subject.cluster(spec), 'p3', 'p1');
     await doubtsAgain(subject.cluster(spec));
+    // With one of these, a question that comes every PATIENCE_MS falls into the silence.
+    for (const doubtMs of [3 * PATIENCE_MS, 3.5 * PATIENCE_MS])
+      await doubtsMeanwhile(subject.cluster(spec), doubtMs);
     // The first question comes after PATIENCE_MS, or up to twice as late.
     for (const workAtMs of [400, 800]) await asksBeforeTheVote(subject.cluster(spec), workAtMs);
   },

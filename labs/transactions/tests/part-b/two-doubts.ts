@@ -35,6 +35,8 @@ export async function doubtsTwice(cluster: Run, early: string, late: string): Pr
 }
 
 const SILENCE_MS = 300;
+const ASK_LATE =
+  'A question makes a participant abort if it has not voted yet. So ask the others only after PATIENCE_MS in doubt, and count that time for each transaction from its own yes.';
 
 /** p1 has been in doubt about t1 for long. That must not make it ask p2 about t2 before p2 could vote. */
 export async function doubtsAgain(cluster: Run): Promise<void> {
@@ -50,6 +52,30 @@ export async function doubtsAgain(cluster: Run): Promise<void> {
     begin(cluster, 't2'),
     'committed',
     `p2 missed the request for its vote for only ${SILENCE_MS} ms. Before that, p1 had been in doubt about t1 for long`,
-    'A question makes a participant abort if it has not voted yet. So ask the others only after PATIENCE_MS in doubt, and count that time for each transaction from its own yes.',
+    ASK_LATE,
+  );
+}
+
+/** p1 is still in doubt about t1 when it votes on t2. Its questions about t1 must leave t2 out. */
+export async function doubtsMeanwhile(cluster: Run, doubtMs: number): Promise<void> {
+  begin(cluster);
+  await untilPrepared(cluster, 'p1');
+  for (const from of ['c1', 'p2', 'p3']) cluster.cutOneWay(from, 'p1');
+  await cluster.runFor(doubtMs);
+  cluster.heal();
+  // p1 can vote and ask p2, but gets no reply to its questions.
+  const links: [string, string][] = [
+    ['c1', 'p2'],
+    ['p1', 'c1'],
+    ['p2', 'p1'],
+    ['p3', 'p1'],
+  ];
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links, forMs: SILENCE_MS });
+  await ends(
+    cluster,
+    begin(cluster, 't2'),
+    'committed',
+    `p1 and p2 were silent for only ${SILENCE_MS} ms. p1 was still in doubt about t1 when it voted on t2`,
+    ASK_LATE,
   );
 }
