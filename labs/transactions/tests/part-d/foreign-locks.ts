@@ -5,6 +5,7 @@ import type { Transactions } from '../../contract.ts';
 import { storeOf } from '../../given.ts';
 import { PERCOLATOR, transact } from '../../scenarios/clusters.ts';
 import { isolation } from '../history.ts';
+import { prewritesLate } from './late-writer.ts';
 import { untilLocked } from './row-changes.ts';
 import { afterEachSend, answered, isolate, type Run, WITHIN_MS } from '../run.ts';
 import { audit, commits } from '../workloads.ts';
@@ -42,6 +43,7 @@ export const foreignLocks: readonly LabTest[] = [
         await answered(cluster, asked);
         await audit(cluster, 'c3');
       }
+      await prewritesLate(subject);
     },
   }),
   labTest<Transactions>({

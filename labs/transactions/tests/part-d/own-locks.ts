@@ -1,13 +1,26 @@
-import { labTest } from '@netsplit/harness';
+import { labTest, type Subject } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { storeOf } from '../../given.ts';
 import { transact } from '../../scenarios/clusters.ts';
 import { answered, ends } from '../run.ts';
 import { waitsAnew } from './fresh-patience.ts';
-import { scene, untilNextWrite } from './row-changes.ts';
+import { scene, untilLocked, untilNextWrite } from './row-changes.ts';
 
 const advice =
   'A client runs several transactions at once. A reader waits for a lock of its own client as for any other, and cleans it up only after PATIENCE_MS.';
+
+/** The writer has committed, and the reply is lost. So its client still takes it for open. */
+async function readsDuringTheCommit(subject: Subject<Transactions>): Promise<void> {
+  const cluster = scene(
+    subject,
+    'c1 missed the reply to the commit of r1, and began r2 before it asked again. A writer of the same client may have committed already, so a read waits for its lock as for any other.',
+  );
+  const writer = await untilLocked(cluster, 'c1', ['x', 'y']);
+  await untilNextWrite(cluster, writer);
+  const links = ['x', 'y'].map((key): [string, string] => [storeOf(key), 'c1']);
+  cluster.inject({ kind: 'cut', atMs: cluster.nowMs, links, forMs: 1 });
+  await answered(cluster, writer, cluster.request('c1', transact('read x, read y')));
+}
 
 export const ownLocks = labTest<Transactions>({
   id: 'D24',
@@ -36,5 +49,6 @@ export const ownLocks = labTest<Transactions>({
       await answered(cluster, reader);
     }
     await waitsAnew(subject);
+    await readsDuringTheCommit(subject);
   },
 });
