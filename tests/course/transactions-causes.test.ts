@@ -122,6 +122,134 @@ test.each<[id: string, mistake: string, sentence: RegExp, advice: RegExp, edits:
       ],
     ],
   ],
+  [
+    'A5',
+    'an answer before the sync',
+    /c1 had answered before any sync/,
+    /only then answer/,
+    [
+      [
+        'two-phase.ts',
+        'this.disk.write(transaction, outcome);',
+        'for (const id of this.votings.get(transaction)?.requests.splice(0) ?? []) this.respond(id, { kind: outcome }); $&',
+      ],
+    ],
+  ],
+  [
+    'A9',
+    'a restart that repeats an abort and forgets it',
+    /p3 then voted yes in #\d+/,
+    /onStart has to bring that record back/,
+    [
+      [
+        'two-phase.ts',
+        'this.enter(name, this.disk.read(name) as Share);',
+        "{ $& if (this.stateOf(name) === 'aborted') this.shares.delete(name); }",
+      ],
+    ],
+  ],
+  [
+    'A10',
+    'a participant that asks only the other participants',
+    /has sent c1 nothing in the last/,
+    /Keep asking it too/,
+    [
+      [
+        'two-phase.ts',
+        "this.broadcast({ kind: 'which-outcome', transaction });",
+        "for (const peer of participantsOf(this.peers)) this.send(peer, { kind: 'which-outcome', transaction });",
+      ],
+    ],
+  ],
+  [
+    'C1',
+    'a commit that stores nothing',
+    /d1 got the statements of r2 in #\d+, #\d+, #\d+/,
+    /adds the name of its transaction/,
+    [
+      [
+        'locks.ts',
+        'override onCommit(transaction: string): void {',
+        '$& const lists = new Map(this.lists); this.commit(transaction); this.lists = lists; } commit(transaction) {',
+      ],
+    ],
+  ],
+  [
+    'E6',
+    'a compensation that resets the record of its step',
+    /performed its step of r1 a second time/,
+    /had compensated this step/,
+    [
+      [
+        'saga.ts',
+        'this.disk.write(saga, after);',
+        "this.disk.write(saga, before === 'in-effect' ? 'new' : after);",
+      ],
+    ],
+  ],
+  [
+    'F3',
+    'a reader that answers with a new timestamp',
+    /No message to or from c2 has the timestamp/,
+    /answers with the same one/,
+    [
+      [
+        'spanner.ts',
+        "if (own.phase === 'read-at') this.commit",
+        'own.timestamp = trueTime(this.now()).latest; $&',
+      ],
+    ],
+  ],
+  [
+    'F6',
+    'a request for a lock that its release has overtaken',
+    /got 'prepare' for r\d+ and \w+ in #\d+, after 'release'/,
+    /also one that had no lock there/,
+    [
+      ['spanner.ts', 'cell.released.add(transaction);', ''],
+      ['spanner.ts', 'cell.lock = null;', '$& cell.released.add(transaction);'],
+    ],
+  ],
+  [
+    'F25',
+    'a copy of a commit that stores its version again',
+    /got 'release' for r1 in #\d+, and again in #\d+/,
+    /only while its transaction holds the lock/,
+    [
+      [
+        'spanner.ts',
+        'if (cell.lock?.transaction === transaction) {',
+        'if (cell.released.has(transaction) && list !== null) cell.versions.push({ timestamp, list }); $&',
+      ],
+    ],
+  ],
+  [
+    'G8',
+    'a lost shard, although the waiting group asks for the latest configuration',
+    /g\d gets shard/,
+    /may still wait for a shard/,
+    [
+      [
+        'groups.ts',
+        'number: this.configuration.number + 1 }',
+        'number: this.awaited.size > 0 ? null : this.configuration.number + 1 }',
+      ],
+      ['groups.ts', 'if (shard !== undefined) this.send(from,', "if (message.move[0] !== '2') $&"],
+    ],
+  ],
+  [
+    'G14',
+    'a lock on only one key of a shard',
+    /^G0/,
+    /Lock every key/,
+    [
+      [
+        'shard.ts',
+        'steps.some(({ key }) => keys.includes(key))',
+        'keysOf(steps).find((key) => shardOf(key) === shard.number) === keys[0]',
+      ],
+    ],
+  ],
 ])('%s names %s', async (id, _mistake, sentence, advice, edits) => {
   const finding = await findingWith('transactions', edits, id);
   expect(finding.sentence).toMatch(sentence);

@@ -23,11 +23,11 @@ export const yesAfterAnAbort: Explainer<Transactions> = (cluster, { sentence }) 
       act.request.kind === 'work' &&
       act.request.transaction === transaction,
   );
+  const isFromJournal = between.some(({ kind }) => kind === 'started');
   return {
     sentence: `${work === undefined ? '' : `Its work came in #${work.event}. `}${voter} then voted yes in #${yes.event}`,
     at: yes,
-    advice:
-      'A participant that has aborted keeps to that, and votes no on every later request for its vote. Work that comes after the abort changes nothing.',
+    advice: `${isFromJournal ? `${voter} found the abort in its journal. onStart has to bring that record back into the fields too. ` : ''}A participant that has aborted keeps to that, and votes no on every later request for its vote. Work that comes after the abort changes nothing.`,
   };
 };
 

@@ -28,7 +28,10 @@ function lockOf(cluster: Run, { id }: Asked, key: string): LeftLock | undefined 
   const about = cluster.delivered(
     ({ node, message }) => node === store && isAbout(cluster, message, id),
   );
-  const [first] = about.filter(({ message }) => mentions(message, key));
+  // A release may overtake the request for the lock.
+  const [first] = about
+    .filter(({ message }) => mentions(message, key))
+    .toSorted((one, other) => one.sentBy - other.sentBy);
   if (first === undefined) return undefined;
   const name = nameOf(first.message);
   const keys = keysOf(

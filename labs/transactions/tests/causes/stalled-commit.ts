@@ -40,14 +40,26 @@ function asksInVain(cluster: Run): Found {
       advice: `If this message tells the outcome, the participant has to record it and output 'decided'. Otherwise look at #${reply.sentBy}: the coordinator has to tell the outcome there.`,
     };
   }
-  return (
-    question && {
-      sentence: `${node} is in doubt about ${transaction} and keeps asking. ${COORDINATOR} got its message in #${question.event}, and sends it nothing`,
-      at: question,
-      advice:
-        'The coordinator replies to each question with the decision from its journal, also after a restart. Without a record and without an open voting, it records an abort and tells that.',
-    }
-  );
+  if (question === undefined) return asksOnlyOthers(cluster, node, transaction);
+  return {
+    sentence: `${node} is in doubt about ${transaction} and keeps asking. ${COORDINATOR} got its message in #${question.event}, and sends it nothing`,
+    at: question,
+    advice:
+      'The coordinator replies to each question with the decision from its journal, also after a restart. Without a record and without an open voting, it records an abort and tells that.',
+  };
+}
+
+function asksOnlyOthers(cluster: Run, node: string, transaction: string): Found {
+  const sent = recentActs(cluster).filter((act) => act.kind === 'sent');
+  const own = sent.filter((act) => act.node === node);
+  const at = own.at(-1);
+  if (at === undefined || own.some(({ to }) => to === COORDINATOR)) return undefined;
+  return {
+    sentence: `${node} is in doubt about ${transaction}. It still sends to other participants in #${at.event}, but has sent ${COORDINATOR} nothing in the last ${WITHIN_MS / 2} ms`,
+    at,
+    advice:
+      'If all participants are in doubt, only the coordinator can tell the outcome, and it may come back at any time. Keep asking it too.',
+  };
 }
 
 export const stalledCommit: Explainer<Transactions> = (cluster, violation, { id }) => {

@@ -120,7 +120,8 @@ function firstUnlogged(cluster: Run, group: string, all: Configurations): number
 function laggingGroup(cluster: Run, group: string, next: number, all: Configurations): Cause {
   const servers = serversOf(group, cluster.nodes);
   const got = arrivalOf(cluster, next, servers);
-  const question = cluster.sent(({ node, to }) => to === MASTER && servers.includes(node)).at(-1);
+  const questions = cluster.sent(({ node, to }) => to === MASTER && servers.includes(node));
+  const question = questions.at(-1);
   const wanted = (question?.message as WhichConfiguration | undefined)?.number;
   const gains = (all[next - 1] ?? []).flatMap((owner, shard) => {
     const before = all[next - 2]?.[shard] ?? group;
@@ -151,7 +152,11 @@ function laggingGroup(cluster: Run, group: string, next: number, all: Configurat
     );
   const toAppend =
     'Append the next configuration as soon as the group waits for no shard, and again if that entry is lost.';
-  if (wanted === null && next < all.length - 1)
+  // A group may ask for the latest configuration only while it waits for a shard.
+  const asksByNumber = questions.some(
+    ({ message }) => (message as WhichConfiguration).number !== null,
+  );
+  if (wanted === null && next < all.length - 1 && !(asksByNumber && gains.length > 0))
     return told(
       `The latest configuration is number ${all.length - 1}, so a question for it does not bring number ${next} again. In onTick, ask for the next one by its number. ${toAppend}`,
     );

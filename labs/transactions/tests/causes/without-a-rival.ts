@@ -3,7 +3,8 @@
 import { keyText } from '@netsplit/checkers';
 import type { Explainer } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
-import { DATABASE, keysOf, type Statement } from '../../given.ts';
+import { DATABASE, isReadOnly, keysOf, type Statement } from '../../given.ts';
+import { mentions } from './mentions.ts';
 import type { Asked, Run } from '../run.ts';
 
 const FALSE_CONFLICTS: Readonly<Record<string, string>> = {
@@ -44,13 +45,28 @@ export const abortedAlone: Explainer<Transactions> = (cluster, violation, { id }
     : undefined;
 };
 
+/** Names the statements of the first writer in a sentence, so that the report shows where its append was lost. */
+function statementsOfWriter(cluster: Run, sentence: string): string {
+  const writer = cluster.operations.find(
+    ({ id, request }) =>
+      request.kind === 'transact' && !isReadOnly(request.steps) && mentions(sentence, id),
+  );
+  if (writer === undefined) return '';
+  const events = cluster
+    .delivered(
+      ({ node, message }) => node === DATABASE && (message as Statement).transaction === writer.id,
+    )
+    .map(({ event }) => `#${event}`);
+  return `. ${DATABASE} got the statements of ${writer.id} in ${events.join(', ')}`;
+}
+
 export const missedAlone: Explainer<Transactions> = (cluster, violation, { id }) => {
   if (id !== 'C1' && id !== 'C7') return undefined;
   if (!/^(lost-update|stale read|realtime|G-single|incompatible-order)/.test(violation.sentence))
     return undefined;
   if (!ranOneByOne(cluster)) return undefined;
   return {
-    sentence: 'Each transaction had ended before the next one began, so there was no conflict',
+    sentence: `Each transaction had ended before the next one began, so there was no conflict${statementsOfWriter(cluster, violation.sentence)}`,
     advice: `A commit adds the name of its transaction to the stored list of each key that it appends to. ${id === 'C1' ? 'A read returns that list.' : 'A snapshot includes the last commit before its first statement, and a read takes the latest version in it: look at that comparison.'}`,
   };
 };

@@ -18,6 +18,8 @@ type Wrong = readonly [sentence: string, advice: string] | undefined;
 
 const ONCE =
   'A service syncs the state of its step to disk, and only repeats its reply when a message comes again.';
+const STAYS_CLOSED =
+  'The service had compensated this step. It keeps a synced record of that compensation, and refuses each later copy of the step. A record that is deleted or reset looks like a new saga.';
 const LATE =
   'A step without a reply may still happen. Compensate that step first, and let its service record the compensation on disk and refuse the step if it comes later.';
 const IN_TURN =
@@ -32,7 +34,7 @@ function perform(course: Course, node: string): Wrong {
   const did = `${node} performed its step of ${id}`;
   if (steps[at]?.isPossible !== true)
     return [`${did}, which is not possible`, 'A service refuses a step whose isPossible is false.'];
-  if (at < performed) return [`${did} a second time`, ONCE];
+  if (at < performed) return [`${did} a second time`, at < inEffect ? ONCE : STAYS_CLOSED];
   if (answer !== undefined || inEffect < performed)
     return [`${did} after the saga had turned back`, LATE];
   if (at > performed)

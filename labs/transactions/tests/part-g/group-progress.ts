@@ -4,13 +4,18 @@ import { labTest, type LabTest } from '@netsplit/harness';
 import type { Transactions } from '../../contract.ts';
 import { MASTER } from '../../given.ts';
 import { assign, groups, transact } from '../../scenarios/clusters.ts';
-import { store } from './groups.ts';
+import { invariants, rule, store } from './groups.ts';
+import { isolation } from '../history.ts';
 import { answered, isolate } from '../run.ts';
 import { answeredIn } from '../stalls.ts';
 import { audit, commits } from '../workloads.ts';
 
 const reading = { work: 'corbett-2012', section: '2.1 Spanserver Software Stack' };
 const spec = { nodes: groups(1), network: { delayMs: 5 } };
+const everyKey = isolation(
+  'strict-serializable',
+  'First make G3 pass. r1 and r2 began together, and one of them has two keys in a shard. Lock every key that a transaction has in a shard, not only the first or the last.',
+);
 
 export const groupProgress: readonly LabTest[] = [
   labTest<Transactions>({
@@ -44,7 +49,10 @@ export const groupProgress: readonly LabTest[] = [
     run: async (subject) => {
       // The first transaction has the least key or the greatest, so sorted keys lead it to the other shard first.
       for (const key of ['d', 'y']) {
-        const cluster = store(subject, spec);
+        const cluster = store(subject, {
+          ...spec,
+          invariants: invariants.map((one) => (one === rule ? everyKey : one)),
+        });
         await answered(
           cluster,
           cluster.request('c1', transact(`append ${key}, append e, append x`)),
