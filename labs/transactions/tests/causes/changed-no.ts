@@ -27,7 +27,7 @@ export const yesAfterAnAbort: Explainer<Transactions> = (cluster, { sentence }) 
   return {
     sentence: `${work === undefined ? '' : `Its work came in #${work.event}. `}${voter} then voted yes in #${yes.event}`,
     at: yes,
-    advice: `${isFromJournal ? `${voter} found the abort in its journal. onStart has to bring that record back into the fields too. ` : ''}A participant that has aborted keeps to that, and votes no on every later request for its vote. Work that comes after the abort changes nothing.`,
+    advice: `A participant that has aborted keeps to that, and votes no on every later request for its vote. Work that comes after the abort changes nothing.${isFromJournal ? ` If you have that check: ${voter} found the abort in its journal, and onStart has to bring that record back into the fields too.` : ''}`,
   };
 };
 
