@@ -38,7 +38,7 @@ export function defineForget(command: Command, context: Context, finish: Finish)
     .option(
       '--keep <words>',
       'words of a comment that look like the name and stay, such as "in May"; can be repeated',
-      (words: string, earlier: readonly string[] = []) => [...earlier, words],
+      (words: string, earlier?: readonly string[]) => [...(earlier ?? []), words],
     )
     .option('--by <name>', 'your name for the log (default: your user name)')
     .option(
