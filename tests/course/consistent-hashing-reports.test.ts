@@ -15,6 +15,38 @@ const MISTAKES: readonly (readonly [name: string, id: string, said: RegExp, ...e
     ],
   ],
   [
+    'a jump that gets a sign',
+    'C3',
+    /bucket is negative.*Math\.floor/,
+    ['jump.ts', 'next = Math.floor(', 'next = ~~('],
+  ],
+  [
+    'a comparison that brings no past',
+    'G4',
+    /stand beside it now\. Send each version with its past/,
+    [
+      'member.ts',
+      'this.store(asker, key, versions, REPAIR)',
+      'this.store(asker, key, versions.map((one) => ({ ...one, past: [] })), REPAIR)',
+    ],
+  ],
+  [
+    'a comparison that brings one of two values',
+    'G4',
+    /every version of a key/,
+    [
+      'member.ts',
+      'this.store(asker, key, versions, REPAIR)',
+      'this.store(asker, key, versions.slice(-1), REPAIR)',
+    ],
+  ],
+  [
+    'hints that wait for a request',
+    'G12',
+    /a request waits at n1.*must not hold up other work/,
+    ['member.ts', 'this.store(keeper, key, versions, HINT)', 'this.coordinated.size === 0 && $&'],
+  ],
+  [
     'a hint that is not sent',
     'G1',
     /has not sent "one" in the last/,

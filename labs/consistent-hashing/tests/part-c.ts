@@ -26,7 +26,7 @@ import {
   reversed,
   without,
 } from './memberships.ts';
-import { adviceOnTurn, COMPARE_THE_SCORES, roundsOfJump } from './part-c/advice.ts';
+import { adviceOnBucket, adviceOnTurn, COMPARE_THE_SCORES, roundsOfJump } from './part-c/advice.ts';
 import { type Called, expectOneEach, moves, placed } from './placement.ts';
 import { counted } from './told.ts';
 
@@ -189,7 +189,7 @@ const jumpIsThePublished = labTest<ConsistentHashing>({
           result[0] === expected,
           `for the hash ${hex(hash)} and ${counted(index + 1, 'bucket')} the published code gives ${expected}, and jumpBuckets ${result[0]}`,
           result,
-          `${roundsOfJump(hash, index + 1)} ${COMPARE_THE_LOOP}`,
+          `${roundsOfJump(hash, index + 1)} ${adviceOnBucket(result[0]) ?? COMPARE_THE_LOOP}`,
         );
       }
     }

@@ -39,7 +39,7 @@ export function unconfirmed(store: Store, node: NodeId, item: Item): Cause | und
   return {
     sentence: `${at.node} got "${item.value}" from ${node} ${count} times ${LATELY} (last at #${at.event}), and sent nothing back`,
     at,
-    advice: `${node} repeats the value until it is confirmed. Let ${at.node} store and confirm it, also if it has that version already: an earlier confirmation may have been lost. If that message asks for no confirmation, as a comparison does not, then the message that does is missing: check the sender's timer for it.`,
+    advice: `${node} repeats the value until it is confirmed. Let ${at.node} store and confirm it, also if it has that version already, has replaced it, or is no keeper any more. If that message asks for no confirmation, as a comparison does not, then the message that does is missing: check the sender's timer for it.`,
   };
 }
 

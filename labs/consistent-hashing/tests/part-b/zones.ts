@@ -31,13 +31,22 @@ const CASES: readonly { members: readonly Member[]; rule: string; advice?: strin
   },
   {
     members: [
-      { name: 'a', zone: '', weight: 50 },
+      { name: 'a', zone: '', weight: 500 },
       { name: 'b', zone: '' },
       { name: 'c', zone: 'x' },
     ],
-    rule: "a has the weight 50, so a walk may pass hundreds of points. a and b share the zone ''",
+    rule: "a has the weight 500, so a walk may pass more than a thousand points. a and b share the zone ''",
     advice:
       'Set no limit on the walk, except one whole round of the ring. Give each member the points of its weight.',
+  },
+  {
+    members: [
+      ...Array.from({ length: 40 }, (_, index) => ({ name: `n${index + 1}`, zone: 'y' })),
+      { name: 'c', zone: 'x' },
+    ],
+    rule: 'n1 to n40 share the zone y',
+    advice:
+      'A walk may pass over dozens of members before it meets another zone. Do not end it after some number of members, but when the list is complete or the ring ends.',
   },
 ];
 

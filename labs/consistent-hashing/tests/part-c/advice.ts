@@ -19,6 +19,12 @@ export function roundsOfJump({ high, low }: Hash64, buckets: number): string {
   return [start, ...rounds].join(' ');
 }
 
+/** Advice for a bucket below -1, which only a j with a sign gives. */
+export function adviceOnBucket(bucket: number | undefined): string | undefined {
+  if (bucket === undefined || bucket >= -1) return undefined;
+  return 'Your bucket is negative, so j was. On numbers, |, ~~ and << give a sign from 2³¹ on: round j down with Math.floor, and write 2 ** 31 instead of 1 << 31. If your key is negative, cut it with BigInt.asUintN(64, …).';
+}
+
 /** Describes the first turn whose entry has another owner in `table`. */
 export function adviceOnTurn(
   members: readonly string[],

@@ -4,6 +4,7 @@ import type { Membership } from '../../given.ts';
 import { expectAnyKeys } from '../any-keys.ts';
 import { rendezvousByDefinition } from '../definition.ts';
 import { expectNamesAreTexts } from '../tied-names.ts';
+import { expectWholeScores } from './close-scores.ts';
 
 const FOUR: Membership = {
   bits: 53,
@@ -27,5 +28,6 @@ export const equalScoresGoByName = labTest<ConsistentHashing>({
       (keys) => functions.call('rendezvousOwners', FOUR, keys),
       (key) => rendezvousByDefinition(FOUR, key),
     );
+    expectWholeScores(functions);
   },
 });

@@ -7,7 +7,7 @@ import { ROUND_TRIP_MS } from '../../given.ts';
 import { handOverUnderLoss } from '../alternate-loss.ts';
 import { keyWithWalk, manyKeysOf, oneUnderEach } from '../backlog.ts';
 import { handOverAtAnyAge } from '../old-cluster.ts';
-import { eventually, expectKept, firstKeyOf, keepersOf } from '../store.ts';
+import { eventually, expectKept, firstKeyOf, get, keepersOf } from '../store.ts';
 import { kept, put, stored, storeOf } from '../store.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
@@ -26,6 +26,7 @@ export const aBusyMemberHandsOver = labTest<ConsistentHashing>({
     await handOverUnderLoss(subject);
     await handOverPastAnAbsentOwner(subject);
     await handOverAtAnyAge(subject);
+    await handOverWhileARequestWaits(subject);
   },
 });
 
@@ -83,6 +84,28 @@ async function handOverPastAnAbsentOwner(subject: Subject<ConsistentHashing>): P
       return values.length === 0 ? undefined : `${story} and has it, but n1 still keeps its copy`;
     },
     'Send the keys of every new owner each time that your timer fires, and delete each key when its own owner has confirmed it. An owner that stays away must not hold up the others.',
+  );
+}
+
+/** A get waits at n1 for the absent n2. Meanwhile n3 joins, and the first try of the handover to n3 is lost. */
+async function handOverWhileARequestWaits(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, members: 2, copies: 1 });
+  // n1 owns this key until n3 joins.
+  const key = keyWithWalk(['n3', 'n1', 'n2']);
+  await stored(store, 'n1', key, 'one');
+  for (const to of ['n2', 'n3']) store.cutOneWay('n1', to);
+  get(store, 'n1', firstKeyOf('n2', store.nodes));
+  store.request('n3', { kind: 'join', copies: 1 });
+  await store.runFor(200);
+  store.heal();
+  store.cutOneWay('n1', 'n2');
+  await eventually(
+    store,
+    async () =>
+      (await kept(store, 'n1', key)).values.length === 0
+        ? undefined
+        : `A get waits at n1, because no message reaches its owner n2. n3 joined during a short cut, and owns ${key} now. n1 reaches n3 again, but has not handed ${key} over`,
+    'Your member hands keys over while no request waits. Let it do so while one waits, too: it may wait for minutes. If retries and handovers share a timer, do both each time that it fires.',
   );
 }
 

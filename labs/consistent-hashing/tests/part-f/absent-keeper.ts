@@ -8,6 +8,7 @@ import { allowForBackoff, patientStoreOf, waitForMinutes } from '../long-outage.
 import { allIn, answered, EVENTUALLY_MS, get, keepersOf, kept, put } from '../store.ts';
 import { stored, storeOf } from '../store.ts';
 import { keyWhoseWalk } from '../walks.ts';
+import { retryBehindAWaitingWrite } from './later-request.ts';
 import { completeAQuorumByAJoin } from './returning-keeper.ts';
 
 export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
@@ -39,6 +40,7 @@ export const aRetryReachesAnyQuorum = labTest<ConsistentHashing>({
       store.heal();
     }
     await completeAQuorumByAJoin(subject);
+    await retryBehindAWaitingWrite(subject);
   },
 });
 

@@ -3,6 +3,7 @@ import type { ConsistentHashing } from '../../contract.ts';
 import { EVENTUALLY_MS, expectKept, stored, storeOf } from '../store.ts';
 import { handOverTwoValues } from './concurrent-values.ts';
 import { loseAKeeperThatConfirmed, writeAfterAConfirmation } from './outdated-confirmations.ts';
+import { handOverAReplacedValue, replaceACopyByAHandover } from './replaced-value.ts';
 
 export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
   id: 'F8',
@@ -34,5 +35,7 @@ export const keepersChangeDuringAHandover = labTest<ConsistentHashing>({
     await loseAKeeperThatConfirmed(subject);
     await writeAfterAConfirmation(subject);
     await handOverTwoValues(subject);
+    await replaceACopyByAHandover(subject);
+    await handOverAReplacedValue(subject);
   },
 });

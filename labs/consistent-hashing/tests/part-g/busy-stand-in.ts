@@ -14,6 +14,7 @@ import {
   stored,
   storeOf,
 } from '../store.ts';
+import { workPastAnAbsentKeeper } from './waiting-work.ts';
 
 /** Less than a round trip, and so less than a sensible wait before a retry. */
 const WRITE_EVERY_MS = 15;
@@ -27,6 +28,7 @@ export const aBusyStandInHandsOff = labTest<ConsistentHashing>({
   guide:
     'First make G1 and G8 pass. Send each hint again by a timer, also while another keeper is away.',
   run: async (subject) => {
+    await workPastAnAbsentKeeper(subject);
     await handOffWhileBusy(subject);
     await handOffAtAnyAge(subject);
   },

@@ -1,6 +1,6 @@
 import type { Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
-import { expectKept, firstKeyOf, found, stored, storeOf } from '../store.ts';
+import { eventually, expectKept, firstKeyOf, found, misplaced, stored, storeOf } from '../store.ts';
 
 /** A client reads a value that exists only as a hint, and replaces it. */
 export async function replaceAHintedValue(subject: Subject<ConsistentHashing>): Promise<void> {
@@ -29,11 +29,35 @@ export async function repairAMissedMerge(subject: Subject<ConsistentHashing>): P
   await stored(store, 'n1', 'k1', 'both', { context });
   await store.runFor(500);
   store.heal();
+  await eventually(store, async () => {
+    const seen = await misplaced(store, store.nodes, 2, new Map([['k1', ['both']]]));
+    const response = seen?.look?.response;
+    const isBeside = response?.kind === 'kept' && response.values.includes('both');
+    const advice = isBeside
+      ? 'They stand beside it now. Send each version with its past, and store reconcile([...own, ...arrived]).'
+      : 'A copy with more versions may be the stale one. Compare the names of the versions, and let reconcile say which stand.';
+    return (
+      seen && {
+        ...seen,
+        advice: `n2 missed the write of "both", which replaces "left" and "right". ${advice}`,
+      }
+    );
+  });
+}
+
+/** n2 misses two writes that stand side by side. */
+export async function repairTwoValues(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  const values = ['left', 'right'];
+  store.partition(['n1'], ['n2']);
+  for (const value of values) await stored(store, 'n1', 'k1', value);
+  await store.runFor(500);
+  store.heal();
   await expectKept(
     store,
     store.nodes,
     2,
-    new Map([['k1', ['both']]]),
-    'n2 missed the write of "both", which replaces "left" and "right". A copy with more versions may be the stale one. Compare the names of the versions, and let reconcile say which stand.',
+    new Map([['k1', values]]),
+    'n2 missed two writes that stand side by side. Compare and send every version of a key, not only the first or the last.',
   );
 }

@@ -62,7 +62,15 @@ async function standInForTwo(
     store.cutOneWay(STAND_IN, present);
     store.cutOneWay(present, STAND_IN);
     await stored(store, WRITER, 'k1', value, { w: 2, sloppy: true });
-    held.push(...(await hintsAt(store, [STAND_IN])));
+    const hints = await hintsAt(store, [STAND_IN]);
+    const named = hints.filter((hint) => hint.value === value).map(({ keeper }) => keeper);
+    store.expect(
+      named.length === 0 || named.includes(away),
+      `the keeper ${away} was away when "${value}" was written under k1, and ${present} was not. ${STAND_IN} stood in, but holds that value for ${named.join(' and ')}, and not for ${away}`,
+      store.operations.at(-1),
+      'One key may have hints for several keepers. Find a hint by its keeper and its key, and store each write for the keeper that its message names.',
+    );
+    held.push(...hints);
   }
   return { store, held };
 }

@@ -2,7 +2,7 @@ import { labTest, type Subject } from '@netsplit/harness';
 import type { ConsistentHashing } from '../../contract.ts';
 import { handOffUnderLoss } from '../alternate-loss.ts';
 import { LONG_CUT_MS, manyKeysOf, oneUnderEach } from '../backlog.ts';
-import { allIn, answered, eventually, expectKept, kept, put } from '../store.ts';
+import { allIn, answered, EVENTUALLY_MS, eventually, expectKept, kept, put } from '../store.ts';
 import { type Store, stored, storeOf } from '../store.ts';
 import { compareAtAnyAge } from '../old-cluster.ts';
 import { compareWhileBusy } from './busy-keepers.ts';
@@ -13,6 +13,8 @@ import { keyWhoseWalk } from '../walks.ts';
 
 /** Long enough for a comparison to begin. */
 const LATE_MS = 1500;
+/** More keys than a usual batch has. */
+const BEYOND_A_BATCH = 130;
 
 export const manyKeysCatchUp = labTest<ConsistentHashing>({
   id: 'G9',
@@ -33,9 +35,11 @@ export const manyKeysCatchUp = labTest<ConsistentHashing>({
     await compareWithLateAnswers(subject);
     await expectGapRepaired(subject);
     await compareWhileHintsWait(subject);
+    await compareWhileHandoversWait(subject);
     for (const missed of [1, 2]) await missOneOfManyWrites(subject, missed);
     await repairAnyKey(subject);
     await compareWhileBusy(subject);
+    await missMoreKeysThanABatch(subject);
   },
 });
 
@@ -52,6 +56,36 @@ async function missManyKeys(subject: Subject<ConsistentHashing>, copies: number)
   store.heal();
   await store.runFor(600);
   await expectKept(store, store.nodes, copies, oneUnderEach(keys));
+}
+
+/**
+ * Right code may compare few keys at a time, and draw them at random. So the test waits as long as keys keep arriving,
+ * and does not wait for the last ones.
+ */
+async function missMoreKeysThanABatch(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  const keys = manyKeysOf('n2', store.nodes, BEYOND_A_BATCH + 20);
+  store.partition(['n1'], ['n2']);
+  await answered(store, ...keys.map((key) => put(store, 'n1', key, 'one')));
+  // A member may go on sending a write for a while after its answer.
+  await store.runFor(500);
+  store.heal();
+  const arrived = new Set<string>();
+  let quietUntilMs = store.nowMs + EVENTUALLY_MS;
+  while (arrived.size < BEYOND_A_BATCH) {
+    store.expect(
+      store.nowMs < quietUntilMs,
+      `the keeper n2 missed the writes of ${keys.length} keys, and reaches the keeper n1 again. It has got ${arrived.size} of them, and no further one in the last ${EVENTUALLY_MS / 1000} seconds`,
+      undefined,
+      'If you compare or send only some keys at a time, take others the next time. Otherwise the keys after the first batch are never repaired.',
+    );
+    await store.runFor(1000);
+    for (const key of keys.filter((one) => !arrived.has(one))) {
+      if (!(await kept(store, 'n2', key)).values.includes('one')) continue;
+      arrived.add(key);
+      quietUntilMs = store.nowMs + EVENTUALLY_MS;
+    }
+  }
 }
 
 /** A member may rest once its peer has confirmed everything. Here that confirmation is older than the last write. */
@@ -74,15 +108,34 @@ async function compareWithLateAnswers(subject: Subject<ConsistentHashing>): Prom
   );
 }
 
+function keyNotKeptBy(store: Store, member: string): string {
+  return keyWhoseWalk(store.nodes, (walk) => walk.at(-1) === member).key;
+}
+
 /** n3 stays away, and both other members hold a hint for it. Then n2 misses a write. */
 async function compareWhileHintsWait(subject: Subject<ConsistentHashing>): Promise<void> {
   const store = await storeOf(subject, { nodes: 3, copies: 2 });
-  const keyNotKeptBy = (member: string): string =>
-    keyWhoseWalk(store.nodes, (walk) => walk.at(-1) === member).key;
   store.partition(['n1', 'n2'], ['n3']);
   for (const holder of ['n1', 'n2'])
-    await stored(store, holder, keyNotKeptBy(holder), 'one', { w: 2, sloppy: true });
-  const key = keyNotKeptBy('n3');
+    await stored(store, holder, keyNotKeptBy(store, holder), 'one', { w: 2, sloppy: true });
+  await expectRepairWithoutN3(store, 'n3 is away, and n1 and n2 stood in for it', 'hint');
+}
+
+/** No message reaches the new member n3, and both other members have a key to hand over to it. Then n2 misses a write. */
+async function compareWhileHandoversWait(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 3, members: 2, copies: 2 });
+  for (const holder of ['n1', 'n2']) {
+    await stored(store, holder, keyNotKeptBy(store, holder), 'one', { w: 2 });
+    store.cutOneWay(holder, 'n3');
+  }
+  store.request('n3', { kind: 'join', copies: 2 });
+  await store.runFor(500);
+  const story = 'n3 joined and is away, and n1 and n2 each have a key to hand over to it';
+  await expectRepairWithoutN3(store, story, 'handover');
+}
+
+async function expectRepairWithoutN3(store: Store, story: string, waiting: string): Promise<void> {
+  const key = keyNotKeptBy(store, 'n3');
   store.partition(['n1'], ['n2']);
   await stored(store, 'n1', key, 'one');
   await store.runFor(500);
@@ -93,8 +146,8 @@ async function compareWhileHintsWait(subject: Subject<ConsistentHashing>): Promi
     async () =>
       (await kept(store, 'n2', key)).values.includes('one')
         ? undefined
-        : `n3 is away, and n1 and n2 stood in for it. Then the keeper n2 missed the write of ${key}. It reaches the keeper n1 again, but still lacks the value`,
-    'Go on comparing while a hint waits, and while another member does not answer: that member may stay away for long.',
+        : `${story}. Then the keeper n2 missed the write of ${key}. It reaches the keeper n1 again, but still lacks the value`,
+    `Go on comparing while a ${waiting} waits, and while another member does not answer: that member may stay away for long.`,
   );
 }
 

@@ -35,7 +35,7 @@ async function reachOneStandIn(
       sentence: `The walk is ${asked}, ${away}, ${next}, ${last}. ${asked} was cut off for half a second. Since then it reaches ${reached}, which can stand in for ${away}`,
       at: request,
       advice:
-        'If a stand-in is silent, ask the next member of the walk, for a get as for a put. After the last member, ask the silent ones again: a message may have been lost.',
+        'If a stand-in is silent, ask the next member of the walk, for a get as for a put. After the last member, ask the silent ones again: a message may have been lost. A stand-in answers a read also if it has nothing of the key.',
     }),
   });
 }

@@ -106,6 +106,6 @@ async function readFromTheNextMember(subject: Subject<ConsistentHashing>): Promi
     values.includes('one'),
     `the walk from ${key} is ${walk.join(', ')}. The keeper ${away} is out of reach, and ${next} holds "one" as a hint for it. The keeper ${asked} was asked to read ${key} (r = 2, sloppy), and found ${listed(values)}`,
     store.operations.at(-1),
-    'A get asks stand-ins in the same order as a put: along the walk from the key, beginning with the first member after the keepers. That is where the hints are.',
+    'A get asks stand-ins in the same order as a put: along the walk from the key, beginning with the first member after the keepers. That is where the hints are. Reconcile the answers of stand-ins with those of keepers.',
   );
 }

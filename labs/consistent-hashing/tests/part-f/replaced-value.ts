@@ -1,0 +1,89 @@
+// Scenes in which a value meets the write that has replaced it. Either may reach the keeper first.
+
+import type { Subject } from '@netsplit/harness';
+import type { NodeId } from '@netsplit/simulator';
+import type { ConsistentHashing } from '../../contract.ts';
+import { answered, type Asked, EVENTUALLY_MS, eventually, found, kept } from '../store.ts';
+import { listed, put, type Store, stored, storeOf } from '../store.ts';
+
+const CONFIRM_IT =
+  'Confirm a version also if reconcile drops it because you have the write that replaced it. Its sender waits until you do.';
+
+/** n2 gets "two" first, and then a retry of the write that "two" has replaced. */
+export async function deliverAReplacedWrite(subject: Subject<ConsistentHashing>): Promise<void> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  store.cutOneWay('n1', 'n2');
+  const first = put(store, 'n1', 'k1', 'one', { w: 2 });
+  await store.runFor(100);
+  const { values, context } = await found(store, 'n1', 'k1');
+  // A read need not find a write that is not acknowledged yet.
+  if (!values.includes('one')) return;
+  await stored(store, 'n2', 'k1', 'two', { context });
+  store.heal();
+  const story =
+    'A client read "one" at n1, and replaced it with "two" at n2. Only then could the write of "one" reach n2';
+  await store.runUntil(() => first.answered, {
+    withinMs: EVENTUALLY_MS,
+    what: 'n1 is asked to write one under k1 (w = 2), and answers',
+    cause: () => ({ sentence: story, at: first, advice: `First make F3 pass. ${CONFIRM_IT}` }),
+  });
+  // The cut keeps the comparisons of part G from mending the copy.
+  store.partition(['n1'], ['n2']);
+  await eventually(
+    store,
+    async () => {
+      const own = (await kept(store, 'n2', 'k1')).values;
+      return String(own) === 'two'
+        ? undefined
+        : `${story}. Now n2 has ${listed(own)} instead of "two"`;
+    },
+    'The version that arrives may be the one that is replaced. Look at the pasts of both sides: reconcile([...own, ...arrived]) does that.',
+  );
+}
+
+/** n1 misses the write that replaces its value, and gets that write from the handover of n2. */
+export async function replaceACopyByAHandover(subject: Subject<ConsistentHashing>): Promise<void> {
+  const { store, leave } = await leaveAfterAWriteAt(subject, 'n2');
+  await answered(store, leave);
+  const { values } = await kept(store, 'n1', 'k1');
+  store.expect(
+    String(values) === 'two',
+    `n1 was cut off when a client replaced "one" under k1 with "two". Then n2, the only other keeper, left and said done. Now n1 has ${listed(values)} instead of "two"`,
+    store.operations.at(-1),
+    values.includes('two')
+      ? 'The handover has arrived, but has replaced nothing. Send each version with its past, and let the keeper store reconcile([...own, ...arrived]).'
+      : 'A handover goes to all keepers, also to those that kept the key before: they may have missed a write. Each reconciles it with its own copy.',
+  );
+}
+
+/** n2 misses the write that replaces its value, and hands the old value over. */
+export async function handOverAReplacedValue(subject: Subject<ConsistentHashing>): Promise<void> {
+  const { store, leave } = await leaveAfterAWriteAt(subject, 'n1');
+  await store.runUntil(() => leave.answered, {
+    withinMs: EVENTUALLY_MS,
+    what: 'n2 is asked to leave, and answers',
+    cause: () => ({
+      sentence:
+        'n2 was cut off when a client replaced "one" under k1 with "two" at n1. So n2 has to hand n1 a value that is replaced there',
+      at: leave,
+      advice: CONFIRM_IT,
+    }),
+  });
+}
+
+/** Two keepers have "one". During a cut, `writer` replaces it with "two", and n2 is asked to leave. Then the cut ends. */
+async function leaveAfterAWriteAt(
+  subject: Subject<ConsistentHashing>,
+  writer: NodeId,
+): Promise<{ readonly store: Store; readonly leave: Asked }> {
+  const store = await storeOf(subject, { nodes: 2, copies: 2 });
+  await stored(store, writer, 'k1', 'one', { w: 2 });
+  const { context } = await found(store, writer, 'k1', 2);
+  store.partition(['n1'], ['n2']);
+  await stored(store, writer, 'k1', 'two', { context });
+  const leave = store.request('n2', { kind: 'leave' });
+  // The cut has to drop the copies of the write that are under way.
+  await store.runFor(330);
+  store.heal();
+  return { store, leave };
+}
