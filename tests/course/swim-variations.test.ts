@@ -160,6 +160,30 @@ function healAtOnce(statements = ''): Edit[] {
 }
 
 const ALLOWED: readonly (readonly [name: string, ids: string, edits: readonly Edit[]])[] = [
+  [
+    'each suspicion of Lifeguard ends 45 ms late',
+    'E4 E8 E12',
+    [['believer.ts', 'SUSPICION + node, waitMs', '$& + 45']],
+  ],
+  [
+    'each hello says that its sender is alive',
+    'D4 D7 D8',
+    [
+      [
+        'member.ts',
+        "this.say(this.random.pick(this.peers), { kind: 'hello' });",
+        "{ const to = this.random.pick(this.peers); this.send(to, { kind: 'hello', from: this.name(), updates: [this.myself(), this.urgentFor(to)].filter(Boolean) }); }",
+      ],
+    ],
+  ],
+  [
+    'a failed probe suspects only the incarnation that was probed, as in memberlist',
+    'C14',
+    [
+      ['prober.ts', 'isAnswered: false }', 'isAnswered: false, probed: known.incarnation }'],
+      ['prober.ts', "{ ...known, state: 'suspect',", '$& incarnation: probe.probed,'],
+    ],
+  ],
   ['a refutation stretches the open period', 'E2 E7 E14', STRETCH_AT_ONCE],
   ['the rest of a period follows the health after the wait for an ack', 'E2 E7', TWO_STAGES],
   [

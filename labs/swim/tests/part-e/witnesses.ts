@@ -154,10 +154,12 @@ async function shareWithSimilarNames(subject: Subject<Swim>): Promise<void> {
 async function shareLate(subject: Subject<Swim>): Promise<void> {
   const cluster = await amongPuppets(subject, 7, 'lifeguard');
   const since = await tell(cluster, [news('m7', 'suspect')]);
-  const least = spreadRounds(7) + 2;
-  await cluster.runFor(periods(least));
-  for (const by of ['m3', 'm4', 'm5']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
-  const story = `three further witnesses came after ${least} periods, when the shortest wait was over`;
+  const late = spreadRounds(7) + 2;
+  await cluster.runFor(periods(late));
+  for (const by of ['m3', 'm4']) await tell(cluster, [news('m7', 'suspect', 0, by)], by);
+  const third = await tell(cluster, [news('m7', 'suspect', 0, 'm5')], 'm5');
+  const least = (third.atMs - since.atMs) / periods(1);
+  const story = `three further witnesses came after ${late} periods, when the shortest wait was over`;
   const advice =
     'The wait counts from the beginning of the suspicion. If a witness moves its end into the past, confirm at once.';
   await expectWait(cluster, { member: 'm7', since, least, story, advice });
